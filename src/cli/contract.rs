@@ -68,7 +68,7 @@ JSON with the same names does as well.")]
     /// Read a contract, or ask for a seat of it
     ///
     /// Without --seat nothing is signed: you see the seats, and which of your credentials prove what they need. With it you ask for
-    /// one. The other members then see your DID and the credentials that the seat needs, and you see theirs.
+    /// one. Members, delegates and all who were invited then see your DID and the credentials that the seat needs.
     #[command(after_help = "\
 Examples:
   knack contract join ID@PEER
@@ -80,6 +80,16 @@ Examples:
         /// The seat, by name or number
         #[arg(long, value_name = "NAME")]
         seat: Option<String>,
+    },
+    /// Be a team's delegate: keep what its members sign, and hand it to those who were away
+    ///
+    /// For a node that is always on. Members then need not be online at the same time. You sign nothing and have no say. You see what
+    /// members see: their DIDs, and the credentials that they show. `knack contract forget` ends it.
+    #[command(after_help = "Example:\n  knack contract carry ID@PEER")]
+    Carry {
+        /// What `knack contract new` printed
+        #[arg(value_name = "ID@PEER")]
+        contract: String,
     },
     /// Give seats to people who ask for them
     ///
@@ -149,12 +159,14 @@ impl Args {
                 let vocabulary = taxonomies::vocabulary(home);
                 let order = ContractOrder::New(read_contract(&file, &trusted.entries, now(), &vocabulary)?);
                 let report = one(&mut session, order).await?;
-                screen.show(&report, || {
-                    data!("{STRONG}{}{STRONG:#}", report.row.title);
-                    data!("knack contract join {}", report.invitation);
-                });
-                screen.say("send that line to the people whom you want on the team; whoever has it can read the contract");
-                return say_when(&mut session, screen).await;
+                return invite(&mut session, &report, screen).await;
+            }
+            Action::Carry { contract } => {
+                let report = read_here(&mut session, &contract, screen).await?;
+                screen.say(
+                    "your node carries this contract; people can join through it while the sponsor is away",
+                );
+                return invite(&mut session, &report, screen).await;
             }
             Action::Join { contract, seat } => {
                 let found = read_here(&mut session, &contract, screen).await?;
@@ -164,7 +176,7 @@ impl Args {
                     return Ok(ExitCode::SUCCESS);
                 };
                 screen
-                    .say("the other members see your DID, and of your credentials those that the seat needs");
+                    .say("members, delegates and all who were invited see your DID, and of your credentials those that the seat needs");
                 ContractOrder::Join { contract, seat }
             }
             Action::Status { contract: None, .. } => return list(&mut session, screen).await,
@@ -230,6 +242,17 @@ async fn runs(session: &mut Session) -> Result<bool, Refusal> {
         Reply::Status(status) => Ok(status.running),
         _ => Err(mismatch()),
     }
+}
+
+/// Prints by what people join through this home's node.
+async fn invite(session: &mut Session, report: &ContractReport, screen: &Screen) -> Outcome {
+    screen.show(report, || {
+        data!("{STRONG}{}{STRONG:#}", report.row.title);
+        data!("knack contract join {}", report.invitation);
+    });
+    screen
+        .say("send that line to the people whom you want on the team; whoever has it can read the contract");
+    say_when(session, screen).await
 }
 
 /// Whether what was signed can leave now.

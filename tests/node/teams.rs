@@ -226,6 +226,42 @@ fn a_sponsor_who_shows_two_rosters_is_found_out_when_two_who_saw_them_meet() {
     }
 }
 
+#[test]
+fn members_who_are_never_online_together_finish_through_a_delegate() {
+    let mut scene = Scene::new();
+    let (id, invitation) = scene.propose();
+    let Scene { sponsor, people: [ada, ben, _, delegate], .. } = &mut scene;
+    let invitation = text(&delegate.json(&["contract", "carry", &invitation])["invitation"]);
+    for knack in [&mut *sponsor, ada, ben] {
+        knack.stop();
+    }
+    let sees = |knack: &Knack, what: &str| {
+        until(&format!("{} sees {what}", knack.name), || {
+            knack.json(&["contract", "status", &id]).pointer(what).filter(|seen| **seen != false).map(drop)
+        });
+    };
+    // Somebody comes, waits for what the one before left, acts, and goes once the delegate has it.
+    let visit = |knack: &mut Knack, before: Option<&str>, acts: &[&[&str]], after: &str| {
+        knack.up(delegate.listen());
+        before.inspect(|before| sees(knack, before));
+        acts.iter().for_each(|act| drop(knack.json(&[&["contract"], *act].concat())));
+        sees(delegate, after);
+        knack.stop();
+    };
+    visit(ada, None, &[&["join", &invitation, "--seat", "engine"]], "/places/0/applicants/0");
+    visit(ben, None, &[&["join", &invitation, "--seat", "platform"]], "/places/1/applicants/0");
+    visit(sponsor, Some("/places/1/applicants/0"), &[&["assign"], &["finish"]], "/finished");
+    visit(ada, Some("/finished"), &[&["agree"]], "/agreed/0");
+    visit(ben, Some("/finished"), &[&["agree"]], "/agreed/1");
+    // Nothing says from outside when the delegate has the awards, so the sponsor comes until Ada has hers.
+    until("the award comes", || {
+        visit(sponsor, Some("/agreed/1"), &[], "/finished");
+        visit(ada, Some("/agreed/1"), &[], "/finished");
+        ada.json(&["credentials"]).get(1).map(drop)
+    });
+    assert_eq!(delegate.json(&["credentials"]).as_array().map(Vec::len), Some(1), "it earns nothing");
+}
+
 fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a folder");
     for entry in fs::read_dir(from).expect("a folder") {
