@@ -24,7 +24,7 @@ pub enum BackupError {
     #[error("it is no backup of a home: {0}")]
     Foreign(String),
     /// The words are not a key.
-    #[error("these are not the 24 words of a home: {0}")]
+    #[error("these are not the 24 words of a key: {0}")]
     Words(String),
 }
 

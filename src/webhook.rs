@@ -94,7 +94,7 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, letter: Letter) 
             ("webhook-timestamp", seconds.to_string()),
             ("webhook-signature", sign(&secret, &letter.id, seconds, &letter.body)),
         ];
-        let why = match fetcher.post_with(&url, headers, letter.body.clone()).await {
+        let why = match fetcher.post(&url, headers, letter.body.clone().into_bytes()).await {
             Ok((200..300, _)) => return,
             // The other side wants no more of them.
             Ok((410, _)) => {

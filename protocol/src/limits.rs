@@ -13,13 +13,15 @@ macro_rules! limits {
     };
 }
 
+mod logs;
 mod teams;
 
+pub use logs::*;
 pub use teams::*;
 
 /// Name and value of every bound.
 pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
-    TABLE.iter().chain(teams::TABLE).copied()
+    TABLE.iter().chain(logs::TABLE).chain(teams::TABLE).copied()
 }
 
 limits! {
@@ -299,38 +301,6 @@ limits! {
     STATUS_LIST_VALID_MS: u64 = 2_592_000_000;
     /// How long a reader may keep a status list that is signed.
     STATUS_LIST_TTL_MS: u64 = 3600 * 1000;
-    /// The name of a log or of a cosigner.
-    LOG_NAME_BYTES_MAX: usize = 256;
-    /// The state of a log with its signatures.
-    LOG_NOTE_BYTES_MAX: usize = 128 * 1024;
-    /// Signatures under one state of a log.
-    LOG_SIGNATURES_MAX: usize = 64;
-    /// Hashes of one path in a log's tree.
-    LOG_PATH_MAX: usize = 63;
-    /// A proof that a credential is in a log.
-    LOG_PROOF_BYTES_MAX: usize = 132 * 1024;
-    /// Proofs in one file.
-    LOG_PROOFS_MAX: usize = 64;
-    /// A state that is submitted to a cosigner, with its path.
-    LOG_SUBMISSION_BYTES_MAX: usize = 132 * 1024;
-    /// A policy that names cosigners.
-    LOG_POLICY_BYTES_MAX: usize = 64 * 1024;
-    /// Cosigners and groups in one policy.
-    LOG_POLICY_NAMES_MAX: usize = 256;
-    /// A publication fills a log up to a multiple of this, so that nobody counts what was issued.
-    LOG_PADDING: usize = 256;
-    /// How long a log goes on by what its cosigners said.
-    LOG_HEARD_MS: u64 = 3600 * 1000;
-    /// Entries of a log in one answer of the home that keeps it.
-    LOG_PAGE: usize = 16_384;
-    /// Logs of which a home remembers the newest state that it checked.
-    LOGS_KNOWN_MAX: usize = 16_384;
-    /// Of these, logs of which a node tells another that it meets.
-    LOGS_TOLD_MAX: usize = 64;
-    /// What a node passes on in a minute of logs that it does not know.
-    LOG_RUMOURS_PER_MINUTE: u32 = 240;
-    /// Time between the date that a credential states and its entry above which that is said.
-    LOG_LATE_MS: u64 = 2_678_400_000;
     /// A table of people to issue to.
     CSV_BYTES_MAX: usize = 16 * 1024 * 1024;
     /// Rows of a table of people to issue to.

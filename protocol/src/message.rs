@@ -15,6 +15,7 @@ use crate::{
         ANNOUNCE_TOPICS, CELL_CHILDREN_MAX, FETCH_IDS_MAX, FIND_SKIP_MAX, GOSSIP_BYTES_MAX, LEADS_MAX,
         MESSAGE_BYTES_MAX, RECONCILE_FRAME_BYTES_MAX, STORE_CELLS_MAX, STORE_ITEMS_MAX, WITHDRAW_TOPICS,
     },
+    log::call,
     query::Query,
     recall::Recall,
     signed::{self, Kept, Signed, SignedError, Stated, Statement},
@@ -239,6 +240,8 @@ pub enum Request {
     Team(Box<team::Exchange>),
     /// An employee takes part in a survey, or leaves it.
     Survey(Box<Signed<Survey>>),
+    /// Something about a log.
+    Log(call::Call),
     /// Keep these items in these cells.
     Store {
         /// At most [`STORE_CELLS_MAX`].
@@ -321,6 +324,7 @@ enum RequestDraft {
     },
     Team(Box<team::Exchange>),
     Survey(Box<Signed<Survey>>),
+    Log(call::Call),
     Store {
         cells: Vec<Cell>,
         #[serde(deserialize_with = "items")]
@@ -355,6 +359,7 @@ impl TryFrom<RequestDraft> for Request {
             RequestDraft::Fetch { ids } => Request::Fetch { ids },
             RequestDraft::Team(exchange) => Request::Team(exchange),
             RequestDraft::Survey(survey) => Request::Survey(survey),
+            RequestDraft::Log(call) => Request::Log(call),
             RequestDraft::Store { cells, items } => Request::Store { cells, items },
         })
     }
@@ -502,6 +507,8 @@ pub enum Response {
     },
     /// To `Team`.
     Team(Box<team::Answer>),
+    /// To `Log`.
+    Log(call::Answer),
     /// To `Fetch`: those of the items that are held, as many as fit.
     Items(#[serde(deserialize_with = "items")] Vec<Item>),
     /// To anything.

@@ -253,6 +253,7 @@ impl Network {
                 self.inputs.push_back((at, Input::Closest { look_up, nodes: Vec::new(), place: 0 }));
             }
             Output::Verdict(..)
+            | Output::AnswerLog { .. }
             | Output::Obtain { .. }
             | Output::Subscribe { .. }
             | Output::PutRecord { .. }

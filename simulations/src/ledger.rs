@@ -195,6 +195,7 @@ impl<'a> What<'a> {
             | Output::Verdict(..)
             | Output::Closest { .. }
             | Output::Subscribe { .. }
+            | Output::AnswerLog { .. }
             | Output::Obtain { .. } => What::Nothing,
         }
     }

@@ -97,6 +97,7 @@ impl Trace {
             Output::Closest { look_up, key, .. } => self.note("look up", look_up.0, key),
             Output::Subscribe { topics } => self.note("subscribe", topics.len() as u64, &[]),
             Output::PutRecord { value, .. } => self.note("put", 0, value),
+            Output::AnswerLog { channel, .. } => self.note("log", channel.0, &[]),
             Output::Obtain { needs, .. } => self.note("obtain", needs.len() as u64, &[]),
             Output::KeepRecord { value, .. } => self.note("keep record", 0, value),
         }

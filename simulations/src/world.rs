@@ -496,6 +496,8 @@ impl World {
             Output::KeepRecord { key, expires, .. } => self.network.keep_record(number, &key, expires),
             // There is no web in this world: issuers state their keys in their DIDs, and offer no status.
             Output::Obtain { .. } => {}
+            // Nor does anybody keep a log.
+            Output::AnswerLog { .. } => {}
         }
     }
 

@@ -1,7 +1,11 @@
 //! `knack log`.
 
 mod cosigners;
+mod disavow;
+mod entries;
+mod export;
 mod publish;
+mod recover;
 mod serve;
 
 use std::process::ExitCode;
@@ -15,7 +19,10 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use self::cosigners::{Cosigners, tree_of};
+use self::{
+    cosigners::{Cosigners, Place},
+    entries::Entries,
+};
 use super::{
     Outcome, Screen, Session, mismatch, source,
     writing::{Written, write_whole},
@@ -53,8 +60,9 @@ Examples:
         /// What it is called: a part of your website, which need not lead anywhere
         #[arg(value_name = "NAME")]
         name: String,
-        /// A cosigner, by the key that it gave you; and where it is asked, if not at https://ITS-NAME. May be repeated
-        #[arg(long, value_name = "VKEY[@URL]", value_parser = cosigner)]
+        /// A cosigner, by the key that it gave you; and where it is asked, if not at https://ITS-NAME: a URL, its node's id, or its node's
+        /// address. May be repeated
+        #[arg(long, value_name = "VKEY[@WHERE]", value_parser = cosigner)]
         cosigner: Vec<(VerifierKey, Option<String>)>,
         /// How many of them must sign before holders get their proofs [default: more than half]
         #[arg(long, value_name = "N")]
@@ -81,6 +89,8 @@ Examples:
         #[arg(value_name = "FILE")]
         file: String,
     },
+    Recover(recover::Args),
+    Disavow(disavow::Args),
     /// Cosign the log of another issuer from now on, and print the key by which you do
     #[command(after_help = "\
 Examples:
@@ -93,13 +103,18 @@ Examples:
         /// What you are called as a cosigner; it cannot be changed later [default: knackmesh/YOUR-KEY]
         #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
         name: Option<String>,
+        /// Keep a copy of the log, 32 bytes an entry, from which its owner recovers it
+        #[arg(long, requires = "log")]
+        copy: bool,
     },
+    Export(export::Args),
     Serve(serve::Args),
 }
 
 /// A cosigner, and where it is asked.
 fn cosigner(text: &str) -> Result<(VerifierKey, Option<String>), String> {
-    let (key, url) = match text.find("@http") {
+    // A name may have an @ in it, and ends at the first plus sign.
+    let (key, url) = match text.find('+').and_then(|name| Some(name + text[name..].find('@')?)) {
         Some(at) => (&text[..at], Some(text[at + 1..].to_owned())),
         None => (text, None),
     };
@@ -107,11 +122,8 @@ fn cosigner(text: &str) -> Result<(VerifierKey, Option<String>), String> {
     if !key.is_cosigner() {
         return Err("it is the key of a log, and not of a cosigner: `knack log cosign` prints one".to_owned());
     }
-    let is_url = |url: &String| !url.chars().any(|c| c.is_whitespace() || c.is_control());
-    match url.as_ref().is_none_or(is_url) {
-        true => Ok((key, url)),
-        false => Err("the URL has a space in it".to_owned()),
-    }
+    url.as_deref().map(str::parse::<Place>).transpose()?;
+    Ok((key, url))
 }
 
 impl Args {
@@ -133,26 +145,10 @@ impl Args {
             Action::Check => check(&mut session, home, screen).await,
             Action::Proof { files } => proofs(&mut session, &files, screen).await,
             Action::Erase { file } => erase(&mut session, &file, screen).await,
-            Action::Cosign { log, name } => {
-                let order = LogOrder::Cosign { log: log.as_ref().map(ToString::to_string), name };
-                let LogReply::Cosigns { cosigner } = ask(&mut session, order).await? else {
-                    return Err(mismatch());
-                };
-                #[derive(Serialize)]
-                struct Report {
-                    log: Option<String>,
-                    cosigner: String,
-                }
-                let report = Report { log: log.map(|log| log.name().to_owned()), cosigner };
-                screen.show(&report, || {
-                    data!("{}", report.cosigner);
-                    match &report.log {
-                        Some(log) => screen.say(&format!("{} is cosigned from now on, while `knack log serve` runs", shown(log))),
-                        None => screen.say("give this key to the owner of a log, and get that of the log: `knack log cosign VKEY`"),
-                    }
-                });
-                Ok(ExitCode::SUCCESS)
-            }
+            Action::Recover(args) => args.run(&mut session, home, screen).await,
+            Action::Disavow(args) => args.run(&mut session, home, screen).await,
+            Action::Cosign { log, name, copy } => cosign(&mut session, log, name, copy, screen).await,
+            Action::Export(args) => args.run(&mut session, screen).await,
             Action::Serve(args) => args.run(home, screen).await,
         }
     }
@@ -200,18 +196,46 @@ async fn start(
     Ok(ExitCode::SUCCESS)
 }
 
-async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
-    let LogReply::Checked(mut wrong) = ask(session, LogOrder::Check).await? else { return Err(mismatch()) };
-    let state = state(session, LogOrder::State).await?;
-    let mut heard = Vec::new();
-    if let Some(last) = &state.checkpoint {
-        let last = SignedCheckpoint::parse(last).map_err(|_| mismatch())?;
-        let tree = tree_of(session, state.size).await?;
-        let cosigners = Cosigners::new(home, &state)?;
-        let collected = cosigners.ask(&last, last.state().size, &tree, screen).await;
-        wrong.extend(collected.ahead.iter().cloned());
-        heard = collected.signed;
+async fn cosign(
+    session: &mut Session,
+    log: Option<VerifierKey>,
+    name: Option<String>,
+    copy: bool,
+    screen: &Screen,
+) -> Outcome {
+    let order = LogOrder::Cosign { log: log.as_ref().map(ToString::to_string), name, copy };
+    let LogReply::Cosigns { cosigner, node } = ask(session, order).await? else { return Err(mismatch()) };
+    #[derive(Serialize)]
+    struct Report {
+        log: Option<String>,
+        cosigner: String,
+        /// What `knack log start --cosigner` takes to ask this home's node.
+        at_node: String,
     }
+    let report =
+        Report { log: log.map(|log| log.name().to_owned()), at_node: format!("{cosigner}@{node}"), cosigner };
+    screen.show(&report, || {
+        data!("{}", report.cosigner);
+        let Some(log) = report.log.as_deref().map(shown) else {
+            screen.say(&format!("the owner of a log reaches your node with: --cosigner {}", report.at_node));
+            return screen.say("get the key of the log in return: `knack log cosign VKEY`");
+        };
+        screen.say(&format!("{log} is cosigned from now on, while `knack up` or `knack log serve` runs"));
+        if copy {
+            screen.say("its entries come with its next publication");
+        }
+    });
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
+    let LogReply::Checked { mut wrong, unrecorded } = ask(session, LogOrder::Check).await? else {
+        return Err(mismatch());
+    };
+    let state = state(session, LogOrder::State).await?;
+    let (last, entries) = (publish::signed(&state)?, Entries::own(session, state.size).await?);
+    let heard = Cosigners::new(home, &state)?.ask(&last, last.state().size, &entries.tree, screen).await;
+    wrong.extend(heard.ahead);
     #[derive(Serialize)]
     struct Report {
         log: String,
@@ -220,18 +244,31 @@ async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
         /// Cosigners who said now that they know of nothing newer.
         cosigners: Vec<String>,
         wrong: Vec<String>,
+        /// Entries that are no padding, and of which this home has no record.
+        unrecorded: usize,
     }
-    let report =
-        Report { log: state.key, entries: state.size, pending: state.pending, cosigners: heard, wrong };
+    let report = Report {
+        log: state.key,
+        entries: state.size,
+        pending: state.pending,
+        cosigners: heard.signed,
+        wrong,
+        unrecorded,
+    };
     screen.show(&report, || {
         data!("{}: {} entries, {} issued since", shown(&report.log), report.entries, report.pending);
         data!("cosigners that know of nothing newer: {}", report.cosigners.len());
+        if unrecorded > 0 {
+            data!(
+                "entries without a record: {unrecorded} (erased here, or made by another copy of this home)"
+            );
+        }
         report.wrong.iter().for_each(|wrong| data!("wrong: {wrong}"));
     });
     if report.wrong.is_empty() {
         return Ok(ExitCode::SUCCESS);
     }
-    screen.say("somebody else signs with the log's key, or this home is an old copy: put the latest in its place, or end the log with --after");
+    screen.say(LogState::BEHIND);
     Ok(ExitCode::from(Exit::Failed as u8))
 }
 
@@ -247,7 +284,7 @@ fn credential(file: &str) -> Result<Credential, Refusal> {
 
 async fn proofs(session: &mut Session, files: &[String], screen: &Screen) -> Outcome {
     let size = state(session, LogOrder::State).await?.size;
-    let tree = tree_of(session, size).await?;
+    let tree = Entries::own(session, size).await?.tree;
     let mut written = Vec::new();
     for file in files {
         let id = credential(file)?.id();

@@ -1,18 +1,18 @@
 //! `knack restore`.
 
 use std::{
-    io::{self, IsTerminal, Read},
+    io,
     path::{Path, PathBuf},
     process::ExitCode,
 };
 
-use knackmesh_protocol::{key::SecretKey, time::Timestamp};
+use knackmesh_protocol::time::Timestamp;
 use serde::Serialize;
 use tempfile::NamedTempFile;
 
 use super::{
     Outcome, Screen,
-    secret::{passphrase, typed},
+    secret::{passphrase, words},
 };
 use crate::{
     backup::{self, BackupError},
@@ -70,7 +70,7 @@ impl Args {
                 report?
             }
             None => {
-                home.init_with_root_key(&words()?)?;
+                home.init_with_root_key(&words("knack backup --recovery-words")?)?;
                 Report { home: place(home), did: did(home)?, made: None, credentials: 0, issued: 0 }
             }
         };
@@ -145,24 +145,4 @@ pub(super) fn adopt(home: &Home, plain: NamedTempFile) -> Result<(), Refusal> {
     plain.persist_noclobber(home.own()).map_err(|e| refused(e.error, "restore into an empty home"))?;
     home.init()?;
     Ok(())
-}
-
-/// The key that the words say, which are typed unseen or come on stdin.
-fn words() -> Result<SecretKey, Refusal> {
-    let text = match io::stdin().is_terminal() {
-        true => typed("the 24 words: ")?,
-        false => {
-            let mut text = String::new();
-            let read = io::stdin().take(4096).read_to_string(&mut text);
-            read.map_err(|e| Refusal::new(Exit::Usage, format!("stdin: {e}"), "write the 24 words to it"))?;
-            text
-        }
-    };
-    backup::root(&text).map_err(|e| {
-        Refusal::new(
-            Exit::Usage,
-            e.to_string(),
-            "write all 24, in their order, as `knack backup --recovery-words` printed them",
-        )
-    })
 }

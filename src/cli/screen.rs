@@ -188,6 +188,12 @@ pub fn print_checks(row: &ChecksRow) {
     if let Some(log) = &row.log {
         let style = if log.state == LogFound::Logged && !log.late { GOOD } else { BAD };
         data!("  {style}{log}{style:#}");
+        if log.stolen && log.state != LogFound::Disavowed {
+            data!(
+                "  {WEAK}note: the key of the log {} was stolen; no disavowal that counts for you covers this entry{WEAK:#}",
+                log.log
+            );
+        }
         if log.forked {
             data!(
                 "  {BAD}the log {} has shown two histories: somebody signs what others must not see{BAD:#}",

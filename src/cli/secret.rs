@@ -2,12 +2,14 @@
 
 use std::{
     fs::{self, File},
-    io::{BufRead, BufReader, Write},
+    io::{self, BufRead, BufReader, IsTerminal, Read, Write},
     path::Path,
 };
 
+use knackmesh_protocol::key::SecretKey;
+
 use crate::{
-    backup::PASSPHRASE_CHARACTERS_MIN as CHARACTERS_MIN,
+    backup::{self, PASSPHRASE_CHARACTERS_MIN as CHARACTERS_MIN},
     control::{Exit, Refusal},
     descriptors,
 };
@@ -57,5 +59,25 @@ pub(super) fn typed(prompt: &str) -> Result<String, Refusal> {
     asked().map_err(|_| {
         let hint = format!("name a file that has it with --passphrase-file, or set {VARIABLE}");
         Refusal::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
+    })
+}
+
+/// The key that the words say, which are typed unseen or come on stdin.
+pub(super) fn words(printed_by: &str) -> Result<SecretKey, Refusal> {
+    let text = match io::stdin().is_terminal() {
+        true => typed("the 24 words: ")?,
+        false => {
+            let mut text = String::new();
+            let read = io::stdin().take(4096).read_to_string(&mut text);
+            read.map_err(|e| Refusal::new(Exit::Usage, format!("stdin: {e}"), "write the 24 words to it"))?;
+            text
+        }
+    };
+    backup::root(&text).map_err(|e| {
+        Refusal::new(
+            Exit::Usage,
+            e.to_string(),
+            format!("write all 24, in their order, as `{printed_by}` printed them"),
+        )
     })
 }

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
         import::{self, Form, ImportError, Opened},
     },
     limits::{BAKED_BYTES_MAX, FETCH_STATUS_LIST_BYTES_MAX},
-    log::{Policy, Proof},
+    log::{Disavowal, Policy, Proof},
     text::shown,
 };
 
@@ -158,10 +158,26 @@ pub(super) fn policy(path: &Path) -> Result<Policy, Refusal> {
 
 /// Reads proofs that credentials are in logs: one, or several after each other.
 pub(super) fn proofs(path: &Path) -> Result<Vec<Proof>, Refusal> {
-    Proof::parse_all(&read(path)?).map_err(|e| {
+    Proof::parse_all(&signed_lines(path)?).map_err(|e| {
         let hint = "ask the issuer for the proof again: `knack log proof` writes it";
         Refusal::new(Exit::NotVerified, format!("{}: {e}", path.display()), hint)
     })
+}
+
+/// Reads what the owner of a log wrote after a theft.
+pub(super) fn disavowal(path: &Path) -> Result<Disavowal, Refusal> {
+    Disavowal::parse(&signed_lines(path)?).map_err(|e| {
+        Refusal::new(
+            Exit::Usage,
+            format!("{}: {e}", path.display()),
+            "name the file that `knack log disavow` wrote",
+        )
+    })
+}
+
+/// Reads a text of a log as it was signed, whatever mail or an editor did to the ends of its lines.
+pub(super) fn signed_lines(path: &Path) -> Result<String, Refusal> {
+    Ok(read(path)?.trim().lines().flat_map(|line| [line.trim_end(), "\n"]).collect())
 }
 
 /// Reads a file of at most the bound of what is read of any.

@@ -86,6 +86,10 @@ pub struct Args {
     #[arg(long, value_name = "FILE")]
     proof: Vec<PathBuf>,
 
+    /// What the owner of a log wrote after a theft, besides those that your node has heard of; may be repeated
+    #[arg(long, value_name = "FILE")]
+    disavowal: Vec<PathBuf>,
+
     /// Take credentials of this issuer, or of `all`, only with a proof that enough cosigners signed; may be repeated
     #[arg(long, value_name = "DID|all", requires = "cosigners", value_parser = logged)]
     logged: Vec<Wanted>,
@@ -127,7 +131,13 @@ impl Args {
         let named = |path: &PathBuf| Ok((path.display().to_string(), source::read(path)?));
         let status_lists = self.status_list.iter().map(named).collect::<Result<Vec<_>, Refusal>>()?;
         let nothing = Known::new();
-        let logs = self.logs()?;
+        let mut logs = self.logs()?;
+        if let Some(home) = home.filter(|_| !logs.proofs.is_empty())
+            && let Reply::Log(LogReply::Disavowals(known)) =
+                ask(home, Request::Log(LogOrder::Disavowals(logs.states()))).await?
+        {
+            logs.learn(&known);
+        }
         let examination = Examination {
             now,
             trust: &trust,
@@ -196,7 +206,9 @@ impl Args {
             (Wanted::Of(all), Wanted::Of(one)) => Wanted::Of([all, one.clone()].concat()),
             _ => Wanted::All,
         });
-        Ok(Logs { policy, proofs, wanted })
+        let disavowals =
+            self.disavowal.iter().map(|path| source::disavowal(path)).collect::<Result<_, _>>()?;
+        Ok(Logs { policy, proofs, disavowals, wanted })
     }
 }
 

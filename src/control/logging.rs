@@ -2,7 +2,15 @@
 
 use std::path::PathBuf;
 
-use knackmesh_protocol::id::Id;
+use knackmesh_protocol::{
+    id::{Id, NodeId},
+    limits::LOG_PAGE,
+    log::{
+        call::{Answer, Call},
+        copy::{Hashes, Piece},
+    },
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 /// What to do with logs.
@@ -88,12 +96,39 @@ pub enum LogOrder {
         log: Option<String>,
         /// What this home is called as a cosigner, if it is named here first.
         name: Option<String>,
+        /// Whether a copy of the log is kept, too.
+        #[serde(default)]
+        copy: bool,
     },
-    /// Cosign a state of a log.
-    Submit {
-        /// The request, as C2SP tlog-witness has it.
-        request: String,
+    /// Answer what another home asks.
+    Answer(Call),
+    /// Ask another node. Only a node that runs can.
+    Ask {
+        /// Whom.
+        node: NodeId,
+        /// Where it is, if that is known.
+        address: Option<String>,
+        /// What.
+        call: Call,
     },
+    /// The newest state of another's log of which the copy here has all entries.
+    Copied {
+        /// Its name and public key.
+        log: String,
+    },
+    /// Take over entries that the log has and this home lacks.
+    Recover {
+        /// The newest state that the log signed.
+        state: String,
+        /// Its next entries.
+        piece: Piece,
+    },
+    /// The last state that enough cosigners had signed at an instant.
+    CosignedBefore(Timestamp),
+    /// End the log by this disavowal, and tell it to other nodes.
+    Disavow(String),
+    /// The disavowals that are known of the logs that signed these states.
+    Disavowals(Vec<String>),
 }
 
 /// What an order came to.
@@ -109,8 +144,8 @@ pub enum LogReply {
     },
     /// To `State`, `Grow`, `Cosigned` and `Proven`.
     State(Box<LogState>),
-    /// To `Entries`: 64 hexadecimal digits each.
-    Entries(String),
+    /// To `Entries`.
+    Entries(Hashes<LOG_PAGE>),
     /// To `Openings`.
     Openings {
         /// In the order of their places.
@@ -130,26 +165,32 @@ pub enum LogReply {
         /// Whether the log has shown two histories, as far as is known here.
         forked: bool,
     },
-    /// To `Keep` and `Enter`.
+    /// To `Keep`, `Enter`, `Recover` and `Disavow`.
     Kept,
     /// To `Proofs`.
     Proofs(Vec<String>),
-    /// To `Check`: what is wrong, in words.
-    Checked(Vec<String>),
+    /// To `Check`.
+    Checked {
+        /// What is wrong, in words.
+        wrong: Vec<String>,
+        /// Entries that are neither padding nor of anything that is recorded here.
+        unrecorded: usize,
+    },
     /// To `Erase`: whether there was anything to erase.
     Erased(bool),
     /// To `Cosign`.
     Cosigns {
         /// This home's name and public key as a cosigner.
         cosigner: String,
+        /// Its node, which answers logs while it runs.
+        node: NodeId,
     },
-    /// To `Submit`.
-    Submitted {
-        /// The status of HTTP.
-        status: u16,
-        /// The body.
-        body: String,
-    },
+    /// To `Answer` and `Ask`.
+    Answered(Answer),
+    /// To `Copied` and `CosignedBefore`: a state with its signatures, if there is one.
+    Checkpoint(Option<String>),
+    /// To `Disavowals`.
+    Disavowals(Vec<String>),
 }
 
 /// How a log stands.
@@ -163,10 +204,16 @@ pub struct LogState {
     pub size: u64,
     /// How much was issued since.
     pub pending: u64,
-    /// The state that was signed last, with its signatures; null when there is none.
-    pub checkpoint: Option<String>,
+    /// The state that was signed last, with its signatures.
+    pub checkpoint: String,
     /// Up to which size holders have proofs.
     pub proven: u64,
+}
+
+impl LogState {
+    /// What to do with a home that may lack entries of its log.
+    pub const BEHIND: &str = "if this home is an old copy, put the latest in its place, or fetch what it lacks: `knack log recover`. \
+                              If the log's key was stolen: `knack log disavow`";
 }
 
 /// What opens an entry.

@@ -2,9 +2,13 @@
 
 use knackmesh_protocol::{
     credential::Credential,
-    id::Id,
     key::Did,
-    log::{Finding, Policy, Proof, SignedCheckpoint, Tree, VerifierKey, cosigning::Submission, tree},
+    log::{
+        Finding, Policy, Proof, SignedCheckpoint, Tree, VerifierKey,
+        call::{Answer, Call},
+        cosigning::Submission,
+        tree,
+    },
     skill::Level,
     time::Timestamp,
 };
@@ -40,8 +44,8 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     let failed = |what: &str| broken(&academy.name, what);
     let mut keys: Vec<(VerifierKey, Option<String>)> = Vec::new();
     for cosigner in cosigners {
-        let LogReply::Cosigns { cosigner: key } =
-            cosigner.log(LogOrder::Cosign { log: None, name: None }).await?
+        let LogReply::Cosigns { cosigner: key, .. } =
+            cosigner.log(LogOrder::Cosign { log: None, name: None, copy: false }).await?
         else {
             return Err(broken(&cosigner.name, "cosigns nothing"));
         };
@@ -65,27 +69,11 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     };
     let credential = Credential::parse(&text).map_err(|e| failed(&e.to_string()))?;
 
-    let state = academy.log_state(LogOrder::Grow).await?;
-    let signed = |state: &LogState| {
-        let checkpoint = state.checkpoint.as_deref().unwrap_or_default();
-        SignedCheckpoint::parse(checkpoint).map_err(|e| failed(&e.to_string()))
-    };
-    let request = Submission { old: 0, path: Vec::new(), checkpoint: signed(&state)? }.to_string();
-    let mut lines = String::new();
     for cosigner in cosigners {
-        cosigner.log(LogOrder::Cosign { log: Some(key.clone()), name: None }).await?;
-        match cosigner.log(LogOrder::Submit { request: request.clone() }).await? {
-            LogReply::Submitted { status: 200, body } => lines += &body,
-            _ => return Err(broken(&cosigner.name, "did not cosign")),
-        }
+        cosigner.log(LogOrder::Cosign { log: Some(key.clone()), name: None, copy: false }).await?;
     }
-    let checkpoint = signed(&academy.log_state(LogOrder::Cosigned { lines }).await?)?;
-    let LogReply::Entries(digits) = academy.log(LogOrder::Entries { from: 0 }).await? else {
-        return Err(failed("shows no entries"));
-    };
-    let entries =
-        digits.as_bytes().chunks(64).filter_map(|entry| std::str::from_utf8(entry).ok()?.parse::<Id>().ok());
-    let tree: Tree = entries.map(|entry| tree::leaf(&entry.0)).collect();
+    let (first, _) = cosigned(academy, cosigners, LogOrder::State, 0).await?;
+    let (checkpoint, tree) = cosigned(academy, cosigners, LogOrder::Grow, first.state().size).await?;
     let LogReply::Found { opening: Some(opening), .. } =
         academy.log(LogOrder::Find { credential: credential.id() }).await?
     else {
@@ -102,4 +90,31 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
         Finding::Logged { is_late: true, .. } => Ok(LogRow::new(&credential, &log, &found)),
         _ => Err(failed("was not found out")),
     }
+}
+
+/// The state of the academy's log after `order`, signed by all cosigners, who signed `old` entries last; and its tree.
+async fn cosigned(
+    academy: &Actor,
+    cosigners: &[Actor],
+    order: LogOrder,
+    old: u64,
+) -> Result<(SignedCheckpoint, Tree), Refusal> {
+    let failed = |what: &str| broken(&academy.name, what);
+    let signed =
+        |state: LogState| SignedCheckpoint::parse(&state.checkpoint).map_err(|e| failed(&e.to_string()));
+    let checkpoint = signed(academy.log_state(order).await?)?;
+    let LogReply::Entries(entries) = academy.log(LogOrder::Entries { from: 0 }).await? else {
+        return Err(failed("shows no entries"));
+    };
+    let tree: Tree = entries.0.iter().map(|entry| tree::leaf(entry)).collect();
+    let path = tree.consistency(old, tree.size()).ok_or_else(|| failed("lost an entry"))?;
+    let call = Call::Cosign(Submission { old, path, checkpoint }.to_string());
+    let mut lines = String::new();
+    for cosigner in cosigners {
+        match cosigner.log(LogOrder::Answer(call.clone())).await? {
+            LogReply::Answered(Answer::Said { status: 200, body }) => lines += &body,
+            _ => return Err(broken(&cosigner.name, "did not cosign")),
+        }
+    }
+    Ok((signed(academy.log_state(LogOrder::Cosigned { lines }).await?)?, tree))
 }

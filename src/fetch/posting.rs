@@ -3,30 +3,22 @@
 
 use std::{io::Read, time::Instant};
 
-use knackmesh_protocol::limits::LOG_NOTE_BYTES_MAX;
+use knackmesh_protocol::limits::MESSAGE_BYTES_MAX;
 use ureq::http::Uri;
 
 use super::{FetchError, Fetcher, blocking, client::Client, error, url};
 
 impl Fetcher {
-    /// Sends `body` to `url`; gives the status and the text that are answered.
+    /// Sends `body` to `url`; gives the status and the body that are answered.
     ///
     /// # Errors
     /// As [`Fetcher::get`], but that no status is one.
-    pub async fn post(&self, url: &str, body: String) -> Result<(u16, String), FetchError> {
-        self.post_with(url, vec![("content-type", "text/plain; charset=utf-8".to_owned())], body).await
-    }
-
-    /// The same with headers of one's own.
-    ///
-    /// # Errors
-    /// As [`Fetcher::post`].
-    pub async fn post_with(
+    pub async fn post(
         &self,
         url: &str,
         headers: Vec<(&'static str, String)>,
-        body: String,
-    ) -> Result<(u16, String), FetchError> {
+        body: Vec<u8>,
+    ) -> Result<(u16, Vec<u8>), FetchError> {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
         if self.shared.offline {
@@ -50,8 +42,8 @@ impl Client {
         &self,
         url: &Uri,
         headers: &[(&'static str, String)],
-        body: &str,
-    ) -> Result<(u16, String), FetchError> {
+        body: &[u8],
+    ) -> Result<(u16, Vec<u8>), FetchError> {
         let end = Instant::now() + self.timeout;
         let response = self.trying(|agent| {
             let left = end.saturating_duration_since(Instant::now());
@@ -61,9 +53,9 @@ impl Client {
         });
         let response = response.map_err(|e| self.failure(url, e))?;
         let status = response.status().as_u16();
-        let mut text = String::new();
-        let mut answer = response.into_body().into_reader().take(LOG_NOTE_BYTES_MAX as u64);
-        answer.read_to_string(&mut text).map_err(|e| self.failure(url, e.into()))?;
-        Ok((status, text))
+        let mut bytes = Vec::new();
+        let mut answer = response.into_body().into_reader().take(MESSAGE_BYTES_MAX as u64);
+        answer.read_to_end(&mut bytes).map_err(|e| self.failure(url, e.into()))?;
+        Ok((status, bytes))
     }
 }

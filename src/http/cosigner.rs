@@ -1,4 +1,4 @@
-//! A cosigner over HTTP (C2SP tlog-witness): `POST /add-checkpoint`, and nothing else.
+//! A cosigner over HTTP: `POST /add-checkpoint` as C2SP tlog-witness has it, and the other calls of a log beside it.
 
 use std::{
     io,
@@ -8,12 +8,17 @@ use std::{
 
 use axum::{
     Router,
+    body::Bytes,
     extract::{DefaultBodyLimit, State},
     http::{StatusCode, header},
     response::{IntoResponse, Response},
     routing::post,
 };
-use knackmesh_protocol::limits::{API_TIMEOUT_MS, LOG_SUBMISSION_BYTES_MAX};
+use knackmesh_protocol::{
+    limits::{API_TIMEOUT_MS, LOG_SUBMISSION_BYTES_MAX, MESSAGE_BYTES_MAX},
+    log::call::{Answer, CALL_PATH, COSIGN_PATH, Call},
+    wire,
+};
 
 use super::{Keeper, listener::Serving};
 use crate::control::{LogOrder, LogReply, Reply, Request};
@@ -34,8 +39,8 @@ pub fn start(listen: SocketAddr, keeper: Keeper) -> io::Result<Server> {
     let listener = TcpListener::bind(listen)?;
     let address = listener.local_addr()?;
     let router = Router::new()
-        .route("/add-checkpoint", post(add_checkpoint))
-        .layer(DefaultBodyLimit::max(LOG_SUBMISSION_BYTES_MAX))
+        .route(COSIGN_PATH, post(add_checkpoint).layer(DefaultBodyLimit::max(LOG_SUBMISSION_BYTES_MAX)))
+        .route(CALL_PATH, post(call).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
         .with_state(keeper);
     Ok(Server { address, serving: Serving::new(listener, None, router) })
 }
@@ -50,14 +55,25 @@ impl Server {
     }
 }
 
+async fn answer(keeper: &Keeper, call: Call) -> Answer {
+    let order = Request::Log(LogOrder::Answer(call));
+    match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), keeper.ask(order)).await {
+        Ok(Ok(Reply::Log(LogReply::Answered(answer)))) => answer,
+        _ => Answer::unavailable(),
+    }
+}
+
+async fn call(State(keeper): State<Keeper>, body: Bytes) -> Response {
+    let Ok(call) = wire::decode(&body, MESSAGE_BYTES_MAX) else {
+        return (StatusCode::BAD_REQUEST, "it is no call of a log\n").into_response();
+    };
+    ([(header::CONTENT_TYPE, "application/cbor")], wire::encode(&answer(&keeper, call).await)).into_response()
+}
+
 async fn add_checkpoint(State(keeper): State<Keeper>, request: String) -> Response {
-    let order = Request::Log(LogOrder::Submit { request });
-    let (status, body) =
-        match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), keeper.ask(order)).await {
-            Ok(Ok(Reply::Log(LogReply::Submitted { status, body }))) => (status, body),
-            // Why this home cannot sign is not for others to read.
-            _ => (503, "the cosigner cannot sign now\n".to_owned()),
-        };
+    let Answer::Said { status, body } = answer(&keeper, Call::Cosign(request)).await else {
+        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
+    };
     let status = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let kind = match status {
         StatusCode::CONFLICT => "text/x.tlog.size",

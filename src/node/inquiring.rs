@@ -29,7 +29,7 @@ use crate::{
         Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow,
         PresentedReport, Promises, Refusal, Reply, RulesReport, ShowableRow,
     },
-    report::{ChecksRow, SkillRow},
+    report::{ChecksRow, LogRow, SkillRow},
     store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
 };
 
@@ -311,9 +311,12 @@ impl OpenHome {
         Ok(Some(match disclosure.verify(&thread.inquiry, summary.body(), &verifier) {
             Ok(proven) => {
                 let proofs = disclosure.log_proofs.iter().take(LOG_PROOFS_MAX);
-                let logs = Logs::of(proofs.filter_map(|proof| Proof::parse(proof).ok()).collect());
+                let mut logs = Logs::of(proofs.filter_map(|proof| Proof::parse(proof).ok()).collect());
+                logs.learn(&self.disavowals_of(&logs.states())?);
+                let is_forked =
+                    |c: &Credential| c.log().is_some_and(|log| matches!(self.is_forked(&log), Ok(true)));
                 let row = |(c, checks): &(Credential, Checks)| ChecksRow {
-                    log: logs.find(c, now()),
+                    log: logs.find(c, now()).map(|row| LogRow { forked: is_forked(c), ..row }),
                     ..ChecksRow::new(c, checks, Shown::Presentation)
                 };
                 let checks: Vec<ChecksRow> = proven.credentials.iter().map(row).collect();

@@ -77,6 +77,9 @@ impl OpenHome {
         if changed {
             let mark = order.set.then(|| Mark { at: now(), reason: order.reason });
             issued.set_mark(&order.purpose, place, mark.as_ref())?;
+            if order.purpose == Purpose::Revocation {
+                self.enter_revocation(&record.id)?;
+            }
             self.store.flush()?;
         }
         let row = self.row(record)?;

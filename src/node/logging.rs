@@ -1,8 +1,12 @@
-//! A home that keeps a log of what it issues, and cosigns those of others.
+//! A home that keeps a log of what it issues.
 //!
 //! A log that signs two histories is worth nothing any more, and an old copy of a home would sign a second one. So nothing is signed
 //! but what continues both the state in `log/head`, which no backup has and which is written before a state leaves, and the state that
 //! a quorum of cosigners said to be the newest within the last hour.
+
+mod checking;
+mod cosigning;
+mod recovering;
 
 use std::fs;
 
@@ -12,11 +16,8 @@ use knackmesh_protocol::{
     limits::{LOG_HEARD_MS, LOG_PADDING, LOG_PAGE},
     log::{
         self, Checkpoint, Frontier, Hash, LogError, Policy, SignedCheckpoint, Signer, VerifierKey,
-        cosigning::{NotCosigned, Submission},
-        rumour::Rumour,
-        tree,
+        copy::Hashes, tree,
     },
-    text::shown,
     wire,
 };
 
@@ -25,13 +26,12 @@ use crate::{
     backup,
     control::{Exit, LogOrder, LogReply, LogState, OpeningRow, Refusal, Reply},
     home::{HomeError, private_dir, write_new},
-    store::{Cosigned, Opening, OwnLog, Placed},
+    store::{Opening, OwnLog, Placed},
 };
 
 /// Files in the folder of the log.
 const KEY: &str = "key";
 const HEAD: &str = "head";
-const COSIGNER: &str = "cosigner";
 
 type Logged<T> = Result<T, Refusal>;
 
@@ -42,7 +42,7 @@ impl OpenHome {
             LogOrder::State => self.log_state(),
             LogOrder::Entries { from } => {
                 let entries = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
-                Ok(LogReply::Entries(entries.iter().map(|placed| wire::hex(&placed.entry)).collect()))
+                Ok(LogReply::Entries(Hashes(entries.iter().map(|placed| placed.entry).collect())))
             }
             LogOrder::Grow => self.grow(),
             LogOrder::Cosigned { lines } => self.take_cosignatures(&lines),
@@ -63,20 +63,31 @@ impl OpenHome {
             }
             LogOrder::Seen { log, state } => Ok(LogReply::Seen { forked: self.seen(&log, &state)? }),
             LogOrder::Enter { credential, file } => {
-                self.enter(credential, Some(&file))?;
+                self.append(credential, Some(&file), false)?;
                 Ok(LogReply::Kept)
             }
             LogOrder::Check => self.check_log(),
             LogOrder::Erase { credential, id } => {
                 let erased = self.store.log.erase(&credential)? | self.store.issued.forget(&id)?;
+                self.store.log.erase(&log::revocation(&id))?;
+                self.store.flush_erased()?;
                 Ok(LogReply::Erased(erased))
             }
-            LogOrder::Cosign { log, name } => {
-                let cosigner = self.cosigner(name.as_deref())?.key().to_string();
-                log.map_or(Ok(()), |log| self.cosign_from_now(&log))?;
-                Ok(LogReply::Cosigns { cosigner })
+            LogOrder::Cosign { log, name, copy } => {
+                self.cosign_from_now(log.as_deref(), name.as_deref(), copy)
             }
-            LogOrder::Submit { request } => self.submitted(&request),
+            LogOrder::Answer(call) => self.answer_call(call).map(LogReply::Answered),
+            // A node that runs has taken this order for itself.
+            LogOrder::Ask { .. } => {
+                Err(Refusal::new(Exit::Network, "no node runs for this home", "start one: `knack up`"))
+            }
+            LogOrder::Copied { log } => {
+                Ok(LogReply::Checkpoint(self.store.log.copied(&log)?.and_then(|copy| copy.state)))
+            }
+            LogOrder::Recover { state, piece } => self.recover(&state, &piece),
+            LogOrder::CosignedBefore(at) => self.cosigned_before(at).map(LogReply::Checkpoint),
+            LogOrder::Disavow(disavowal) => self.disavow(&disavowal),
+            LogOrder::Disavowals(states) => Ok(LogReply::Disavowals(self.disavowals_of(&states)?)),
         };
         reply.map(Reply::Log)
     }
@@ -93,13 +104,30 @@ impl OpenHome {
 
     /// The name and the key of the log that credentials name, if the home keeps one.
     pub(super) fn named_log(&self) -> Logged<Option<VerifierKey>> {
-        self.store.log.own()?.map(|own| own.key.parse().map_err(damaged)).transpose()
+        self.store
+            .log
+            .own()?
+            .filter(|own| !own.is_disavowed)
+            .map(|own| own.key.parse().map_err(damaged))
+            .transpose()
     }
 
     /// Adds what was issued to the log, if the home keeps one. The caller makes it durable, with its record.
     pub(super) fn enter(&self, credential: Id, file: Option<&str>) -> Logged<()> {
-        if let Some(own) = self.store.log.own()? {
-            let opening = Opening { salt: random()?, credential, file: file.map(str::to_owned) };
+        self.store.log.own()?.as_ref().map_or(Ok(()), goes_on)?;
+        self.append(credential, file, false)
+    }
+
+    /// The same of the revocation of the credential with this `id`.
+    pub(super) fn enter_revocation(&self, id: &str) -> Logged<()> {
+        self.append(log::revocation(id), None, true)
+    }
+
+    /// A log that was disavowed takes nothing, and keeps nobody from revoking.
+    fn append(&self, credential: Id, file: Option<&str>, is_revocation: bool) -> Logged<()> {
+        if let Some(own) = self.store.log.own()?.filter(|own| !own.is_disavowed) {
+            let opening =
+                Opening { salt: random()?, credential, file: file.map(str::to_owned), is_revocation };
             self.store.log.append(own.number, &opening)?;
         }
         Ok(())
@@ -146,25 +174,20 @@ impl OpenHome {
             frontier: frontier.hashes().iter().copied().map(Id).collect(),
             proven: 1,
             heard: None,
+            is_disavowed: false,
         };
         self.store.log.place(own.number, 0, &[Placed { entry: first, opening: None }])?;
         self.store.log.set_own(&own)?;
         private_dir(&self.home.log())?;
         write_new(&self.home.log().join(KEY), wire::hex(&secret.seed()).as_bytes())?;
-        // That of an earlier log says nothing of this one.
-        match fs::remove_file(self.home.log().join(HEAD)) {
-            Err(e) if e.kind() != std::io::ErrorKind::NotFound => {
-                return Err(HomeError::Io(self.home.log().join(HEAD), e).into());
-            }
-            _ => {}
-        }
+        write_new(&self.home.log().join(HEAD), self.last_state(&own)?.to_string().as_bytes())?;
         Ok(LogReply::Started { key: own.key, recovery_words: backup::words(&recovery) })
     }
 
     fn log_state(&self) -> Logged<LogReply> {
         let own = self.own_log()?;
         let (pending, checkpoint) =
-            (self.store.log.pending_count(own.number)?, self.store.log.state(own.number)?);
+            (self.store.log.pending_count(own.number)?, self.last_state(&own)?.to_string());
         let OwnLog { key, policy, size, proven, .. } = own;
         Ok(LogReply::State(Box::new(LogState { key, policy, size, pending, checkpoint, proven })))
     }
@@ -172,15 +195,15 @@ impl OpenHome {
     /// Gives what is pending its places, with as much padding as hides how much it is, and signs the new state.
     fn grow(&mut self) -> Logged<LogReply> {
         let mut own = self.own_log()?;
+        goes_on(&own)?;
         let signer = self.log_signer(&own)?;
         let last = self.last_state(&own)?;
         self.check_head(&own, &signer)?;
-        self.check_heard(&own, last.as_ref())?;
-        let hashes = own.frontier.iter().map(|hash| hash.0).collect();
-        let mut frontier = Frontier::new(own.size, hashes).ok_or_else(|| damaged("its frontier"))?;
+        check_heard(&own)?;
+        let mut frontier = frontier_of(&own)?;
         let pending = self.store.log.pending(own.number)?;
         // What a killed process gave places to is signed first.
-        let is_signed = last.as_ref().is_none_or(|last| last.state().size == own.size);
+        let is_signed = last.state().size == own.size;
         if is_signed || !pending.is_empty() {
             let mut placed: Vec<Placed> = pending
                 .into_iter()
@@ -210,14 +233,19 @@ impl OpenHome {
         self.log_state()
     }
 
+    /// The newest state that the log is known to have signed; nothing in a home that comes from a backup.
+    fn head(&self) -> Logged<Option<SignedCheckpoint>> {
+        let path = self.home.log().join(HEAD);
+        match fs::read_to_string(&path) {
+            Ok(head) => SignedCheckpoint::parse(&head).map(Some).map_err(damaged),
+            Err(e) if e.kind() == std::io::ErrorKind::NotFound => Ok(None),
+            Err(e) => Err(HomeError::Io(path, e).into()),
+        }
+    }
+
     /// Refuses where `log/head` says that this log signed what this home does not have: the home is an old copy.
     fn check_head(&self, own: &OwnLog, signer: &Signer) -> Logged<()> {
-        let path = self.home.log().join(HEAD);
-        let head = match fs::read_to_string(&path) {
-            Ok(head) => SignedCheckpoint::parse(&head).map_err(damaged)?,
-            Err(e) if e.kind() == std::io::ErrorKind::NotFound => return self.check_restored(own),
-            Err(e) => return Err(HomeError::Io(path, e).into()),
-        };
+        let Some(head) = self.head()? else { return self.check_restored(own) };
         head.check(signer.key()).map_err(damaged)?;
         let Checkpoint { size, root, .. } = head.state();
         if *size > own.size || self.root_of(own, *size)? != *root {
@@ -225,44 +253,28 @@ impl OpenHome {
                 "the log {} signed a state of {size} entries that this home does not have: it is an old copy, and would begin a second history",
                 signer.key().name()
             );
-            return Err(Refusal::new(Exit::Refused, message, SUCCESSOR));
+            return Err(Refusal::new(Exit::Refused, message, LogState::BEHIND));
         }
         Ok(())
     }
 
-    /// Refuses where a home without `log/head` has signed before, for then it comes from a backup, and nobody cosigns who could say what it
-    /// signed since.
+    /// Refuses where a home without `log/head` comes from a backup, and nobody cosigns who could say what it signed since.
     fn check_restored(&self, own: &OwnLog) -> Logged<()> {
-        let is_signed = self.store.log.state(own.number)?.is_some();
+        let is_restored = self.store.restored()?.is_some() || self.last_state(own)?.state().size > 1;
         let has_cosigners = policy_of(own)?.cosigners().next().is_some();
-        if !is_signed || has_cosigners {
+        if !is_restored || has_cosigners {
             return Ok(());
         }
         let name = log_name(own);
         let message =
             format!("this home was restored, and nobody cosigns {name} who could say what it signed since");
-        Err(Refusal::new(Exit::Refused, message, SUCCESSOR))
-    }
-
-    /// Refuses unless a quorum of cosigners said lately that the last state is the newest that they know of.
-    fn check_heard(&self, own: &OwnLog, last: Option<&SignedCheckpoint>) -> Logged<()> {
-        let policy = policy_of(own)?;
-        if last.is_none() || policy.cosigners().next().is_none() {
-            return Ok(());
-        }
-        let heard = match &own.heard {
-            Some(heard) => SignedCheckpoint::parse(heard).map_err(damaged)?.note,
-            None => return Err(too_few(0, policy.cosigners().count())),
-        };
-        let heard = policy.judge_since(&heard, now().minus_ms(LOG_HEARD_MS), now());
-        if heard.is_enough { Ok(()) } else { Err(too_few(heard.cosigners, heard.of)) }
+        Err(Refusal::new(Exit::Refused, message, LogState::BEHIND))
     }
 
     /// The root that the log had with `size` entries, from the entries themselves.
     fn root_of(&self, own: &OwnLog, size: u64) -> Logged<Hash> {
         if size == own.size {
-            let hashes = own.frontier.iter().map(|hash| hash.0).collect();
-            return Ok(Frontier::new(size, hashes).ok_or_else(|| damaged("its frontier"))?.root());
+            return Ok(frontier_of(own)?.root());
         }
         let mut frontier = Frontier::default();
         while frontier.size() < size {
@@ -276,15 +288,20 @@ impl OpenHome {
         Ok(frontier.root())
     }
 
-    fn last_state(&self, own: &OwnLog) -> Logged<Option<SignedCheckpoint>> {
-        let state = self.store.log.state(own.number)?;
-        state.map(|state| SignedCheckpoint::parse(&state).map_err(damaged)).transpose()
+    /// The state that was signed last. A new log has that of its first entry, with which every history begins: so cosigners can be asked
+    /// before anything is signed that could contradict them.
+    fn last_state(&self, own: &OwnLog) -> Logged<SignedCheckpoint> {
+        if let Some(state) = self.store.log.state(own.number)? {
+            return SignedCheckpoint::parse(&state).map_err(damaged);
+        }
+        let first = Checkpoint { origin: log_name(own), size: 1, root: self.root_of(own, 1)? };
+        Ok(SignedCheckpoint::sign(first, &self.log_signer(own)?))
     }
 
     /// Keeps what each cosigner said first, by which the state is dated, and what those said who answered now, by which the log goes on.
     fn take_cosignatures(&mut self, lines: &str) -> Logged<LogReply> {
         let own = self.own_log()?;
-        let Some(mut last) = self.last_state(&own)? else { return self.log_state() };
+        let mut last = self.last_state(&own)?;
         let log: VerifierKey = own.key.parse().map_err(damaged)?;
         let (mut new, mut heard) = (last.note.only(&log), last.note.only(&log));
         new.add(lines).map_err(|e| usage(&e))?;
@@ -322,47 +339,11 @@ impl OpenHome {
         let page = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
         let next = (page.len() == LOG_PAGE).then_some(from + LOG_PAGE as u64);
         let row = |(entry, placed): (u64, Placed)| {
-            let Opening { salt, credential, file } = placed.opening?;
+            let Opening { salt, credential, file, .. } =
+                placed.opening.filter(|opening| !opening.is_revocation)?;
             Some(OpeningRow { entry, salt: Id(salt), credential, file: file.map(Into::into) })
         };
         Ok(LogReply::Openings { openings: (from..).zip(page).filter_map(row).collect(), next })
-    }
-
-    /// Whether the entries are those that were signed, and of what is kept with them.
-    fn check_log(&self) -> Logged<LogReply> {
-        let own = self.own_log()?;
-        let signer = self.log_signer(&own)?;
-        let mut wrong = Vec::new();
-        if let Err(refusal) = self.check_head(&own, &signer) {
-            wrong.push(refusal.message);
-        }
-        if let Some(last) = self.last_state(&own)?
-            && self.root_of(&own, last.state().size)? != last.state().root
-        {
-            wrong.push("the entries are not those of the state that was signed last".to_owned());
-        }
-        let mut frontier = Frontier::default();
-        while frontier.size() < own.size {
-            let page = self.store.log.entries(own.number, frontier.size(), LOG_PAGE)?;
-            if page.is_empty() {
-                wrong.push(format!("the entry {} is missing", frontier.size()));
-                break;
-            }
-            for Placed { entry, opening } in &page {
-                if opening.as_ref().is_some_and(|o| log::entry(&o.salt, o.credential) != *entry) {
-                    wrong.push(format!(
-                        "the entry {} is not of the credential that is kept with it",
-                        frontier.size()
-                    ));
-                }
-                frontier.push(tree::leaf(entry));
-            }
-        }
-        let hashes: Vec<Id> = frontier.hashes().iter().copied().map(Id).collect();
-        if wrong.is_empty() && hashes != own.frontier {
-            wrong.push("the entries are not those that were given their places".to_owned());
-        }
-        Ok(LogReply::Checked(wrong))
     }
 
     fn log_signer(&self, own: &OwnLog) -> Logged<Signer> {
@@ -373,100 +354,34 @@ impl OpenHome {
         }
         Ok(signer)
     }
-
-    fn cosign_from_now(&mut self, log: &str) -> Logged<()> {
-        let log: VerifierKey = log.parse().map_err(|e| usage(&e))?;
-        if log.is_cosigner() {
-            return Err(usage(&LogError::Malformed("it is the key of a cosigner, and not of a log")));
-        }
-        let known = self.store.log.cosigned(log.name())?;
-        if known.as_ref().is_some_and(|known| known.key != log.to_string()) {
-            let message = format!("another log called {} is cosigned here", shown(log.name()));
-            return Err(Refusal::new(Exit::Refused, message, "ask its owner which key is the right one"));
-        }
-        if known.is_none() {
-            self.store.log.set_cosigned(log.name(), &Cosigned { key: log.to_string(), state: None })?;
-        }
-        Ok(())
-    }
-
-    /// This home as a cosigner: its name and its key are made when it first cosigns, and are in no backup. One that was restored has
-    /// forgotten what it signed, and needs another key.
-    fn cosigner(&self, name: Option<&str>) -> Logged<Signer> {
-        let path = self.home.log().join(COSIGNER);
-        match fs::read_to_string(&path) {
-            Ok(kept) => {
-                let (digits, kept) =
-                    kept.trim().split_once(' ').ok_or_else(|| damaged("its key as a cosigner"))?;
-                if name.is_some_and(|name| name != kept) {
-                    let message = format!("this home cosigns as {kept} already");
-                    return Err(Refusal::new(Exit::Refused, message, "leave --name out"));
-                }
-                let seed: Id = digits.parse().map_err(damaged)?;
-                Signer::cosigner(kept, SecretKey::from_seed(seed.0)).map_err(damaged)
-            }
-            Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
-                let secret = SecretKey::from_seed(random()?);
-                let own = format!("knackmesh/{}", secret.public().multibase());
-                let signer = Signer::cosigner(name.unwrap_or(&own), secret.clone()).map_err(|e| usage(&e))?;
-                private_dir(&self.home.log())?;
-                let kept = format!("{} {}\n", wire::hex(&secret.seed()), signer.key().name());
-                write_new(&path, kept.as_bytes())?;
-                Ok(signer)
-            }
-            Err(e) => Err(HomeError::Io(path, e).into()),
-        }
-    }
-
-    fn submitted(&mut self, request: &str) -> Logged<LogReply> {
-        Ok(match self.cosign(request)? {
-            Ok(line) => LogReply::Submitted { status: 200, body: line },
-            Err(NotCosigned::OtherSize(size)) => {
-                LogReply::Submitted { status: 409, body: format!("{size}\n") }
-            }
-            Err(e) => LogReply::Submitted { status: e.status(), body: format!("{e}\n") },
-        })
-    }
-
-    /// Signs the state of a log that this home cosigns. The whole signed state is on the disk before.
-    fn cosign(&mut self, request: &str) -> Logged<Result<String, NotCosigned>> {
-        let submission = match Submission::parse(request) {
-            Ok(submission) => submission,
-            Err(e) => return Ok(Err(e)),
-        };
-        let name = submission.checkpoint.state().origin.clone();
-        let Some(known) = self.store.log.cosigned(&name)? else {
-            return Ok(Err(NotCosigned::UnknownLog(shown(&name))));
-        };
-        let log: VerifierKey = known.key.parse().map_err(damaged)?;
-        if self.is_forked(&log)? {
-            return Ok(Err(NotCosigned::Inconsistent));
-        }
-        let last = known.state.map(|state| SignedCheckpoint::parse(&state).map_err(damaged)).transpose()?;
-        if let Err(e) = submission.judge(&log, last.as_ref().map(SignedCheckpoint::state)) {
-            if !matches!(e, NotCosigned::Unsigned(_)) {
-                // Two states of one size tell of two histories.
-                for state in last.iter().chain([&submission.checkpoint]) {
-                    self.compare(&Rumour::of_state(&log, state))?;
-                }
-            }
-            return Ok(Err(e));
-        }
-        let cosigner = self.cosigner(None)?;
-        let mut state = submission.checkpoint;
-        state.note = state.note.only(&log);
-        if self.compare(&Rumour::of_state(&log, &state))?.is_some() {
-            return Ok(Err(NotCosigned::Inconsistent));
-        }
-        self.store.log.set_cosigned(&name, &Cosigned { key: known.key, state: Some(state.to_string()) })?;
-        self.store.flush()?;
-        Ok(Ok(state.cosign(&cosigner, now())))
-    }
 }
 
-/// What to do where a log cannot go on.
-const SUCCESSOR: &str = "put the latest home in its place, or end this log and begin another: `knack log start NAME --after`. Proofs that were given \
-                         out stay good";
+/// Refuses unless a quorum of cosigners said lately that the last state is the newest that they know of.
+fn check_heard(own: &OwnLog) -> Logged<()> {
+    let policy = policy_of(own)?;
+    if policy.cosigners().next().is_none() {
+        return Ok(());
+    }
+    let heard = match &own.heard {
+        Some(heard) => SignedCheckpoint::parse(heard).map_err(damaged)?.note,
+        None => return Err(too_few(0, policy.cosigners().count())),
+    };
+    let heard = policy.judge_since(&heard, now().minus_ms(LOG_HEARD_MS), now());
+    if heard.is_enough { Ok(()) } else { Err(too_few(heard.cosigners, heard.of)) }
+}
+
+fn goes_on(own: &OwnLog) -> Logged<()> {
+    if !own.is_disavowed {
+        return Ok(());
+    }
+    let message = format!("the log {} was disavowed, and takes no more entries", log_name(own));
+    Err(Refusal::new(Exit::Refused, message, "begin another: `knack log start NAME --after`"))
+}
+
+fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
+    Frontier::new(own.size, own.frontier.iter().map(|hash| hash.0).collect())
+        .ok_or_else(|| damaged("its frontier"))
+}
 
 fn too_few(heard: usize, of: usize) -> Refusal {
     let message = format!(

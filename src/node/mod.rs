@@ -3,9 +3,11 @@
 //! The peer decides; this module acts, in the order in which the peer said. A reply leaves only after the store was
 //! flushed. When the disk refuses, the node stops with an error rather than confirm what it cannot keep.
 
+mod calls;
 mod consenting;
 mod contracts;
 mod drafting;
+mod events;
 mod growing;
 mod histories;
 mod importing;
@@ -55,6 +57,15 @@ use tokio::{
 };
 use tracing::{debug, info, warn};
 
+use self::{
+    calls::Calls,
+    obtaining::{Obtaining, Refresh},
+    open_home::OpenHome,
+    post::Post,
+    service::Wait,
+    shelf::Shelf,
+    teams::Rounds,
+};
 pub use self::{
     drafting::resolve as skill_named,
     issuing::{id_of, random_number, signer},
@@ -62,14 +73,6 @@ pub use self::{
     service::read_query,
     shelf::ShelfError,
     witness::Witness,
-};
-use self::{
-    obtaining::{Obtaining, Refresh},
-    open_home::OpenHome,
-    post::Post,
-    service::Wait,
-    shelf::Shelf,
-    teams::Rounds,
 };
 use crate::{
     control::{self, Errand, Exit, Handle, Refusal, Request},
@@ -158,6 +161,8 @@ pub struct Node {
     post: Post,
     /// With whom contracts of teams are compared.
     rounds: Rounds,
+    /// What cosigners were asked.
+    calls: Calls,
     /// How many inquiries have news for the owner.
     news: watch::Sender<usize>,
     summaries: watch::Sender<usize>,
@@ -260,6 +265,7 @@ impl Node {
             own_refused: None,
             post: Post::default(),
             rounds: Rounds::default(),
+            calls: Calls::default(),
             news: watch::Sender::new(0),
             summaries: watch::Sender::new(0),
             trial: Trial::default(),
@@ -453,68 +459,6 @@ impl Node {
         result.and(kept)
     }
 
-    /// What the network tells, as an input.
-    async fn event(&mut self, event: network::Event) {
-        let input = match event {
-            network::Event::Listening { address } => {
-                info!(%address, "listening");
-                return;
-            }
-            // Dealt with before.
-            network::Event::NoticesAsked { .. } | network::Event::NoticesAnswered { .. } => return,
-            network::Event::Connected { peer } => {
-                self.tell_of_logs();
-                self.post.hurry(&peer);
-                self.rounds.hurry(&peer);
-                Input::Connected(peer)
-            }
-            network::Event::Disconnected { peer } => Input::Disconnected(peer),
-            network::Event::Gossip { message, topic, bytes, .. } if topic == rumour::TOPIC => {
-                let verdict = self.hear(&bytes);
-                if let Err(error) = self.send(network::Command::GossipVerdict { message, verdict }).await {
-                    debug!(%error, "not judged");
-                }
-                return;
-            }
-            network::Event::Gossip { message, from, topic, bytes } => {
-                let id = GossipId(self.next_gossip);
-                self.next_gossip += 1;
-                self.gossip.insert(id, message);
-                Input::Gossip { message: id, from, topic, bytes }
-            }
-            network::Event::Request { from, reply, bytes } => {
-                let channel = ChannelId(self.next_channel);
-                self.next_channel += 1;
-                self.channels.insert(channel, reply);
-                Input::Request { from, channel, bytes }
-            }
-            network::Event::Response { token, result } if Post::is_parcel(token) => {
-                self.delivered(token, result);
-                self.tell_news();
-                return;
-            }
-            network::Event::Response { token, result } if Rounds::is_round(token) => {
-                return self.conferred(token, result);
-            }
-            network::Event::Response { token, result } => {
-                let result = result.map_err(|failure| match failure {
-                    network::RequestFailure::Timeout => Failure::Timeout,
-                    _ => Failure::Unreachable,
-                });
-                Input::Response { request: RequestId(token), result }
-            }
-            network::Event::RecordOffered { from: _, key, value } => Input::RecordOffered { key, value },
-            network::Event::Closest { token, nodes, place } => {
-                Input::Closest { look_up: LookUpId(token), nodes, place }
-            }
-            network::Event::RecordFound { token, values, effort: _ } => {
-                self.record_found(token, &values);
-                return;
-            }
-        };
-        self.inputs.push_back(input);
-    }
-
     /// Hands every input to the peer and carries out every output.
     async fn settle(&mut self) -> Result<(), NodeError> {
         self.own.trust.refresh();
@@ -605,6 +549,12 @@ impl Node {
                         self.send(network::Command::Respond { to, bytes }).await?;
                     }
                 }
+                Output::AnswerLog { channel, call } => {
+                    if let Some(to) = self.channels.remove(&channel) {
+                        let bytes = self.called(*call).await.encode();
+                        self.send(network::Command::Respond { to, bytes }).await?;
+                    }
+                }
                 Output::PutRecord { key, value, expires } => {
                     self.send(network::Command::PutRecord { key, value, expires }).await?;
                 }
@@ -665,7 +615,7 @@ impl Node {
 
 /// The topics of the peer, and those of logs and notices.
 fn with_others(mut topics: Vec<String>) -> Vec<String> {
-    topics.extend([rumour::TOPIC, notice::TOPIC].map(str::to_owned));
+    topics.extend([rumour::TOPIC, rumour::DISAVOWALS_TOPIC, notice::TOPIC].map(str::to_owned));
     topics
 }
 

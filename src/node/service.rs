@@ -16,14 +16,14 @@ use tokio::sync::oneshot;
 
 use super::{Node, NodeError, now, proofs::Attached};
 use crate::{
-    control::{Errand, Exit, QueryOrder, RecordReport, Refusal, Reply, Request},
+    control::{Errand, Exit, LogOrder, QueryOrder, RecordReport, Refusal, Reply, Request},
     network::{self, Protocols},
     report::{FetchedRow, IndexRow, PlacementRow, ProtocolsRow, QueryReport, StatusReport},
     store::StoreError,
 };
 
 pub(super) type Answer = Result<Reply, Refusal>;
-type Sender = oneshot::Sender<Answer>;
+pub(super) type Sender = oneshot::Sender<Answer>;
 
 /// A request that waits for the peer.
 pub(super) enum Wait {
@@ -72,6 +72,11 @@ impl From<StoreError> for Refusal {
 impl Node {
     /// Begins to carry out a request; an error here ends the node.
     pub(super) async fn errand(&mut self, (request, sender): Errand) -> Result<(), NodeError> {
+        if self.network.is_some()
+            && let Request::Log(LogOrder::Ask { node, address, call }) = request
+        {
+            return self.call(node, address, call, Some(sender)).await;
+        }
         let may_end_news = matches!(request, Request::Inquiries(_));
         let request = match self.own.answer(request).await {
             Ok(answer) => {

@@ -34,6 +34,12 @@ pub struct LogRow {
     /// Whether the log has shown two histories, as far as this home knows.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub forked: bool,
+    /// The first entry that is a thief's, by the word of the log's recovery key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disavowed_from: Option<u64>,
+    /// Whether somebody with the log's key or its recovery key has said that it was stolen, whether or not that concerns this credential.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub stolen: bool,
     /// How many cosigners saw it.
     pub cosigners: usize,
     /// Of how many that the verifier trusts.
@@ -51,6 +57,8 @@ pub enum LogFound {
     Logged,
     /// It is in the log, and too few cosigners saw it.
     TooFew,
+    /// It is in the log, among the entries of a thief.
+    Disavowed,
     /// It names a log, and no proof came with it.
     NoProof,
     /// What came with it proves nothing.
@@ -69,6 +77,8 @@ impl LogRow {
             stated: credential.valid_from(),
             late: false,
             forked: false,
+            disavowed_from: None,
+            stolen: false,
             cosigners: 0,
             of: 0,
             reason: None,
@@ -85,6 +95,9 @@ impl LogRow {
             },
             Finding::TooFew { cosigners, of } => {
                 LogRow { state: LogFound::TooFew, cosigners: *cosigners, of: *of, ..row }
+            }
+            Finding::Disavowed { entry, from } => {
+                LogRow { state: LogFound::Disavowed, entry: Some(*entry), disavowed_from: Some(*from), ..row }
             }
             Finding::NoProof => row,
             Finding::Refused(e) => LogRow { state: LogFound::Refused, reason: Some(e.to_string()), ..row },
@@ -115,6 +128,13 @@ impl fmt::Display for LogRow {
                 write!(
                     f,
                     "in the log {log}, and only {cosigners} of {of} cosigners have seen it, which is too few"
+                )
+            }
+            (LogFound::Disavowed, entry, _) => {
+                let (entry, from) = (entry.unwrap_or_default(), self.disavowed_from.unwrap_or_default());
+                write!(
+                    f,
+                    "entry {entry} of {log}, whose owner disavows all from entry {from} on: its key was stolen"
                 )
             }
             (LogFound::NoProof, ..) => write!(f, "names the log {log}, and no proof came with it"),

@@ -1,11 +1,13 @@
-//! The log of what this home has issued, and the last state of each log that it cosigns.
+//! The log of what this home has issued, and the proofs that its owner holds. What is kept of the logs of others is in [`others`].
 //!
 //! What is issued is *pending* until a publication gives it a place in the log. Then nothing of the entry changes any more; what
 //! opens it, its salt and what it is of, can be erased.
 
+pub(super) mod others;
+
 use std::sync::Arc;
 
-use knackmesh_protocol::{id::Id, limits::LOGS_KNOWN_MAX, log::Hash, wire};
+use knackmesh_protocol::{id::Id, log::Hash, wire};
 use rusqlite::{OptionalExtension, Row, params};
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +27,20 @@ pub(super) const TABLES: &str = "
     create table log_proofs (credential blob primary key, value text not null) strict, without rowid;
     create table log_known (key text primary key, size integer not null, state text not null, fork text) strict, without rowid;
     create index log_known_size on log_known (size);";
+
+/// What a later format added: entries for revocations, copies, more states than the newest, and disavowals.
+pub(super) const MORE_TABLES: &str = "
+    alter table log_pending add column is_revocation integer not null default 0;
+    alter table log_entries add column is_revocation integer not null default 0;
+    create table log_copies (key text primary key, state text) strict, without rowid;
+    create table log_pieces (key text, size integer, frontier blob not null, entries blob not null, primary key (key, size)) strict;
+    create table log_seen (
+        key text, size integer, is_checked integer not null, state text not null, primary key (key, size)
+    ) strict, without rowid;
+    create table log_disavowals (
+        key text, recovery blob, size integer not null, value text not null, primary key (key, recovery)
+    ) strict, without rowid;
+    insert into log_seen select key, size, 1, state from log_known;";
 
 /// The log, and what is cosigned.
 pub struct Log {
@@ -48,6 +64,9 @@ pub struct OwnLog {
     pub proven: u64,
     /// The state that was signed last, with the signatures of those cosigners who answered when they were asked last.
     pub heard: Option<String>,
+    /// Whether its owner has said that its key was stolen. It takes no more entries.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_disavowed: bool,
 }
 
 /// What opens an entry.
@@ -59,6 +78,16 @@ pub struct Opening {
     pub credential: Id,
     /// The file that it was written into, if any.
     pub file: Option<String>,
+    /// Whether it stands for a revocation, of which nobody is given a proof.
+    pub is_revocation: bool,
+}
+
+impl Opening {
+    /// From the columns `salt, credential, file, is_revocation`; nothing where they are empty.
+    fn read(row: &Row<'_>) -> rusqlite::Result<Option<Self>> {
+        let (Some(salt), Some(credential)) = (row.get(0)?, row.get(1)?) else { return Ok(None) };
+        Ok(Some(Opening { salt, credential: Id(credential), file: row.get(2)?, is_revocation: row.get(3)? }))
+    }
 }
 
 /// An entry with a place.
@@ -68,32 +97,6 @@ pub struct Placed {
     pub entry: Hash,
     /// What opens it; nothing where it is padding, or was erased.
     pub opening: Option<Opening>,
-}
-
-/// A log that this home cosigns.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cosigned {
-    /// Its name and public key.
-    pub key: String,
-    /// The state that was cosigned last, with the log's signature.
-    pub state: Option<String>,
-}
-
-/// The newest state that is known of a log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KnownLog {
-    /// How many entries it has.
-    pub size: u64,
-    /// It, with the log's signature.
-    pub state: String,
-    /// Evidence that the log has two histories, if there is any.
-    pub fork: Option<String>,
-}
-
-impl KnownLog {
-    fn read(row: &Row<'_>, from: usize) -> rusqlite::Result<Self> {
-        Ok(KnownLog { size: natural(row.get(from)?), state: row.get(from + 1)?, fork: row.get(from + 2)? })
-    }
 }
 
 impl Log {
@@ -126,10 +129,11 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn append(&self, log: u32, opening: &Opening) -> Result<(), StoreError> {
-        let sql = "insert into log_pending (log, salt, credential, file) values (?1, ?2, ?3, ?4)";
-        let Opening { salt, credential, file } = opening;
-        self.database
-            .write(|c| c.prepare_cached(sql)?.execute(params![log, salt, credential.0, file]).map(drop))
+        let sql = "insert into log_pending (log, salt, credential, file, is_revocation) values (?1, ?2, ?3, ?4, ?5)";
+        let Opening { salt, credential, file, is_revocation } = opening;
+        self.database.write(|c| {
+            c.prepare_cached(sql)?.execute(params![log, salt, credential.0, file, is_revocation]).map(drop)
+        })
     }
 
     /// What has no place in a log yet.
@@ -137,10 +141,11 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn pending(&self, log: u32) -> Result<Vec<Opening>, StoreError> {
-        let sql = "select salt, credential, file from log_pending where log = ?1 order by number";
-        let opening =
-            |row: &Row<'_>| Ok(Opening { salt: row.get(0)?, credential: Id(row.get(1)?), file: row.get(2)? });
-        self.database.read(|c| c.prepare_cached(sql)?.query_map([log], opening)?.collect())
+        let sql =
+            "select salt, credential, file, is_revocation from log_pending where log = ?1 order by number";
+        self.database.read(|c| {
+            c.prepare_cached(sql)?.query_map([log], Opening::read)?.filter_map(Result::transpose).collect()
+        })
     }
 
     /// How much has no place yet.
@@ -157,14 +162,15 @@ impl Log {
     /// # Errors
     /// When the disk refuses, or a place is taken.
     pub fn place(&self, log: u32, from: u64, placed: &[Placed]) -> Result<(), StoreError> {
-        let sql = "insert into log_entries (log, place, entry, salt, credential, file) values (?1, ?2, ?3, ?4, ?5, ?6)";
+        let sql = "insert into log_entries (log, place, entry, salt, credential, file, is_revocation) values (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
         self.database.write(|c| {
             let mut insert = c.prepare_cached(sql)?;
             for (place, Placed { entry, opening }) in (from..).zip(placed) {
                 let opening = opening.as_ref();
                 let (salt, credential) = (opening.map(|o| o.salt), opening.map(|o| o.credential.0));
                 let file = opening.and_then(|o| o.file.as_deref());
-                insert.execute(params![log, integer(place), entry, salt, credential, file])?;
+                let is_revocation = opening.is_some_and(|o| o.is_revocation);
+                insert.execute(params![log, integer(place), entry, salt, credential, file, is_revocation])?;
             }
             c.execute("delete from log_pending where log = ?1", [log]).map(drop)
         })
@@ -175,13 +181,8 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn entries(&self, log: u32, from: u64, max: usize) -> Result<Vec<Placed>, StoreError> {
-        let sql = "select entry, salt, credential, file from log_entries where log = ?1 and place >= ?2 order by place limit ?3";
-        let placed = |row: &Row<'_>| {
-            let (salt, credential): (Option<[u8; 32]>, Option<[u8; 32]>) = (row.get(1)?, row.get(2)?);
-            let file = row.get(3)?;
-            let opening = salt.zip(credential).map(|(salt, id)| Opening { salt, credential: Id(id), file });
-            Ok(Placed { entry: row.get(0)?, opening })
-        };
+        let sql = "select salt, credential, file, is_revocation, entry from log_entries where log = ?1 and place >= ?2 order by place limit ?3";
+        let placed = |row: &Row<'_>| Ok(Placed { entry: row.get(4)?, opening: Opening::read(row)? });
         let range = params![log, integer(from), integer(max as u64)];
         self.database.read(|c| c.prepare_cached(sql)?.query_map(range, placed)?.collect())
     }
@@ -201,8 +202,9 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn erase(&self, credential: &Id) -> Result<bool, StoreError> {
-        let sql = "update log_entries set salt = null, credential = null, file = null where credential = ?1";
-        self.database.write(|c| Ok(c.prepare_cached(sql)?.execute([credential.0])? > 0))
+        let sql = "update log_entries set salt = null, credential = null, file = null, is_revocation = 0 where credential = ?1";
+        let pending = "delete from log_pending where credential = ?1";
+        self.database.write(|c| Ok(c.execute(sql, [credential.0])? + c.execute(pending, [credential.0])? > 0))
     }
 
     /// The state that a log signed last, with its signatures.
@@ -212,6 +214,16 @@ impl Log {
     pub fn state(&self, log: u32) -> Result<Option<String>, StoreError> {
         let sql = "select value from log_states where log = ?1 order by size desc limit 1";
         self.database.read(|c| c.prepare_cached(sql)?.query_row([log], |row| row.get(0)).optional())
+    }
+
+    /// The last state of a log with fewer than `size` entries.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn state_below(&self, log: u32, size: u64) -> Result<Option<String>, StoreError> {
+        let sql = "select value from log_states where log = ?1 and size < ?2 order by size desc limit 1";
+        let below = params![log, integer(size)];
+        self.database.read(|c| c.prepare_cached(sql)?.query_row(below, |row| row.get(0)).optional())
     }
 
     /// The states of a log with the entry at this place, the earliest first.
@@ -250,65 +262,6 @@ impl Log {
         let sql = "insert or replace into log_proofs (credential, value) values (?1, ?2)";
         self.database.write(|c| c.prepare_cached(sql)?.execute(params![credential.0, proof]).map(drop))
     }
-
-    /// What is known of a log, by its name and key.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn known(&self, key: &str) -> Result<Option<KnownLog>, StoreError> {
-        let sql = "select size, state, fork from log_known where key = ?1";
-        let known = |row: &Row<'_>| KnownLog::read(row, 0);
-        self.database.read(|c| c.prepare_cached(sql)?.query_row([key], known).optional())
-    }
-
-    /// What is known of logs with their keys: those with evidence first, at most `max`.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn all_known(&self, max: usize) -> Result<Vec<(String, KnownLog)>, StoreError> {
-        let sql = "select key, size, state, fork from log_known order by fork is null, size desc limit ?1";
-        let known = |row: &Row<'_>| Ok((row.get(0)?, KnownLog::read(row, 1)?));
-        self.database.read(|c| c.prepare_cached(sql)?.query_map([integer(max as u64)], known)?.collect())
-    }
-
-    /// Keeps it. Where there are too many, one without evidence makes room.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn set_known(&self, key: &str, known: &KnownLog) -> Result<(), StoreError> {
-        let KnownLog { size, state, fork } = known;
-        self.database.write(|c| {
-            let count: i64 = c.query_row("select count(*) from log_known", [], |row| row.get(0))?;
-            if natural(count) >= LOGS_KNOWN_MAX as u64 {
-                c.execute(
-                    "delete from log_known where key = (select key from log_known order by fork is not null, size limit 1)",
-                    [],
-                )?;
-            }
-            let sql = "insert or replace into log_known (key, size, state, fork) values (?1, ?2, ?3, ?4)";
-            c.prepare_cached(sql)?.execute(params![key, integer(*size), state, fork]).map(drop)
-        })
-    }
-
-    /// A log that this home cosigns, by its name.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn cosigned(&self, name: &str) -> Result<Option<Cosigned>, StoreError> {
-        let sql = "select key, state from log_cosigned where name = ?1";
-        let cosigned = |row: &Row<'_>| Ok(Cosigned { key: row.get(0)?, state: row.get(1)? });
-        self.database.read(|c| c.prepare_cached(sql)?.query_row([name], cosigned).optional())
-    }
-
-    /// Keeps what was cosigned last of the log called `name`.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn set_cosigned(&self, name: &str, cosigned: &Cosigned) -> Result<(), StoreError> {
-        let sql = "insert or replace into log_cosigned (name, key, state) values (?1, ?2, ?3)";
-        let row = params![name, cosigned.key, cosigned.state];
-        self.database.write(|c| c.prepare_cached(sql)?.execute(row).map(drop))
-    }
 }
 
 #[cfg(test)]
@@ -324,7 +277,12 @@ mod tests {
     use crate::home::Home;
 
     fn opening(n: u8) -> Opening {
-        Opening { salt: [n; 32], credential: Id([n + 100; 32]), file: Some(format!("{n}.json")) }
+        Opening {
+            salt: [n; 32],
+            credential: Id([n + 100; 32]),
+            file: Some(format!("{n}.json")),
+            is_revocation: n == 1,
+        }
     }
 
     #[test]
@@ -365,6 +323,7 @@ mod tests {
             (0..3).map(|n| Placed { entry: [n; 32], opening: Some(opening(n)) }).collect();
         log.place(1, 5, &placed).unwrap();
         assert_eq!((log.pending_count(1).unwrap(), log.pending_count(2).unwrap()), (0, 1));
+        assert!(log.erase(&opening(9).credential).unwrap() && log.pending(2).unwrap().is_empty());
         assert!(log.place(1, 7, &placed).is_err(), "a place is given once");
         assert_eq!(log.entries(1, 6, 9).unwrap(), placed[1..]);
         assert_eq!(log.find(&opening(2).credential).unwrap(), Some((1, 7, [2; 32])));

@@ -51,7 +51,10 @@ pub use self::{
     inquiries::{Askers, Inquiries, Parcel, Progress, Rules, Thread},
     issued::{Issued, IssuedRecord, Mark, Page, Place, Registered},
     items::{Items, KnownNode, Mended},
-    log::{Cosigned, KnownLog, Log, Opening, OwnLog, Placed},
+    log::{
+        Log, Opening, OwnLog, Placed,
+        others::{Copied, Cosigned, KnownLog},
+    },
     shortlist::{Listed, Shortlist},
     teams::{Joined, OwnSurvey, Team, Teams},
 };
@@ -70,7 +73,7 @@ const FORM: Form = Form {
         create table status_marks (
             purpose text, page integer, place integer, value blob not null, primary key (purpose, page, place)
         ) strict, without rowid;"],
-    later: &[log::TABLES, inquiries::TABLES, consents::TABLES, teams::TABLES],
+    later: &[log::TABLES, inquiries::TABLES, consents::TABLES, teams::TABLES, log::MORE_TABLES],
 };
 
 /// What the owner of a home did. One process has it open at a time.
@@ -213,6 +216,15 @@ impl Store {
     /// When the disk refuses: then nothing since the last flush is kept.
     pub fn flush(&self) -> Result<(), StoreError> {
         self.database.commit()
+    }
+
+    /// The same, and leaves nothing that was deleted in the write-ahead log.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn flush_erased(&self) -> Result<(), StoreError> {
+        self.flush()?;
+        self.database.checkpoint()
     }
 
     /// Undoes what was changed since the last flush.

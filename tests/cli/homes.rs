@@ -1,6 +1,6 @@
 //! What a home keeps, through a change of format, a kill in the middle of it, a full disk and a read-only one.
 
-mod backup;
+pub mod backup;
 mod issuer;
 mod killed;
 mod trouble;
@@ -30,15 +30,20 @@ const PRINTED: [(&str, &[&str]); 5] = [
 
 /// The former home, in a folder of its own.
 fn former() -> (tempfile::TempDir, PathBuf) {
+    unpacked("home.tar.gz")
+}
+
+/// A home that an earlier program wrote, in a folder of its own.
+pub fn unpacked(archive: &str) -> (tempfile::TempDir, PathBuf) {
     let dir = tempfile::tempdir().expect("a folder");
-    let archive = Path::new(FORMER).join("home.tar.gz");
+    let archive = Path::new(FORMER).join(archive);
     let unpacked = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(dir.path()).status();
     assert!(unpacked.expect("tar runs").success());
     let home = dir.path().join("home");
     (dir, home)
 }
 
-fn json(home: &Path, args: &[&str]) -> Value {
+pub fn json(home: &Path, args: &[&str]) -> Value {
     finish(knack().arg("--home").arg(home).arg("--json").args(args)).ok().json()
 }
 

@@ -1,5 +1,9 @@
 //! The log of an issuer: others cosign it, holders prove by it, and no old copy of a home begins a second history.
 
+mod killed;
+mod losses;
+mod second_opinion;
+
 use std::{
     fs,
     io::{BufRead, BufReader},
@@ -104,7 +108,7 @@ fn verify(verifier: &Knack, file: &str, more: &[&str]) -> (Value, Option<i32>) {
 }
 
 #[test]
-fn schools_cosign_each_other_and_a_diploma_outlives_its_school() {
+fn a_diploma_outlives_its_school() {
     let cosigners = ["north", "south", "chamber"].map(Cosigner::new);
     let [north, south, chamber] = &cosigners;
     let (school, holder, verifier) = (school("school"), Knack::new("holder"), Knack::new("verifier"));
@@ -134,6 +138,12 @@ fn schools_cosign_each_other_and_a_diploma_outlives_its_school() {
     let outcome =
         verifier.json(&["verify", &format!("{shown}/presentation-1"), "--offline", "--cosigners", &policy]);
     assert_eq!(outcome["credentials"][0]["log"]["state"], "logged", "{outcome:#}");
+
+    // A proof that went through mail on Windows.
+    let mailed = verifier.file("mailed.txt");
+    let proof = fs::read_to_string(format!("{diploma}.tlog-proof")).expect("there");
+    fs::write(&mailed, format!("\u{feff}{}", proof.trim_end().replace('\n', "\r\n"))).expect("written");
+    assert_eq!(verify(&verifier, &diploma, &["--cosigners", &policy, "--proof", &mailed]).0, log);
 
     // What names no log, has lost its proof, or has another's, is told apart; and old credentials verify as before.
     assert_eq!(verify(&verifier, &before, &["--cosigners", &policy]), (Value::Null, Some(0)));
@@ -238,7 +248,8 @@ fn a_log_that_ends_has_a_successor_and_who_is_erased_leaves_every_other_proof_go
     assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(1));
     let kept = fs::read(school.home().join("own.db")).expect("a file");
     assert!(!kept.windows(32).any(|bytes| bytes == erased.id().0), "nothing leads to the person");
-    assert_eq!(school.json(&["log", "check"])["wrong"], json!([]));
+    let checked = school.json(&["log", "check"]);
+    assert_eq!((&checked["wrong"], &checked["unrecorded"]), (&json!([]), &json!(1)));
 
     let again = school.run(&["log", "start", "school.example/log/2"]);
     assert!(again.code == Some(5) && again.stderr.contains("--after"), "{again:?}");
@@ -249,5 +260,83 @@ fn a_log_that_ends_has_a_successor_and_who_is_erased_leaves_every_other_proof_go
     for (file, log) in [(&first, 1), (&second, 1), (&third, 2)] {
         let (found, code) = verify(&verifier, file, &["--cosigners", &policy, "--logged", "all"]);
         assert_eq!((code, text(&found["log"])), (Some(0), format!("school.example/log/{log}")), "{found:#}");
+    }
+}
+
+#[test]
+fn who_is_erased_before_a_publication_or_while_the_node_runs_is_in_no_file() {
+    let [mut school, holder] = Knack::cast(["school", "holder"]);
+    school.up(&[]);
+    school.json(&["log", "start", "school.example/log/1"]);
+    let diploma = school.issue(&holder, "rust", 1);
+    let id = Credential::parse(&fs::read_to_string(&diploma).expect("there")).expect("a credential").id();
+    let is_kept = |trace: &[u8]| {
+        let files = ["own.db", "own.db-wal"].map(|name| fs::read(school.home().join(name)).expect("a file"));
+        files.concat().windows(trace.len()).any(|bytes| bytes == trace)
+    };
+    let traces = [id.0.to_vec(), holder.did().into_bytes(), diploma.clone().into_bytes()];
+    assert!(traces.iter().all(|trace| is_kept(trace)));
+    school.json(&["log", "erase", &diploma]);
+    assert!(!traces.iter().any(|trace| is_kept(trace)));
+}
+
+#[test]
+fn a_revocation_that_is_taken_back_shows() {
+    let [school, holder, verifier] = Knack::cast(["school", "holder", "verifier"]);
+    fs::write(
+        school.home().join("config.toml"),
+        "[issuer]\nstatus_url = \"https://school.example/status\"\n",
+    )
+    .expect("written");
+    school.json(&["log", "start", "school.example/log/1"]);
+    let diploma = holder.file("diploma.json");
+    school.json(&[
+        "issue",
+        "--to",
+        &holder.did(),
+        "--skill",
+        "rust",
+        "--level",
+        "4",
+        "--status",
+        "--out",
+        &diploma,
+    ]);
+    let export = || school.json(&["status-list", "export", "--out", &school.file("status")]);
+    export();
+    school.json(&["revoke", &diploma]);
+    let list = text(&export()[0]["file"]);
+    let published = publish(&school);
+    assert_eq!(published["proofs"].as_array().map(Vec::len), Some(3), "the diploma, and the last two lists");
+    assert_eq!(school.json(&["log", "check"])["unrecorded"], 0);
+
+    // No command takes a revocation back, so somebody in the office goes to the file.
+    let file = rusqlite::Connection::open(school.home().join("own.db")).expect("it opens");
+    assert_eq!(file.execute("delete from status_marks", []), Ok(1));
+    drop(file);
+    let checked = school.run(&["log", "check"]);
+    assert!(checked.code == Some(1) && checked.stdout.contains("and that was taken back"), "{checked:?}");
+    // Whoever kept the list can show that the school published it, and what it said.
+    assert_eq!(verify(&verifier, &list, &[]).0["state"], "logged");
+    let said = verifier.run(&["verify", &diploma, "--offline", "--status-list", &list]);
+    assert!(said.code == Some(3) && said.stdout.contains("revoked"), "{said:?}");
+}
+
+/// The program of commit bf787de wrote it: one credential is published, one is pending, and the home has checked the first.
+#[test]
+fn a_log_in_a_home_of_format_6_goes_on() {
+    use crate::homes::{json, unpacked};
+    let (dir, home) = unpacked("log.tar.gz");
+    let file = |name: &str| dir.path().join(name).display().to_string();
+    let checked = json(&home, &["log", "check"]);
+    assert_eq!([&checked["entries"], &checked["pending"], &checked["unrecorded"]], [256, 1, 0]);
+    let store = Store::open(&Home::find(Some(home.clone())).expect("a home")).expect("it opens");
+    assert_eq!(store.log.checked_states().expect("read").len(), 1);
+    drop(store);
+    assert_eq!(json(&home, &["log", "publish", "--out", &file("www")])["entries"], 512);
+    for credential in ["published.json", "pending.json"].map(file) {
+        json(&home, &["log", "proof", &credential]);
+        let found = &json(&home, &["verify", &credential, "--offline"])["log"];
+        assert_eq!((&found["state"], &found["forked"]), (&json!("logged"), &Value::Null));
     }
 }

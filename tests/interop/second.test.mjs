@@ -67,7 +67,7 @@ each('message', vector => vector.item, vector => {
   const read = comesOut(() => readItem(bytes(vector.item)), vector.expect);
   assert.equal(read?.kind, vector.expect.is);
 });
-each('message', vector => vector.response && !['disclosed', 'team'].includes(vector.expect.is), vector => {
+each('message', vector => vector.response && !['disclosed', 'team', 'log'].includes(vector.expect.is), vector => {
   const read = comesOut(() => readResponse(bytes(vector.response)), vector.expect);
   assert.equal(read && Object.keys(read)[0], vector.expect.is);
 });

@@ -82,6 +82,7 @@ fn leaving(outputs: &[Output]) -> Vec<Vec<u8>> {
         | Output::Reply(..)
         | Output::Verdict(..)
         | Output::Subscribe { .. }
+        | Output::AnswerLog { .. }
         | Output::Obtain { .. } => None,
     });
     bytes.flatten().collect()

@@ -5,7 +5,7 @@
 use std::fmt;
 
 use super::{Checkpoint, Hash, LogError, SignedCheckpoint, VerifierKey, tree};
-use crate::limits::{LOG_PATH_MAX, LOG_SUBMISSION_BYTES_MAX};
+use crate::limits::LOG_SUBMISSION_BYTES_MAX;
 
 /// A state that a log wants to be cosigned, and the path from the state that was cosigned last.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,6 +36,9 @@ pub enum NotCosigned {
     /// The state contradicts what it signed before.
     #[error("the new state does not hold the one that was cosigned last")]
     Inconsistent,
+    /// The log's key was stolen.
+    #[error("the log was disavowed: its key is stolen")]
+    Disavowed,
 }
 
 impl NotCosigned {
@@ -44,7 +47,7 @@ impl NotCosigned {
         match self {
             NotCosigned::Malformed(_) => 400,
             NotCosigned::UnknownLog(_) => 404,
-            NotCosigned::Unsigned(_) => 403,
+            NotCosigned::Unsigned(_) | NotCosigned::Disavowed => 403,
             NotCosigned::OtherSize(_) => 409,
             NotCosigned::Inconsistent => 422,
         }
@@ -68,8 +71,7 @@ impl Submission {
         let (head, checkpoint) = text.split_once("\n\n").ok_or_else(malformed)?;
         let mut lines = head.lines();
         let old = lines.next().and_then(|line| super::decimal(line.strip_prefix("old ")?));
-        let path: Option<Vec<Hash>> = lines.take(LOG_PATH_MAX + 1).map(super::from_base64).collect();
-        let path = path.filter(|path| path.len() <= LOG_PATH_MAX).ok_or_else(malformed)?;
+        let path = super::path(lines).ok_or_else(malformed)?;
         let checkpoint = SignedCheckpoint::parse(checkpoint).map_err(NotCosigned::Malformed)?;
         let old = old.filter(|old| *old <= checkpoint.state().size).ok_or_else(malformed)?;
         Ok(Submission { old, path, checkpoint })

@@ -1,6 +1,6 @@
 //! What a verifier learns from logs of one credential: a fact of its own, beside the six checks.
 
-use super::{LogError, Policy, Proof, VerifierKey};
+use super::{Disavowal, LogError, Policy, Proof, VerifierKey};
 use crate::{id::Id, limits::LOG_LATE_MS, time::Timestamp};
 
 /// What is known of a credential from the log that it names.
@@ -25,6 +25,13 @@ pub enum Finding {
         cosigners: usize,
         /// Of how many that the verifier trusts.
         of: usize,
+    },
+    /// It is in the log, among the entries of which the owner says that they are a thief's.
+    Disavowed {
+        /// The number of its entry.
+        entry: u64,
+        /// That of the first entry that is not the owner's.
+        from: u64,
     },
     /// It names a log, and no proof came with it.
     NoProof,
@@ -61,6 +68,23 @@ impl Finding {
             cosigners,
             of,
             is_late: judged.by.is_some_and(late),
+        }
+    }
+
+    /// The same for a verifier who knows of `disavowals`. What was cosigned before a theft stands.
+    #[must_use]
+    pub fn knowing(
+        self,
+        disavowals: &[Disavowal],
+        log: &VerifierKey,
+        policy: &Policy,
+        now: Timestamp,
+    ) -> Self {
+        let Finding::Logged { entry, .. } = self else { return self };
+        let counted = disavowals.iter().filter(|disavowal| disavowal.counts(log, policy, now));
+        match counted.map(Disavowal::first).min() {
+            Some(from) if from <= entry => Finding::Disavowed { entry, from },
+            _ => self,
         }
     }
 }

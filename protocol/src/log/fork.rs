@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::{Checkpoint, Hash, LogError, SignedCheckpoint, Tree, VerifierKey, tree};
-use crate::limits::{LOG_PATH_MAX, LOG_SUBMISSION_BYTES_MAX};
+use crate::limits::LOG_SUBMISSION_BYTES_MAX;
 
 /// The first line.
 const HEADER: &str = "knackmesh/1 log fork";
@@ -76,8 +76,7 @@ impl Fork {
         let mut lines = head.lines();
         let length =
             lines.next().and_then(|line| super::decimal(line.strip_prefix(HEADER)?.strip_prefix(' ')?));
-        let path: Option<Vec<Hash>> = lines.take(LOG_PATH_MAX + 1).map(super::from_base64).collect();
-        let path = path.filter(|path| path.len() <= LOG_PATH_MAX).ok_or_else(malformed)?;
+        let path = super::path(lines).ok_or_else(malformed)?;
         let length = length.and_then(|length| usize::try_from(length).ok()).ok_or_else(malformed)?;
         let (older, newer) = rest.split_at_checked(length).ok_or_else(malformed)?;
         let (older, newer) = (SignedCheckpoint::parse(older)?, SignedCheckpoint::parse(newer)?);

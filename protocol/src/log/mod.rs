@@ -3,15 +3,19 @@
 //! An [`entry`] commits to one credential. The log is a Merkle tree over its entries ([`tree`]), of which the issuer signs a
 //! [`Checkpoint`]. Others cosign it, each with its own time, after they saw that it holds all that it held before ([`cosigning`]). A
 //! holder has a [`Proof`] that anybody checks offline, by the cosigners that a [`Policy`] names. Two checkpoints of which neither
-//! continues the other are a [`Fork`], which anybody can check alone.
+//! continues the other are a [`Fork`], which anybody can check alone. Cosigners may keep a [`copy`]. After a theft the owner
+//! signs a [`Disavowal`] with a key that was kept on paper.
 //!
 //! Invariants: an entry says nothing without its salt; the time is the cosigners' and never the issuer's.
 //!
 //! Sources: C2SP signed-note, tlog-checkpoint, tlog-cosignature, tlog-policy, tlog-proof, tlog-tiles, tlog-witness; RFC 6962; RFC 9162.
 //! Specification: `spec/log.md`.
 
+pub mod call;
 pub mod checkpoint;
+pub mod copy;
 pub mod cosigning;
+pub mod disavowal;
 pub mod finding;
 pub mod fork;
 pub mod note;
@@ -28,6 +32,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 
 pub use self::{
     checkpoint::{Checkpoint, SignedCheckpoint},
+    disavowal::Disavowal,
     finding::Finding,
     fork::Fork,
     note::{Cosignature, Note, Signer, VerifierKey},
@@ -35,7 +40,7 @@ pub use self::{
     proof::Proof,
     tree::{Frontier, Hash, Tree},
 };
-use crate::{id::Id, key::PublicKey};
+use crate::{id::Id, key::PublicKey, limits::LOG_PATH_MAX};
 
 /// What the identifier begins with by which a credential names the log of its issuer; a [`VerifierKey`] follows.
 pub const URN: &str = "urn:knackmesh:log:";
@@ -46,6 +51,11 @@ pub const TERMS_TYPE: &str = "urn:knackmesh:log";
 /// The entry for a credential: it says nothing to whoever does not know the salt, which is random and used once.
 pub fn entry(salt: &[u8; 32], credential: Id) -> Hash {
     Id::of(&[b"knackmesh/1 log entry\0".as_slice(), salt, &credential.0].concat()).0
+}
+
+/// What stands in an [`entry`] for the revocation of the credential whose `id` property this is.
+pub fn revocation(id: &str) -> Id {
+    Id::of(&[b"knackmesh/1 log revocation\0", id.as_bytes()].concat())
 }
 
 /// The first entry of a log: it commits to the key that alone can say which entries are not the issuer's.
@@ -80,6 +90,12 @@ pub enum LogError {
     /// The two states are those of one history.
     #[error("the two states of the log do not contradict each other")]
     NoFork,
+    /// Entries do not continue a copy towards the signed state.
+    #[error("these are not the next entries of the signed state of the log")]
+    Piece,
+    /// A disavowal is by another key than the log's first entry commits to.
+    #[error("the recovery key of the log did not sign it")]
+    Recovery,
 }
 
 impl LogError {
@@ -94,6 +110,8 @@ impl LogError {
             LogError::OtherLog(_) => "log-other",
             LogError::Path => "log-path",
             LogError::NoFork => "log-no-fork",
+            LogError::Piece => "log-piece",
+            LogError::Recovery => "log-recovery",
         }
     }
 }
@@ -105,6 +123,12 @@ fn to_base64(hash: &Hash) -> String {
 
 fn from_base64(line: &str) -> Option<Hash> {
     (line.len() == 44).then(|| STANDARD.decode(line).ok()?.try_into().ok()).flatten()
+}
+
+/// A path as lines state it: a hash each.
+fn path<'a>(lines: impl Iterator<Item = &'a str>) -> Option<Vec<Hash>> {
+    let path: Vec<Hash> = lines.take(LOG_PATH_MAX + 1).map(from_base64).collect::<Option<_>>()?;
+    (path.len() <= LOG_PATH_MAX).then_some(path)
 }
 
 /// A number as lines state it: decimal digits without needless zeros.

@@ -7,7 +7,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use super::{Hash, LogError, SignedCheckpoint, VerifierKey, entry, tree};
 use crate::{
     id::Id,
-    limits::{LOG_PATH_MAX, LOG_PROOF_BYTES_MAX, LOG_PROOFS_MAX},
+    limits::{LOG_PROOF_BYTES_MAX, LOG_PROOFS_MAX},
 };
 
 /// The first line.
@@ -66,9 +66,8 @@ impl Proof {
         let salt = lines.next().and_then(|line| super::from_base64(line.strip_prefix("extra ")?));
         let salt = salt.ok_or(LogError::Malformed("the proof has no salt: it is of no credential"))?;
         let index = lines.next().and_then(|line| super::decimal(line.strip_prefix("index ")?));
-        let path: Option<Vec<Hash>> = lines.take(LOG_PATH_MAX + 1).map(super::from_base64).collect();
-        match (index, path) {
-            (Some(index), Some(path)) if path.len() <= LOG_PATH_MAX => {
+        match (index, super::path(lines)) {
+            (Some(index), Some(path)) => {
                 Ok(Proof { salt, index, path, checkpoint: SignedCheckpoint::parse(checkpoint)? })
             }
             _ => Err(malformed),

@@ -1,12 +1,15 @@
-//! What nodes tell each other of logs, by gossip: the newest state that they checked, and evidence of two histories.
+//! What nodes tell each other of logs, by gossip: the newest state that they checked, evidence of two histories, and disavowals.
 
 use std::fmt;
 
-use super::{Fork, LogError, SignedCheckpoint, VerifierKey};
+use super::{Disavowal, Fork, LogError, SignedCheckpoint, VerifierKey};
 use crate::limits::GOSSIP_BYTES_MAX;
 
-/// The gossip topic that carries it.
+/// The gossip topic of states, and of evidence of two histories.
 pub const TOPIC: &str = "/knack/1/logs";
+
+/// That of disavowals: a node that does not know them would hold them against whoever passes them on.
+pub const DISAVOWALS_TOPIC: &str = "/knack/1/disavowals";
 
 /// Something that is known of a log. It was verified when it was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,13 +27,15 @@ pub enum Told {
     State(SignedCheckpoint),
     /// Two states that contradict each other.
     Fork(Box<Fork>),
+    /// From where on its entries are not its owner's.
+    Disavowal(Box<Disavowal>),
 }
 
 impl Rumour {
-    /// Reads and verifies what a node tells: the log's key in a line, then a state or evidence.
+    /// Reads and verifies what a node tells: the log's key in a line, then a state, evidence or a disavowal.
     ///
     /// # Errors
-    /// When it is neither, or the log did not sign it.
+    /// When it is none of them, or the log did not sign it.
     pub fn read(text: &str) -> Result<Self, LogError> {
         if text.len() > GOSSIP_BYTES_MAX {
             return Err(LogError::TooLong(GOSSIP_BYTES_MAX));
@@ -41,12 +46,24 @@ impl Rumour {
             let fork = Fork::parse(rest)?;
             fork.check(&log)?;
             Told::Fork(Box::new(fork))
+        } else if Disavowal::is_one(rest) {
+            let disavowal = Disavowal::parse(rest)?;
+            disavowal.check(&log)?;
+            Told::Disavowal(Box::new(disavowal))
         } else {
             let state = SignedCheckpoint::parse(rest)?;
             state.check(&log)?;
             Told::State(state)
         };
         Ok(Rumour { log, what })
+    }
+
+    /// The gossip topic that carries it.
+    pub fn topic(&self) -> &'static str {
+        match self.what {
+            Told::State(_) | Told::Fork(_) => TOPIC,
+            Told::Disavowal(_) => DISAVOWALS_TOPIC,
+        }
     }
 
     /// A state, with the log's signature alone.
@@ -63,6 +80,7 @@ impl fmt::Display for Rumour {
         match &self.what {
             Told::State(state) => state.fmt(f),
             Told::Fork(fork) => fork.fmt(f),
+            Told::Disavowal(disavowal) => disavowal.fmt(f),
         }
     }
 }

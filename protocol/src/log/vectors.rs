@@ -267,7 +267,9 @@ proptest! {
         let submission =
             Submission { old: 5, path: tree.consistency(5, 9).unwrap(), checkpoint: state(&tree, 9) }.to_string();
         let policy = Policy::any_of(1, &[(cosigner(2).key().clone(), None)]).unwrap().to_string();
-        for text in [PROOF, &submission, &policy] {
+        let disavowal =
+            Disavowal::sign(&SecretKey::from_seed([9; 32]), state(&tree, 9), tree.inclusion(0, 9).unwrap()).to_string();
+        for text in [PROOF, &submission, &policy, &disavowal] {
             let at = (0..=cut % text.len()).rev().find(|at| text.is_char_boundary(*at)).unwrap();
             let changed = format!("{}{with}{}", &text[..at], &text[at..]);
             if let Ok(proof) = Proof::parse(&changed) {
@@ -278,6 +280,9 @@ proptest! {
             }
             if let Ok(policy) = changed.parse::<Policy>() {
                 prop_assert_eq!(policy.to_string().parse::<Policy>(), Ok(policy));
+            }
+            if let Ok(disavowal) = Disavowal::parse(&changed) {
+                prop_assert_eq!(Disavowal::parse(&disavowal.to_string()), Ok(disavowal));
             }
             let _ = (Fork::parse(&changed), SignedCheckpoint::parse(&changed));
         }

@@ -81,6 +81,7 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{CELL_TEND_MS, RECONCILE_SUMMARIES_PER_REQUEST, STORED_PER_REQUEST},
+    log::call::Call,
     message::{Item, Refusal, Replica, Request, Response},
     summary::{Content, Opening},
     time::Timestamp,
@@ -220,6 +221,13 @@ pub enum Output {
         channel: ChannelId,
         /// An encoded [`Response`].
         bytes: Vec<u8>,
+    },
+    /// Answer a request about logs, which is within its budget. The home does that itself: it must write before it may sign.
+    AnswerLog {
+        /// Where the [`Response::Log`] goes.
+        channel: ChannelId,
+        /// What is asked.
+        call: Box<Call>,
     },
     /// Obtain what a verification lacks, from the web or from what was fetched earlier; it comes back as [`Input::Obtained`].
     /// Only searches of the operator cause it, and only the operator allows that servers are asked, which others chose and
@@ -443,8 +451,8 @@ impl Peer {
                 self.outputs.push(Output::Verdict(message, verdict));
             }
             Input::Request { from, channel, bytes } => {
-                let response = self.respond(now, &from, &bytes, lent);
-                self.outputs.push(Output::Respond { channel, bytes: response.encode() });
+                let output = self.respond(now, &from, channel, &bytes, lent);
+                self.outputs.push(output);
             }
             Input::Response { request, result } => self.response(now, request, result, lent),
             Input::RecordOffered { key, value } => self.record_offered(now, key, value, lent),
@@ -522,10 +530,18 @@ impl Peer {
     }
 
     /// Requests of other nodes, within their budgets.
-    fn respond(&mut self, now: Timestamp, from: &Contact, bytes: &[u8], lent: &Lent<'_>) -> Response {
+    fn respond(
+        &mut self,
+        now: Timestamp,
+        from: &Contact,
+        channel: ChannelId,
+        bytes: &[u8],
+        lent: &Lent<'_>,
+    ) -> Output {
+        let respond = |response: Response| Output::Respond { channel, bytes: response.encode() };
         // Charged before it is decoded, since decoding verifies signatures.
         if !self.budgets.take(from, 1, now) {
-            return Response::Refused(Refusal::Busy);
+            return respond(Response::Refused(Refusal::Busy));
         }
         let request = lent.request(bytes);
         let more = match &request {
@@ -534,12 +550,13 @@ impl Peer {
             // To begin a cell, the index is asked who of those held belongs there; items have signatures.
             Ok(Request::Store { cells, items }) => (cells.len() + items.len()) / STORED_PER_REQUEST,
             Ok(Request::Team(exchange)) => exchange.parts.len() / STORED_PER_REQUEST,
+            Ok(Request::Log(call)) => call.cost(),
             _ => 0,
         };
         if !self.budgets.take(from, more as u64, now) {
-            return Response::Refused(Refusal::Busy);
+            return respond(Response::Refused(Refusal::Busy));
         }
-        match request {
+        respond(match request {
             Ok(Request::Find { query, limit, skip, cell }) => {
                 self.answer(now, &query, skip, limit, cell.as_deref(), lent)
             }
@@ -555,8 +572,9 @@ impl Peer {
             Ok(Request::Store { cells, items }) => self.store(now, from, &cells, &items, lent),
             Ok(Request::Team(exchange)) => self.team(from, exchange, lent),
             Ok(Request::Survey(survey)) => self.surveyed(now, survey),
+            Ok(Request::Log(call)) => return Output::AnswerLog { channel, call: Box::new(call) },
             Err(_) => Response::Refused(Refusal::Malformed),
-        }
+        })
     }
 
     /// Responses to our requests. A response that is illegal, or of another kind than asked for, counts as none.

@@ -4,8 +4,8 @@ use knackmesh_protocol::{
     id::Id,
     key::SecretKey,
     log::{
-        Checkpoint, Finding, Fork, Hash, Policy, Proof, SignedCheckpoint, Signer, Tree, VerifierKey,
-        cosigning::Submission, entry, tree,
+        Checkpoint, Disavowal, Finding, Fork, Hash, Policy, Proof, SignedCheckpoint, Signer, Tree,
+        VerifierKey, copy::Piece, cosigning::Submission, entry, first_entry, tree,
     },
     time::Timestamp,
 };
@@ -38,7 +38,10 @@ pub fn outcome(case: &Value) -> Value {
         (text("credential").parse().unwrap(), text("policy").parse().unwrap());
     let (stated, now): (Timestamp, Timestamp) =
         (text("stated").parse().unwrap(), text("now").parse().unwrap());
-    match Finding::new(credential, Some(stated), &log, proof.as_ref(), &policy, now) {
+    let disavowal = case.get("disavowal").map(|text| Disavowal::parse(text.as_str().unwrap()).unwrap());
+    let found = Finding::new(credential, Some(stated), &log, proof.as_ref(), &policy, now);
+    match found.knowing(disavowal.as_slice(), &log, &policy, now) {
+        Finding::Disavowed { entry, from } => json!({"finding": "disavowed", "entry": entry, "from": from}),
         Finding::Logged { entry, by, cosigners, of, is_late } => json!({
             "finding": "logged", "entry": entry, "by": by.map(|by| by.to_string()), "cosigners": cosigners, "of": of, "late": is_late,
         }),
@@ -57,13 +60,35 @@ fn cosigner(number: u8) -> Signer {
 }
 
 /// Twenty entries, of which that at 6 is of the credential. From the fourth on, the other history has other entries.
-fn history(other: u8) -> Tree {
+fn entries(other: u8) -> Vec<Hash> {
     let entries = (0..20_u8).map(|n| match n {
         6 => entry(&[3; 32], Id([4; 32])),
         n if n > 3 => [n + other; 32],
         n => [n; 32],
     });
-    entries.map(|entry| tree::leaf(&entry)).collect()
+    entries.collect()
+}
+
+fn history(other: u8) -> Tree {
+    entries(other).iter().map(|entry| tree::leaf(entry)).collect()
+}
+
+pub fn key() -> String {
+    log().key().to_string()
+}
+
+pub fn signed_state() -> String {
+    state(&history(0), 20).to_string()
+}
+
+pub fn last_piece() -> Piece {
+    Piece::of(&entries(0), &history(0), 18).unwrap()
+}
+
+/// The history whose first entry commits to the key of this seed.
+fn recoverable(seed: u8) -> Tree {
+    let first = first_entry(&SecretKey::from_seed([seed; 32]).public());
+    [first].iter().chain(&entries(0)[1..]).map(|entry| tree::leaf(entry)).collect()
 }
 
 fn state(tree: &Tree, size: u64) -> SignedCheckpoint {
@@ -71,15 +96,27 @@ fn state(tree: &Tree, size: u64) -> SignedCheckpoint {
     SignedCheckpoint::sign(Checkpoint { origin, size, root }, &log())
 }
 
-/// A proof that cosigners signed so many days after the time of the vectors.
-fn proof(days: &[(u8, u64)]) -> Proof {
-    let tree = history(0);
-    let mut checkpoint = state(&tree, 20);
+/// A state that cosigners signed so many days after the time of the vectors.
+fn cosigned(tree: &Tree, size: u64, days: &[(u8, u64)]) -> SignedCheckpoint {
+    let mut checkpoint = state(tree, size);
     for (number, days) in days {
         let line = checkpoint.cosign(&cosigner(*number), now().plus_ms(days * DAY_MS));
         checkpoint.note.add(&line).unwrap();
     }
-    Proof { salt: [3; 32], index: 6, path: tree.inclusion(6, 20).unwrap(), checkpoint }
+    checkpoint
+}
+
+fn proof_in(tree: &Tree, days: &[(u8, u64)]) -> Proof {
+    Proof {
+        salt: [3; 32],
+        index: 6,
+        path: tree.inclusion(6, 20).unwrap(),
+        checkpoint: cosigned(tree, 20, days),
+    }
+}
+
+fn proof(days: &[(u8, u64)]) -> Proof {
+    proof_in(&history(0), days)
 }
 
 pub fn cases() -> Vec<Case> {
@@ -121,7 +158,22 @@ pub fn cases() -> Vec<Case> {
     let found = Fork::find(state(&forked, 8), state(&tree, 20), &tree).unwrap();
     let honest = Fork { older: state(&tree, 8), ..found.clone() };
     let equal = Fork::find(state(&forked, 20), state(&tree, 20), &tree).unwrap();
+    let (owner, thief) = (8, 9);
+    let stolen = |description: &str, by: u8, of: u8, size: u64, days: &[(u8, u64)]| {
+        let tree = recoverable(of);
+        let (last, path) = (cosigned(&tree, size, days), tree.inclusion(0, size).unwrap());
+        let disavowal = Disavowal::sign(&SecretKey::from_seed([by; 32]), last, path);
+        let proof = proof_in(&recoverable(owner), &all).to_string();
+        with(case(description, Some(proof)), "disavowal", json!(disavowal.to_string()))
+    };
     vec![
+        ("disavowed", stolen("the first entry after the theft falls", owner, owner, 6, &all)),
+        ("disavowed-later", stolen("the last entry before the theft stands", owner, owner, 7, &all)),
+        ("disavowed-by-another-key", stolen("the first entry is of another key", thief, owner, 6, &all)),
+        (
+            "disavowed-in-another-history",
+            stolen("a first entry that no quorum saw", thief, thief, 6, &all[..1]),
+        ),
         ("good", case("three of four signed by the third day", Some(good()))),
         (
             "good-late",

@@ -5,6 +5,7 @@ use knackmesh_protocol::{
     id::Id,
     letter::Tidings,
     limits::{FETCH_IDS_MAX, FIND_SKIP_MAX, LEADS_MAX, RECONCILE_FRAME_BYTES_MAX, STORE_CELLS_MAX},
+    log::call::{self, Call},
     message::{Envelope, Frame, Item, Leads, Placed, Refusal, Replica, Request, Response, Scope},
     query::parse,
     signed::Signed,
@@ -17,7 +18,7 @@ use super::{
     Case,
     cbor::Cbor,
     fixtures::*,
-    hex, illegal, refused,
+    hex, illegal, log, refused,
     signed::acknowledgement,
     team::{agree_of, contract_of_two, finish_of, join_of, roster_of},
     unhex,
@@ -55,6 +56,7 @@ fn name_of_request(request: &Request) -> &'static str {
         Request::Store { .. } => "store",
         Request::Team(_) => "team",
         Request::Survey(_) => "survey",
+        Request::Log(_) => "log",
     }
 }
 
@@ -67,6 +69,7 @@ fn name_of_response(response: &Response) -> &'static str {
         Response::Reconciled { .. } => "reconciled",
         Response::Items(_) => "items",
         Response::Team(_) => "team",
+        Response::Log(_) => "log",
         Response::Stored { .. } => "stored",
         Response::Refused(_) => "refused",
     }
@@ -106,6 +109,11 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         ("team-first", team_asked(vec![], vec![])),
         ("team", team_asked(vec![contract_of_two().id()], team_parts())),
         ("survey", Request::Survey(Box::new(survey()))),
+        ("log-cosign", Request::Log(Call::Cosign(format!("old 0\n\n{}", log::signed_state())))),
+        ("log-held", Request::Log(Call::Held(log::key()))),
+        ("log-keep", Request::Log(Call::Keep { log: log::key(), piece: log::last_piece() })),
+        ("log-entries", Request::Log(Call::Entries { log: log::key(), from: 18 })),
+        ("log-tell", Request::Log(Call::Tell(vec![format!("{}\n{}", log::key(), log::signed_state())]))),
     ]
 }
 
@@ -205,6 +213,12 @@ pub fn responses() -> Vec<(&'static str, Response)> {
             })),
         ),
         ("team-nothing", Response::Team(Box::default())),
+        ("log-said", Response::Log(call::Answer::said(409, 20))),
+        (
+            "log-held-answer",
+            Response::Log(call::Answer::Held { state: Some(log::signed_state()), copied: Some(18) }),
+        ),
+        ("log-entries-answer", Response::Log(call::Answer::Entries(log::last_piece().entries))),
         ("refused-not-kept", Response::Refused(Refusal::NotKept)),
         ("refused-malformed", Response::Refused(Refusal::Malformed)),
         ("refused-busy", Response::Refused(Refusal::Busy)),

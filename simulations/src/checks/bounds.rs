@@ -55,6 +55,7 @@ impl Check for Bounds {
             | Output::Verdict(..)
             | Output::Closest { .. }
             | Output::Subscribe { .. }
+            | Output::AnswerLog { .. }
             | Output::Obtain { .. } => (0, 0),
         };
         ensure(len <= max, || format!("node {} says {len} bytes, more than {max}", node.number))?;

@@ -1,46 +1,73 @@
-//! Asking cosigners for their signatures, over HTTP as C2SP tlog-witness has it.
+//! Asking cosigners: through the home's node, or over HTTP as C2SP tlog-witness has it.
+
+use std::{path::PathBuf, str::FromStr, time::Duration};
 
 use futures::future::join_all;
 use knackmesh_protocol::{
-    id::Id,
-    log::{Policy, SignedCheckpoint, Tree, VerifierKey, cosigning::Submission, tree},
+    id::NodeId,
+    limits::MESSAGE_BYTES_MAX,
+    log::{
+        Policy, SignedCheckpoint, Tree, VerifierKey,
+        call::{Answer, CALL_PATH, COSIGN_PATH, Call},
+        cosigning::Submission,
+    },
     text::shown,
+    wire,
 };
 
-use super::{ask, mismatch, source};
+use super::{entries::Entries, mismatch, source};
 use crate::{
-    cli::{Screen, Session},
-    control::{LogOrder, LogReply, LogState, Refusal},
+    cli::Screen,
+    control::{self, LogOrder, LogReply, LogState, Refusal, Reply, Request},
     fetch::Fetcher,
     home::Home,
+    network,
 };
 
-/// The tree over the first `size` entries of the home's log.
-pub(super) async fn tree_of(session: &mut Session, size: u64) -> Result<Tree, Refusal> {
-    let mut tree = Tree::default();
-    while tree.size() < size {
-        let page = entries(session, tree.size()).await?;
-        if page.is_empty() {
-            return Err(mismatch());
+/// How long a node is left alone that says that it is busy: a long copy uses up its budget.
+const PAUSE: Duration = Duration::from_secs(2);
+
+/// Where a cosigner is asked.
+pub(super) enum Place {
+    /// Below a URL.
+    Web(String),
+    /// At its node, and where that listens if this is known.
+    Node(NodeId, Option<String>),
+}
+
+impl FromStr for Place {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        if text.chars().any(|c| c.is_whitespace() || c.is_control()) {
+            return Err("the address has a space in it");
         }
-        page.iter().for_each(|entry| tree.push(tree::leaf(entry)));
+        if text.starts_with("http") {
+            return Ok(Place::Web(text.trim_end_matches('/').to_owned()));
+        }
+        let (node, address) = match text.rsplit_once("/p2p/") {
+            Some((_, node)) if network::audience(text).is_some() => (node, Some(text.to_owned())),
+            _ => (text, None),
+        };
+        let wrong = "after the @ stands an https URL, a node's id, or an address that `knack invite` printed";
+        Ok(Place::Node(node.parse().map_err(|_| wrong)?, address))
     }
-    Ok(tree)
 }
 
-/// Some entries of the home's log.
-pub(super) async fn entries(session: &mut Session, from: u64) -> Result<Vec<[u8; 32]>, Refusal> {
-    let LogReply::Entries(digits) = ask(session, LogOrder::Entries { from }).await? else {
-        return Err(mismatch());
-    };
-    let entry = |digits: &[u8]| Some(std::str::from_utf8(digits).ok()?.parse::<Id>().ok()?.0);
-    digits.as_bytes().chunks(64).map(entry).collect::<Option<_>>().ok_or_else(mismatch)
+/// One who cosigns the home's log.
+pub(super) struct Cosigner {
+    key: VerifierKey,
+    place: Place,
+    /// Its name, to be printed.
+    pub name: String,
 }
 
-/// Those who cosign the home's log.
+/// All of them.
 pub(super) struct Cosigners {
     fetcher: Fetcher,
-    log: VerifierKey,
+    socket: PathBuf,
+    all: Vec<Cosigner>,
+    pub log: VerifierKey,
     pub policy: Policy,
 }
 
@@ -55,7 +82,7 @@ pub(super) struct Collected {
     pub ahead: Vec<String>,
 }
 
-enum Answer {
+enum Said {
     Signed(String),
     Ahead(u64),
     Refused(String),
@@ -64,8 +91,89 @@ enum Answer {
 impl Cosigners {
     pub fn new(home: &Home, state: &LogState) -> Result<Self, Refusal> {
         let log = state.key.parse().map_err(|_| mismatch())?;
-        let policy = state.policy.parse().map_err(|_| mismatch())?;
-        Ok(Cosigners { fetcher: source::fetcher(Some(home), false)?, log, policy })
+        let policy: Policy = state.policy.parse().map_err(|_| mismatch())?;
+        let cosigner = |(key, place): (&VerifierKey, Option<&str>)| {
+            let place = place.map_or_else(|| format!("https://{}", key.name()).parse(), str::parse);
+            Ok(Cosigner { key: key.clone(), place: place.map_err(|_| mismatch())?, name: shown(key.name()) })
+        };
+        let all = policy.cosigners().map(cosigner).collect::<Result<_, Refusal>>()?;
+        Ok(Cosigners {
+            fetcher: source::fetcher(Some(home), false)?,
+            socket: home.socket(),
+            all,
+            log,
+            policy,
+        })
+    }
+
+    /// What one of them answers, or why nothing.
+    pub async fn call(&self, cosigner: &Cosigner, call: Call) -> Result<Answer, String> {
+        match &cosigner.place {
+            Place::Web(url) => self.post(url, call).await,
+            Place::Node(node, address) => {
+                let order =
+                    Request::Log(LogOrder::Ask { node: node.clone(), address: address.clone(), call });
+                let answer = self.order(&order).await?;
+                if !matches!(answer, Answer::Said { status: 429, .. }) {
+                    return Ok(answer);
+                }
+                tokio::time::sleep(PAUSE).await;
+                self.order(&order).await
+            }
+        }
+    }
+
+    /// What each of them answers.
+    pub async fn call_all(&self, call: &Call) -> Vec<(&Cosigner, Result<Answer, String>)> {
+        join_all(self.all.iter().map(async |cosigner| (cosigner, self.call(cosigner, call.clone()).await)))
+            .await
+    }
+
+    async fn order(&self, order: &Request) -> Result<Answer, String> {
+        match control::ask(&self.socket, order).await {
+            Some(Ok(Reply::Log(LogReply::Answered(answer)))) => Ok(answer),
+            Some(Ok(_)) => Err(mismatch().message),
+            Some(Err(refusal)) => Err(format!("{}; {}", refusal.message, refusal.hint)),
+            None => Err("no node runs for this home; start one: `knack up`".to_owned()),
+        }
+    }
+
+    async fn post(&self, url: &str, call: Call) -> Result<Answer, String> {
+        let (path, kind, body) = match call {
+            Call::Cosign(request) => (COSIGN_PATH, "text/plain; charset=utf-8", request.into_bytes()),
+            call => (CALL_PATH, "application/cbor", wire::encode(&call)),
+        };
+        let answer =
+            self.fetcher.post(&format!("{url}{path}"), vec![("content-type", kind.to_owned())], body).await;
+        match answer.map_err(|e| e.to_string())? {
+            (200, body) if path == CALL_PATH => {
+                wire::decode(&body, MESSAGE_BYTES_MAX).map_err(|e| shown(&e.to_string()))
+            }
+            (status, body) => Ok(Answer::Said { status, body: String::from_utf8_lossy(&body).into_owned() }),
+        }
+    }
+
+    /// Hands those of `signed` who keep a copy what it lacks; who has all of `entries` then.
+    pub async fn fill_copies(&self, signed: &[String], entries: &Entries, screen: &Screen) -> Vec<String> {
+        let fill = async |cosigner: &Cosigner| {
+            // Cosigners of other makers keep no copies, and do not know the question.
+            let held = self.call(cosigner, Call::Held(self.log.to_string())).await;
+            let Ok(Answer::Held { copied: Some(mut copied), .. }) = held else { return None };
+            while copied != entries.size() {
+                let piece = entries.piece(copied)?;
+                copied = piece.end();
+                match self.call(cosigner, Call::Keep { log: self.log.to_string(), piece }).await {
+                    Ok(Answer::Held { copied: has, .. }) if has == Some(copied) => {}
+                    other => {
+                        screen.say(&format!("the copy at {} is behind: {}", cosigner.name, why_not(other)));
+                        return None;
+                    }
+                }
+            }
+            Some(cosigner.name.clone())
+        };
+        let filled = self.all.iter().filter(|cosigner| signed.contains(&cosigner.name)).map(fill);
+        join_all(filled).await.into_iter().flatten().collect()
     }
 
     /// Asks all of them to sign `checkpoint`, of which `tree` is at least as large. They signed `old` entries last, as far as is known.
@@ -79,26 +187,23 @@ impl Cosigners {
         let mut only = checkpoint.clone();
         only.note = checkpoint.note.only(&self.log);
         let bar = screen.progress("asking cosigners");
-        let answers = self.policy.cosigners().map(|(cosigner, url)| {
-            let url = url.map_or_else(|| format!("https://{}", cosigner.name()), str::to_owned);
-            let (only, url) = (&only, format!("{}/add-checkpoint", url.trim_end_matches('/')));
-            async move { (cosigner, self.ask_one(cosigner, &url, only, old, tree).await) }
-        });
+        let answers =
+            self.all.iter().map(async |cosigner| (cosigner, self.ask_one(cosigner, &only, old, tree).await));
         let answers = join_all(answers).await;
         bar.finish_and_clear();
         let mut collected = Collected::default();
         for (cosigner, answer) in answers {
-            let name = shown(cosigner.name());
+            let name = cosigner.name.clone();
             match answer {
-                Answer::Signed(line) => {
+                Said::Signed(line) => {
                     collected.lines += &line;
                     collected.signed.push(name);
                 }
-                Answer::Ahead(size) => collected.ahead.push(format!(
+                Said::Ahead(size) => collected.ahead.push(format!(
                     "{name} has signed a state of {size} entries, and this home knows of {}",
                     tree.size()
                 )),
-                Answer::Refused(why) => screen.say(&format!("{name} did not sign: {why}")),
+                Said::Refused(why) => screen.say(&format!("{name} did not sign: {why}")),
             }
         }
         collected
@@ -106,43 +211,51 @@ impl Cosigners {
 
     async fn ask_one(
         &self,
-        cosigner: &VerifierKey,
-        url: &str,
+        cosigner: &Cosigner,
         checkpoint: &SignedCheckpoint,
         old: u64,
         tree: &Tree,
-    ) -> Answer {
+    ) -> Said {
         let (size, mut old) = (checkpoint.state().size, old);
         // The first answer says what it signed last, the second takes it from there; a third means that somebody else asks meanwhile.
         for _ in 0..3 {
-            let Some(path) = tree.consistency(old, size) else { return Answer::Ahead(old) };
+            let Some(path) = tree.consistency(old, size) else { return Said::Ahead(old) };
             let request = Submission { old, path, checkpoint: checkpoint.clone() }.to_string();
-            match self.fetcher.post(url, request).await {
-                Ok((200, lines)) => {
+            match self.call(cosigner, Call::Cosign(request)).await {
+                Ok(Answer::Said { status: 200, body: lines }) => {
                     let mut note = checkpoint.note.clone();
                     let is_signed =
-                        note.add(&lines).is_ok() && matches!(note.cosigned_by(cosigner), Ok(Some(_)));
+                        note.add(&lines).is_ok() && matches!(note.cosigned_by(&cosigner.key), Ok(Some(_)));
                     return match is_signed {
-                        true => Answer::Signed(note.lines_of(cosigner)),
+                        true => Said::Signed(note.lines_of(&cosigner.key)),
                         false => {
-                            Answer::Refused("its answer has no signature of its own that verifies".to_owned())
+                            Said::Refused("its answer has no signature of its own that verifies".to_owned())
                         }
                     };
                 }
-                Ok((409, last)) => match last.trim().parse::<u64>() {
-                    Ok(last) if last > size => return Answer::Ahead(last),
+                Ok(Answer::Said { status: 409, body: last }) => match last.trim().parse::<u64>() {
+                    Ok(last) if last > size => return Said::Ahead(last),
                     Ok(last) if last != old => old = last,
-                    _ => return Answer::Refused("it has signed another state of as many entries".to_owned()),
+                    _ => return Said::Refused("it has signed another state of as many entries".to_owned()),
                 },
-                Ok((422, _)) => {
-                    return Answer::Refused(
-                        "it has signed a state that this log does not continue".to_owned(),
-                    );
+                Ok(Answer::Said { status: 422, .. }) => {
+                    return Said::Refused("it has signed a state that this log does not continue".to_owned());
                 }
-                Ok((status, said)) => return Answer::Refused(format!("{status}: {}", shown(&said))),
-                Err(e) => return Answer::Refused(e.to_string()),
+                other => return Said::Refused(why_not(other)),
             }
         }
-        Answer::Refused("it signs other states of this log at the same time".to_owned())
+        Said::Refused("it signs other states of this log at the same time".to_owned())
+    }
+}
+
+/// In words, why an answer is not the one that was asked for.
+pub(super) fn why_not(answer: Result<Answer, String>) -> String {
+    match answer {
+        Ok(Answer::Said { status: 404, body }) if body.is_empty() => {
+            "404: its server does not know this request".to_owned()
+        }
+        Ok(Answer::Said { status, body }) => format!("{status}: {}", shown(body.trim())),
+        Ok(_) => "it answered something else".to_owned(),
+        Err(why) => why,
     }
 }

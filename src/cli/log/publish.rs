@@ -1,26 +1,22 @@
 //! `knack log publish`.
 
-use std::{
-    path::{Path, PathBuf},
-    process::ExitCode,
-};
+use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{
-    log::{SignedCheckpoint, Tree, VerifierKey, tiles, tree},
+    log::{Proof, SignedCheckpoint, Tree},
     time::Timestamp,
 };
 use serde::Serialize;
 
 use super::{
     ask, beside,
-    cosigners::{Collected, Cosigners, entries},
+    cosigners::{Collected, Cosigners},
+    credential,
+    entries::{Entries, published},
     mismatch, prove, state,
 };
 use crate::{
-    cli::{
-        Outcome, Screen, Session, source,
-        writing::{folder, write_copy, write_whole},
-    },
+    cli::{Outcome, Screen, Session, source, writing::write_copy},
     control::{Exit, LogOrder, LogReply, LogState, Refusal},
     home::Home,
     node::now,
@@ -52,34 +48,37 @@ struct Report {
     proofs: Vec<String>,
     /// Credentials that are not where they were written: `knack log proof FILE` writes their proofs.
     moved: usize,
+    /// Cosigners who say that they have a copy of all of it.
+    copies: Vec<String>,
 }
-
-/// The name of the file with the signed state.
-const CHECKPOINT: &str = "checkpoint";
 
 impl Args {
     pub async fn run(self, session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
         let mut log = state(session, LogOrder::State).await?;
-        let published = published(&self.out, &log)?;
         let cosigners = Cosigners::new(home, &log)?;
-        let (mut tree, mut all) = (Tree::default(), Vec::new());
-        read(session, log.size, &mut tree, &mut all).await?;
-        // Nothing new is signed before enough cosigners said that they know of nothing newer.
-        let mut old = 0;
-        if log.checkpoint.is_some() {
-            let last = signed(&log)?;
-            old = last.state().size;
-            let collected = cosigners.ask(&last, old, &tree, screen).await;
-            log = cosigned(session, collected).await?;
+        let published = published(&self.out, &cosigners.log)?.map_or(0, |there| there.state().size);
+        if published > log.size {
+            let message = format!(
+                "{}: {published} entries are published, and this home knows of {}",
+                self.out.display(),
+                log.size
+            );
+            return Err(Refusal::new(Exit::Refused, message, LogState::BEHIND));
         }
+        let mut entries = Entries::own(session, log.size).await?;
+        // Nothing new is signed before enough cosigners said that they know of nothing newer.
+        let last = signed(&log)?;
+        let old = last.state().size;
+        let mut collected = cosigners.ask(&last, old, &entries.tree, screen).await;
+        log = cosigned(session, &collected).await?;
         // What an interrupted command signed is finished first.
         if log.pending > 0 || old < log.size || log.proven == log.size {
             log = state(session, LogOrder::Grow).await?;
-            read(session, log.size, &mut tree, &mut all).await?;
-            let new = signed(&log)?;
-            let collected = cosigners.ask(&new, old, &tree, screen).await;
-            log = cosigned(session, collected).await?;
+            entries.read(session, log.size).await?;
+            collected = cosigners.ask(&signed(&log)?, old, &entries.tree, screen).await;
+            log = cosigned(session, &collected).await?;
         }
+        let copies = cosigners.fill_copies(&collected.signed, &entries, screen).await;
         let checkpoint = signed(&log)?;
         let judged = cosigners.policy.judge(&checkpoint.note, now());
         if !judged.is_enough {
@@ -91,8 +90,8 @@ impl Args {
                 "run the command again once they can be reached; nothing was published, and nothing is lost";
             return Err(Refusal::new(Exit::Network, message, hint));
         }
-        write(&self.out, published, &checkpoint, &tree, &all)?;
-        let (proofs, moved) = prove_new(session, &log, &checkpoint, &tree).await?;
+        entries.write(&self.out, published, &checkpoint)?;
+        let (proofs, moved) = prove_new(session, &log, &checkpoint, &entries.tree).await?;
         state(session, LogOrder::Proven { size: log.size }).await?;
         let report = Report {
             log: checkpoint.state().origin.clone(),
@@ -102,6 +101,7 @@ impl Args {
             by: judged.by,
             proofs,
             moved,
+            copies,
         };
         screen.show(&report, || {
             data!(
@@ -111,6 +111,7 @@ impl Args {
                 report.cosigners,
                 report.of
             );
+            report.copies.iter().for_each(|name| screen.say(&format!("{name} has a copy")));
             report.proofs.iter().for_each(|proof| screen.say(&format!("wrote {proof}")));
             if report.moved > 0 {
                 screen.say(&format!(
@@ -123,74 +124,16 @@ impl Args {
     }
 }
 
-fn signed(log: &LogState) -> Result<SignedCheckpoint, Refusal> {
-    SignedCheckpoint::parse(log.checkpoint.as_deref().unwrap_or_default()).map_err(|_| mismatch())
+pub(super) fn signed(log: &LogState) -> Result<SignedCheckpoint, Refusal> {
+    SignedCheckpoint::parse(&log.checkpoint).map_err(|_| mismatch())
 }
 
 /// Keeps what cosigners signed, unless one of them knows of more than this home.
-async fn cosigned(session: &mut Session, collected: Collected) -> Result<LogState, Refusal> {
-    if let Some(ahead) = collected.ahead.into_iter().next() {
-        let hint = "this home is an old copy, or somebody else has the log's key: put the latest home in its place, or end this log with \
-                    `knack log start NAME --after`";
-        return Err(Refusal::new(Exit::Refused, ahead, hint));
+async fn cosigned(session: &mut Session, collected: &Collected) -> Result<LogState, Refusal> {
+    if let Some(ahead) = collected.ahead.first() {
+        return Err(Refusal::new(Exit::Refused, ahead, LogState::BEHIND));
     }
-    state(session, LogOrder::Cosigned { lines: collected.lines }).await
-}
-
-/// Reads the entries up to `size` that are not there yet.
-async fn read(
-    session: &mut Session,
-    size: u64,
-    tree: &mut Tree,
-    all: &mut Vec<[u8; 32]>,
-) -> Result<(), Refusal> {
-    while tree.size() < size {
-        let page = entries(session, tree.size()).await?;
-        if page.is_empty() {
-            return Err(mismatch());
-        }
-        page.iter().for_each(|entry| tree.push(tree::leaf(entry)));
-        all.extend(page);
-    }
-    Ok(())
-}
-
-/// How many entries the folder has already; it must be this log's, and not ahead of it.
-fn published(out: &Path, log: &LogState) -> Result<u64, Refusal> {
-    let file = out.join(CHECKPOINT);
-    if !file.exists() {
-        return Ok(0);
-    }
-    let key: VerifierKey = log.key.parse().map_err(|_| mismatch())?;
-    let refuse =
-        |why: String, hint: &str| Refusal::new(Exit::Refused, format!("{}: {why}", file.display()), hint);
-    let there =
-        SignedCheckpoint::parse(&source::read(&file)?).and_then(|there| there.check(&key).map(|()| there));
-    let there = there.map_err(|e| refuse(e.to_string(), "name a folder of its own for each log"))?;
-    match there.state().size {
-        size if size > log.size => Err(refuse(
-            format!("{size} entries are published, and this home knows of {}", log.size),
-            "this home is an old copy: put the latest in its place, or end this log with `knack log start NAME --after`",
-        )),
-        size => Ok(size),
-    }
-}
-
-/// Writes what is new since `old` entries; the signed state last, so that whoever reads it finds the rest.
-fn write(
-    out: &Path,
-    old: u64,
-    checkpoint: &SignedCheckpoint,
-    tree: &Tree,
-    entries: &[[u8; 32]],
-) -> Result<(), Refusal> {
-    for tile in tiles::hashes(tree, old).chain(tiles::entries(entries, old)) {
-        let file = out.join(tile.path);
-        folder(file.parent().unwrap_or(out))?;
-        write_copy(&file, &tile.bytes)?;
-    }
-    folder(out)?;
-    write_whole(&out.join(CHECKPOINT), checkpoint.to_string().as_bytes())
+    state(session, LogOrder::Cosigned { lines: collected.lines.clone() }).await
 }
 
 /// Writes a proof beside each credential that has none. Returns how many are not there any more.
@@ -201,18 +144,30 @@ async fn prove_new(
     tree: &Tree,
 ) -> Result<(Vec<String>, usize), Refusal> {
     let (mut proofs, mut moved, mut from) = (Vec::new(), 0, Some(log.proven));
-    let checkpoint = checkpoint.to_string();
+    let (checkpoint, key) = (checkpoint.to_string(), log.key.parse().map_err(|_| mismatch())?);
     while let Some(next) = from {
         let LogReply::Openings { openings, next } = ask(session, LogOrder::Openings { from: next }).await?
         else {
             return Err(mismatch());
         };
         for opening in openings {
-            match opening.file.filter(|file| file.is_file()) {
+            // A status list is written anew into the same file, and only the proof of the last one belongs beside it.
+            let is_replaced =
+                |file: &String| credential(file).is_ok_and(|there| there.id() != opening.credential);
+            let file = opening.file.filter(|file| file.is_file()).map(|file| file.display().to_string());
+            match file.filter(|file| !is_replaced(file)) {
                 Some(file) => {
-                    let path = beside(&file.display().to_string());
+                    let path = beside(&file);
                     let proof = prove(opening.entry, &opening.salt, &checkpoint, tree)?;
-                    write_copy(path.as_ref(), proof.to_string().as_bytes())?;
+                    // After a recovery one may be there that has an earlier date.
+                    let is_earlier = |there: &Proof| {
+                        there.index == proof.index
+                            && there.checkpoint.state().size < log.size
+                            && there.check(opening.credential, &key).is_ok()
+                    };
+                    if !source::proofs(path.as_ref()).is_ok_and(|there| there.iter().any(is_earlier)) {
+                        write_copy(path.as_ref(), proof.to_string().as_bytes())?;
+                    }
                     proofs.push(path);
                 }
                 None => moved += 1,
@@ -220,5 +175,8 @@ async fn prove_new(
         }
         from = next;
     }
+    // The same status list, exported twice, has two entries.
+    proofs.sort_unstable();
+    proofs.dedup();
     Ok((proofs, moved))
 }

@@ -17,8 +17,9 @@ use crate::{
 
 /// Answer the logs that this home cosigns, over HTTP
 ///
-/// Logs POST their new state to /add-checkpoint, as C2SP tlog-witness has it. Nothing else is answered, so this address can be open to
-/// everybody; others reach it by https through your web server. Ctrl-C or SIGTERM ends it.
+/// Logs POST their new state to /add-checkpoint, as C2SP tlog-witness has it. Copies go by /knackmesh-log. Nothing else is answered, so
+/// this address can be open to everybody; others reach it by https through your web server. A node (`knack up`) answers logs without this.
+/// Ctrl-C or SIGTERM ends it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack log serve --listen 127.0.0.1:8090")]
 pub(super) struct Args {

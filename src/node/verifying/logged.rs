@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     credential::Credential,
     key::Did,
-    log::{Finding, Policy, Proof, VerifierKey},
+    log::{Disavowal, Finding, Policy, Proof, VerifierKey},
     time::Timestamp,
 };
 
@@ -16,6 +16,8 @@ pub struct Logs {
     pub policy: Policy,
     /// Proofs, of whichever credentials.
     pub proofs: Vec<Proof>,
+    /// Disavowals, of whichever logs.
+    pub disavowals: Vec<Disavowal>,
     /// Whose credentials must be logged.
     pub wanted: Wanted,
 }
@@ -32,7 +34,17 @@ pub enum Wanted {
 impl Logs {
     /// Proofs alone, by which the log's own word is checked.
     pub fn of(proofs: Vec<Proof>) -> Self {
-        Logs { policy: Policy::default(), proofs, wanted: Wanted::Of(Vec::new()) }
+        Logs { policy: Policy::default(), proofs, disavowals: Vec::new(), wanted: Wanted::Of(Vec::new()) }
+    }
+
+    /// The states in its proofs, by which a home finds the disavowals that it knows.
+    pub fn states(&self) -> Vec<String> {
+        self.proofs.iter().map(|proof| proof.checkpoint.to_string()).collect()
+    }
+
+    /// Adds disavowals as a home keeps them.
+    pub fn learn(&mut self, disavowals: &[String]) {
+        self.disavowals.extend(disavowals.iter().filter_map(|text| Disavowal::parse(text).ok()));
     }
 
     /// The newest state that a log signed, of those that came along.
@@ -56,7 +68,9 @@ impl Logs {
             _ => None,
         });
         let found = Finding::new(id, credential.valid_from(), &log, proof, &self.policy, now);
-        Some(LogRow::new(credential, &log, &found))
+        let found = found.knowing(&self.disavowals, &log, &self.policy, now);
+        let stolen = self.disavowals.iter().any(|disavowal| disavowal.check(&log).is_ok());
+        Some(LogRow { stolen, ..LogRow::new(credential, &log, &found) })
     }
 
     /// Whether a credential by `issuer`, of which `found` is known, is logged or need not be.

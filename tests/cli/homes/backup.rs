@@ -9,7 +9,7 @@ use crate::harness::{Knack, Outcome, finish, knack, text};
 const PHRASE: &str = "seven quiet rivers";
 
 /// Backs a home up; the file.
-fn backup(home: &Knack) -> String {
+pub fn backup(home: &Knack) -> String {
     let file = home.file("knack.age");
     finish(home.command(&["backup", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
     file
@@ -20,7 +20,7 @@ fn restore(home: &Path, file: &str, phrase: &str) -> Outcome {
 }
 
 /// The home of a new computer, in which `knack init` was run already.
-fn restored(file: &str) -> Knack {
+pub fn restored(file: &str) -> Knack {
     let home = Knack::new("new");
     home.status();
     restore(home.home(), file, PHRASE).ok();

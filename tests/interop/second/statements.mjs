@@ -257,7 +257,7 @@ const RESPONSES = {
   refused: refusal
 };
 
-/** What a response says. Throws when it is none, or of a kind that is not read here (`disclosed`, `team`). */
+/** What a response says. Throws when it is none, or of a kind that is not read here (`disclosed`, `team`, `log`). */
 export function readResponse(data) {
   const value = decode(data, MESSAGE_BYTES_MAX);
   return value === 'received' ? {received: true} : choice(RESPONSES)(value);

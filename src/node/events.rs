@@ -1,0 +1,81 @@
+//! What the network tells a node, and which part of it each thing goes to.
+
+use knackmesh_protocol::{
+    log::rumour,
+    peer::{ChannelId, Failure, GossipId, Input, LookUpId, RequestId},
+};
+use tracing::{debug, info, warn};
+
+use super::{Calls, Node, Post, Rounds};
+use crate::network;
+
+impl Node {
+    /// What the network tells, as an input.
+    pub(super) async fn event(&mut self, event: network::Event) {
+        let input = match event {
+            network::Event::Listening { address } => {
+                info!(%address, "listening");
+                return;
+            }
+            // Dealt with before.
+            network::Event::NoticesAsked { .. } | network::Event::NoticesAnswered { .. } => return,
+            network::Event::Connected { peer } => {
+                if let Err(error) = self.tell_of_logs(&peer).await {
+                    warn!(%error, "what is known of logs is not told");
+                }
+                self.post.hurry(&peer);
+                self.rounds.hurry(&peer);
+                Input::Connected(peer)
+            }
+            network::Event::Disconnected { peer } => Input::Disconnected(peer),
+            network::Event::Gossip { message, topic, bytes, .. }
+                if topic == rumour::TOPIC || topic == rumour::DISAVOWALS_TOPIC =>
+            {
+                let verdict = self.hear(&topic, &bytes);
+                if let Err(error) = self.send(network::Command::GossipVerdict { message, verdict }).await {
+                    debug!(%error, "not judged");
+                }
+                return;
+            }
+            network::Event::Gossip { message, from, topic, bytes } => {
+                let id = GossipId(self.next_gossip);
+                self.next_gossip += 1;
+                self.gossip.insert(id, message);
+                Input::Gossip { message: id, from, topic, bytes }
+            }
+            network::Event::Request { from, reply, bytes } => {
+                let channel = ChannelId(self.next_channel);
+                self.next_channel += 1;
+                self.channels.insert(channel, reply);
+                Input::Request { from, channel, bytes }
+            }
+            network::Event::Response { token, result } if Post::is_parcel(token) => {
+                self.delivered(token, result);
+                self.tell_news();
+                return;
+            }
+            network::Event::Response { token, result } if Rounds::is_round(token) => {
+                return self.conferred(token, result);
+            }
+            network::Event::Response { token, result } if Calls::is_call(token) => {
+                return self.calls.answered(token, result);
+            }
+            network::Event::Response { token, result } => {
+                let result = result.map_err(|failure| match failure {
+                    network::RequestFailure::Timeout => Failure::Timeout,
+                    _ => Failure::Unreachable,
+                });
+                Input::Response { request: RequestId(token), result }
+            }
+            network::Event::RecordOffered { from: _, key, value } => Input::RecordOffered { key, value },
+            network::Event::Closest { token, nodes, place } => {
+                Input::Closest { look_up: LookUpId(token), nodes, place }
+            }
+            network::Event::RecordFound { token, values, effort: _ } => {
+                self.record_found(token, &values);
+                return;
+            }
+        };
+        self.inputs.push_back(input);
+    }
+}
