@@ -1,6 +1,6 @@
 //! Teams across real nodes: whoever holds the same sees the same, whoever was away, whatever the sponsor told whom.
 
-use std::{fs, path::Path};
+use std::{fs, path::Path, time::Instant};
 
 use serde_json::Value;
 
@@ -86,7 +86,7 @@ impl Scene {
     }
 }
 
-/// Waits until everybody sees the contract so.
+/// Waits until everybody sees the contract so. How long that took, with the commands that ask, is printed and never judged.
 #[track_caller]
 fn all_see(everybody: &[&Knack], id: &str, state: &str) -> Vec<Value> {
     let see = |knack: &&Knack| {
@@ -95,7 +95,10 @@ fn all_see(everybody: &[&Knack], id: &str, state: &str) -> Vec<Value> {
             (report["state"] == state).then_some(report)
         })
     };
-    everybody.iter().map(see).collect()
+    let began = Instant::now();
+    let seen = everybody.iter().map(see).collect();
+    println!("{} see {state} after {} ms", everybody.len(), began.elapsed().as_millis());
+    seen
 }
 
 #[track_caller]
