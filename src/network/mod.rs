@@ -309,8 +309,8 @@ pub enum Event {
     NoticesAnswered {
         /// From [`Command::AskNotices`].
         token: u64,
-        /// The response.
-        result: Result<Vec<u8>, RequestFailure>,
+        /// The response, after the group of the address that it came from.
+        result: Result<(peer::Group, Vec<u8>), RequestFailure>,
     },
     /// A request of ours came to an end.
     Response {

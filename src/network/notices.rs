@@ -35,9 +35,12 @@ impl Driver {
                     bytes: request.bytes,
                 });
             }
-            RpcEvent::Message { message: Message::Response { request_id, response }, .. } => {
+            RpcEvent::Message { peer, message: Message::Response { request_id, response }, .. } => {
                 if let Some(token) = self.asked.0.remove(&request_id) {
-                    self.emit(Event::NoticesAnswered { token, result: Ok(response) });
+                    self.emit_from_contact(&peer, |from| Event::NoticesAnswered {
+                        token,
+                        result: Ok((from.group, response)),
+                    });
                 }
             }
             RpcEvent::OutboundFailure { request_id, error, peer, .. } => {

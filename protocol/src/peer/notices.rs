@@ -15,7 +15,7 @@ use flate2::{Compress, Compression, Decompress, FlushCompress, FlushDecompress};
 use negentropy::{Negentropy, NegentropyStorageVector};
 
 use super::{
-    Contact, Failure, RequestId, Verdict,
+    Contact, Failure, Group, RequestId, Verdict,
     budget::Budgets,
     party::{Party, Rate, Turns},
     reconciliation::storage_of,
@@ -213,20 +213,28 @@ impl Notices {
         response.encode()
     }
 
-    /// The response to a request of ours.
-    pub fn answered(&mut self, now: Timestamp, request: RequestId, result: Result<Vec<u8>, Failure>) {
+    /// The response to a request of ours, with the group of the address that it came from.
+    pub fn answered(
+        &mut self,
+        now: Timestamp,
+        request: RequestId,
+        result: Result<(Group, Vec<u8>), Failure>,
+    ) {
         let with = self.sessions.iter().find(|(_, session)| session.awaiting == request);
         let Some(with) = with.map(|(node, _)| node.clone()) else { return };
-        let response = result.ok().and_then(|bytes| NoticeResponse::decode(&bytes).ok());
+        let response =
+            result.ok().and_then(|(group, bytes)| Some((group, NoticeResponse::decode(&bytes).ok()?)));
         match response {
-            Some(NoticeResponse::Reconciled(frame)) => self.compared(now, &with, &frame),
-            Some(NoticeResponse::Items(items)) => self.fetched(now, &with, &items),
-            Some(NoticeResponse::Refused(Refusal::Busy)) => {
+            Some((_, NoticeResponse::Reconciled(frame))) => self.compared(now, &with, &frame),
+            Some((group, NoticeResponse::Items(items))) => {
+                self.fetched(now, &Contact { node: with, group }, &items)
+            }
+            Some((_, NoticeResponse::Refused(Refusal::Busy))) => {
                 self.sessions.remove(&with);
                 self.due.insert(with, now.plus_ms(RECONCILE_EVERY_MS / 2));
             }
             // It knows no notices, or is of no use.
-            Some(NoticeResponse::Refused(_)) | None => drop(self.sessions.remove(&with)),
+            Some((_, NoticeResponse::Refused(_))) | None => drop(self.sessions.remove(&with)),
         }
         self.tend(now);
     }
@@ -497,10 +505,11 @@ impl Notices {
         self.due.insert(with.clone(), now.plus_ms(again));
     }
 
-    fn fetched(&mut self, now: Timestamp, with: &NodeId, items: &[NoticeItem]) {
+    fn fetched(&mut self, now: Timestamp, from: &Contact, items: &[NoticeItem]) {
+        let with = &from.node;
         let mut is_useful = false;
         for item in items {
-            let is_new = self.admit(now, item, Some(Party::node(with)));
+            let is_new = self.admit(now, item, Some(Party::of(from)));
             is_useful |= is_new;
             if !is_new && self.refused.len() < REFUSED_IDS_MAX {
                 self.refused.insert(item.id());

@@ -5,7 +5,6 @@ use crate::{
     growth::{Gain, Need},
     key::SecretKey,
     notice::{Announced, Notice},
-    peer::Group,
     role::{Cost, Offer, OfferDraft, Role, RoleDraft},
     signed::Signed,
     skill::{Level, Tier},
@@ -62,7 +61,7 @@ fn from(n: u8) -> Contact {
     Contact { node: node(n), group: Group::v4([192, 0, n, 1]) }
 }
 
-/// Carries what `one` asks to `other` and back until nothing is asked any more.
+/// Carries what `one` asks to `other` and back, always from one address, until nothing is asked any more.
 fn talk(one: &mut Notices, other: &mut Notices, now: Timestamp) {
     loop {
         let sent = one.take_acts().into_iter().filter_map(|act| match act {
@@ -75,7 +74,7 @@ fn talk(one: &mut Notices, other: &mut Notices, now: Timestamp) {
         }
         for (request, bytes) in sent {
             let response = other.respond(now, &from(1), &bytes);
-            one.answered(now, request, Ok(response));
+            one.answered(now, request, Ok((from(99).group, response)));
         }
     }
 }
@@ -126,6 +125,21 @@ fn a_flood_of_one_party_leaves_others_notices_alone() {
     let views: Vec<PublicKey> = (0..5).map(|n| root().of_notice(n).public()).collect();
     assert!(views.iter().all(|view| notices.views.contains_key(view)));
     assert!(notices.admit(start(), &notice(300, 1), Some(Party::of(&from(50)))), "newcomers find room");
+}
+
+#[test]
+fn many_nodes_at_one_address_are_one_party_when_notices_are_fetched_from_them() {
+    let mut notices = Notices::new(&[], start());
+    notices.room = Room::new(20);
+    for n in 0..8 {
+        assert_eq!(notices.gossiped(start(), &from(1), &notice(n, 1).encode()), Verdict::Accept);
+    }
+    for n in 100..140 {
+        notices.connected(start(), node(n));
+        talk(&mut notices, &mut Notices::new(&[notice(n.into(), 1)], start()), start());
+    }
+    assert_eq!(notices.count(), 20);
+    assert!((0..8).all(|n| notices.views.contains_key(&root().of_notice(n).public())));
 }
 
 #[test]
