@@ -207,6 +207,11 @@ impl Statement for Notice {
     fn signer(&self) -> PublicKey {
         self.view
     }
+
+    fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {
+        let NoticeDraft { view, sequence, issued, expires, by, vouch, content } = wire::decode_kept(bytes)?;
+        Ok(Notice { view, sequence, issued, expires, by, vouch, content })
+    }
 }
 
 /// What gossip carries on [`TOPIC`], and nodes fetch from each other.

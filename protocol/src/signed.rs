@@ -32,6 +32,14 @@ pub trait Statement: Serialize + DeserializeOwned {
 
     /// The key that must have signed.
     fn signer(&self) -> PublicKey;
+
+    /// Reads a body that this node verified before it kept it. One with signatures inside need not verify them again.
+    ///
+    /// # Errors
+    /// When the bytes are damaged.
+    fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {
+        wire::decode_kept(bytes)
+    }
 }
 
 /// A statement and the signature over its canonical bytes, which was verified when this value was made:
@@ -207,7 +215,7 @@ pub(crate) struct Kept<T>(pub Signed<T>);
 impl<'de, T: Statement> Deserialize<'de> for Kept<T> {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
         let Envelope { body: bytes, signature } = Envelope::deserialize(d)?;
-        let body = wire::decode_kept(&bytes).map_err(de::Error::custom)?;
+        let body = T::decode_kept(&bytes).map_err(de::Error::custom)?;
         Ok(Kept(Signed::over(body, bytes, signature)))
     }
 }
