@@ -26,6 +26,7 @@ pub mod vocabulary;
 pub mod claim_path;
 pub mod dcql;
 pub mod did;
+pub mod evidence;
 pub mod jose;
 pub mod log;
 pub mod rdf;
@@ -45,7 +46,6 @@ pub mod letter;
 pub mod ranking;
 pub mod recall;
 
-pub mod evidence;
 pub mod growth;
 
 pub mod promise;

@@ -81,16 +81,16 @@ pub enum PromiseError {
     #[error("the assessor needs a did:key of an Ed25519 key, as `knack init` makes it")]
     Assessor,
     /// Somebody else is to attest.
-    #[error("somebody else is named as the assessor")]
+    #[error("somebody else is named as the assessor (not-the-assessor)")]
     NotTheAssessor,
     /// Its time is over.
-    #[error("it had to be attested earlier")]
+    #[error("it had to be attested earlier (lapsed)")]
     Lapsed,
     /// The key in it belongs to something else.
-    #[error("the key belongs to another promise")]
+    #[error("the key belongs to another promise (key-of-another-promise)")]
     KeyOfAnother,
     /// What it holds is not what it says.
-    #[error("the credential in it is not the one that was promised")]
+    #[error("the credential in it is not the one that was promised (broken)")]
     Broken,
 }
 

@@ -110,6 +110,6 @@ pub(super) fn read(file: &std::path::Path) -> Result<(String, Signed<Promise>), 
     let text = fs::read_to_string(file).map_err(|e| refuse(e.to_string()))?;
     let file: PromiseFile = serde_json::from_str(&text).map_err(|e| refuse(e.to_string()))?;
     let bytes = wire::unhex(&file.promise).ok_or_else(|| refuse("it is damaged".to_owned()))?;
-    let promise = Signed::decode(&bytes).map_err(|e| refuse(e.to_string()))?;
+    let promise = Signed::decode(&bytes).map_err(|e| refuse(format!("{e} (signature)")))?;
     Ok((file.promise, promise))
 }

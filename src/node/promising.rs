@@ -43,8 +43,9 @@ impl OpenHome {
     /// Says, as the assessor, whether something promised was earned. What was said stands.
     pub(super) fn attest(&mut self, order: &AttestOrder) -> Answer {
         let hint = "ask its holder for the file again";
-        let unreadable =
-            || Refusal::new(Exit::NotVerified, "it is no promise, or not signed as it says", hint);
+        let unreadable = || {
+            Refusal::new(Exit::NotVerified, "it is no promise, or not signed as it says (signature)", hint)
+        };
         let bytes = wire::unhex(&order.promise).ok_or_else(unreadable)?;
         let promise: Signed<Promise> = Signed::decode(&bytes).map_err(|_| unreadable())?;
         let promise = promise.body();
@@ -65,7 +66,7 @@ impl OpenHome {
             .iter()
             .all(|gain| self.trust.list.recognition(&issuer, &gain.skill) == Recognition::Listed);
         if !is_known && issuer != self.identity.root.did() {
-            let message = format!("you examine nobody for {issuer} yet");
+            let message = format!("you examine nobody for {issuer} yet (issuer-unknown)");
             return Err(Refusal::new(
                 Exit::Refused,
                 message,
@@ -74,7 +75,7 @@ impl OpenHome {
         }
         match (before, order.passed) {
             (Some(false), true) => {
-                let message = "you said that this was not earned, and that stands";
+                let message = "you said that this was not earned, and that stands (failed)";
                 return Err(Refusal::new(Exit::Refused, message, "its issuer can promise it again"));
             }
             (Some(true), false) => {

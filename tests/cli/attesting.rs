@@ -3,6 +3,9 @@
 use std::fs;
 use std::process::Command;
 
+use knackmesh_protocol::credential::Credential;
+use serde_json::{Value, json};
+
 use crate::harness::{Knack, finish};
 
 /// Commits `line` to the repository at `dir` as if on `day` of March 2026.
@@ -32,7 +35,8 @@ fn an_assessor_opens_what_the_school_signed_beforehand() {
 
     let shown = assessor.run(&["attest", &sealed, "--show"]).ok().stdout;
     assert!(shown.contains("Three seams"), "{shown}");
-    assert_eq!(welder.run(&["attest", &sealed]).code, Some(5), "the holder is not the assessor");
+    let refused = welder.run(&["attest", &sealed]);
+    assert!(refused.code == Some(5) && refused.stderr.contains("(not-the-assessor)"), "{refused:?}");
 
     let key = assessor.run(&["attest", &sealed]).ok().stdout.trim().to_owned();
     let wrong = if key.starts_with('0') { "1" } else { "0" }.to_owned() + &key[1..];
@@ -61,6 +65,13 @@ fn recorded_work_earns_a_claim_of_its_own_tier_for_whom_it_names() {
     coder.run(&["import", &format!("{out}/rust.json")]).ok();
     let preview = coder.run(&["preview"]).ok().stdout;
     assert!(preview.contains("tier evidence"), "{preview}");
+
+    // An attestor with another program could write any level.
+    let minted = fs::read_to_string(format!("{out}/rust.json")).expect("minted");
+    let mut document: Value = serde_json::from_str(&minted).expect("JSON");
+    document["credentialSubject"]["result"] = json!([{ "type": ["Result"], "value": "5" }]);
+    let boastful = Credential::parse(&document.to_string()).expect("a credential");
+    assert_eq!(boastful.skills()[0].proven_level().get(), 3);
 }
 
 #[test]

@@ -66,12 +66,13 @@ pub use self::{
     verify::{EVIDENCE_TYPE, VerifiedCredential},
 };
 use crate::{
+    evidence,
     id::Id,
     jose::{JoseError, sd_jwt::SdJwtError},
     json::{self, JsonError, items},
     key::Did,
     limits::CREDENTIAL_BYTES_MAX,
-    skill::SkillId,
+    skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
     vocabulary::Vocabulary,
@@ -354,9 +355,15 @@ impl Credential {
         sd_jwt::disclosing(self, skills).unwrap_or_else(|| self.clone())
     }
 
-    /// The skills it states, at most [`crate::limits::ALIGNMENTS_MAX`], each once.
+    /// The skills it states, at most [`crate::limits::ALIGNMENTS_MAX`], each once. Recorded work proves no level above
+    /// [`evidence::LEVEL_MAX`], whatever its attestor wrote.
     pub fn skills(&self) -> Vec<Achieved> {
-        self.subject_object().map(skills::achieved).unwrap_or_default()
+        let mut skills = self.subject_object().map(skills::achieved).unwrap_or_default();
+        if vcdm::has_type(self.document(), EVIDENCE_TYPE) {
+            let most = Level::try_from(evidence::LEVEL_MAX).ok();
+            skills.iter_mut().for_each(|skill| skill.level = skill.level.min(most));
+        }
+        skills
     }
 
     /// Those of `skills` that it states, by the ids that it has for them: a badge may name them in another framework.
