@@ -209,6 +209,11 @@ impl Role {
         &self.accepts
     }
 
+    /// What is paid.
+    pub fn pay(&self) -> Option<&Pay> {
+        self.pay.as_ref()
+    }
+
     /// The page on which people apply.
     pub fn apply(&self) -> Option<&str> {
         self.apply.as_deref()

@@ -2,23 +2,17 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{
-    credential::Format,
-    growth::Holding,
-    skill::{SkillId, Tier},
-    text::shown,
-};
+use knackmesh_protocol::text::shown;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, announced, ask,
+    Outcome, Screen, Session, announced,
     having::Having,
-    mismatch,
     screen::{STRONG, counted},
     writing::write_new,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request, ShowOrder},
+    control::{Exit, Refusal},
     home::Home,
     taxonomies,
 };
@@ -52,6 +46,8 @@ struct Report {
     proves: Vec<String>,
     /// What the job must have and no credential of yours proves.
     lacks: Vec<String>,
+    /// The credentials that would be shown, or were.
+    shows: Vec<String>,
     /// What the file holds; null where none was written.
     credentials: Option<Vec<String>>,
     file: Option<String>,
@@ -60,51 +56,31 @@ struct Report {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let Some((notice, role)) = announced::find(home, &self.role).await? else {
+        let board = announced::board(home).await?;
+        let Some(job) = board.job(&self.role)? else {
             let message = format!("no job is announced that is called `{}`", shown(&self.role));
             return Err(Refusal::new(Exit::Usage, message, "see what is announced: `knack matches`"));
         };
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
-        let is_proven = |id: &SkillId| {
-            holdings.iter().any(|held: &Holding| held.skill == *id && held.tier > Tier::Claimed)
+        let application = job.application(&holdings, &vocabulary)?;
+        let shows = match &self.out {
+            Some(out) => {
+                let row = application.present(Session::new(home)).await?;
+                write_new(out, format!("{}\n", row.presentation).as_bytes())?;
+                row.credentials
+            }
+            None => application.preview(Session::new(home)).await?,
         };
-        let proven = |need: &&knackmesh_protocol::growth::Need| need.any_of().iter().any(is_proven);
-        let needs = || role.must().iter().chain(role.nice());
-        let skills: Vec<SkillId> =
-            needs().flat_map(|need| need.any_of()).filter(|id| is_proven(id)).cloned().collect();
-        let label = |id: &SkillId| vocabulary.label(id).to_owned();
-        let mut report = Report {
-            title: shown(role.title()),
-            by: notice.by.to_string(),
-            page: notice.content.page().map(shown).unwrap_or_default(),
-            proves: skills.iter().map(label).collect(),
-            lacks: role.must().iter().filter(|need| !proven(need)).map(|need| label(need.skill())).collect(),
-            credentials: None,
-            file: None,
+        let report = Report {
+            title: shown(job.role.title()),
+            by: job.notice.by.to_string(),
+            page: job.role.apply().map(shown).unwrap_or_default(),
+            proves: application.proves,
+            lacks: application.lacks,
+            credentials: self.out.is_some().then(|| shows.clone()),
+            shows,
+            file: self.out.map(|out| out.display().to_string()),
         };
-        if skills.is_empty() {
-            let message = "no credential of yours proves a skill that the job asks for";
-            return Err(Refusal::new(
-                Exit::Refused,
-                message,
-                "see what you lack, and which courses give it: `knack gap ROLE`",
-            ));
-        }
-        if let Some(out) = &self.out {
-            let order = ShowOrder {
-                dcql: None,
-                skills: skills.iter().map(ToString::to_string).collect(),
-                challenge: notice.id.to_string(),
-                domain: notice.by.to_string(),
-                format: Format::Jcs,
-            };
-            let Reply::Shown { rows, .. } = ask(home, Request::Show(order)).await? else {
-                return Err(mismatch());
-            };
-            let row = rows.into_iter().next().ok_or_else(mismatch)?;
-            write_new(out, format!("{}\n", row.presentation).as_bytes())?;
-            (report.credentials, report.file) = (Some(row.credentials), Some(out.display().to_string()));
-        }
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }
@@ -112,13 +88,10 @@ impl Args {
 
 fn print(report: &Report) {
     data!("{STRONG}{}{STRONG:#}, announced by {}", report.title, report.by);
-    match &report.credentials {
-        None => data!("an application would show your DID and the credentials that prove:"),
-        Some(credentials) => {
-            data!("the application shows your DID and {}:", counted(credentials.len(), "credential"))
-        }
-    }
-    report.credentials.as_ref().unwrap_or(&report.proves).iter().for_each(|line| data!("  {line}"));
+    let shows = if report.file.is_some() { "the application shows" } else { "an application would show" };
+    data!("{shows} your DID and {}:", counted(report.shows.len(), "credential"));
+    report.shows.iter().for_each(|line| data!("  {line}"));
+    data!("that proves: {}", report.proves.join(", "));
     if !report.lacks.is_empty() {
         data!("nothing of yours proves: {}", report.lacks.join(", "));
     }

@@ -7,7 +7,7 @@ use knackmesh_protocol::terms::Region;
 use super::{
     Outcome, Screen, announced,
     having::Having,
-    screen::{STRONG, counted, table, yes},
+    screen::{STRONG, WEAK, counted, table, yes},
 };
 use crate::{
     control::{Exit, Refusal},
@@ -52,34 +52,38 @@ impl Args {
             let by = file.by.clone().unwrap_or_else(|| named.clone());
             roles.push((by, file.role(&vocabulary)?));
         }
-        if self.roles.is_empty() {
-            let announced = announced::roles(home, self.region.as_ref()).await?.into_iter();
-            roles = announced
-                .filter(|(row, _)| row.vouched)
-                .map(|(row, role)| (row.by.to_string(), role))
-                .collect();
-        }
-        if roles.is_empty() {
+        let board = if roles.is_empty() { Some(announced::board(home).await?) } else { None };
+        let region = self.region.as_ref();
+        if board.as_ref().is_some_and(|board| !board.jobs(region).iter().any(|job| job.notice.vouched)) {
             let hint = "name occupations, or files with jobs' texts: knack demand jobs/*.txt";
             return Err(Refusal::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
         }
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let mut report = DemandReport::new(&roles, &holdings, &vocabulary);
+        let mut report = match &board {
+            Some(board) => board.demand(region, &holdings, &vocabulary),
+            None => DemandReport::new(&roles, &holdings, &vocabulary),
+        };
         let doors = report
             .skills
             .iter()
             .filter(|row| row.opens > 0)
-            .min_by_key(|row| std::cmp::Reverse(row.opens))
+            .min_by_key(|row| std::cmp::Reverse(row.doors()))
             .cloned();
         report.skills.truncate(self.top);
         screen.show(&report, || {
             let mut rows = table(["skill", "asked for by", "opens", "you have it"]);
             for row in &report.skills {
-                let (asked, opens) = (row.organisations.to_string(), row.opens.to_string());
+                let (asked, opens) = match row.recognised {
+Some(known) => (format!("{} ({})", row.organisations, known.organisations), format!("{} ({})", row.opens, known.opens)),
+None => (row.organisations.to_string(), row.opens.to_string()),
+};
                 rows.add_row([row.label.as_str(), &asked, &opens, yes(row.held)]);
             }
             data!("{rows}");
             data!("{} of {}", counted(report.roles, "role"), counted(report.organisations, "organisation"));
+if board.is_some() {
+data!("{WEAK}in brackets those on your trust list, who count first: anybody can announce{WEAK:#}");
+}
             match &doors {
                 Some(row) => {
                     let doors = counted(row.opens, "organisation");

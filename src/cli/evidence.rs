@@ -87,5 +87,7 @@ fn print(report: &EvidenceReport) {
         ]);
     }
     data!("{lines}");
-    data!("{WEAK}somebody who knows you can sign it: `knack mint DIR --to DID`{WEAK:#}");
+    data!(
+        "{WEAK}somebody who knows you can sign it, at the tier evidence: `knack mint DIR --to DID`{WEAK:#}"
+    );
 }

@@ -2,12 +2,12 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use knackmesh_protocol::{key::Did, role::Role, text::shown};
+use knackmesh_protocol::{key::Did, text::shown};
 
 use super::{Screen, announced, ask, screen::counted};
 use crate::{
-    control::{NoticeRow, Refusal, Reply, Request},
-    growth::readiness,
+    control::{Refusal, Reply, Request},
+    growth::{Job, readiness},
     home::Home,
     taxonomies,
 };
@@ -46,10 +46,11 @@ type Name = (Did, String);
 
 /// Titles of the fitting roles of others that are not `seen` yet.
 async fn fitting(home: &Home, seen: &mut BTreeSet<Name>) -> Result<Vec<String>, Refusal> {
-    let mut roles = announced::roles(home, None).await?;
-    let name = |(notice, role): &(NoticeRow, Role)| (notice.by.clone(), role.title().to_owned());
+    let board = announced::board(home).await?;
+    let mut roles = board.jobs(None);
+    let name = |Job { notice, role }: &Job<'_>| (notice.by.clone(), role.title().to_owned());
     let alive: BTreeSet<Name> = roles.iter().map(name).collect();
-    roles.retain(|role| !role.0.own && !seen.contains(&name(role)));
+    roles.retain(|role| !role.notice.own && !seen.contains(&name(role)));
     if roles.is_empty() {
         return Ok(Vec::new());
     }
@@ -59,6 +60,6 @@ async fn fitting(home: &Home, seen: &mut BTreeSet<Name>) -> Result<Vec<String>, 
         return Ok(Vec::new());
     }
     let vocabulary = taxonomies::vocabulary(home);
-    roles.retain(|(_, role)| readiness(role, &holdings, &vocabulary).percent() >= FITTING_PERCENT);
-    Ok(roles.into_iter().map(|(_, role)| shown(role.title())).collect())
+    roles.retain(|job| readiness(job.role, &holdings, &vocabulary).percent() >= FITTING_PERCENT);
+    Ok(roles.into_iter().map(|job| shown(job.role.title())).collect())
 }

@@ -37,7 +37,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let role = announced::role(home, &self.role, &vocabulary).await?;
+        let (role, _) = announced::role(home, &self.role, &vocabulary).await?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let report = GapReport::new(&role, &holdings, &vocabulary);
         screen.show(&report, || print(&report));

@@ -1,21 +1,15 @@
 //! `knack matches`.
 
-use std::{cmp::Reverse, process::ExitCode};
+use std::process::ExitCode;
 
-use knackmesh_protocol::{growth::State, role::Role, terms::Region, text::shown};
-use serde::Serialize;
+use knackmesh_protocol::{growth::State, terms::Region, text::shown};
 
 use super::{
     Outcome, Screen, announced,
     having::Having,
-    screen::{WEAK, counted, short, table},
+    screen::{WEAK, counted, table},
 };
-use crate::{
-    control::NoticeRow,
-    growth::{GapReport, readiness},
-    home::Home,
-    taxonomies,
-};
+use crate::{growth::Fit, home::Home, taxonomies};
 
 /// Skills that are named as lacking in a line.
 const NAMED: usize = 3;
@@ -41,38 +35,28 @@ pub struct Args {
     having: Having,
 }
 
-/// A job, and how it fits.
-#[derive(Serialize)]
-struct Fit {
-    notice: NoticeRow,
-    gap: GapReport,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let roles = announced::roles(home, self.region.as_ref()).await?.into_iter();
-        let ready = |role: &Role| readiness(role, &holdings, &vocabulary).ready();
-        let mut roles: Vec<_> = roles.map(|(notice, role)| (Reverse(ready(&role)), notice, role)).collect();
-        let all = roles.len();
-        roles.sort_by_key(|(ready, notice, _)| (*ready, notice.id));
-        // Reasons take longer than points, so those that are shown get them.
-        let fit = |(_, notice, role)| Fit { notice, gap: GapReport::new(&role, &holdings, &vocabulary) };
-        let fits: Vec<Fit> = roles.into_iter().take(self.top).map(fit).collect();
+        let board = announced::board(home).await?;
+        let jobs = board.ranked(self.region.as_ref(), &holdings, &vocabulary);
+        let all = jobs.len();
+        let fits: Vec<Fit<'_>> =
+            jobs.iter().take(self.top).map(|job| job.fit(&holdings, &vocabulary)).collect();
         screen.show(&fits, || {
             if fits.is_empty() {
                 data!("no job is announced, as far as this home knows");
                 return;
             }
-            let mut rows = table(["job", "by", "ready", "you lack", "apply at"]);
+            let mut rows = table(["job", "by", "ready", "you lack", "apply at", "id"]);
             for Fit { notice, gap } in &fits {
                 let lacking = gap.must.iter().filter(|row| row.state != State::Met);
                 let names: Vec<&str> = lacking.clone().take(NAMED).map(|row| row.label.as_str()).collect();
                 let more = lacking.count().saturating_sub(NAMED);
                 rows.add_row([
                     shown(&gap.title),
-                    short(notice.by.as_str()),
+                    announced::by(notice),
                     format!("{} %", gap.percent),
                     match (names.is_empty(), more) {
                         (true, _) => "nothing".to_owned(),
@@ -80,6 +64,7 @@ impl Args {
                         (false, more) => format!("{}, and {more} more", names.join(", ")),
                     },
                     notice.content.page().map(shown).unwrap_or_default(),
+                    notice.short_id(),
                 ]);
             }
             data!("{rows}");

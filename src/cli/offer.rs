@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{notice::Announced, role::Currency, text::shown};
+use knackmesh_protocol::{role::Currency, text::shown};
 
 use super::{
     Outcome, Screen, announced, lasting_ms,
@@ -102,19 +102,15 @@ impl Args {
             Action::List { own } => return announced::list(home, false, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, screen).await,
             Action::Publish { offers, register, currency, lease } => {
-                let (mut file, mut left_out) = OfferFile::read(&offers, &currency, &vocabulary)?;
-                for offer in &mut file.offers {
-                    offer.register = offer.register.take().or_else(|| register.clone());
-                }
-                let (found, refused) = file.offers(&vocabulary);
+                let (file, mut left_out) = OfferFile::read(&offers, &currency, &vocabulary)?;
+                let (found, refused) = file.announced(register.as_deref(), &vocabulary);
                 left_out.extend(refused);
                 left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
                 if found.is_empty() {
                     let hint = "`knack offer new --from FILE` shows what is read from a file";
                     return Err(Refusal::new(Exit::Usage, "no offer can be announced", hint));
                 }
-                let contents = found.into_iter().map(|offered| Announced::Offer(Box::new(offered.offer)));
-                return announced::publish(home, contents.collect(), lease, screen).await;
+                return announced::publish(home, found, lease, screen).await;
             }
             Action::New { from, currency, confirm, out } => (from, currency, confirm, out),
         };

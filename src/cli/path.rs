@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 use super::{
     Outcome, Screen, announced,
     having::Having,
-    screen::{BAD, STRONG, WEAK, counted, table},
+    screen::{BAD, STRONG, WEAK, counted, short, table},
 };
 use crate::{
     control::{Exit, Refusal},
@@ -71,7 +71,7 @@ enum Saved {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let role = announced::role(home, &self.role, &vocabulary).await?;
+        let (role, _) = announced::role(home, &self.role, &vocabulary).await?;
         let (found, left_out) = self.found(home, &role, &vocabulary).await?;
         let offers = in_currency(found, left_out, &self.currency, screen)?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
@@ -94,7 +94,7 @@ impl Args {
     ) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
         let (mut found, mut left_out) = read_files(&self.offers, &self.currency, vocabulary)?;
         if self.offers.is_empty() {
-            let (announced, unlisted) = announced::offers(home, role, self.any_issuer).await?;
+            let (announced, unlisted) = announced::board(home).await?.offered(role, self.any_issuer, short);
             found = announced;
             if unlisted > 0 {
                 let offers = counted(unlisted, "offer");

@@ -91,8 +91,14 @@ impl Args {
             Form::SdJwt => Format::SdJwt,
         };
         let dcql = self.dcql.as_deref().map(read).transpose()?;
-        let order =
-            ShowOrder { dcql, skills: self.skill, challenge: self.challenge, domain: self.domain, format };
+        let order = ShowOrder {
+            dcql,
+            skills: self.skill,
+            challenge: self.challenge,
+            domain: self.domain,
+            format,
+            preview: false,
+        };
         let Reply::Shown { rows, left_out } = ask(home, Request::Show(order)).await? else {
             return Err(mismatch());
         };

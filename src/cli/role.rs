@@ -50,7 +50,7 @@ Examples:
     /// Show a role
     #[command(after_help = "Example:\n  knack role show role.json")]
     Show {
-        /// A file with a role or a job's text, or an occupation
+        /// A file with a role or a job's text, an occupation, or an announced role
         #[arg(value_name = "ROLE")]
         role: String,
     },
@@ -148,7 +148,12 @@ impl Args {
                 warn(role.title(), screen);
                 return announced::publish(home, vec![Announced::Role(Box::new(role))], lease, screen).await;
             }
-            Action::Show { role } => (read_role(&role, &vocabulary)?, None, false),
+            Action::Show { role } => {
+                let (_, role) = announced::role(home, &role, &vocabulary).await?;
+                warn(&role.title, screen);
+                screen.show(&role, || print(&role, &vocabulary));
+                return Ok(ExitCode::SUCCESS);
+            }
             Action::New(new) => (new.role(&vocabulary)?, new.out.clone(), new.out == new.from),
         };
         role.role(&vocabulary)?;

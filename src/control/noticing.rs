@@ -42,4 +42,9 @@ impl NoticeRow {
             content: body.content().clone(),
         }
     }
+
+    /// The beginning of its id, by which commands take it.
+    pub fn short_id(&self) -> String {
+        self.id.to_string().chars().take(8).collect()
+    }
 }

@@ -20,6 +20,9 @@ pub struct ShowOrder {
     pub domain: String,
     /// The form of a presentation that answers no query.
     pub format: Format,
+    /// Whether only to say what would be shown: the presentations are then empty, and nothing is recorded.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub preview: bool,
 }
 
 /// A presentation, and what it shows.

@@ -69,15 +69,24 @@ pub struct EvidenceReport {
 /// When it cannot be read, or gives more than it may.
 pub fn read_policy(file: Option<&Path>) -> Result<Policy, Refusal> {
     let Some(file) = file else { return Ok(Policy::default()) };
-    let refuse = |why: String| {
-        let hint = "`knack evidence policy` prints one to begin with";
-        Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint)
-    };
-    let text = fs::read_to_string(file).map_err(|e| refuse(e.to_string()))?;
+    let name = file.display().to_string();
+    policy_in(&fs::read_to_string(file).map_err(|e| no_policy(&name, &e.to_string()))?, &name)
+}
+
+fn no_policy(name: &str, why: &str) -> Refusal {
+    Refusal::new(Exit::Usage, format!("{name}: {why}"), "`knack evidence policy` prints one to begin with")
+}
+
+/// The policy in a text that is called `name`.
+///
+/// # Errors
+/// When it is none, or gives more than it may.
+pub fn policy_in(text: &str, name: &str) -> Result<Policy, Refusal> {
+    let refuse = |why: String| no_policy(name, &format!("{} (policy-malformed)", why.trim_end()));
     if text.len() > POLICY_BYTES_MAX {
         return Err(refuse("too long for a policy".to_owned()));
     }
-    let policy: Policy = toml::from_str(&text).map_err(|e| refuse(e.to_string()))?;
+    let policy: Policy = toml::from_str(text).map_err(|e| refuse(e.to_string()))?;
     policy.check().map_err(|e: MalformedPolicy| refuse(e.to_string()))?;
     Ok(policy)
 }

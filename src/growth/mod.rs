@@ -3,10 +3,12 @@
 //!
 //! The protocol reckons ([`knackmesh_protocol::growth`]). Here names become skills, and skills names.
 
+mod announced;
 mod contracts;
 mod courses;
 mod evidence;
 mod maps;
+mod minting;
 mod money;
 mod offers;
 mod report;
@@ -23,18 +25,32 @@ use knackmesh_protocol::{
 };
 
 pub use self::{
+    announced::{Application, Board, Fit, Job},
     contracts::read_contract,
-    evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did, read_policy, scan},
+    evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did, policy_in, read_policy, scan},
     maps::{MapReport, Planned, WhatIfReport, map_in, map_of, read_map},
+    minting::{Minted, Minting},
     offers::{OfferFile, OfferLine, Offered},
-    report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, readiness},
+    report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness},
     roles::{NeedLine, RoleFile, people_for, read_role, usual_role},
 };
 use crate::{
-    control::{Exit, Refusal},
+    control::{Exit, Refusal, Reply, Request},
     files::{self, encoding},
     node::skill_named,
 };
+
+/// A home that answers its owner, however it is reached: commands and the page each have their way.
+pub trait Answering {
+    /// Asks it and waits.
+    fn answer(&mut self, request: Request) -> impl Future<Output = Result<Reply, Refusal>>;
+}
+
+/// The node answered another kind of question: our own mistake.
+fn mismatch() -> Refusal {
+    let hint = "use the same version of knack for the node and the command";
+    Refusal::new(Exit::Failed, "the node's answer does not fit the question", hint)
+}
 
 /// The bytes of a file; `-` is standard input.
 fn read(file: &Path) -> Result<Vec<u8>, Refusal> {

@@ -8,6 +8,7 @@ use std::path::Path;
 use knackmesh_protocol::{
     growth::{Course, Gain, Need},
     linking::{self, Confidence, Linker},
+    notice::Announced,
     role::{Cost, Currency, Offer, OfferDraft},
     skill::{Level, Tier},
     summary::Terms,
@@ -137,6 +138,19 @@ impl OfferFile {
         let mut confirmed = self.clone();
         confirmed.confirm();
         confirmed.offers(vocabulary).1
+    }
+
+    /// The offers to announce, with the page `register` where one names none; and what was left out, and why.
+    pub fn announced(
+        mut self,
+        register: Option<&str>,
+        vocabulary: &Vocabulary,
+    ) -> (Vec<Announced>, Vec<String>) {
+        for offer in &mut self.offers {
+            offer.register = offer.register.take().or_else(|| register.map(str::to_owned));
+        }
+        let (found, left_out) = self.offers(vocabulary);
+        (found.into_iter().map(|offered| Announced::Offer(Box::new(offered.offer))).collect(), left_out)
     }
 
     /// The offers that can be taken; and what was left out, and why.

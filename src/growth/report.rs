@@ -1,5 +1,7 @@
 //! What `knack gap`, `knack path` and `knack demand` print.
 
+use std::{cmp::Reverse, collections::BTreeMap};
+
 use knackmesh_protocol::{
     growth::{By, Course, Demand, Gap, Holding, Line, Opening, State, demand, gap, path},
     id::Id,
@@ -151,14 +153,51 @@ pub struct DemandRow {
     pub opens: usize,
     /// Whether it is held, at whatever level.
     pub held: bool,
+    /// Of announced roles: the same numbers of those organisations alone that the owner recognises.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recognised: Option<Voices>,
+}
+
+/// How many organisations ask for a skill.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Voices {
+    /// Those that must have it.
+    pub organisations: usize,
+    /// Those of which a role lacks this one need and no other.
+    pub opens: usize,
+}
+
+impl DemandRow {
+    /// Greater for a skill that opens more doors. Those of recognised organisations count before all others.
+    pub fn doors(&self) -> (usize, usize) {
+        (self.recognised.unwrap_or_default().opens, self.opens)
+    }
 }
 
 impl DemandReport {
     /// What roles ask of somebody with `holdings`; each comes with the name of its organisation.
     pub fn new(roles: &[(String, Role)], holdings: &[Holding], vocabulary: &Vocabulary) -> Self {
-        let openings: Vec<Opening<'_>> =
-            roles.iter().map(|(by, role)| Opening { by, must: role.must() }).collect();
-        let mut organisations: Vec<&str> = roles.iter().map(|(by, _)| by.as_str()).collect();
+        Self::of(roles.iter().map(|(by, role)| (by.as_str(), role)), holdings, vocabulary)
+    }
+
+    /// With the numbers of those among the organisations that are `recognised`, and in their order.
+    pub(super) fn led_by(mut self, recognised: &DemandReport) -> Self {
+        let voices = |row: &DemandRow| Voices { organisations: row.organisations, opens: row.opens };
+        let known: BTreeMap<_, _> = recognised.skills.iter().map(|row| (&row.skill, voices(row))).collect();
+        for row in &mut self.skills {
+            row.recognised = Some(known.get(&row.skill).copied().unwrap_or_default());
+        }
+        self.skills.sort_by_key(|row| Reverse(row.recognised));
+        self
+    }
+
+    pub(super) fn of<'r>(
+        roles: impl Iterator<Item = (&'r str, &'r Role)>,
+        holdings: &[Holding],
+        vocabulary: &Vocabulary,
+    ) -> Self {
+        let openings: Vec<Opening<'_>> = roles.map(|(by, role)| Opening { by, must: role.must() }).collect();
+        let mut organisations: Vec<&str> = openings.iter().map(|opening| opening.by).collect();
         organisations.sort_unstable();
         organisations.dedup();
         let row = |row: Demand| DemandRow {
@@ -166,10 +205,11 @@ impl DemandReport {
             held: holdings.iter().any(|holding| holding.skill == row.skill),
             organisations: row.organisations,
             opens: row.opens,
+            recognised: None,
             skill: row.skill,
         };
         DemandReport {
-            roles: roles.len(),
+            roles: openings.len(),
             organisations: organisations.len(),
             skills: demand(&openings, holdings).into_iter().map(row).collect(),
         }

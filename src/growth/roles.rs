@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{need, read, text_of};
+use super::{Job, need, read, text_of};
 use crate::{
     control::{Exit, Refusal},
     report::LinkedReport,
@@ -123,6 +123,21 @@ impl RoleFile {
             must: draft.must.into_iter().map(line).collect(),
             nice: draft.nice.into_iter().map(line).collect(),
             ..RoleFile::default()
+        }
+    }
+
+    /// An announced role as it is written.
+    pub fn announced(Job { notice, role }: Job<'_>, vocabulary: &Vocabulary) -> Self {
+        let lines = |needs: &[Need]| needs.iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();
+        RoleFile {
+            title: role.title().to_owned(),
+            by: Some(notice.by.to_string()),
+            must: lines(role.must()),
+            nice: lines(role.nice()),
+            accepts: role.accepts().to_vec(),
+            terms: role.terms().clone(),
+            pay: role.pay().cloned(),
+            apply: role.apply().map(str::to_owned),
         }
     }
 

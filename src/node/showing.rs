@@ -52,6 +52,10 @@ impl OpenHome {
                 Refusal { message, ..refusal }
             }
         })?;
+        if order.preview {
+            let rows = showing.into_iter().map(|(row, _)| ShownRow { presentation: String::new(), ..row });
+            return Ok(Reply::Shown { rows: rows.collect(), left_out });
+        }
         let shown: BTreeSet<Id> = showing.iter().flat_map(|(_, ids)| ids.iter().copied()).collect();
         let known = &self.knowledge.own().status_lists;
         let rows = showing.into_iter().map(|(row, ids)| {

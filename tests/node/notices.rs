@@ -2,22 +2,22 @@
 
 use std::fs;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use crate::harness::{Knack, until};
+use crate::harness::{Knack, text, until};
 
-const ROLE: &str =
+pub const ROLE: &str =
     r#"{"title": "Night ward 7", "must": [{"skill": "manage budgets"}], "terms": {"region": "DE"}}"#;
-const COURSES: &str = "title,gains,cost,days\nBudgets,manage budgets,900 EUR,5\n";
+pub const COURSES: &str = "title,gains,cost,days\nBudgets,manage budgets,900 EUR,5\n";
 
-fn titles(knack: &Knack, list: &str) -> Vec<String> {
+pub fn titles(knack: &Knack, list: &str) -> Vec<String> {
     let rows = knack.json(&[list, "list"]);
     let title = |row: &Value| row["content"][list]["title"].as_str().expect("a title").to_owned();
     rows.as_array().expect("rows").iter().map(title).collect()
 }
 
 #[test]
-fn a_role_and_an_offer_reach_all_and_vanish_when_they_are_withdrawn() {
+fn a_role_and_an_offer_reach_all_and_vanish_when_withdrawn_or_with_their_lease() {
     let mut nodes: Vec<Knack> = (0..10).map(|n| Knack::new(&format!("node-{n}"))).collect();
     nodes[0].up(&[]);
     let bootstrap = nodes[0].listen().to_vec();
@@ -54,6 +54,45 @@ fn a_role_and_an_offer_reach_all_and_vanish_when_they_are_withdrawn() {
         until(&format!("{} forgot the role", node.name), || titles(node, "role").is_empty().then_some(()));
     }
     assert_eq!(titles(&nodes[4], "offer"), ["Budgets"]);
+
+    // A short lease takes the place of the long one, and nobody withdraws it.
+    nodes[2].json(&["offer", "publish", &courses, "--register", "https://college.example/b", "--for", "5s"]);
+    for node in &nodes {
+        until(&format!("the offer has ended at {}", node.name), || {
+            titles(node, "offer").is_empty().then_some(())
+        });
+    }
+}
+
+#[test]
+fn strangers_neither_get_an_application_by_a_title_nor_lead_the_demand() {
+    let [mut nurse, hospital, one, other] = Knack::cast(["nurse", "hospital", "one", "other"]);
+    nurse.json(&["trust", "add", &hospital.did()]);
+    hospital.award(&nurse, "manage budgets", 2);
+    nurse.up(&[]);
+    let mut employers = [(hospital, "manage budgets"), (one, "SQL"), (other, "SQL")];
+    for (employer, skill) in &mut employers {
+        let role = employer.file("role.json");
+        fs::write(&role, ROLE.replace("manage budgets", skill)).expect("written");
+        employer.json(&["role", "publish", &role, "--apply", "https://hospital.example/7"]);
+        employer.up(nurse.listen());
+    }
+    until("all three are known", || (titles(&nurse, "role").len() == 3).then_some(()));
+
+    let refused = nurse.run(&["apply", "Night ward 7"]);
+    assert!(refused.stderr.contains("3 announced jobs are called"), "{refused:?}");
+    let id = text(&nurse.json(&["matches"])[0]["notice"]["id"]);
+    let application = nurse.json(&["apply", &id[..8]]);
+    assert_eq!(application["by"], employers[0].0.did());
+    assert_eq!(application["shows"].as_array().map(Vec::len), Some(1));
+
+    let skills = &nurse.json(&["demand"])["skills"];
+    let voices =
+        |row: &Value| json!([row["label"], row["organisations"], row["recognised"]["organisations"]]);
+    assert_eq!(
+        [voices(&skills[0]), voices(&skills[1])],
+        [json!(["manage budgets", 1, 1]), json!(["SQL", 2, 0])]
+    );
 }
 
 #[test]
