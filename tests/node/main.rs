@@ -14,6 +14,7 @@ mod obtaining;
 mod people;
 mod presentation;
 mod proofs;
+mod silence;
 mod statuses;
 mod surveys;
 mod tampering;
