@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
-import { accessible, browser, enter, shot } from "./visit.mjs";
+import { accessible, browser, enter, shot, until } from "./visit.mjs";
 
 const CONTRACT = `
 title = "Move the <b>payroll</b>"
@@ -35,16 +35,6 @@ after(async () => {
   await chromium?.close();
   await Promise.all([mill, ada, ...staff].map((home) => home?.end()));
 });
-
-/**
- * Looks again until something is there.
- * @param {import("playwright-core").Page} page
- * @param {import("playwright-core").Locator} wanted
- */
-async function until(page, wanted) {
-  for (const end = Date.now() + 30_000; Date.now() < end && (await wanted.count()) === 0; ) await page.reload();
-  await wanted.first().waitFor();
-}
 
 test("a seat goes to who proves what it needs, and gives what it says", async () => {
   const school = await new Home().up(...mill.listen);

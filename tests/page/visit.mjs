@@ -64,3 +64,13 @@ export async function shot(page, name) {
   }
   await page.setViewportSize({ width: 1280, height: 900 });
 }
+
+/**
+ * Looks again until something is there.
+ * @param {Page} page
+ * @param {import("playwright-core").Locator} wanted
+ */
+export async function until(page, wanted) {
+  for (const end = Date.now() + 30_000; Date.now() < end && (await wanted.count()) === 0; ) await page.reload();
+  await wanted.first().waitFor();
+}

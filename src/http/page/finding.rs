@@ -262,9 +262,10 @@ pub(super) async fn found(site: &Site, language: Language, number: u64) -> Outco
     show(language, &search.wanted, Some(&body))
 }
 
-/// Where a skill stands: proven, said to have a credential, or the person's own word.
+/// Where a skill stands: proven, shown by recorded work, said to have a credential, or the person's own word.
 fn standing(claim: &ClaimRow) -> &'static str {
     match (claim.proven, claim.stated_tier) {
+        (true, _) if claim.tier == Tier::Evidence => "by-work",
         (true, _) => "proven",
         (false, Tier::Claimed) => "own-word",
         (false, _) => "not-shown",
@@ -284,15 +285,11 @@ fn one(language: Language, row: &ResultRow, names: &Names) -> Markup {
         }
         (false, _) => tag("none", &language.say("own-word")),
     };
-    let terms = &row.terms;
-    let place = terms.region.iter().map(ToString::to_string);
-    let place = place.chain(terms.languages.iter().map(ToString::to_string));
-    let place = place.chain(terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))));
     html! {
         div {
             h3 { span.rank { (row.rank) } (language.with("person", [("code", code.into())])) }
             dl.skills {
-                @for group in ["proven", "not-shown", "own-word"] {
+                @for group in ["proven", "by-work", "not-shown", "own-word"] {
                     @let claims: Vec<_> = row.claims.iter().filter(|claim| standing(claim) == group).collect();
                     @if !claims.is_empty() {
                         div.word[group != "proven"] {
@@ -302,7 +299,7 @@ fn one(language: Language, row: &ResultRow, names: &Names) -> Markup {
                     }
                 }
             }
-            p.soft.small { (place.collect::<Vec<_>>().join(", ")) }
+            p.soft.small { (parts::place(language, &row.terms)) }
         }
         div.side {
             (verdict)

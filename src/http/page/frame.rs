@@ -10,20 +10,24 @@ use super::{dates, site::Screen, words::Language};
 use crate::{control::Refusal, report::StatusReport};
 
 /// The lines of the menu: an address and the name of its words.
-const HOLDER: [(&str, &str); 7] = [
+const HOLDER: [(&str, &str); 9] = [
     ("/", "menu-home"),
     ("/inbox", "inbox"),
     ("/badges", "menu-badges"),
     ("/others-see", "menu-others-see"),
     ("/seen-by", "menu-seen-by"),
+    ("/jobs", "jobs"),
     ("/grow", "grow"),
+    ("/courses", "courses"),
     ("/settings", "menu-settings"),
 ];
-const OTHERS: [(&str, &str); 7] = [
+const OTHERS: [(&str, &str); 9] = [
     ("/find", "menu-find"),
     ("/shortlist", "shortlist"),
+    ("/announce", "announce"),
     ("/award", "award"),
     ("/awarded", "menu-awarded"),
+    ("/evidence", "evidence"),
     ("/projects", "menu-projects"),
     ("/organisation", "menu-organisation"),
     ("/simulations", "sim"),
@@ -121,6 +125,16 @@ pub(super) fn trouble(language: Language, refusal: &Refusal) -> Screen {
         }
     };
     Screen { title: language.with("trouble", [("what", sentence(&refusal.message).into())]), place: "", body }
+}
+
+/// The same above a form that keeps what was entered.
+pub(super) fn fault(language: Language, refusal: &Refusal) -> Markup {
+    html! {
+        div.trouble role="alert" tabindex="-1" autofocus {
+            h2 lang="en" { (sentence(&refusal.message)) }
+            p lang="en" { (language.say("trouble-try")) " " (refusal.hint) }
+        }
+    }
 }
 
 /// With a capital letter in front.

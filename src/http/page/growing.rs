@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},
-    growth::{DemandReport, GapReport, GapRow, OfferFile, PathReport, read_role, usual_role},
+    growth::{DemandReport, GapReport, GapRow, OfferFile, PathReport, RoleFile, read_role, usual_role},
     http::keeper::mismatch,
 };
 
@@ -79,17 +79,32 @@ pub(super) fn show(language: Language, found: &Markup) -> Outcome {
 }
 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let Reply::Holdings { holdings, .. } = site.ask(Request::Holdings).await? else { return Err(mismatch()) };
+    let holdings = holdings(site).await?;
     let found = site.work(move |site| reckon(site, &sent, &holdings)).await??;
     let body = html! {
-        @for gap in &found.gaps { (lacking(language, gap)) }
+        @for gap in &found.gaps { (lacking(language, &shown(&gap.title), gap)) }
         @if let Some(demand) = &found.demand { (asked_for(language, demand)) }
-        @if let Some(path) = &found.path { (way(language, path)) }
-        @if !found.left_out.is_empty() {
-            details { summary { (language.say("grow-left-out")) } ul lang="en" { @for line in &found.left_out { li { (line) } } } }
-        }
+        @if let Some(path) = &found.path { (way(language, path, &Markup::default())) }
+        (left_out(language, &found.left_out))
     };
     show(language, &body)
+}
+
+/// What the owner can, proven or not.
+pub(super) async fn holdings(site: &Site) -> Result<Vec<Holding>> {
+    match site.ask(Request::Holdings).await? {
+        Reply::Holdings { holdings, .. } => Ok(holdings),
+        _ => Err(mismatch()),
+    }
+}
+
+/// What of a file does not count, and why.
+pub(super) fn left_out(language: Language, lines: &[String]) -> Markup {
+    html! {
+        @if !lines.is_empty() {
+            details open { summary { (language.say("grow-left-out")) } ul lang="en" { @for line in lines { li { (line) } } } }
+        }
+    }
 }
 
 /// A text as a file, which the readers of files take; the name stays in what they say of it.
@@ -107,12 +122,13 @@ fn named(refusal: Refusal, file: &tempfile::NamedTempFile, name: &str) -> Refusa
     Refusal { message, ..refusal }
 }
 
-fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
+/// The roles of a form, one at least, each after the name of its organisation: an occupation, a text, files.
+pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, RoleFile)>> {
     let vocabulary = site.vocabulary();
-    let mut roles: Vec<(String, Role)> = Vec::new();
+    let mut roles = Vec::new();
     let occupation = sent.get("role");
     if !occupation.is_empty() {
-        roles.push((occupation.to_owned(), usual_role(occupation, vocabulary)?.role(vocabulary)?));
+        roles.push((occupation.to_owned(), usual_role(occupation, vocabulary)?));
     }
     let typed = Some(sent.get("text")).filter(|text| !text.is_empty());
     let typed = typed.map(|text| Upload {
@@ -124,22 +140,37 @@ fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
         let text = file(&job.bytes, &job.name)?;
         let read = read_role(&text.path().display().to_string(), vocabulary);
         let role = read.map_err(|refusal| named(refusal, &text, &job.name))?;
-        roles.push((role.by.clone().unwrap_or_else(|| job.name.clone()), role.role(vocabulary)?));
+        roles.push((role.by.clone().unwrap_or_else(|| job.name.clone()), role));
     }
-    let Some((_, first)) = roles.first() else {
+    if roles.is_empty() {
         let hint = "name an occupation, or choose a file with a job's text";
         return Err(Refusal::new(Exit::Usage, "no job is named", hint));
-    };
-    let (mut offers, mut left_out) = (Vec::new(), Vec::new());
+    }
+    Ok(roles)
+}
+
+/// The courses in the files of a form; and what was left out, and why.
+pub(super) fn courses(site: &Site, sent: &Sent) -> Result<(OfferFile, Vec<String>)> {
+    let (mut all, mut left_out) = (OfferFile::default(), Vec::new());
     let euro = "EUR".parse().map_err(|_| mismatch())?;
     for courses in sent.files.iter().filter(|file| file.field == "courses") {
         let table = file(&courses.bytes, &courses.name)?;
-        let read = OfferFile::read(table.path(), &euro, vocabulary);
+        let read = OfferFile::read(table.path(), &euro, site.vocabulary());
         let (read, unread) = read.map_err(|refusal| named(refusal, &table, &courses.name))?;
-        let (found, refused) = read.offers(vocabulary);
-        offers.extend(found);
-        left_out.extend(unread.into_iter().chain(refused));
+        all.offers.extend(read.offers);
+        left_out.extend(unread);
     }
+    Ok((all, left_out))
+}
+
+fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
+    let vocabulary = site.vocabulary();
+    let roles = roles(site, sent)?.into_iter().map(|(by, file)| Ok((by, file.role(vocabulary)?)));
+    let roles: Vec<(String, Role)> = roles.collect::<Result<_>>()?;
+    let (_, first) = roles.first().ok_or_else(mismatch)?;
+    let (courses, mut left_out) = courses(site, sent)?;
+    let (mut offers, refused) = courses.offers(vocabulary);
+    left_out.extend(refused);
     // Costs are compared in one currency: that of the first.
     let currency = offers.first().map(|offered| offered.offer.cost().currency.clone());
     offers.retain(|offered| {
@@ -158,14 +189,14 @@ fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
     Ok(Found { gaps, demand, path, left_out })
 }
 
-fn lacking(language: Language, gap: &GapReport) -> Markup {
+pub(super) fn lacking(language: Language, heading: &str, gap: &GapReport) -> Markup {
     let (have, lack): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.state == State::Met);
     let mut lack = lack;
     lack.sort_by_key(|row| (row.state, std::cmp::Reverse(row.share)));
     let all = gap.must.len();
     html! {
         section.panel {
-            h2 { (shown(&gap.title)) }
+            h2 { (heading) }
             p { b { (language.with("grow-have", [("have", have.len().into()), ("all", all.into())])) } }
             progress max=(all.max(1)) value=(have.len()) aria-label=(language.say("grow")) {}
             @if !have.is_empty() {
@@ -212,9 +243,12 @@ fn need(language: Language, row: &GapRow) -> Markup {
     }
 }
 
-fn asked_for(language: Language, demand: &DemandReport) -> Markup {
-    let mut rows: Vec<_> = demand.skills.iter().filter(|row| !row.held).collect();
-    rows.sort_by_key(|row| std::cmp::Reverse((row.opens, row.organisations)));
+pub(super) fn asked_for(language: Language, demand: &DemandReport) -> Markup {
+    let mut rows: Vec<_> = demand.skills.iter().filter(|row| !row.held || row.opens > 0).collect();
+    rows.sort_by_key(|row| std::cmp::Reverse((row.doors(), row.recognised, row.organisations)));
+    if rows.is_empty() {
+        return Markup::default();
+    }
     html! {
         section.panel {
             h2 { (language.say("grow-most")) }
@@ -225,7 +259,12 @@ fn asked_for(language: Language, demand: &DemandReport) -> Markup {
                             h3 { (row.label) }
                             @if row.opens > 0 { (tag("good", &language.with("grow-opens", [("jobs", row.opens.into())]))) }
                         }
-                        p.soft { (language.with("grow-wanted", [("jobs", row.organisations.into())])) }
+                        p.soft {
+                            @match row.recognised {
+                                Some(known) => { (language.with("jobs-wanted", [("all", row.organisations.into()), ("known", known.organisations.into())])) }
+                                None => { (language.with("grow-wanted", [("jobs", row.organisations.into())])) }
+                            }
+                        }
                     }
                 }
             }
@@ -233,20 +272,21 @@ fn asked_for(language: Language, demand: &DemandReport) -> Markup {
     }
 }
 
-fn way(language: Language, path: &PathReport) -> Markup {
+/// A path, with `choices` of how it is found below it.
+pub(super) fn way(language: Language, path: &PathReport, choices: &Markup) -> Markup {
     let days = |days: u64| language.with("days", [("days", days.into())]);
     html! {
         section.panel {
             h2 { (language.say("grow-way")) }
             @if path.steps.is_empty() { p { (language.say("grow-way-none")) } } @else {
-                p { (language.with("grow-way-sum", [("cost", path.cost.to_string().into()), ("days", days(path.days).into())])) }
+                p { (language.with("grow-way-sum", [("cost", cost(language, &path.cost).into()), ("days", days(path.days).into())])) }
                 ol.ruled-list {
                     @for step in &path.steps {
                         li {
                             h3 { (shown(&step.title)) }
                             p {
                                 @if let Some(provider) = &step.provider { (shown(provider)) ". " }
-                                (step.cost) ", " (days(step.days.into()))
+                                (cost(language, &step.cost)) ", " (days(step.days.into()))
                             }
                             @if !step.closes.is_empty() { p.soft { (language.with("grow-gives", [("skills", step.closes.join(", ").into())])) } }
                             // Schools write it, so it is a text and no link.
@@ -261,6 +301,13 @@ fn way(language: Language, path: &PathReport) -> Markup {
                     (path.unoffered.iter().map(|row| row.label.as_str()).collect::<Vec<_>>().join(", "))
                 }
             }
+            @if !path.best { p.hint { (language.say("grow-way-unproven")) } }
+            (choices)
         }
     }
+}
+
+/// A price.
+pub(super) fn cost(language: Language, cost: &Cost) -> String {
+    if cost.amount == 0 { language.say("grow-free") } else { cost.to_string() }
 }

@@ -7,19 +7,24 @@
 //! `maud`.
 
 mod adding;
+mod announcing;
 mod answering;
 mod api;
 mod asking;
 mod awarded;
 mod awarding;
 mod badges;
+mod courses;
 mod dates;
 mod door;
+mod evidence;
 mod finding;
 mod frame;
 mod growing;
 mod guard;
+mod hiring;
 mod inbox;
+mod jobs;
 mod joining;
 mod live;
 mod organisation;

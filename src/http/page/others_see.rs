@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     consent::Present,
     limits::LEASE_MAX_MS,
+    skill::Tier,
     summary::{Claim, Content},
 };
 use maud::{Markup, html};
@@ -21,9 +22,9 @@ use crate::{
     report::PreviewReport,
 };
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// For how many days somebody can be found; the last is the longest that the network allows.
-const DAYS: [u64; 3] = [1, 3, LEASE_MAX_MS / DAY_MS];
+pub(super) const DAYS: [u64; 3] = [1, 3, LEASE_MAX_MS / DAY_MS];
 
 /// Every claim, whatever was chosen before.
 fn everything() -> ClaimsOrder {
@@ -194,6 +195,7 @@ fn line(site: &Site, language: Language, content: &Content, claim: &Claim, names
                         ("who", names.of(language, backing.issuer.as_str()).into()),
                         ("month", backing.awarded.to_string().into()),
                     ]))
+                    @if claim.tier() == Tier::Evidence { ". " (language.say("by-work")) }
                 }
                 None => { (language.say("own-word")) }
             }

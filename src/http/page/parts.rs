@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{credential::Check, skill::Level, text::shown, time::Timestamp};
+use knackmesh_protocol::{credential::Check, skill::Level, summary::Terms, text::shown, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{dates, recognising, site::Site, words::Language};
@@ -37,6 +37,14 @@ pub(super) fn levels(language: Language, chosen: u8) -> Markup {
             option value=(number) selected[number == chosen] { (language.say(&format!("level-{number}"))) }
         }
     }
+}
+
+/// Where, in which languages and how, in one line.
+pub(super) fn place(language: Language, terms: &Terms) -> String {
+    let place = terms.region.iter().map(ToString::to_string);
+    let place = place.chain(terms.languages.iter().map(ToString::to_string));
+    let place = place.chain(terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))));
+    place.collect::<Vec<_>>().join(", ")
 }
 
 /// What the owner calls issuers.

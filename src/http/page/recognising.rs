@@ -60,14 +60,21 @@ pub(super) fn show(language: Language, report: &TrustReport) -> Markup {
 pub(super) fn offer(language: Language, checks: &ChecksRow) -> Markup {
     html! {
         @if checks.trusted_issuer == Check::NotChecked && checks.issuer.starts_with("did:") {
-            details {
-                summary { (language.say("trust-offer")) span.quiet { ": " (checks.credential) } }
-                form.flow method="post" action="/recognise" {
-                    p.hint { (language.say("trust-offer-why")) }
-                    p.raw { (checks.issuer) }
-                    div.field { label { (language.say("trust-name")) " " input name="name" required autocomplete="off"; } }
-                    button.slim name="issuer" value=(checks.issuer) { (language.say("trust-add")) }
-                }
+            (question(language, &language.say("trust-offer"), &checks.issuer, &checks.credential))
+        }
+    }
+}
+
+/// Asks whether the issuer of something is recognised.
+pub(super) fn question(language: Language, asked: &str, issuer: &str, of: &str) -> Markup {
+    html! {
+        details {
+            summary { (asked) span.quiet { ": " (of) } }
+            form.flow method="post" action="/recognise" {
+                p.hint { (language.say("trust-offer-why")) }
+                p.raw { (issuer) }
+                div.field { label { (language.say("trust-name")) " " input name="name" required autocomplete="off"; } }
+                button.slim name="issuer" value=(issuer) { (language.say("trust-add")) }
             }
         }
     }

@@ -25,11 +25,12 @@ use tempfile::NamedTempFile;
 use tokio::sync::{mpsc, watch};
 
 use super::{
-    adding, answering, api, asking, awarded, awarding, badges,
+    adding, announcing, answering, api, asking, awarded, awarding, badges, courses,
     door::{Door, For, Used},
+    evidence,
     finding::{self, Searches},
-    frame, growing, guard, inbox, joining, live, organisation, others_see, projects, recognising, restoring,
-    seen_by,
+    frame, growing, guard, hiring, inbox, jobs, joining, live, organisation, others_see, projects,
+    recognising, restoring, seen_by,
     sent::Sent,
     settings, shortlist, simulating, suggesting,
     visibility::{self, Hiding},
@@ -38,6 +39,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request as Order},
+    growth::Answering,
     home::Home,
     http::{
         Keeper,
@@ -204,6 +206,12 @@ impl Site {
     }
 }
 
+impl Answering for &Site {
+    async fn answer(&mut self, request: Order) -> Result<Reply, Refusal> {
+        self.ask(request).await
+    }
+}
+
 pub(super) fn router(site: Site) -> Router {
     Router::new()
         .fallback(answer)
@@ -302,7 +310,7 @@ async fn carry_out(site: &Site, language: Language, path: String, request: Reque
 async fn route(site: &Site, language: Language, path: &str, request: Request) -> Outcome {
     if [Method::GET, Method::HEAD].contains(request.method()) {
         let asked = Sent::of(request.uri().query().unwrap_or_default().as_bytes());
-        if ["/find", "/badges", "/award", "/grow"].contains(&path) {
+        if ["/find", "/badges", "/award", "/grow", "/announce"].contains(&path) {
             // Somebody is about to type a name, and reading all of them takes a while.
             let site = site.clone();
             tokio::task::spawn_blocking(move || site.vocabulary().skills().len());
@@ -322,6 +330,11 @@ async fn route(site: &Site, language: Language, path: &str, request: Request) ->
             "/shortlist" => shortlist::show(site, language).await,
             "/restore" => restoring::show(site, language).await,
             "/grow" => growing::show(language, &Markup::default()),
+            "/jobs" => jobs::list(site, language, asked).await,
+            "/job" => jobs::one(site, language, asked).await,
+            "/courses" => courses::list(site, language, asked).await,
+            "/announce" => announcing::show(site, language, &Markup::default()).await,
+            "/evidence" => evidence::show(language, &Sent::default(), &Markup::default()),
             "/simulations" => simulating::show(site, language, &asked).await,
             "/projects" => projects::list(site, language).await,
             "/organisation" => organisation::show(language),
@@ -355,6 +368,14 @@ async fn route(site: &Site, language: Language, path: &str, request: Request) ->
         "/seen-by" => seen_by::recall(site, language, &sent).await,
         "/shortlist" => shortlist::change(site, &sent).await,
         "/grow" => growing::find(site, language, sent).await,
+        "/job" => jobs::apply(site, &sent).await,
+        "/announce/job/draft" => hiring::draft(site, language, sent).await,
+        "/announce/job" => hiring::change(site, language, sent).await,
+        "/announce/courses/draft" => courses::draft(site, language, sent).await,
+        "/announce/courses" => courses::announce(site, language, sent).await,
+        "/announce/withdraw" => announcing::withdraw(site, &sent).await,
+        "/evidence" => evidence::count(site, language, sent).await,
+        "/evidence/sign" => evidence::sign(site, language, sent).await,
         "/simulations" => simulating::act(site, sent).await,
         "/projects" => projects::change(site, &sent).await,
         "/organisation" => organisation::look(site, language, sent).await,

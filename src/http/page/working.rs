@@ -17,49 +17,56 @@ use crate::{
 };
 
 pub(super) fn show(language: Language, terms: &Terms) -> Markup {
-    let region = terms.region.as_ref().map(ToString::to_string).unwrap_or_default();
-    let spoken: Vec<String> = terms.languages.iter().map(ToString::to_string).collect();
-    let available = terms.available.map(|day| day.to_string()).unwrap_or_default();
     html! {
         section #terms {
             h2 { (language.say("terms")) }
             p.soft { (language.say("terms-why")) }
             form.panel method="post" action="/badges/terms" {
-                div.line {
-                    div.field {
-                        label for="region" { (language.say("term-region")) }
-                        input #region name="region" value=(region) autocomplete="off" aria-describedby="region-hint";
-                        span.hint #region-hint { (language.say("find-region-hint")) }
-                    }
-                    div.field {
-                        label for="spoken" { (language.say("term-languages")) }
-                        input #spoken name="languages" value=(spoken.join(", ")) autocomplete="off" aria-describedby="spoken-hint";
-                        span.hint #spoken-hint { (language.say("find-language-hint")) }
-                    }
-                    div.field {
-                        label for="available" { (language.say("term-available")) }
-                        input #available name="available" type="date" value=(available);
-                    }
-                }
-                fieldset {
-                    legend.label { (language.say("term-modes")) }
-                    div.actions {
-                        @for mode in WorkMode::ALL {
-                            label {
-                                input type="checkbox" name="mode" value=(mode.name()) checked[terms.modes.contains(&mode)];
-                                " " (language.say(&format!("mode-{}", mode.name())))
-                            }
-                        }
-                    }
-                }
+                (fields(language, terms))
                 button { (language.say("save")) }
             }
         }
     }
 }
 
+/// The fields that [`terms`] reads.
+pub(super) fn fields(language: Language, terms: &Terms) -> Markup {
+    let region = terms.region.as_ref().map(ToString::to_string).unwrap_or_default();
+    let spoken: Vec<String> = terms.languages.iter().map(ToString::to_string).collect();
+    let available = terms.available.map(|day| day.to_string()).unwrap_or_default();
+    html! {
+        div.line {
+            div.field {
+                label for="region" { (language.say("term-region")) }
+                input #region name="region" value=(region) autocomplete="off" aria-describedby="region-hint";
+                span.hint #region-hint { (language.say("find-region-hint")) }
+            }
+            div.field {
+                label for="spoken" { (language.say("term-languages")) }
+                input #spoken name="languages" value=(spoken.join(", ")) autocomplete="off" aria-describedby="spoken-hint";
+                span.hint #spoken-hint { (language.say("find-language-hint")) }
+            }
+            div.field {
+                label for="available" { (language.say("term-available")) }
+                input #available name="available" type="date" value=(available);
+            }
+        }
+        fieldset {
+            legend.label { (language.say("term-modes")) }
+            div.actions {
+                @for mode in WorkMode::ALL {
+                    label {
+                        input type="checkbox" name="mode" value=(mode.name()) checked[terms.modes.contains(&mode)];
+                        " " (language.say(&format!("mode-{}", mode.name())))
+                    }
+                }
+            }
+        }
+    }
+}
+
 /// Reads the form. What is empty is not stated.
-fn terms(sent: &Sent) -> Result<Terms, Refusal> {
+pub(super) fn terms(sent: &Sent) -> Result<Terms, Refusal> {
     let wrong = |e: &dyn std::fmt::Display| {
         Refusal::new(Exit::Usage, e.to_string(), "go back, and write it as the hint says")
     };
