@@ -329,13 +329,17 @@ pub struct SkillRow {
     pub label: String,
     /// The level; null where the issuer states none, or not as one of five.
     pub level: Option<Level>,
+    /// Whether it is of the tier `evidence`: it rests on recorded work, and on no examination.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub evidence: bool,
 }
 
 impl fmt::Display for SkillRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let tier = if self.evidence { " (evidence)" } else { "" };
         match self.level {
-            Some(level) => write!(f, "{} {level}", self.label),
-            None => f.write_str(&self.label),
+            Some(level) => write!(f, "{} {level}{tier}", self.label),
+            None => write!(f, "{}{tier}", self.label),
         }
     }
 }
@@ -594,6 +598,7 @@ impl CredentialRow {
             skill: a.skill,
             label: a.name,
             level: a.level,
+            evidence: credential.tier() == Tier::Evidence,
         };
         CredentialRow {
             checks: ChecksRow::new(credential, checks, Shown::File),

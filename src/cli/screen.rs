@@ -5,7 +5,7 @@ use std::{fmt, io, io::Write, time::Duration};
 use anstyle::{AnsiColor, Style};
 use comfy_table::{ContentArrangement, Table, presets};
 use indicatif::{ProgressBar, ProgressStyle};
-use knackmesh_protocol::{credential::Check, text::shown, time::Timestamp};
+use knackmesh_protocol::{credential::Check, skill::Tier, text::shown, time::Timestamp};
 use serde::Serialize;
 
 use crate::{
@@ -353,7 +353,8 @@ fn skills(result: &ResultRow) -> String {
         (true, false) => format!("{} {}", c.label, c.level),
         (false, _) => format!("{} {}?", c.label, c.level),
     };
-    let mut shown: Vec<String> = result.claims.iter().take(4).map(one).collect();
+    let tier = |c: &crate::report::ClaimRow| if c.tier == Tier::Evidence { " (evidence)" } else { "" };
+    let mut shown: Vec<String> = result.claims.iter().take(4).map(|c| one(c) + tier(c)).collect();
     if result.claims.len() > 4 {
         shown.push(format!("+{}", result.claims.len() - 4));
     }

@@ -263,6 +263,7 @@ impl OpenHome {
             label: self.vocabulary.label(&skill).to_owned(),
             skill,
             level: Some(level),
+            evidence: false,
         };
         Ok(Reply::Profile(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() }))
     }

@@ -406,6 +406,7 @@ fn skills_of(about: &KeptBadge) -> Vec<SkillRow> {
         skill: Clone::clone(skill),
         label: label.clone(),
         level: None,
+        evidence: false,
     };
     about.skills.iter().map(skill).collect()
 }

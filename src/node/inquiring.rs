@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     message::{Envelope, Request as PeerRequest},
     peer::{Answering, Outcome, Wallet},
     signed::Signed,
-    skill::SkillId,
+    skill::{SkillId, Tier},
     summary::{Opening, Summary},
     text::shown,
 };
@@ -326,6 +326,10 @@ impl OpenHome {
                     skill: claim.skill.clone(),
                     label: self.label(&claim.skill, thread),
                     level: claim.has_level.then_some(claim.level),
+                    evidence: proven
+                        .credentials
+                        .get(claim.credential)
+                        .is_some_and(|(c, _)| c.tier() == Tier::Evidence),
                 };
                 PresentedReport {
                     holder: proven.holder.to_string(),

@@ -1,7 +1,7 @@
 //! The shortlist: verified people, until the end of what was undertaken towards them.
 
 use knackmesh_protocol::{
-    message::Envelope, signed::Signed, summary::Summary, text::shown, time::Timestamp, wire,
+    message::Envelope, signed::Signed, skill::Tier, summary::Summary, text::shown, time::Timestamp, wire,
 };
 
 use super::{Node, OpenHome, consenting::kept_until, now, service::Answer};
@@ -156,6 +156,7 @@ fn found_of(row: &ResultRow) -> FoundRow {
         skill: claim.skill.clone(),
         label: claim.label.clone(),
         level: Some(claim.level),
+        evidence: claim.tier == Tier::Evidence,
     };
     FoundRow {
         skills: proven.map(skill).collect(),

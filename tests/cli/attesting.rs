@@ -48,7 +48,7 @@ fn an_assessor_opens_what_the_school_signed_beforehand() {
 
 #[test]
 fn recorded_work_earns_a_claim_of_its_own_tier_for_whom_it_names() {
-    let [assessor, coder] = Knack::cast(["assessor", "coder"]);
+    let [mut assessor, mut coder] = Knack::cast(["assessor", "coder"]);
     let dir = assessor.file("repo");
     finish(Command::new("git").args(["init", "-q", &dir])).ok();
     for day in 1..=20 {
@@ -65,6 +65,18 @@ fn recorded_work_earns_a_claim_of_its_own_tier_for_whom_it_names() {
     coder.run(&["import", &format!("{out}/rust.json")]).ok();
     let preview = coder.run(&["preview"]).ok().stdout;
     assert!(preview.contains("tier evidence"), "{preview}");
+    let is_marked = |home: &Knack, args: &[&str]| {
+        let said = home.run(args).ok().stdout;
+        assert!(said.contains("(evidence)"), "{said}");
+    };
+    is_marked(&coder, &["credentials"]);
+    coder.json(&["publish", "--present", "anyone"]);
+    coder.up(&[]);
+    assessor.up(coder.listen());
+    assessor.knows(1);
+    is_marked(&assessor, &["query", "rust", "--deadline", "20s"]);
+    assessor.json(&["shortlist", "add", "1"]);
+    is_marked(&assessor, &["shortlist", "list"]);
 
     // An attestor with another program could write any level.
     let minted = fs::read_to_string(format!("{out}/rust.json")).expect("minted");

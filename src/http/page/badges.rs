@@ -102,7 +102,11 @@ pub(super) fn skills(language: Language, skills: &[SkillRow]) -> Markup {
         @if !skills.is_empty() {
             ul.skills {
                 @for skill in skills {
-                    li { (skill.label) @if let Some(level) = skill.level { " " small { "(" (parts::level(language, level)) ")" } } }
+                    li {
+                        (skill.label)
+                        @if let Some(level) = skill.level { " " small { "(" (parts::level(language, level)) ")" } }
+                        @if skill.evidence { " " small { "(" (language.say("by-work")) ")" } }
+                    }
                 }
             }
         }
