@@ -36,7 +36,10 @@ async fn main() {
         announced.push(
             spread(node, Request::Announce { contents: contents(), lease_ms: 3_600_000 }, &nodes, 2).await,
         );
-        withdrawn.push(spread(node, Request::Unannounce { names: vec![TITLE.to_owned()] }, &nodes, 0).await);
+        withdrawn.push(
+            spread(node, Request::Unannounce { names: vec![TITLE.to_owned()], of_roles: None }, &nodes, 0)
+                .await,
+        );
     }
     println!("| at all of {NODES} nodes, {SAMPLES} times | p50 | max |\n|---|---|---|");
     for (what, mut samples) in [("announced", announced), ("withdrawn", withdrawn)] {

@@ -228,6 +228,9 @@ pub enum Request {
     Unannounce {
         /// Titles, or the beginnings of ids.
         names: Vec<String>,
+        /// Whether titles are those of roles, or of offers; null for both.
+        #[serde(default)]
+        of_roles: Option<bool>,
     },
     /// What is announced, as far as the home knows.
     Notices {

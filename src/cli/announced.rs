@@ -59,8 +59,9 @@ pub(super) async fn publish(
 }
 
 /// Ends what was announced.
-pub(super) async fn withdraw(home: &Home, names: Vec<String>, screen: &Screen) -> Outcome {
-    let Reply::Notices(ended) = ask(home, Request::Unannounce { names }).await? else {
+pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, screen: &Screen) -> Outcome {
+    let Reply::Notices(ended) = ask(home, Request::Unannounce { names, of_roles: Some(of_roles) }).await?
+    else {
         return Err(mismatch());
     };
     screen.show(&ended, || data!("withdrew {}", counted(ended.len(), "notice")));

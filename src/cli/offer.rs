@@ -100,7 +100,7 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let (from, currency, confirm, out) = match self.action {
             Action::List { own } => return announced::list(home, false, own, screen).await,
-            Action::Withdraw { names } => return announced::withdraw(home, names, screen).await,
+            Action::Withdraw { names } => return announced::withdraw(home, names, false, screen).await,
             Action::Publish { offers, register, currency, lease } => {
                 let (file, mut left_out) = OfferFile::read(&offers, &currency, &vocabulary)?;
                 let (found, refused) = file.announced(register.as_deref(), &vocabulary);

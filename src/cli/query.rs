@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::{Outcome, Screen, ask, duration_ms, mismatch, screen::print_query};
 use crate::{
     control::{Exit, QueryOrder, Refusal, Reply, Request},
-    growth::people_for,
+    growth::{people_for, people_meeting},
     home::Home,
     node::read_query,
     taxonomies,
@@ -44,6 +44,10 @@ pub struct Args {
     /// a role of `knack role` must have; - reads standard input
     #[arg(long, value_name = "FILE")]
     role: Option<PathBuf>,
+
+    /// Only people who meet all that the role must have, with its levels and tiers, and fit its region, languages and modes
+    #[arg(long, requires = "role")]
+    exact: bool,
 
     /// Say how the query is read, and ask nobody
     #[arg(long)]
@@ -125,7 +129,12 @@ impl Args {
     fn asked(&self, home: &Home) -> Result<String, Refusal> {
         let typed = self.query.clone().unwrap_or_default();
         let Some(file) = &self.role else { return Ok(typed) };
-        let role = people_for(file, ROLE_TOP, &taxonomies::vocabulary(home))?;
+        let vocabulary = taxonomies::vocabulary(home);
+        let role = if self.exact {
+            people_meeting(file, &vocabulary)?
+        } else {
+            people_for(file, ROLE_TOP, &vocabulary)?
+        };
         Ok(if typed.contains(" OR ") { format!("{role} ({typed})") } else { format!("{role} {typed}") })
     }
 }

@@ -140,7 +140,7 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
-            Action::Withdraw { names } => return announced::withdraw(home, names, screen).await,
+            Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
             Action::Publish { role, apply, lease } => {
                 let mut role = read_role(&role, &vocabulary)?;
                 role.apply = apply.or(role.apply);

@@ -32,7 +32,7 @@ pub use self::{
     minting::{Minted, Minting},
     offers::{OfferFile, OfferLine, Offered},
     report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness},
-    roles::{NeedLine, RoleFile, people_for, read_role, usual_role},
+    roles::{NeedLine, RoleFile, people_for, people_meeting, read_role, usual_role},
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},

@@ -202,6 +202,11 @@ pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refus
         }
         return usual_role(named, vocabulary);
     }
+    role_in(file, vocabulary)
+}
+
+/// The role in a file, or one that is drafted from the job's text in it.
+fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
     let text = text_of(&read(file)?, file)?;
     if text.trim_start().starts_with('{') {
         return parsed(&text, file, vocabulary);
@@ -236,6 +241,17 @@ pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<St
         false => LinkedReport::of_document(&text, top, &mut Linker::new(), vocabulary).as_query(),
     };
     found.ok_or_else(|| nothing_in(file))
+}
+
+/// The query that a role is: for people who meet all that it must have, and fit its terms.
+///
+/// # Errors
+/// [`Refusal`] where the file cannot be read, or is no role.
+pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Refusal> {
+    let query = role_in(file, vocabulary)?.role(vocabulary)?.query();
+    query
+        .map(|query| query.to_string())
+        .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))
 }
 
 fn nothing_in(file: &Path) -> Refusal {

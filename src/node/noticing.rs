@@ -112,14 +112,15 @@ impl Node {
     }
 
     /// Ends notices of the owner's, by their titles or the beginnings of their ids.
-    pub(super) fn withdraw_notices(&mut self, names: &[String]) -> Answer {
+    pub(super) fn withdraw_notices(&mut self, names: &[String], of_roles: Option<bool>) -> Answer {
         let at = now();
         let mut own = self.own.own_notices()?;
         let is_named = |notice: &Signed<Notice>| {
             let (id, title) = (notice.id().to_string(), notice.body().content().title());
-            names
-                .iter()
-                .any(|name| title.eq_ignore_ascii_case(name) || (name.len() >= 4 && id.starts_with(name)))
+            let is_of_kind = of_roles.is_none_or(|roles| roles == notice.body().content().is_role());
+            names.iter().any(|name| {
+                (is_of_kind && title.eq_ignore_ascii_case(name)) || (name.len() >= 4 && id.starts_with(name))
+            })
         };
         let (ended, left): (Vec<OwnNotice>, _) =
             own.notices.into_iter().partition(|own| is_named(&own.notice));

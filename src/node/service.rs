@@ -144,7 +144,7 @@ impl Node {
                 Err(refusal) => Err(refusal),
             },
             Request::Announce { contents, lease_ms } => self.announce(contents, lease_ms),
-            Request::Unannounce { names } => self.withdraw_notices(&names),
+            Request::Unannounce { names, of_roles } => self.withdraw_notices(&names, of_roles),
             Request::Notices { skip, most } => self.list_notices(skip, most),
             // The home itself has answered all others.
             _ => Err(Refusal::new(Exit::Failed, "nobody answers this request", "report this")),

@@ -184,3 +184,35 @@ fn without_a_home_an_occupation_will_do() {
     assert!(outcome.ok().json()["percent"].as_u64().is_some_and(|percent| percent <= 100));
     assert!(!home.exists(), "nothing is kept");
 }
+
+#[test]
+fn a_role_is_a_query_with_its_levels_and_terms() {
+    let [mut ada, mut clinic] = Knack::cast(["ada", "clinic"]);
+    ada.json(&["profile", "--claim", "SQL=3", "--region", "DE"]);
+    ada.json(&["publish"]);
+    ada.up(&[]);
+    clinic.up(ada.listen());
+    clinic.knows(1);
+    let file = clinic.file("role.json");
+    for (level, region, found) in [(3, "DE", 1), (4, "DE", 0), (3, "FR", 0)] {
+        let role = serde_json::json!({"title": "A", "must": [{"skill": "SQL", "level": level}], "terms": {"region": region}});
+        fs::write(&file, role.to_string()).expect("written");
+        let report = clinic.json(&["query", "--role", &file, "--exact", "--deadline", "20s"]);
+        assert_eq!(report["results"].as_array().map(Vec::len), Some(found), "{role}");
+    }
+}
+
+#[test]
+fn withdrawing_a_role_leaves_an_offer_of_its_title() {
+    let yard = Knack::new("yard");
+    let (role, offer) = (yard.file("role.json"), yard.file("offer.csv"));
+    fs::write(&role, r#"{"title": "Analyst", "must": [{"skill": "SQL"}]}"#).expect("written");
+    fs::write(&offer, "title,gains,cost,days\nAnalyst,SQL,900 EUR,5\n").expect("written");
+    yard.json(&["role", "publish", &role, "--apply", "https://yard.example/a"]);
+    yard.json(&["offer", "publish", &offer, "--register", "https://yard.example/b"]);
+    yard.json(&["role", "withdraw", "Analyst"]);
+    assert_eq!(
+        ["role", "offer"].map(|kind| yard.json(&[kind, "list"]).as_array().map(Vec::len)),
+        [Some(0), Some(1)]
+    );
+}

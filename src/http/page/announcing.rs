@@ -76,7 +76,7 @@ fn line(language: Language, notice: &NoticeRow) -> Markup {
 }
 
 pub(super) async fn withdraw(site: &Site, sent: &Sent) -> Outcome {
-    site.ask(Request::Unannounce { names: vec![sent.get("id").to_owned()] }).await?;
+    site.ask(Request::Unannounce { names: vec![sent.get("id").to_owned()], of_roles: None }).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }
 
