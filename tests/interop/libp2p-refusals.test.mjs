@@ -274,11 +274,14 @@ test('requests: whoever asks without end is told to come later, and others are n
   const peer = await start();
   await peer.dial(node.address);
   const answers = [];
-  for(let i = 0; i < BURST + 100 && !answers.at(-1)?.refused; i++) {
-    answers.push(await request(peer, {find: {...FIND.find, limit: 0}}));
+  // The budget refills meanwhile, by one request in 50 ms: the slower the machine, the more are answered.
+  const began = Date.now();
+  while(answers.length < 10 * BURST && !answers.some(answer => answer.refused)) {
+    answers.push(...await Promise.all([1, 2, 3, 4].map(() => request(peer, {find: {...FIND.find, limit: 0}}))));
   }
-  assert.ok(answers.length > BURST, `${answers.length} answers`);
-  assert.deepEqual(answers.at(-1), {refused: 'busy'});
+  const answered = answers.filter(answer => !answer.refused).length;
+  assert.ok(answered >= BURST && answered <= BURST + 1 + (Date.now() - began) / 50, `${answered} answers`);
+  assert.deepEqual(answers.find(answer => answer.refused), {refused: 'busy'});
   await unharmed();
   await peer.stop();
 });
