@@ -15,7 +15,7 @@ const LINES_MAX: usize = 700;
 
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
-const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 24] = [
+const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 25] = [
     ("base64", &["alloc"]),
     ("blake3", &["pure"]),
     ("cbor4ii", &["serde1", "use_std"]),
@@ -25,6 +25,7 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 24] = [
     ("hpke", &["alloc", "chacha", "x25519"]),
     ("jiff", &["alloc"]),
     ("k256", &["alloc", "ecdsa"]),
+    ("knackmesh-occupations", &[]),
     ("knackmesh-words", &[]),
     ("md-5", &[]),
     ("negentropy", &[]),

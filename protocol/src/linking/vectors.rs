@@ -2,6 +2,8 @@
 //!
 //! Specification: `spec/linking.md`, "Vectors".
 
+use knackmesh_words::dot;
+
 use super::lookup::{Hash, Lookup};
 
 /// Components of a vector.
@@ -33,17 +35,6 @@ impl Direction {
         }
         Direction { components, inverse: 1.0 / (square.max(1) as f64).sqrt() }
     }
-}
-
-/// The dot product: at most 256 times 127 times 128, which 32 bits hold. A loop of this form becomes the instruction that
-/// multiplies pairs of 16 bits and adds them, which every 64-bit processor has.
-#[inline(always)]
-fn dot(a: &[i16; DIMENSIONS], b: &[i16; DIMENSIONS]) -> i32 {
-    let mut sum = 0;
-    for i in 0..DIMENSIONS {
-        sum += i32::from(a[i]) * i32::from(b[i]);
-    }
-    sum
 }
 
 /// The directions of all skills.

@@ -1,4 +1,4 @@
-//! Vectors of English word pieces, by which `knackmesh_protocol::linking` reads texts. Data alone, in a package of its own
+//! Vectors of English word pieces, by which `knackmesh_protocol::linking` reads texts. They are in a package of their own
 //! because a registry takes no more than 10 MB at once.
 //!
 //! README.md says what the files hold and where they come from.
@@ -11,3 +11,11 @@ pub static ROWS: &[u8] = include_bytes!("../tok.i8");
 
 /// What the bytes of each piece are multiplied by: 16 bits, little-endian.
 pub static SCALES: &[u8] = include_bytes!("../tok.u16");
+
+/// The dot product of two vectors whose components fit in a signed byte, so that the sum fits in 32 bits.
+///
+/// The loop compiles to SIMD multiply-add instructions. It lives here because debug builds optimise this package fully.
+#[inline(never)]
+pub fn dot(a: &[i16; 256], b: &[i16; 256]) -> i32 {
+    a.iter().zip(b).map(|(a, b)| i32::from(*a) * i32::from(*b)).sum()
+}
