@@ -34,6 +34,7 @@ pub mod rdf;
 pub mod credential;
 pub mod linking;
 pub mod query;
+pub mod titles;
 
 pub mod consent;
 pub mod summary;

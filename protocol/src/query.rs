@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     key::Did,
     limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX},
-    skill::{Level, SkillId, Tier},
+    skill::{Level, OCCUPATION, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
 };
 
@@ -79,8 +79,6 @@ pub struct SkillTerm {
     pub max: Level,
 }
 
-/// What an occupation's URI begins with.
-const OCCUPATION: &str = "http://data.europa.eu/esco/occupation/";
 /// What stands first in the list of skills that a text asks for.
 pub(crate) const ROLE: &str = "urn:knackmesh:role:";
 /// What stands first in the list of skills that a word is about, where no skill has it as its name.

@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::limits::SKILL_ID_BYTES_MAX;
 
+/// What an occupation's URI begins with.
+pub(crate) const OCCUPATION: &str = "http://data.europa.eu/esco/occupation/";
+
 /// A skill's URI (`http`, `https` or `urn`), printable ASCII without spaces, quotes or angle brackets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
@@ -22,6 +25,11 @@ impl SkillId {
     /// The id of a legal URI, of which our own files are full.
     pub(crate) fn known(uri: String) -> SkillId {
         SkillId(uri)
+    }
+
+    /// Whether it names an ESCO occupation.
+    pub fn is_occupation(&self) -> bool {
+        self.0.starts_with(OCCUPATION)
     }
 
     /// The URI.

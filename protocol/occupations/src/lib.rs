@@ -1,1 +1,32 @@
-//! Job titles and occupation vectors.
+//! ESCO's occupations as `knackmesh_protocol::titles` reads them: vectors, and job titles in nine languages. Data only, in
+//! a package of its own because a registry accepts at most 10 MB.
+//!
+//! README.md describes the files and their origin. Every file lists the occupations in the order of [`IDS`].
+
+/// The UUID of each occupation, sorted, one a line.
+pub static IDS: &str = include_str!("../ids.txt");
+
+/// 256 signed bytes for each occupation, to compare with a text.
+pub static TOPICS: &[u8] = include_bytes!("../topics.i8");
+
+/// The same vectors less their mean, to compare occupations with each other and with skills.
+pub static CENTRED: &[u8] = include_bytes!("../centred.i8");
+
+/// 40 ln(number of English titles) for each occupation: one with many titles is meant more often.
+pub static PRIORS: &[u8] = include_bytes!("../priors.u8");
+
+/// Language tags with their job titles, gzip-compressed. English is first.
+pub static TITLES: [(&str, &[u8]); 9] = [
+    ("en", include_bytes!("../titles/en.tsv.gz")),
+    ("de", include_bytes!("../titles/de.tsv.gz")),
+    ("es", include_bytes!("../titles/es.tsv.gz")),
+    ("fr", include_bytes!("../titles/fr.tsv.gz")),
+    ("it", include_bytes!("../titles/it.tsv.gz")),
+    ("nl", include_bytes!("../titles/nl.tsv.gz")),
+    ("pl", include_bytes!("../titles/pl.tsv.gz")),
+    ("pt", include_bytes!("../titles/pt.tsv.gz")),
+    ("ro", include_bytes!("../titles/ro.tsv.gz")),
+];
+
+/// For each language of [`TITLES`], the cost of each bucket of character 4-grams.
+pub static LANGUAGE_COSTS: &[u8] = include_bytes!("../languages.u8");

@@ -7,6 +7,7 @@
 //! Specification: `spec/linking.md`.
 
 mod document;
+mod embedding;
 mod lookup;
 mod signals;
 mod vectors;
@@ -17,6 +18,8 @@ use std::sync::OnceLock;
 use serde::Deserialize;
 
 pub use self::document::{named, read};
+pub use self::embedding::Embedding;
+pub(crate) use self::embedding::{occupation_id, occupation_number};
 use self::{
     signals::Context,
     vectors::{DIMENSIONS, Direction, SkillVectors, Sum, WordVectors},

@@ -25,16 +25,15 @@ pub(super) struct Direction {
 impl Direction {
     /// The direction of a sum.
     pub fn of(sum: &Sum) -> Direction {
-        let largest = sum.iter().map(|n| n.abs()).max().unwrap_or_default().max(1);
-        let mut components = [0; DIMENSIONS];
-        let mut square = 0;
-        for (component, n) in components.iter_mut().zip(sum) {
-            let n = (254 * n + largest).div_euclid(2 * largest);
-            *component = n as i16;
-            square += n * n;
-        }
-        Direction { components, inverse: 1.0 / (square.max(1) as f64).sqrt() }
+        let components = quantised(sum);
+        Direction { components, inverse: 1.0 / f64::from(dot(&components, &components).max(1)).sqrt() }
     }
+}
+
+/// A sum scaled so that its largest component is 127, rounded to the nearest.
+pub(super) fn quantised(sum: &Sum) -> [i16; DIMENSIONS] {
+    let largest = sum.iter().map(|n| n.abs()).max().unwrap_or_default().max(1);
+    sum.map(|n| (254 * n + largest).div_euclid(2 * largest) as i16)
 }
 
 /// The directions of all skills.

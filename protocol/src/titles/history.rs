@@ -1,0 +1,138 @@
+//! The occupations that a CV states, from the job titles in it.
+
+use std::collections::BTreeMap;
+
+use super::{
+    ENGLISH, PRIORS, TOPIC_ROWS, Title, best, heaviest, is_among, is_head_word,
+    language::{self, words},
+    without_noise,
+};
+use crate::{
+    limits::{CV_OCCUPATIONS_MAX, TITLE_BYTES_MAX},
+    linking::{Embedding, occupation_id},
+    skill::{Level, SkillId},
+    stems::normalised,
+};
+
+/// Titles that count: the n-th counts 1/n, so later ones change nothing.
+const TITLES: u32 = 8;
+/// Words of a piece of a line that may be a title.
+const TITLE_WORDS: usize = 7;
+/// Points behind the best at which a second reading of a title weighs nothing.
+const SPAN: i32 = 300;
+
+/// Words that end a title: those of dates, and those before an employer.
+const SEPARATORS: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
+    october nov november dec december present current today now since at with bei chez presso bij seit heute depuis desde";
+
+/// An occupation that a CV states.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Held {
+    /// The occupation.
+    pub occupation: SkillId,
+    /// Its part of the work history, in thousandths.
+    pub weight: u32,
+    /// The level at which to claim it: 3 for the main occupation, less for earlier and lesser ones.
+    pub level: Level,
+    /// The job title that it was read from. Empty if the CV has none, and it was inferred from the whole text.
+    pub line: String,
+}
+
+/// The occupations in the lines of a CV, the main one first. `gist` is that of an English CV.
+pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
+    let language = if gist.is_some() { ENGLISH } else { language::of_document(lines.iter().copied()) };
+    let topical: Vec<i32> =
+        gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
+    let mut found: BTreeMap<usize, (u32, String)> = BTreeMap::new();
+    for (place, (written, title)) in
+        (1..=TITLES).zip(lines.iter().filter_map(|line| title_in(line, language)))
+    {
+        let mut points = title.points();
+        points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine / 2);
+        for (number, weight) in best(&points, 2, SPAN) {
+            found.entry(number).or_insert_with(|| (0, written.clone())).0 += weight / place;
+        }
+    }
+    if found.is_empty() && lines.len() >= 10 {
+        let points: Vec<i32> =
+            topical.iter().zip(PRIORS).map(|(cosine, prior)| 2 * cosine + i32::from(*prior)).collect();
+        found.extend(
+            best(&points, 1, SPAN).into_iter().map(|(number, weight)| (number, (weight, String::new()))),
+        );
+    }
+    let parts =
+        heaviest(found.iter().map(|(number, (weight, _))| (*number, *weight)).collect(), CV_OCCUPATIONS_MAX);
+    let main = parts.first().map_or(1, |(_, weight)| (*weight).max(1));
+    let held = |(place, (number, weight)): (usize, (usize, u32))| {
+        let level = match 100 * weight / main {
+            _ if place == 0 => 3,
+            35.. => 2,
+            15.. => 1,
+            _ => return None,
+        };
+        let line = found.remove(&number)?.1;
+        Some(Held { occupation: occupation_id(number), weight, level: Level::try_from(level).ok()?, line })
+    };
+    parts.into_iter().enumerate().filter_map(held).collect()
+}
+
+/// The first short piece of a line that names a person at work and is half of a known title.
+fn title_in(line: &str, language: usize) -> Option<(String, Title)> {
+    let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
+    let candidates = pieces(line).into_iter().take(3).flat_map(|piece| {
+        // "Manager, Investments" is a title as a whole; in "Staff nurse, Northgate Infirmary" the first part is.
+        let parts: Vec<&str> =
+            piece.split([',', '–', '—']).flat_map(|part| part.split(" - ")).map(str::trim).collect();
+        let mut readings: Vec<String> = Vec::new();
+        for (at, part) in parts.iter().enumerate().take(if parts.len() > 5 { 0 } else { 3 }) {
+            if let (1, Some(next)) = (words(&without_noise(part)).count(), parts.get(at + 1))
+                && ends_in_head(part, language)
+                && !Title::new(part, Some(language)).is_exact()
+            {
+                readings.push(format!("{part}, {next}"));
+            }
+            readings.push((*part).to_owned());
+        }
+        readings
+    });
+    candidates.filter(is_short).find_map(|piece| {
+        let is_prose =
+            piece.starts_with(char::is_lowercase) && !piece.starts_with("iOS") || piece.ends_with('.');
+        let title = (!is_prose).then(|| Title::new(&piece, Some(language)))?;
+        let is_one = title.is_exact() || title.overlaps.best >= 500 && ends_in_head(&piece, title.language);
+        is_one.then_some((piece, title))
+    })
+}
+
+/// Whether a word for a person at work stands where a title has it. In English that is last, or before "of" or a comma.
+fn ends_in_head(piece: &str, language: usize) -> bool {
+    piece.split([',', '/', '&', '-']).map(without_noise).any(|part| {
+        let words: Vec<&str> = words(&part).collect();
+        let is_last = |at: usize| words.get(at + 1).is_none_or(|next| is_among("of for in and", next));
+        words
+            .iter()
+            .enumerate()
+            .any(|(at, word)| (language != ENGLISH || is_last(at)) && is_head_word(language, word))
+    })
+}
+
+/// A line cut at dates, column gaps and separators.
+fn pieces(line: &str) -> Vec<String> {
+    let is_separator = |word: &&str| {
+        word.chars().filter(char::is_ascii_digit).count() > 1
+            || is_among(SEPARATORS, &normalised(word.trim_matches(|c: char| !c.is_alphabetic())))
+    };
+    let mut found = Vec::new();
+    for cell in line.split(['|', '(', ')', ':', ';', '\t', '•', '·', '@']).flat_map(|cell| cell.split("  "))
+    {
+        for run in cell.split_whitespace().collect::<Vec<_>>().split(is_separator) {
+            let piece = run.join(" ");
+            let piece = piece.trim_matches(|c: char| !c.is_alphanumeric() && c != '.');
+            if piece.len() > 2 || piece.len() == 2 && piece.chars().all(char::is_uppercase) {
+                found.push(piece.to_owned());
+            }
+        }
+    }
+    found
+}

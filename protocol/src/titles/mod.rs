@@ -1,0 +1,203 @@
+//! Job titles in nine languages, read as ESCO occupations.
+//!
+//! An occupation earns points for the overlap of the title with its best known title, for the cosine of their embeddings
+//! (English only), and for being common. Titles are read where they are typed; only URIs and weights leave the machine.
+//!
+//! Specification: `spec/titles.md`.
+
+mod history;
+mod index;
+mod language;
+
+use std::{cmp::Reverse, sync::LazyLock};
+
+use knackmesh_occupations::{CENTRED, PRIORS, TITLES, TOPICS};
+
+pub use self::{
+    history::{Held, held},
+    language::language,
+};
+use self::{
+    index::{Overlaps, TitleIndex},
+    language::{ENGLISH, words},
+};
+use crate::{
+    limits::{TITLE_BYTES_MAX, TITLE_OCCUPATIONS_MAX},
+    linking::{Embedding, occupation_id},
+    skill::SkillId,
+    stems::normalised,
+};
+
+/// Points behind the best at which an occupation weighs nothing.
+const SPAN: i32 = 900;
+/// Points for having every feature of a preferred title, and again for being one word for word.
+const EXACT: i32 = 300;
+/// The overlap of a text that is a known title.
+const KNOWN: u32 = 880;
+/// How much better than English another language must overlap.
+const FOREIGN_MARGIN: u32 = 50;
+
+/// Words for seniority, hours and gender markers, which say nothing about the occupation.
+const NOISE: &str = "senior sr snr junior jr jnr i ii iii iv m w f d h x v k remote hybrid experienced freelance interim temporary \
+    permanent nights prn fulltime parttime vollzeit teilzeit cdi cdd";
+const NOISE_PAIRS: [[&str; 2]; 7] = [
+    ["entry", "level"],
+    ["mid", "level"],
+    ["part", "time"],
+    ["full", "time"],
+    ["per", "diem"],
+    ["night", "shift"],
+    ["all", "genders"],
+];
+/// English words that end known titles, and mostly mean something else.
+const NO_HEADS: &str = "professional master member student graduate major expert player ii iii";
+/// English words for a person at work that too few known titles end with.
+const MORE_HEADS: &str =
+    "head vp svp avp ceo cfo cto coo cio ciso cmo founder lead nurse intern trainee apprentice chief";
+
+static TOPIC_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(TOPICS));
+static CENTRED_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(CENTRED));
+
+/// What a job title means.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reading {
+    /// The likeliest occupations, best first, with weights in thousandths. Empty if nothing in the title is known.
+    pub occupations: Vec<(SkillId, u32)>,
+    /// The overlap with the most similar known title, in thousandths.
+    pub overlap: u32,
+    /// The language in which it was read.
+    pub language: &'static str,
+}
+
+/// Reads a job title. `gist` is that of the English advert that it heads.
+pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
+    let title = Title::new(title, None);
+    let mut points = title.points();
+    if let Some(gist) = gist {
+        points.iter_mut().zip(&*TOPIC_ROWS).for_each(|(points, row)| *points += gist.cosine(row) / 2);
+    }
+    let is_known = title.overlaps.best > 0 || gist.is_some();
+    let best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
+    Reading {
+        occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
+        overlap: title.overlaps.best,
+        language: TITLES[title.language].0,
+    }
+}
+
+/// Whether a text names a person at work.
+pub fn is_title(text: &str) -> bool {
+    if text.len() > TITLE_BYTES_MAX {
+        return false;
+    }
+    let title = Title::new(text, None);
+    let has_head = words(&title.text).any(|word| is_head_word(title.language, word));
+    match title.language {
+        ENGLISH => has_head || title.is_exact(),
+        _ => title.overlaps.best >= if has_head { 400 } else { 650 },
+    }
+}
+
+/// The occupations most like `work`, nearest first, down to a cosine of `least`.
+pub(crate) fn nearest(work: &Embedding, least: i32) -> impl Iterator<Item = SkillId> {
+    let cosines = CENTRED_ROWS.iter().map(|row| Reverse(work.cosine(row))).zip(0..);
+    let mut near: Vec<_> = cosines.filter(|(cosine, _)| cosine.0 >= least).collect();
+    near.sort_unstable();
+    near.into_iter().map(|(_, number)| occupation_id(number))
+}
+
+/// A title in the language whose known titles it overlaps most.
+struct Title {
+    text: String,
+    language: usize,
+    overlaps: Overlaps,
+}
+
+impl Title {
+    /// English is always tried, since every language borrows its titles.
+    fn new(title: &str, language: Option<usize>) -> Title {
+        let text = without_noise(title);
+        let english = TitleIndex::of(ENGLISH).overlaps(&text);
+        let others = match language {
+            None if english.best >= KNOWN => Vec::new(),
+            None => language::of_title(&text),
+            Some(language) => vec![language],
+        };
+        // Overlaps of 4-grams run higher than those of stems, so text that looks English needs a known foreign title.
+        let mut least = match others.first() {
+            Some(&ENGLISH) => KNOWN,
+            _ if language.is_some() => english.best,
+            _ => english.best + FOREIGN_MARGIN,
+        };
+        let mut title = Title { text, language: ENGLISH, overlaps: english };
+        for language in others.into_iter().filter(|language| *language != ENGLISH) {
+            let overlaps = TitleIndex::of(language).overlaps(&title.text);
+            if overlaps.best >= least {
+                least = overlaps.best + FOREIGN_MARGIN;
+                (title.language, title.overlaps) = (language, overlaps);
+            }
+            if least > KNOWN {
+                break;
+            }
+        }
+        title
+    }
+
+    fn is_exact(&self) -> bool {
+        !self.overlaps.exact.is_empty()
+    }
+
+    /// The points of every occupation.
+    fn points(&self) -> Vec<i32> {
+        let embedding = (self.language == ENGLISH).then(|| Embedding::of_text(&self.text));
+        let points = |(number, overlap): (usize, &u32)| {
+            let overlap = *overlap as i32;
+            let meaning = embedding.as_ref().map_or(overlap, |title| title.cosine(&TOPIC_ROWS[number]));
+            let exact = i32::from(overlap == 1000) + i32::from(self.overlaps.exact.contains(&number));
+            overlap + meaning + EXACT * exact + i32::from(PRIORS[number])
+        };
+        self.overlaps.by_occupation.iter().enumerate().map(points).collect()
+    }
+}
+
+fn is_head_word(language: usize, word: &str) -> bool {
+    if language == ENGLISH && is_among(NO_HEADS, word) {
+        return false;
+    }
+    is_among(MORE_HEADS, word) || TitleIndex::of(language).is_head_word(word)
+}
+
+fn is_among(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
+
+/// The normalised words of a title that say what the work is.
+fn without_noise(title: &str) -> String {
+    let title: String = title.chars().take(TITLE_BYTES_MAX).collect();
+    let title = normalised(&title).replace("r&d", "research and development").replace("x-ray", "x_ray");
+    let mut kept: Vec<&str> = Vec::new();
+    for word in title.split(|c: char| !c.is_alphanumeric() && !"+#_".contains(c)) {
+        if kept.last().is_some_and(|last| NOISE_PAIRS.contains(&[last, word])) {
+            kept.pop();
+        } else if word.contains(char::is_alphabetic) && !is_among(NOISE, word) {
+            kept.push(word);
+        }
+    }
+    kept.join(" ").replace('_', " ")
+}
+
+/// The `most` best by their points, each weighted by `span` less its distance from the best, in thousandths.
+fn best(points: &[i32], most: usize, span: i32) -> Vec<(usize, u32)> {
+    let floor = points.iter().max().map_or(0, |best| best - span);
+    let above = points.iter().enumerate().filter(|(_, points)| **points > floor);
+    heaviest(above.map(|(number, points)| (number, (points - floor) as u32)).collect(), most)
+}
+
+/// The `most` heaviest, with weights in thousandths of their sum.
+fn heaviest(mut weights: Vec<(usize, u32)>, most: usize) -> Vec<(usize, u32)> {
+    weights.sort_unstable_by_key(|(number, weight)| (Reverse(*weight), *number));
+    weights.truncate(most);
+    let total = weights.iter().map(|(_, weight)| weight).sum::<u32>().max(1);
+    weights.into_iter().map(|(number, weight)| (number, 1000 * weight / total)).collect()
+}
