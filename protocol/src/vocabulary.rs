@@ -7,6 +7,7 @@
 //! Specification: `spec/skills.md`.
 
 use std::{
+    borrow::Cow,
     collections::BTreeSet,
     fmt,
     str::FromStr,
@@ -16,6 +17,7 @@ use std::{
 use crate::{id::Id, skill::SkillId};
 
 pub mod import;
+pub mod licence;
 mod names;
 mod nearest;
 mod occupation;
@@ -259,11 +261,11 @@ impl Vocabulary {
         })
     }
 
-    /// The skill of this id.
+    /// The skill or licence of this id.
     pub fn get(&self, id: &SkillId) -> Option<&Skill> {
         let table = self.table();
         let successor = || table.same(id).iter().find_map(|id| table.position(id));
-        table.position(id).or_else(successor).map(|at| &table.skills[at])
+        table.position(id).or_else(successor).map(|at| &table.skills[at]).or_else(|| licence::entry(id))
     }
 
     /// Every skill, by ascending id.
@@ -279,6 +281,11 @@ impl Vocabulary {
 
     /// As [`Vocabulary::resolve`], without a search for similar names: `None` for a name that is not here.
     pub fn exact(&self, name: &str) -> Option<Resolution> {
+        self.exact_skill(name).or_else(|| Some(Resolution::Unique(self.licence_named(name)?.id.clone())))
+    }
+
+    /// As [`Vocabulary::exact`], without licences.
+    pub(crate) fn exact_skill(&self, name: &str) -> Option<Resolution> {
         let table = self.table();
         let (_, places) = table.skills_named(&fold(name))?;
         let mut ids: Vec<SkillId> = places.into_iter().map(|at| table.skills[at].id.clone()).collect();
@@ -286,8 +293,29 @@ impl Vocabulary {
     }
 
     /// What a person may mean by `name`, which may be an occupation as well. A label, or a name that people say, beats one
-    /// that a classification merely lists; of equals the skill counts.
+    /// that a classification merely lists; of equals the skill counts. A licence is a [`Meaning::Skill`]. It never takes a
+    /// skill's name, and of an occupation's names only an abbreviation: `RN`, but not `registered nurse`.
     pub fn meaning(&self, name: &str) -> Option<Meaning<'_>> {
+        match self.classified(name) {
+            skill @ Some(Meaning::Skill(_) | Meaning::OneOf(_)) => skill,
+            title @ Some(_) if name.trim().contains([' ', '-']) => title,
+            other => self.licence_named(name).map(Meaning::Skill).or(other),
+        }
+    }
+
+    /// Licences extend the standard taxonomy only: a custom table defines all of its own names.
+    fn licence_named(&self, name: &str) -> Option<&'static Skill> {
+        if self.occupations().is_empty() { None } else { licence::entry_named(name) }
+    }
+
+    /// The skills, then the licences.
+    fn entries(&self) -> impl Iterator<Item = &Skill> {
+        let has_licences = !self.occupations().is_empty();
+        self.skills().iter().chain(licence::entries().take_while(move |_| has_licences))
+    }
+
+    /// The meaning of `name` among skills and occupations.
+    fn classified(&self, name: &str) -> Option<Meaning<'_>> {
         let (table, folded) = (self.table(), fold(name));
         let plain = folded.replace('-', " ");
         let skills = table.skills_named(&folded).or_else(|| table.skills_named(&plain));
@@ -330,7 +358,7 @@ impl Vocabulary {
             let said = skill.alternatives.iter().take(skill.everyday);
             std::iter::once(skill.label.as_str()).chain(said).any(begins)
         };
-        let mut found: Vec<&Skill> = self.skills().iter().filter(names).collect();
+        let mut found: Vec<&Skill> = self.entries().filter(names).collect();
         found.sort_by_key(|skill| (skill.kind == Kind::Group, skill.label.len()));
         found
     }
@@ -360,6 +388,11 @@ impl Vocabulary {
             Some(occupation) => &occupation.label,
             None => id.as_str().rsplit(['/', ':', '#']).find(|part| !part.is_empty()).unwrap_or(id.as_str()),
         }
+    }
+
+    /// As [`Vocabulary::label`], with a named credential in words instead of its slug.
+    pub fn display_name<'a>(&'a self, id: &'a SkillId) -> Cow<'a, str> {
+        licence::credential_name(id).map_or_else(|| self.label(id).into(), Cow::Owned)
     }
 
     /// Further ids of the same skill: those that it replaced or that replaced it, and those of other classifications.
@@ -415,7 +448,7 @@ impl Vocabulary {
 
     /// Labels of skills with a similar name, most similar first, at most [`Vocabulary::NEAREST_MAX`].
     pub fn similar(&self, name: &str) -> Vec<String> {
-        let skills = &self.table().skills;
+        let skills: Vec<&Skill> = self.entries().collect();
         let names = skills.iter().enumerate().flat_map(|(at, skill)| {
             let names = std::iter::once(skill.label.as_str()).chain(skill.alternatives.iter());
             names.flat_map(|name| std::iter::once(name).chain(unqualified(name))).map(move |name| (name, at))

@@ -37,7 +37,7 @@ impl Achieved {
         // Frameworks say in brackets what they mean: `Python (Programming Language)`.
         let plain = self.name.split_once(" (").map(|(name, _)| name);
         let mut names = [Some(self.name.as_str()), plain].into_iter().flatten();
-        let known = names.find_map(|name| match vocabulary.exact(name)? {
+        let known = names.find_map(|name| match vocabulary.exact_skill(name)? {
             Resolution::Unique(skill) => Some(skill),
             _ => None,
         });
