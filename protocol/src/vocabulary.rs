@@ -21,6 +21,7 @@ pub mod licence;
 mod names;
 mod nearest;
 mod occupation;
+mod related;
 mod standard;
 mod table;
 mod tsv;
@@ -32,7 +33,7 @@ use self::{
     names::{NameIndex, fold, unqualified},
     table::Table,
 };
-pub use self::{names::Names, occupation::Occupation};
+pub use self::{names::Names, occupation::Occupation, related::Relation};
 
 /// The weight of a skill that a vocabulary does not hold, in thousandths of a nat: as rare as a
 /// technology that one of the 923 O*NET occupations with technologies names, 1000 ln(924 / 2).

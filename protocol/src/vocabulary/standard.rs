@@ -133,7 +133,7 @@ fn merged(own: &str, listed: &str, withheld: &str) -> (Names, usize) {
 }
 
 /// Ascending numbers, written as differences.
-fn numbers(cell: &str) -> Vec<u32> {
+pub(super) fn numbers(cell: &str) -> Vec<u32> {
     let mut last = 0;
     let next = |difference: &str| {
         last += difference.parse::<u32>().unwrap_or_default();
