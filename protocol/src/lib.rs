@@ -32,6 +32,7 @@ pub mod log;
 pub mod rdf;
 
 pub mod credential;
+pub mod extraction;
 pub mod linking;
 pub mod query;
 pub mod titles;

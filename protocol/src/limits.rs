@@ -358,6 +358,10 @@ limits! {
     LINKING_WORDS_MAX: usize = 512;
     /// Sentences of a document that are read for them.
     LINKING_SENTENCES_MAX: usize = 4096;
+    /// Text of one document that the skill extractor reads.
+    EXTRACTION_BYTES_MAX: usize = 256 * 1024;
+    /// Length at which the skill extractor splits a sentence.
+    EXTRACTION_SENTENCE_BYTES_MAX: usize = 1024;
 
     /// Skills of which one need takes any.
     NEED_SKILLS_MAX: usize = 8;
@@ -494,7 +498,7 @@ limits! {
     CV_SKILLS_MAX: usize = 256;
     /// Characters of a skill's name in a curriculum vitae; what is longer is a text about the person.
     CV_SKILL_NAME_CHARS_MAX: usize = 64;
-    /// Text about the person in which one curriculum vitae is searched for names of skills.
+    /// Text of one entry in the skill list of a structured CV.
     CV_TEXT_BYTES_MAX: usize = 64 * 1024;
     /// Sections of a curriculum vitae that are named as dropped.
     CV_SECTIONS_MAX: usize = 32;

@@ -87,6 +87,8 @@ impl Level {
     pub const MIN: Level = Level(1);
     /// Level 5.
     pub const MAX: Level = Level(5);
+    /// The level of a skill that a document names without stating one: competent.
+    pub const UNSTATED: Level = Level(3);
 
     /// 1 to 5.
     pub const fn get(self) -> u8 {

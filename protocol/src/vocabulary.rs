@@ -71,7 +71,7 @@ pub struct Skill {
     /// How many of the further names people say; they come first.
     everyday: usize,
     /// Whether the first releases knew it.
-    is_first: bool,
+    pub(crate) is_first: bool,
 }
 
 /// Sorts of skills.

@@ -2,24 +2,27 @@
 //!
 //! Of a curriculum nothing is kept but names of skills, with a level where one is stated; everything about the
 //! person, where they worked and what they wrote about themselves is dropped, and by its section named as
-//! dropped. Running text is only searched for names that the vocabulary knows. What comes out is the holder's
+//! dropped. Job titles and prose go through [`crate::extraction`]. What comes out is the holder's
 //! word, never proof of anything.
 //!
 //! Sources: JSON Resume schema 1.0 (jsonresume.org); Europass JSON schema 3.0 to 3.4 (Cedefop); files that Reactive Resume, Europass
 //! and LinkedIn export.
 //! Specification: `spec/import.md`, "Curricula vitae".
 
-mod level;
+mod prose;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
 
-use self::level::{Scale, Stated};
-use super::suggestion::suggest;
+use self::prose::Prose;
 use crate::{
+    extraction::{
+        self, Genre,
+        level::{Scale, Stated},
+    },
     json::{self, JsonError, items},
     limits::{
         CV_NODES_MAX, CV_SECTIONS_MAX, CV_SKILL_NAME_CHARS_MAX, CV_SKILLS_MAX, CV_TEXT_BYTES_MAX,
@@ -27,7 +30,7 @@ use crate::{
     },
     skill::{Level, SkillId},
     text::shown,
-    vocabulary::{Resolution, Vocabulary},
+    vocabulary::Vocabulary,
 };
 
 /// What was taken from a curriculum, and what was not.
@@ -42,6 +45,20 @@ pub struct Curriculum {
     /// Names of sections of which something or everything was not taken, fit to be shown, at most
     /// [`CV_SECTIONS_MAX`].
     pub dropped: Vec<String>,
+}
+
+/// A CV's claims with what its owner needs to confirm them. It quotes the document, so it is shown and never stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Review {
+    /// The claims: occupations, listed skills, then skills from prose, heaviest first.
+    pub curriculum: Curriculum,
+    /// The sentence behind each claim that comes from prose.
+    pub sentences: BTreeMap<SkillId, String>,
+    /// Lines of a text's skills section in which nothing was recognised.
+    pub unread: Vec<String>,
+    /// The language of the prose, as in [`extraction::Extraction::language`].
+    pub language: &'static str,
 }
 
 /// A kind of curriculum.
@@ -131,14 +148,7 @@ impl CvFormat {
 /// [`CvError`] when the text is not JSON, or JSON of another kind.
 pub fn read(text: &str, vocabulary: &Vocabulary) -> Result<Curriculum, CvError> {
     let document = json::parse(text, IMPORT_BYTES_MAX)?;
-    let format = CvFormat::of(&document).ok_or(CvError::OtherFormat)?;
-    let mut reading = Reading::new(format, vocabulary);
-    match format {
-        CvFormat::Europass => reading.europass(&document),
-        CvFormat::ReactiveResume => reading.reactive_resume(&document),
-        _ => reading.json_resume(&document),
-    }
-    Ok(reading.found)
+    read_as(CvFormat::of(&document).ok_or(CvError::OtherFormat)?, text, vocabulary)
 }
 
 /// Reads a curriculum that is known to be of a format, of at most [`IMPORT_BYTES_MAX`] bytes.
@@ -146,13 +156,29 @@ pub fn read(text: &str, vocabulary: &Vocabulary) -> Result<Curriculum, CvError> 
 /// # Errors
 /// [`CvError`] when it is not.
 pub fn read_as(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<Curriculum, CvError> {
+    review(format, text, vocabulary).map(|review| review.curriculum)
+}
+
+/// As [`read_as`], with the sentence behind each claim.
+///
+/// # Errors
+/// [`CvError`] when the text is too long, or not of that format.
+pub fn review(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<Review, CvError> {
     if text.len() > IMPORT_BYTES_MAX {
         return Err(JsonError::TooLong { actual: text.len(), max: IMPORT_BYTES_MAX }.into());
     }
     let mut reading = Reading::new(format, vocabulary);
     match format {
         CvFormat::JsonResume | CvFormat::Europass | CvFormat::ReactiveResume => {
-            return read(text, vocabulary);
+            let document = json::parse(text, IMPORT_BYTES_MAX)?;
+            reading.found.format = CvFormat::of(&document).ok_or(CvError::OtherFormat)?;
+            let passport = document.get("SkillsPassport").unwrap_or(&document);
+            reading.prose.add_json(passport.get("LearnerInfo").unwrap_or(&document));
+            match reading.found.format {
+                CvFormat::Europass => reading.europass(&document),
+                CvFormat::ReactiveResume => reading.reactive_resume(&document),
+                _ => reading.json_resume(&document),
+            }
         }
         CvFormat::EuropassXml => {
             let document =
@@ -160,9 +186,9 @@ pub fn read_as(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<
             reading.europass_xml(&document);
         }
         CvFormat::LinkedIn => reading.names(text),
-        CvFormat::Text => reading.prose(text),
+        CvFormat::Text => text.clone_into(&mut reading.prose.text),
     }
-    Ok(reading.found)
+    Ok(reading.finish())
 }
 
 fn xml(text: &str) -> Option<roxmltree::Document<'_>> {
@@ -225,8 +251,7 @@ struct Reading<'v> {
     /// Names that have entries of their own, in lower case: what these say of the level counts, not what stands beside a list
     /// of keywords in which the name is, too.
     own: BTreeSet<String>,
-    /// Bytes of running text that may still be searched.
-    unsearched: usize,
+    prose: Prose,
     found: Curriculum,
 }
 
@@ -236,7 +261,7 @@ impl<'v> Reading<'v> {
             vocabulary,
             seen: BTreeSet::new(),
             own: BTreeSet::new(),
-            unsearched: CV_TEXT_BYTES_MAX,
+            prose: Prose::default(),
             found: Curriculum { format, skills: Vec::new(), is_cut: false, dropped: Vec::new() },
         }
     }
@@ -308,7 +333,7 @@ impl<'v> Reading<'v> {
             let text = description.and_then(|text| text.as_str().or_else(|| text.get("Label")?.as_str()));
             match (name.as_str(), text) {
                 ("Communication" | "Organisational" | "JobRelated" | "Computer" | "Other", Some(text)) => {
-                    self.running_text(&without_tags(text), &format!("Skills.{name}.Description"));
+                    self.running_text(text, &format!("Skills.{name}.Description"));
                     self.drop(&format!("Skills.{name} (except names of skills)"));
                 }
                 _ => self.drop(&format!("Skills.{name}")),
@@ -337,10 +362,12 @@ impl<'v> Reading<'v> {
                     Some(name) => self.named(&name, "PersonCompetency".to_owned(), &Stated::Nothing),
                     None => self.drop("languages"),
                 }
+            } else if is_about_work(node) {
+                self.prose.add_work(&text(node), node.tag_name().name());
             } else if is(&node, "Description") {
                 let section = node.parent().map(|parent| parent.tag_name().name()).unwrap_or_default();
                 if ["Communication", "Organisational", "JobRelated", "Computer", "Other"].contains(&section) {
-                    self.running_text(&without_tags(&text(node)), &format!("Skills.{section}.Description"));
+                    self.running_text(&text(node), &format!("Skills.{section}.Description"));
                 }
             } else if [
                 "CandidatePerson",
@@ -357,8 +384,10 @@ impl<'v> Reading<'v> {
         }
     }
 
-    /// A name a line, below a heading.
+    /// A name a line, below a heading; after a form feed, the titles and descriptions of positions.
     fn names(&mut self, text: &str) {
+        let (text, positions) = text.split_once('\u{c}').unwrap_or((text, ""));
+        self.prose.add_work(positions, "Positions.csv");
         let lines = text.trim_start_matches('\u{feff}').lines().zip(1..).skip(1);
         for (line, number) in lines {
             self.named(
@@ -366,16 +395,6 @@ impl<'v> Reading<'v> {
                 format!("line {number}"),
                 &Stated::Nothing,
             );
-        }
-    }
-
-    /// Running text, a line at a time: what a line names alone may be short.
-    fn prose(&mut self, text: &str) {
-        for (line, number) in text.lines().zip(1..) {
-            let line = line.trim().trim_start_matches(['-', '*', '•', '·', '–', '#']).trim();
-            if !line.is_empty() {
-                self.running_text(line, &format!("line {number}"));
-            }
         }
     }
 
@@ -388,10 +407,7 @@ impl<'v> Reading<'v> {
     /// Takes a text that is meant to be a skill's name. One that is too long for a name says other things too.
     fn named(&mut self, text: &str, place: String, level: &Stated) {
         let name = shown(text);
-        let skill = match self.vocabulary.exact(&name) {
-            Some(Resolution::Unique(skill)) => Some(skill),
-            _ => None,
-        };
+        let skill = extraction::listed(&name, self.vocabulary).map(|skill| skill.id.clone());
         if skill.is_none() && name.chars().count() > CV_SKILL_NAME_CHARS_MAX {
             return self.running_text(text, &place);
         }
@@ -401,22 +417,48 @@ impl<'v> Reading<'v> {
                 Stated::Unclear(text) => (None, Some(text.clone())),
                 Stated::Nothing => (None, None),
             };
+            if skill.is_none() {
+                self.prose.add_skills(&name, &place, level);
+            }
             self.take(ClaimedSkill { name, skill, place, level, unclear_level });
         }
     }
 
-    /// Takes the names that the vocabulary knows out of a text about the person.
     fn running_text(&mut self, text: &str, place: &str) {
-        if text.len() > self.unsearched {
-            self.found.is_cut = true;
-            return;
+        self.found.is_cut |= text.len() > CV_TEXT_BYTES_MAX;
+        self.prose.add_skills(extraction::prefix(text, CV_TEXT_BYTES_MAX), place, None);
+    }
+
+    /// Adds what the extractor finds in the prose to the listed skills.
+    fn finish(self) -> Review {
+        let Reading { prose, mut found, vocabulary, .. } = self;
+        let extraction = extraction::extract_alone(&prose.text, Genre::Cv, vocabulary);
+        let mut sentences = BTreeMap::new();
+        for proposal in extraction.proposals() {
+            found.skills.retain(|listed| listed.skill.is_some() || listed.name != proposal.sentence);
+            if found.skills.iter().any(|listed| listed.skill.as_ref() == Some(&proposal.skill)) {
+                continue;
+            }
+            let origin = prose.origins.get(proposal.line - 1);
+            sentences.insert(proposal.skill.clone(), proposal.sentence.clone());
+            found.skills.push(ClaimedSkill {
+                name: if proposal.skill.is_occupation() {
+                    vocabulary.label(&proposal.skill).to_owned()
+                } else {
+                    proposal.words.clone()
+                },
+                skill: Some(proposal.skill.clone()),
+                place: origin
+                    .map_or_else(|| format!("line {}", proposal.line), |origin| origin.place.clone()),
+                level: proposal.level.or(origin.and_then(|origin| origin.level)),
+                unclear_level: None,
+            });
         }
-        self.unsearched -= text.len();
-        for suggestion in suggest(&[("cv", text)], self.vocabulary) {
-            let skill = Some(suggestion.skill);
-            let (name, place) = (suggestion.words, place.to_owned());
-            self.take(ClaimedSkill { name, skill, place, level: None, unclear_level: None });
-        }
+        found.skills.sort_by_key(|claim| !claim.skill.as_ref().is_some_and(SkillId::is_occupation));
+        found.is_cut |= extraction.is_cut || found.skills.len() > CV_SKILLS_MAX;
+        found.skills.truncate(CV_SKILLS_MAX);
+        let unread = if found.format == CvFormat::Text { extraction.unread } else { Vec::new() };
+        Review { curriculum: found, sentences, unread, language: extraction.language }
     }
 
     fn take(&mut self, claimed: ClaimedSkill) {
@@ -438,20 +480,13 @@ impl<'v> Reading<'v> {
     }
 }
 
-/// A text of which every tag became a space.
-fn without_tags(text: &str) -> String {
-    let mut is_in_tag = false;
-    let mut keep = |c: char| match (c, is_in_tag) {
-        ('<', _) => {
-            is_in_tag = true;
-            ' '
-        }
-        ('>', true) => {
-            is_in_tag = false;
-            ' '
-        }
-        (_, true) => ' ',
-        (c, false) => c,
-    };
-    text.chars().map(&mut keep).collect()
+/// Whether an element of Europass XML holds a job title or the description of a job.
+fn is_about_work(node: roxmltree::Node<'_, '_>) -> bool {
+    let parent = node.parent().map(|parent| parent.tag_name().name()).unwrap_or_default();
+    matches!(
+        (parent, node.tag_name().name()),
+        ("PositionHistory", "PositionTitle" | "Description")
+            | ("Position", "Label")
+            | ("WorkExperience", "Activities")
+    )
 }

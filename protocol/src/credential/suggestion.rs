@@ -1,28 +1,17 @@
-//! Skills that a badge may be about, where it names none: names of a vocabulary in its texts.
+//! Skills that a badge may be about, where it names none: what the extractor finds in its texts.
 //!
-//! A name that occurs in a description says little: "no Java needed" has one as well. So this yields
-//! suggestions, for a person to accept, never a claim. It guesses nothing: a name has to stand there as
-//! the vocabulary has it, and a name of several skills suggests none.
+//! These are suggestions for a person to accept, never claims.
 //!
 //! Specification: `spec/import.md`, "Suggestions".
 
-use std::collections::BTreeSet;
-
 use super::Credential;
-use crate::text::shown;
 use crate::{
+    extraction::{self, Genre, Proposal},
     json::items,
-    limits::{ALIGNMENTS_MAX, SUGGESTION_TEXT_BYTES_MAX, SUGGESTION_WORDS_MAX, SUGGESTIONS_MAX},
+    limits::{ALIGNMENTS_MAX, SUGGESTION_TEXT_BYTES_MAX, SUGGESTIONS_MAX},
     skill::SkillId,
-    vocabulary::{Resolution, Skill, Vocabulary},
+    vocabulary::Vocabulary,
 };
-
-/// Names of so few characters have to be written as the vocabulary writes them: `Go` is a language, `go`
-/// is a word.
-const SHORT_NAME_CHARS: usize = 3;
-
-/// Places at which a name is tried to end.
-const ENDS_MAX: usize = 2 * SUGGESTION_WORDS_MAX;
 
 /// A skill whose name stands in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,90 +46,31 @@ pub fn texts(credential: &Credential) -> Vec<(&'static str, &str)> {
     places.filter_map(|(place, value)| Some((place, value?.as_str()?))).collect()
 }
 
-/// The skills that `texts`, each with the name of its place, name; in order of appearance, each once, at
-/// most [`SUGGESTIONS_MAX`]. Of names that overlap the one that begins first counts, and of those the longest.
+/// The skills that `texts`, each with the name of its place, mention: the heaviest [`SUGGESTIONS_MAX`], by order of lines.
 pub fn suggest(texts: &[(&'static str, &str)], vocabulary: &Vocabulary) -> Vec<Suggestion> {
-    let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut document, mut places) = (String::new(), Vec::new());
     for (place, text) in texts {
-        let read_to =
-            (0..=SUGGESTION_TEXT_BYTES_MAX.min(text.len())).rev().find(|at| text.is_char_boundary(*at));
-        let text = &text[..read_to.unwrap_or_default()];
-        let mut at = 0;
-        while let Some(start) = (at..text.len()).find(|start| is_start(text, *start)) {
-            let name = ends(text, start)
-                .into_iter()
-                .rev()
-                .find_map(|end| named(&text[start..end], text.trim(), vocabulary).map(|skill| (end, skill)));
-            let Some((end, skill)) = name else {
-                at = start + 1;
-                continue;
-            };
-            at = end;
-            if seen.insert(&skill.id) {
-                found.push(Suggestion {
-                    skill: skill.id.clone(),
-                    label: skill.label.clone(),
-                    place,
-                    words: shown(&text[start..end]),
-                });
-            }
-            if found.len() == SUGGESTIONS_MAX {
-                return found;
-            }
+        let heading = if matches!(*place, "name" | "tags") { "# Skills" } else { "# Description" };
+        for line in
+            std::iter::once(heading).chain(extraction::prefix(text, SUGGESTION_TEXT_BYTES_MAX).lines())
+        {
+            document.extend([line, "\n"]);
+            places.push(*place);
         }
     }
+    let mut found = extraction::extract_alone(&document, Genre::Course, vocabulary).skills;
+    found.truncate(SUGGESTIONS_MAX);
+    found.sort_by_key(|proposal| proposal.line);
     found
+        .into_iter()
+        .filter_map(|proposal| Some(Suggestion::new(places.get(proposal.line - 1)?, proposal, vocabulary)))
+        .collect()
 }
 
-/// The one skill that `words` name, which are part of the text `whole` or all of it.
-fn named<'v>(words: &str, whole: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> {
-    let Resolution::Unique(id) = vocabulary.exact(words)? else { return None };
-    let skill = vocabulary.get(&id)?;
-    let mut names = std::iter::once(skill.label.as_str()).chain(skill.alternatives.iter());
-    let is_written_so = names.any(|name| {
-        name == words || name.strip_prefix(words).is_some_and(|qualifier| qualifier.starts_with(" ("))
-    });
-    let is_short = words.chars().nth(SHORT_NAME_CHARS).is_none();
-    (!is_short || is_written_so || words == whole).then_some(skill)
-}
-
-/// Whether a name can begin at this byte.
-fn is_start(text: &str, at: usize) -> bool {
-    let Some(first) = text.get(at..).and_then(|rest| rest.chars().next()) else { return false };
-    (first.is_alphanumeric() || first == '.') && is_free(text[..at].chars().rev())
-}
-
-/// Where a name that begins at `start` can end, nearest first: at most [`SUGGESTION_WORDS_MAX`] words on, and
-/// so many places that a text of nothing but places where names begin and end costs little.
-fn ends(text: &str, start: usize) -> Vec<usize> {
-    let (mut ends, mut words, mut is_in_word) = (Vec::new(), 0, false);
-    for (at, c) in text[start..].char_indices() {
-        if c.is_whitespace() {
-            is_in_word = false;
-            continue;
-        }
-        words += usize::from(!is_in_word);
-        is_in_word = true;
-        if words > SUGGESTION_WORDS_MAX || ends.len() == ENDS_MAX {
-            break;
-        }
-        let end = start + at + c.len_utf8();
-        if (c.is_alphanumeric() || matches!(c, '+' | '#' | ')')) && is_free(text[end..].chars()) {
-            ends.push(end);
-        }
-    }
-    ends
-}
-
-/// Whether a name can stand next to these characters, nearest first, without being part of a longer word:
-/// `C` in `C, Go` but not in `C++`, `C#`, `C-section` or `R&C`.
-fn is_free(mut beyond: impl Iterator<Item = char>) -> bool {
-    match beyond.next() {
-        None => true,
-        Some(c) if c.is_alphanumeric() => false,
-        Some('+' | '#') => false,
-        Some('.' | '-' | '_' | '&' | '@' | '\'' | '’') => !beyond.next().is_some_and(char::is_alphanumeric),
-        Some(_) => true,
+impl Suggestion {
+    pub(crate) fn new(place: &'static str, proposal: Proposal, vocabulary: &Vocabulary) -> Suggestion {
+        let label = vocabulary.label(&proposal.skill).to_owned();
+        Suggestion { skill: proposal.skill, label, place, words: proposal.words }
     }
 }
 
@@ -175,7 +105,7 @@ mod tests {
         suggests("(C++) .NET/Go; ci/cd", &["C++", ".NET", "Go", "ci/cd"]);
         suggests("Pythonic, C#, C-section, R&C, C's, ASP.NET, e.g.C", &[]);
         suggests("Uses Go. And C - as well", &["Go", "C"]);
-        suggests("python (computer programming)", &["python (computer programming)"]);
+        suggests("python (computer programming)", &["python"]);
         suggests("both", &[]);
         suggests("", &[]);
     }
@@ -212,7 +142,7 @@ mod tests {
         #[test]
         fn any_text_is_read(text in "(C|\\+|#|\\.|NET|Go|go|é|ß|İ| |-|machine|learning|\\(|\\)|/|.){0,40}") {
             for suggestion in suggest(&[("name", &text)], &vocabulary()) {
-                prop_assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(&suggestion.words));
+                prop_assert!(suggestion.words.split(' ').all(|word| text.replace('*', "").contains(word)));
             }
         }
     }

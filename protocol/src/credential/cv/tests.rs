@@ -57,7 +57,6 @@ fn of_a_json_resume_skills_and_nothing_else_are_kept() {
             ("CSS", Some("urn:css"), "skills[0].keywords[1]", Some(5)),
             ("rust", Some("urn:rust"), "skills[1].name", None),
             ("Gardening", None, "skills[3]", None),
-            ("Hypertext", Some("urn:html"), "skills[5].name", None),
             ("AngularJS", None, "projects[0].keywords[1]", None),
         ]
     );
@@ -104,9 +103,9 @@ fn of_a_europass_only_names_that_are_known_are_kept() {
     assert_eq!(
         claims(&curriculum),
         [
+            ("Rust", Some("urn:rust"), "WorkExperience.Position.Label", None),
             ("HTML", Some("urn:html"), "Skills.Computer.Description", None),
             ("CSS", Some("urn:css"), "Skills.Computer.Description", None),
-            ("rust", Some("urn:rust"), "Skills.Other.Description", None),
         ]
     );
     assert_eq!(

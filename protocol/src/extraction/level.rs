@@ -6,7 +6,7 @@ use crate::{skill::Level, text::shown};
 
 /// What a curriculum says of a level.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Stated {
+pub(crate) enum Stated {
     /// Nothing.
     Nothing,
     /// One of the five.
@@ -112,10 +112,10 @@ const WORDS: [(u8, &[&str]); 5] = [
 
 /// Of how many the numbers in a curriculum are: of five, unless one of them is greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Scale(u32);
+pub(crate) struct Scale(u32);
 
 impl Scale {
-    pub(super) fn of<'v>(levels: impl Iterator<Item = &'v Value>) -> Self {
+    pub(crate) fn of<'v>(levels: impl Iterator<Item = &'v Value>) -> Self {
         let greatest = levels.filter_map(number).fold(0.0, f64::max);
         Scale(match greatest {
             n if n <= 5.0 => 5,
@@ -125,7 +125,7 @@ impl Scale {
     }
 
     /// What `value` says.
-    pub(super) fn read(self, value: Option<&Value>) -> Stated {
+    pub(crate) fn read(self, value: Option<&Value>) -> Stated {
         let Some(value) = value.filter(|value| !value.is_null() && *value != "") else {
             return Stated::Nothing;
         };
@@ -161,7 +161,8 @@ fn part(number: f64, whole: f64) -> Option<Level> {
     is_part.then(|| Level::try_from(fifths.clamp(1.0, 5.0) as u8).ok())?
 }
 
-fn of_text(text: &str) -> Option<Level> {
+/// The level that a whole text states: `expert`, `4/5`, `★★★☆☆`.
+pub(super) fn of_text(text: &str) -> Option<Level> {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
     if let Some(percent) = text.strip_suffix('%') {
         return part(decimal(percent)?, 100.0);

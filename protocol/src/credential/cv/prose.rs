@@ -1,0 +1,98 @@
+//! The job titles and descriptions of a structured CV, gathered into one text for the extractor.
+
+use serde_json::Value;
+
+use crate::{json::items, skill::Level};
+
+/// Paths to titles and descriptions in JSON Resume, Reactive Resume and Europass. A step may hold a list.
+const PATHS: [&str; 22] = [
+    "basics.label",
+    "basics.headline",
+    "Headline.Description.Label",
+    "work.position",
+    "sections.experience.items.position",
+    "WorkExperience.Position.Label",
+    "basics.summary",
+    "summary.content",
+    "sections.summary.content",
+    "work.summary",
+    "work.highlights",
+    "sections.experience.items.summary",
+    "sections.experience.items.description",
+    "WorkExperience.Activities",
+    "projects.description",
+    "projects.highlights",
+    "sections.projects.items.summary",
+    "volunteer.summary",
+    "volunteer.highlights",
+    "certificates.name",
+    "sections.certifications.items.name",
+    "sections.certifications.items.title",
+];
+
+/// A text, and where each of its lines stands in the document.
+#[derive(Default)]
+pub(super) struct Prose {
+    pub text: String,
+    pub origins: Vec<Origin>,
+    heading: &'static str,
+}
+
+#[derive(Clone)]
+pub(super) struct Origin {
+    pub place: String,
+    /// The level that the document states beside the line.
+    pub level: Option<Level>,
+}
+
+impl Prose {
+    /// Adds a title, or a description of work.
+    pub fn add_work(&mut self, text: &str, place: &str) {
+        self.add("Experience", text, &Origin { place: place.to_owned(), level: None });
+    }
+
+    /// Adds an entry of a list of skills.
+    pub fn add_skills(&mut self, text: &str, place: &str, level: Option<Level>) {
+        self.add("Skills", text, &Origin { place: place.to_owned(), level });
+    }
+
+    pub fn add_json(&mut self, document: &Value) {
+        for path in PATHS {
+            let values = path.split('.').fold(vec![document], |values, step| {
+                values.into_iter().flat_map(|value| items(value.get(step))).collect()
+            });
+            values.into_iter().filter_map(Value::as_str).for_each(|text| self.add_work(text, path));
+        }
+    }
+
+    fn add(&mut self, heading: &'static str, text: &str, origin: &Origin) {
+        if std::mem::replace(&mut self.heading, heading) != heading {
+            self.text.extend(["# ", heading, "\n"]);
+            self.origins.push(origin.clone());
+        }
+        for line in without_tags(text).lines().filter(|line| !line.trim().is_empty()) {
+            self.text.extend(["- ", line, "\n"]);
+            self.origins.push(origin.clone());
+        }
+    }
+}
+
+/// Rich text as plain text: a block tag ends a line.
+fn without_tags(text: &str) -> String {
+    let mut parts = text.split('<');
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part
+            .trim_start_matches('/')
+            .split_once('>')
+            .filter(|(tag, _)| tag.starts_with(char::is_alphabetic))
+        {
+            Some((tag, rest)) => {
+                let is_block = matches!(tag.split([' ', '/']).next(), Some("p" | "li" | "br" | "div"));
+                plain.extend([if is_block { "\n" } else { "" }, rest]);
+            }
+            None => plain.extend(["<", part]),
+        }
+    }
+    plain.replace("&nbsp;", " ").replace("&amp;", "&")
+}

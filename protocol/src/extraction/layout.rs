@@ -1,0 +1,109 @@
+//! From raw text to logical lines and sentences: markup removed, wrapped lines joined, flattened ones split.
+
+use super::level;
+
+/// A line of at least this many bytes may have been wrapped.
+const WRAPPED_BYTES: usize = 45;
+
+/// Words that no line ends with unless it was wrapped.
+const DANGLING: &str = "and or of in with to for the a an on as by no not including using &";
+
+/// Abbreviations whose dot ends no sentence.
+const ABBREVIATIONS: &str = "e.g i.e eg sr jr dr mr mrs ms st vs incl approx min no ph.d b.s b.a m.s b.sc m.sc u.s z.b jan feb mar apr jun jul aug sep sept oct nov dec";
+
+/// A paragraph, heading, list item or table cell.
+pub(super) struct Line {
+    pub text: String,
+    /// The line of the source on which it starts, from 1.
+    pub number: usize,
+    pub is_bullet: bool,
+    /// Whether Markdown marks it as a heading.
+    pub is_marked: bool,
+}
+
+pub(super) fn lines(text: &str) -> Vec<Line> {
+    let mut lines: Vec<Line> = Vec::new();
+    let mut previous = "";
+    for (raw, number) in text.lines().map(str::trim).zip(1..) {
+        let is_marked = raw.starts_with('#') || (raw.starts_with("**") && raw.ends_with("**"));
+        let is_bullet =
+            raw.starts_with(is_bullet) || (raw.starts_with(['-', '*', '–', '+']) && !raw.starts_with("**"));
+        let spaced = raw.replace('\u{a0}', " ").replace(" * ", "\t").replace("   ", "\t").replace('*', "");
+        let cells = spaced
+            .split(|c| matches!(c, '\t' | '\r' | '\u{c}') || (self::is_bullet(c) && !is_rating(raw, c)));
+        let cells =
+            cells.flat_map(|cell| cell.split("  ").enumerate()).map(|(n, cell)| (n > 0, cleaned(cell)));
+        for (n, (is_close, text)) in cells.filter(|(_, text)| !text.is_empty()).enumerate() {
+            let is_lower = text.starts_with(char::is_lowercase);
+            let continues = |last: &Line| {
+                let dangles = last.text.ends_with(',') || ends_with_one_of(&last.text, DANGLING);
+                match n {
+                    0 if is_bullet || is_marked || previous.is_empty() || last.is_marked => false,
+                    0 => {
+                        (dangles && previous.len() > WRAPPED_BYTES / 2)
+                            || (is_lower && previous.len() >= WRAPPED_BYTES)
+                    }
+                    _ => is_close && (is_lower || dangles),
+                }
+            };
+            match lines.last_mut() {
+                Some(last) if !is_bullet && level::of_text(&text).is_some() => {
+                    last.text.extend([": ", &text])
+                }
+                Some(last) if continues(last) => last.text.extend([" ", &text]),
+                _ => lines.push(Line { text, number, is_bullet: is_bullet && n == 0, is_marked }),
+            }
+        }
+        previous = raw;
+    }
+    lines
+}
+
+fn is_bullet(c: char) -> bool {
+    matches!(
+        c,
+        '•' | '·' | '●' | '○' | '◦' | '▪' | '■' | '➢' | '►' | '✓' | '✔' | '‣' | '\u{e000}'..='\u{f8ff}'
+    )
+}
+
+/// Dots at the end of a line are a rating: `Python ●●●○○`.
+fn is_rating(line: &str, c: char) -> bool {
+    matches!(c, '●' | '○') && line.ends_with(['●', '○'])
+}
+
+/// Without list markers, web and e-mail addresses, and placeholders such as `[NAME]`.
+fn cleaned(cell: &str) -> String {
+    let is_noise = |word: &&str| {
+        let is_placeholder =
+            word.starts_with('[') && word.contains(']') && !word.contains(char::is_lowercase);
+        is_placeholder
+            || (word.len() > 1 && ["@", "://", "www.", ".com/"].iter().any(|sign| word.contains(sign)))
+    };
+    let cell = cell.trim_start_matches([' ', '-', '–', '#', '+', '>', '=', '_', '\u{feff}']);
+    cell.split_whitespace().filter(|word| !is_noise(word)).collect::<Vec<_>>().join(" ")
+}
+
+fn ends_with_one_of(text: &str, list: &str) -> bool {
+    let last = text.rsplit([' ', '(']).next().unwrap_or_default();
+    list.split(' ').any(|word| word.eq_ignore_ascii_case(last))
+}
+
+/// The sentences of a line. One that would exceed `bytes_max` is split, at a comma or a space if possible.
+pub(super) fn sentences(line: &str, bytes_max: usize) -> Vec<&str> {
+    let (mut found, mut start) = (Vec::new(), 0);
+    for (at, c) in line.char_indices() {
+        let (end, length) = (at + c.len_utf8(), at - start);
+        let is_stop = matches!(c, '.' | '!' | '?')
+            && line[end..].starts_with(' ')
+            && !ends_with_one_of(&line[start..at], ABBREVIATIONS);
+        let is_long = (c == ',' && length > bytes_max / 2)
+            || (c == ' ' && length > bytes_max * 3 / 4)
+            || length >= bytes_max;
+        if is_stop || is_long || end == line.len() {
+            found.push(line[start..end].trim());
+            start = end;
+        }
+    }
+    found.retain(|sentence| sentence.contains(char::is_alphabetic));
+    found
+}

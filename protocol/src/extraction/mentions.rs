@@ -1,0 +1,210 @@
+//! The skills that one clause mentions: licences, names, everyday phrases, then the linker for the remaining words.
+//!
+//! Specification: `spec/extraction.md`, "Mentions".
+
+use std::{cmp::Reverse, ops::Range};
+
+use super::{
+    Genre,
+    clauses::Clause,
+    names,
+    patterns::{self, PHRASES},
+    support,
+    topic::Topic,
+    words::Word,
+};
+use crate::{
+    linking::Linker,
+    skill::SkillId,
+    vocabulary::{Kind, licence},
+};
+
+/// Candidates of the linker that are checked for each clause, and the score they need.
+const CANDIDATES: usize = 12;
+const SCORE_MIN: f64 = 6.5;
+
+/// Nouns that turn the words before them into other people: `the marketing team`.
+const OTHERS: &str =
+    "team department company firm agency provider vendor organisation division group industry";
+
+/// How a skill was recognised. Of two mentions of the same words the earlier source wins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Source {
+    Licence,
+    /// A product, a language, or a skill of an imported classification.
+    Name,
+    /// A product whose name is an ordinary word.
+    Homonym,
+    Label,
+    Phrase,
+    /// A word that has other meanings in other trades.
+    Ambiguous,
+    Synonym,
+    Linker,
+}
+
+pub(super) struct Mention {
+    pub skill: SkillId,
+    /// Positions in the clause, ascending; never empty.
+    pub words: Vec<usize>,
+    pub source: Source,
+}
+
+impl Mention {
+    pub fn span(&self) -> Range<usize> {
+        patterns::span(&self.words)
+    }
+}
+
+/// The mentions of a clause, in order.
+pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut Linker>) -> Vec<Mention> {
+    let mut candidates = names::find(clause, topic.vocabulary, topic.is_english);
+    if topic.has_model {
+        candidates.extend(licences(clause));
+        candidates.extend(phrases(clause, topic));
+    }
+    let has_products =
+        candidates.iter().filter(|m| matches!(m.source, Source::Name | Source::Homonym)).count() > 1;
+    let is_entry = topic.genre == Genre::Cv && is_entry(clause);
+    candidates.retain(|mention| match mention.source {
+        Source::Homonym if has_products => true,
+        Source::Homonym => !is_entry && is_used(clause, mention),
+        Source::Ambiguous => !is_entry && topic.is_central(&mention.skill),
+        Source::Synonym => {
+            !is_entry && topic.is_central(&mention.skill) && topic.has_words_of(&mention.skill)
+        }
+        Source::Label => clause.is_listed || topic.is_plausible(&mention.skill),
+        _ => true,
+    });
+    candidates.sort_by_key(|mention| {
+        (mention.source != Source::Licence, Reverse(mention.words.len()), mention.source)
+    });
+    let (excluded, mut taken) = (excluded(clause, topic.genre), vec![false; clause.words.len()]);
+    let mut found = Vec::new();
+    let mut take = |mention: Mention, taken: &mut [bool]| {
+        let new = mention.words.iter().filter(|at| !taken[**at]).count();
+        // The linker may reuse a verb, but not the object that another skill already explains.
+        let is_new = new > 0
+            && (mention.source != Source::Linker || mention.words.iter().skip(1).all(|at| !taken[*at]));
+        let barred = if mention.source == Source::Licence { &clause.denied } else { &excluded };
+        if is_new && !mention.words.iter().any(|at| barred[*at]) {
+            mention.words.iter().for_each(|at| taken[*at] = true);
+            found.extend((!is_about_others(clause, &mention)).then_some(mention));
+        }
+    };
+    candidates.into_iter().for_each(|mention| take(mention, &mut taken));
+    let is_open =
+        |(at, word): (usize, &Word<'_>)| !taken[at] && !excluded[at] && support::is_distinctive(word);
+    let needs_linker =
+        topic.has_model && topic.is_english && !is_entry && clause.words.iter().enumerate().any(is_open);
+    if let Some(linker) = linker.filter(|_| needs_linker) {
+        linked(clause, topic, linker).into_iter().for_each(|mention| take(mention, &mut taken));
+    }
+    found.sort_by_key(|mention| mention.span().start);
+    found
+}
+
+fn licences(clause: &Clause<'_>) -> Vec<Mention> {
+    let found = licence::find_in(clause.text).into_iter().filter_map(|(licence, bytes)| {
+        let overlaps =
+            |at: &usize| clause.words[*at].at.start < bytes.end && bytes.start < clause.words[*at].at.end;
+        let words: Vec<usize> = (0..clause.words.len()).filter(overlaps).collect();
+        (!words.is_empty()).then(|| Mention { skill: licence.id.clone(), words, source: Source::Licence })
+    });
+    found.collect()
+}
+
+fn phrases(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
+    let found = PHRASES.find(&clause.words).into_iter().filter_map(|found| {
+        let skill = names::skill(found.pattern.label, topic.vocabulary)?;
+        let source = match found.pattern {
+            _ if names::is_product(skill) || skill.kind == Kind::Language => Source::Name,
+            _ if !topic.is_english && clause.text_of(&found.span()).contains(char::is_lowercase) => {
+                return None;
+            }
+            pattern if pattern.is_item && !clause.is_listed => return None,
+            pattern if pattern.is_ambiguous && found.words.len() < clause.words.len() => Source::Ambiguous,
+            _ => Source::Phrase,
+        };
+        Some(Mention { skill: skill.id.clone(), words: found.words, source })
+    });
+    found.collect()
+}
+
+/// The linker's candidates that the clause and the document support.
+fn linked(clause: &Clause<'_>, topic: &Topic<'_>, linker: &mut Linker) -> Vec<Mention> {
+    let candidates =
+        linker.link(clause.text, CANDIDATES).into_iter().filter(|linked| linked.score >= SCORE_MIN);
+    let supported = candidates.filter_map(|linked| {
+        let skill = topic
+            .vocabulary
+            .get(&linked.skill)
+            .filter(|s| !names::is_product(s) && s.kind != Kind::Language)?;
+        let is_central = topic.is_central(&skill.id);
+        let is_enough = |words: &Vec<usize>| match words.as_slice() {
+            [only] => is_central && !names::is_common(&clause.words[*only]),
+            _ => topic.is_plausible(&skill.id),
+        };
+        let by_synonym = || {
+            (is_central && topic.has_words_of(&skill.id))
+                .then(|| support::of_synonym(skill, &clause.words))?
+        };
+        let words = support::of_label(skill, &clause.words).filter(is_enough).or_else(by_synonym)?;
+        Some(Mention { skill: linked.skill, words, source: Source::Linker })
+    });
+    supported.collect()
+}
+
+/// Whether a CV's line gives an employer, a school or dates rather than work.
+fn is_entry(clause: &Clause<'_>) -> bool {
+    let is_prose = clause.words.iter().filter(|word| word.text.starts_with(char::is_lowercase)).count() > 5;
+    !is_prose
+        && (clause.words.iter().any(Word::is_year)
+            || clause.cues.has("organisation")
+            || clause.cues.has("degree"))
+}
+
+/// Whether a word stands where a tool would: `written in Go`, `React developer`.
+fn is_used(clause: &Clause<'_>, mention: &Mention) -> bool {
+    let span = mention.span();
+    let before = span.start.checked_sub(1).map(|at| &clause.words[at]);
+    let next = clause.words.get(span.end).filter(|next| !next.follows_break);
+    next.is_some_and(|next| {
+        next.is_form_of("developer engineer programming app application framework component cloud")
+    }) || (before.is_some_and(|word| word.is_in("in with using use uses of know"))
+        && !next.is_some_and(Word::is_capitalised))
+}
+
+/// For each word, whether it is negated, part of an organisation's name, or the subject of a required degree.
+fn excluded(clause: &Clause<'_>, genre: Genre) -> Vec<bool> {
+    let (words, mut excluded) = (&clause.words, clause.denied.clone());
+    let is_name = |at: usize| words[at].is_capitalised() || words[at].is_in("of and");
+    for span in clause.cues.spans("organisation").filter(|_| genre != Genre::Course) {
+        let start =
+            (0..span.start).rfind(|at| !is_name(*at) || words[at + 1].follows_break).map_or(0, |at| at + 1);
+        let end = (span.end..words.len()).find(|at| !is_name(*at) || words[*at].follows_break);
+        let continues = words.get(span.end).is_some_and(|word| word.is_in("of"));
+        excluded[start..if continues { end.unwrap_or(words.len()) } else { span.start }].fill(true);
+    }
+    for span in clause.cues.spans("degree").filter(|_| genre == Genre::Advert) {
+        let end =
+            (span.end..words.len()).find(|at| words[*at].is_in("with years experience plus knowledge of"));
+        excluded[span.start..end.unwrap_or(words.len())].fill(true);
+    }
+    excluded
+}
+
+/// Whether the words name a team or a company: `worked with the quality assurance team`.
+fn is_about_others(clause: &Clause<'_>, mention: &Mention) -> bool {
+    let (span, words) = (mention.span(), &clause.words);
+    if mention.source <= Source::Homonym || span.len() > mention.words.len() {
+        return false;
+    }
+    let is_colleague = clause.cues.spans("colleagues").any(|cue| {
+        let between = words.get(cue.end..span.start);
+        between.is_some_and(|between| {
+            !between.iter().any(|w| w.is_in(patterns::PREPOSITIONS)) && !support::is_verb(&words[span.start])
+        })
+    });
+    is_colleague || words.get(span.end).is_some_and(|next| !next.follows_break && next.is_form_of(OTHERS))
+}

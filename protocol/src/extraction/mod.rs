@@ -1,0 +1,183 @@
+//! The skill extractor for CVs, job adverts and course descriptions.
+//!
+//! A text is split into sections, sentences and clauses. Each clause is searched for licences, names and everyday phrases;
+//! the linker reads what is left, and its candidates count only where the words support them. The result is a list of
+//! proposals for a person to confirm. Deterministic, and linear in the length of the text.
+//!
+//! Specification: `spec/extraction.md`.
+
+mod clauses;
+mod layout;
+pub(crate) mod level;
+mod mentions;
+mod merging;
+mod names;
+mod patterns;
+mod sections;
+mod support;
+mod tally;
+mod topic;
+mod words;
+
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+pub use self::merging::{Merged, merge};
+pub(crate) use self::{names::listed, sections::prefix};
+use self::{sections::Outline, tally::Tally, topic::Topic};
+use crate::{
+    limits::CLAIMS_MAX,
+    linking::Linker,
+    skill::{Level, SkillId},
+    text::shown,
+    vocabulary::Vocabulary,
+};
+
+/// Proposals that are shown at first; the rest are shown on request.
+pub const SHOWN: usize = 12;
+
+/// The kind of document, which decides what its headings mean.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Genre {
+    /// What a person has done.
+    Cv,
+    /// What a job needs.
+    Advert,
+    /// What a course or a badge teaches.
+    Course,
+    /// A fragment without sections or job titles.
+    Plain,
+}
+
+/// How much an advert insists on a skill, strictest first. In other genres every skill is a `Duty`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Importance {
+    /// Listed as a requirement.
+    Required,
+    /// Part of the work described.
+    Duty,
+    /// Welcome, or a personal trait.
+    Preferred,
+}
+
+/// A skill, licence or occupation that a document mentions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Proposal {
+    /// What is proposed.
+    pub skill: SkillId,
+    /// What an advert accepts in its place: `Go` in `Python or Go`.
+    pub alternatives: Vec<SkillId>,
+    /// Its weight relative to the other proposals of the same list.
+    pub weight: u32,
+    /// The level, if the document states one.
+    pub level: Option<Level>,
+    /// How much an advert insists on it.
+    pub importance: Importance,
+    /// The sentence that mentions it, fit to be shown.
+    pub sentence: String,
+    /// The words of that sentence that name it.
+    pub words: String,
+    /// The line on which the sentence's paragraph starts, from 1.
+    pub line: usize,
+}
+
+/// What was found in a document.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Extraction {
+    /// The title of an advert or a course; empty if it has none.
+    pub title: String,
+    /// The occupations that its job titles name, the main one first.
+    pub occupations: Vec<Proposal>,
+    /// Skills and licences, heaviest first.
+    pub skills: Vec<Proposal>,
+    /// An advert's requirements, or lines of a CV's skills section, in which nothing was recognised.
+    pub unread: Vec<String>,
+    /// Whether the text exceeded a limit, so that its end was not read.
+    pub is_cut: bool,
+    /// The ISO 639-1 code of its language. Unless it is `en`, only occupations, licences and names were looked for.
+    pub language: &'static str,
+}
+
+impl Genre {
+    /// Whether a text of unknown kind is an advert or a CV, by its headings and by whom it addresses.
+    pub fn of(text: &str) -> Genre {
+        sections::genre(text)
+    }
+}
+
+impl Importance {
+    /// Its name in reports.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Importance::Required => "required",
+            Importance::Duty => "duty",
+            Importance::Preferred => "preferred",
+        }
+    }
+}
+
+impl Extraction {
+    /// Every proposal in the order in which they are claimed: occupations, then skills.
+    pub fn proposals(&self) -> impl Iterator<Item = &Proposal> {
+        self.occupations.iter().chain(&self.skills)
+    }
+
+    /// What an empty profile takes from a CV: as many proposals as can be published, at their stated level or
+    /// [`Level::UNSTATED`].
+    pub fn claims(&self) -> Vec<(SkillId, Level)> {
+        let claim = |proposal: &Proposal| (proposal.skill.clone(), proposal.level.unwrap_or(Level::UNSTATED));
+        self.proposals().take(CLAIMS_MAX).map(claim).collect()
+    }
+}
+
+/// Reads a document.
+pub fn extract(text: &str, genre: Genre, linker: &mut Linker, vocabulary: &Vocabulary) -> Extraction {
+    read(text, genre, Some(linker), vocabulary)
+}
+
+/// As [`extract`], for callers that have no linker. One is built on first use and kept; no result depends on earlier texts.
+pub(crate) fn extract_alone(text: &str, genre: Genre, vocabulary: &Vocabulary) -> Extraction {
+    static LINKER: LazyLock<Mutex<Linker>> = LazyLock::new(Mutex::default);
+    if text.trim().is_empty() || vocabulary.occupations().is_empty() {
+        return read(text, genre, None, vocabulary);
+    }
+    extract(text, genre, &mut LINKER.lock().unwrap_or_else(PoisonError::into_inner), vocabulary)
+}
+
+/// The sentences of a text, whatever their section.
+pub(crate) fn sentences(text: &str) -> Vec<String> {
+    let lines = layout::lines(text);
+    let all = lines
+        .iter()
+        .flat_map(|line| layout::sentences(&line.text, crate::limits::EXTRACTION_SENTENCE_BYTES_MAX));
+    all.flat_map(|sentence| sentence.split("; ")).map(str::to_owned).collect()
+}
+
+/// Reads a document; without a linker, for licences, names and phrases only.
+pub(crate) fn read(
+    text: &str,
+    genre: Genre,
+    mut linker: Option<&mut Linker>,
+    vocabulary: &Vocabulary,
+) -> Extraction {
+    let outline = Outline::of(text, genre);
+    let topic = Topic::of(&outline, genre, vocabulary);
+    let (mut tally, mut unread) = (Tally::default(), Vec::new());
+    for sentence in &outline.sentences {
+        for clause in clauses::split(sentence, genre, topic.is_english) {
+            let mentions = mentions::find(&clause, &topic, linker.as_deref_mut());
+            tally.add(&mentions, &clause, sentence, &topic);
+            let is_expected = clause.is_listed || clause.importance == Importance::Required;
+            let is_denial = clause.denied.iter().take(3).any(|is_denied| *is_denied);
+            if mentions.is_empty() && is_expected && !is_denial && !clause.text.ends_with(':') {
+                unread.push(shown(clause.text.trim_end_matches([',', '(', ' '])));
+            }
+        }
+    }
+    let skills = tally.weighed(&topic);
+    let Topic { occupations, language, .. } = topic;
+    Extraction { title: outline.title, occupations, skills, unread, is_cut: outline.is_cut, language }
+}

@@ -1,0 +1,253 @@
+//! The outline of a document: its title, and the sentences that describe the work, each with its section.
+//!
+//! Specification: `spec/extraction.md`, "Sections".
+
+use super::{
+    Genre,
+    layout::{self, Line},
+    patterns::Cues,
+    words::{self, Word},
+};
+use crate::limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX, LINKING_SENTENCES_MAX};
+
+const HEADING_WORDS: usize = 7;
+const TITLE_WORDS: usize = 14;
+
+/// A line of more words is prose, not a contact detail.
+const DETAIL_WORDS: usize = 9;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Section {
+    /// Before the first heading.
+    Opening,
+    Work,
+    /// A CV's skills; an advert's requirements.
+    Skills,
+    Preferred,
+    /// Address, pay, hours: left out, and ended by prose.
+    Details,
+    /// Hobbies, benefits, the employer: left out.
+    Unrelated,
+}
+
+pub(super) struct Sentence {
+    pub text: String,
+    pub line: usize,
+    pub section: Section,
+}
+
+#[derive(Default)]
+pub(super) struct Outline {
+    pub title: String,
+    pub sentences: Vec<Sentence>,
+    pub is_cut: bool,
+    pub language: &'static str,
+}
+
+impl Section {
+    fn counts(self) -> bool {
+        !matches!(self, Section::Details | Section::Unrelated)
+    }
+}
+
+impl Outline {
+    pub fn of(text: &str, genre: Genre) -> Outline {
+        let start = prefix(text, EXTRACTION_BYTES_MAX);
+        let lines = layout::lines(start);
+        let mut outline =
+            Outline { title: title(&lines, genre), is_cut: start.len() < text.len(), ..Outline::default() };
+        outline.language = crate::titles::language(start);
+        let mut section = Section::Opening;
+        for line in &lines {
+            section = outline.add(line, section, genre);
+        }
+        if genre == Genre::Advert {
+            outline.drop_introduction();
+        }
+        outline.is_cut |= outline.sentences.len() > LINKING_SENTENCES_MAX;
+        outline.sentences.truncate(LINKING_SENTENCES_MAX);
+        outline
+    }
+
+    /// Adds the sentences of a line that count, and returns the section of the next line.
+    fn add(&mut self, line: &Line, mut lasting: Section, genre: Genre) -> Section {
+        let mut section = lasting;
+        for mut text in layout::sentences(&line.text, EXTRACTION_SENTENCE_BYTES_MAX) {
+            let is_announced = text.ends_with(':') || line.is_marked;
+            let (label, rest) = text.split_once(':').unwrap_or((text, ""));
+            let is_alone = rest.trim().is_empty();
+            match heading(label, genre).filter(|_| !line.is_bullet || text.contains(':')) {
+                Some(named) if is_alone => {
+                    (section, lasting) = (named, named);
+                    continue;
+                }
+                // `Label: content` holds for its line, and for the following ones only if it ends what is left out.
+                Some(named) => {
+                    (section, text) = (
+                        if lasting == Section::Preferred && line.is_bullet { lasting } else { named },
+                        rest.trim(),
+                    );
+                    if named.counts() && !lasting.counts() && !line.is_bullet {
+                        lasting = named;
+                    }
+                }
+                None if is_announced && !line.is_bullet => {
+                    lasting = announced(text, lasting, genre);
+                    section = lasting;
+                }
+                None if section == Section::Details
+                    && (line.is_bullet || genre == Genre::Cv || text.split(' ').count() > DETAIL_WORDS) =>
+                {
+                    lasting = if lasting == Section::Details { Section::Work } else { lasting };
+                    section = lasting;
+                }
+                None => {}
+            }
+            if is_about_work(text, section, genre) {
+                self.sentences.push(Sentence { text: text.to_owned(), line: line.number, section });
+            }
+        }
+        lasting
+    }
+
+    /// Where headings follow, opening prose that does not address the candidate describes the employer.
+    fn drop_introduction(&mut self) {
+        let has_sections = self.sentences.iter().any(|sentence| sentence.section != Section::Opening);
+        self.sentences.retain(|sentence| {
+            if sentence.section != Section::Opening || !sentence.text.ends_with(['.', '!']) {
+                return true;
+            }
+            let words = words::split(&sentence.text);
+            let has_subject = words.iter().skip(1).take(6).any(|word| {
+                word.is_in("is has was makes builds sells provides offers operates runs serves develops produces delivers helps imports manufactures specialises")
+            });
+            !(has_subject || (has_sections && !starts_with_verb(&words))) || Cues::of(&words).has("candidate")
+        });
+    }
+}
+
+/// At most so many bytes from the start of a text.
+pub(crate) fn prefix(text: &str, bytes: usize) -> &str {
+    (0..=text.len().min(bytes)).rev().find_map(|end| text.get(..end)).unwrap_or_default()
+}
+
+pub(super) fn genre(text: &str) -> Genre {
+    let (mut advert, mut cv) = (0, 0);
+    for line in layout::lines(prefix(text, EXTRACTION_BYTES_MAX)) {
+        let words = words::split(&line.text);
+        let (cues, is_short) = (Cues::of(&words), words.len() <= 4);
+        let is_heading =
+            is_short && ["required", "preferred", "employer", "pitch"].iter().any(|cue| cues.has(cue));
+        advert += usize::from(is_heading || words.iter().any(|word| word.is_in("you your we must required")));
+        cv += usize::from(
+            (is_short && cues.has("private"))
+                || words.iter().any(|word| word.is_year() || word.is_in("i my")),
+        );
+    }
+    if advert > cv { Genre::Advert } else { Genre::Cv }
+}
+
+fn starts_with_verb(words: &[Word<'_>]) -> bool {
+    words.first().is_some_and(|word| super::support::is_verb(word))
+}
+
+fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
+    if genre != Genre::Advert {
+        return section.counts();
+    }
+    let cues = Cues::of(&words::split(text));
+    let is_blurb = (cues.has("blurb") || text.starts_with("Our ")) && !cues.has("candidate");
+    let is_offer = || {
+        words::split(text)
+            .iter()
+            .any(|word| word.is_in("get receive enjoy free eligible access benefit offered"))
+    };
+    !cues.has("boilerplate") && !is_blurb && (section.counts() || (cues.has("demand") && !is_offer()))
+}
+
+/// The section that a known heading opens: all its words are heading words.
+fn heading(text: &str, genre: Genre) -> Option<Section> {
+    let words = words::split(text);
+    if words.len() > HEADING_WORDS {
+        return None;
+    }
+    let cues = Cues::of(&words);
+    let kinds = kinds(genre);
+    let is_known = |at| cues.covers("filler", at) || kinds.iter().any(|(cue, _)| cues.covers(cue, at));
+    let named = kinds.iter().find(|(cue, _)| cues.has(cue)).filter(|_| (0..words.len()).all(is_known));
+    let is_pitch = genre == Genre::Advert
+        && cues.has("pitch")
+        && !cues.has("demand")
+        && !text.contains(char::is_numeric);
+    // Small capitals come out of PDFs as `E DUCATION` or `S K I L L S`.
+    let spaced = || text.get(1..2).filter(|c| *c == " ").and_then(|_| heading(&text.replace(' ', ""), genre));
+    named.map(|(_, section)| *section).or(is_pitch.then_some(Section::Unrelated)).or_else(spaced)
+}
+
+/// The heading cues of a genre; the first that a heading has decides.
+fn kinds(genre: Genre) -> &'static [(&'static str, Section)] {
+    use Section::{Details, Preferred, Skills, Unrelated, Work};
+    match genre {
+        Genre::Cv => &[
+            ("skills", Skills),
+            ("background", Work),
+            ("required", Skills),
+            ("duties", Work),
+            ("private", Unrelated),
+            ("details", Details),
+        ],
+        Genre::Advert => &[
+            ("preferred", Preferred),
+            ("employer", Unrelated),
+            ("details", Details),
+            ("requirements", Skills),
+            ("skills", Skills),
+            ("duties", Work),
+            ("summary", Work),
+            ("required", Skills),
+            ("background", Skills),
+        ],
+        Genre::Plain => &[],
+        Genre::Course => &[
+            ("prerequisites", Unrelated),
+            ("requirements", Unrelated),
+            ("skills", Skills),
+            ("duties", Work),
+            ("summary", Work),
+            ("details", Details),
+        ],
+    }
+}
+
+/// The section after an unknown heading or a lead-in such as `To succeed you will need:`.
+fn announced(text: &str, current: Section, genre: Genre) -> Section {
+    let cues = Cues::of(&words::split(text));
+    let named = kinds(genre).iter().find(|(cue, section)| section.counts() && cues.has(cue));
+    match named {
+        _ if genre == Genre::Advert && (cues.has("pitch") || cues.has("boilerplate")) && named.is_none() => {
+            Section::Unrelated
+        }
+        _ if genre == Genre::Advert && cues.has("optional") => Section::Preferred,
+        Some((_, section)) if genre == Genre::Advert && current != Section::Preferred => *section,
+        _ if current.counts() || cues.has("employer") => current,
+        _ => Section::Work,
+    }
+}
+
+/// What a `Job title:` label names, or else the first line if it is short.
+fn title(lines: &[Line], genre: Genre) -> String {
+    let labelled = lines.iter().enumerate().take(12).find_map(|(at, line)| {
+        let (label, rest) = line.text.split_once(':').unwrap_or((&line.text, ""));
+        let is_label = ["job title", "title", "position", "position title"]
+            .contains(&label.trim().to_lowercase().as_str());
+        let title = if rest.trim().is_empty() { &lines.get(at + 1)?.text } else { rest.trim() };
+        is_label.then_some(title)
+    });
+    let mut opening = lines.iter().take(2).map(|line| line.text.as_str());
+    let first = opening.find(|text| heading(text, genre) != Some(Section::Work));
+    let first = first.filter(|text| !text.ends_with(':') && heading(text, genre).is_none());
+    let sentence = |text| layout::sentences(text, EXTRACTION_SENTENCE_BYTES_MAX).first().copied();
+    let mut titles = labelled.into_iter().chain(first).filter_map(sentence);
+    let title = titles.find(|title| genre != Genre::Cv && title.split(' ').count() <= TITLE_WORDS);
+    title.map(crate::text::shown).unwrap_or_default()
+}

@@ -1,0 +1,112 @@
+//! The check on the linker's candidates: a clause must contain the distinctive words of a skill's label.
+//!
+//! The linker always returns its nearest skills, so `helped residents to wash` yields `wash costumes`.
+
+use std::{collections::BTreeSet, sync::LazyLock};
+
+use super::{
+    names::unqualified,
+    patterns::{PREPOSITIONS, span},
+    words::{self, Word},
+};
+use crate::vocabulary::{Kind, Skill, Vocabulary};
+
+/// Words of labels that do not tell skills apart.
+const GENERAL: &str = "and or of about out up ict perform conduct carry execute apply use utilise provide ensure undertake implement technique principle method methodology activity type practice duty";
+
+/// Verbs that stand for each other.
+const SYNONYMS: [&str; 8] = [
+    "create develop build write prepare produce design draft establish define make compile",
+    "manage oversee lead supervise coordinate administer direct handle organise run",
+    "analyse analysis evaluate assess review examine interpret",
+    "inspect check test verify monitor track",
+    "maintain maintenance repair service fix keep",
+    "liaise communicate collaborate cooperate",
+    "install fit mount",
+    "assist help support",
+];
+
+/// Other words that may stand between those of a label.
+const SLACK_WORDS: usize = 3;
+
+/// Whether labels of skills start with this word.
+pub(super) fn is_verb(word: &Word<'_>) -> bool {
+    static VERBS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+        let vocabulary = Vocabulary::standard();
+        let labels = vocabulary.skills().iter().filter(|skill| skill.kind == Kind::Skill);
+        let verbs: BTreeSet<&str> = labels.filter_map(|skill| skill.label.split(' ').next()).collect();
+        verbs.into_iter().map(words::key).collect()
+    });
+    word.forms.iter().any(|form| VERBS.contains(form))
+}
+
+/// The positions of the words that support a skill, if all its distinctive words stand close together.
+pub(super) fn of_label(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
+    of_name(unqualified(&skill.label), skill.kind, words, SLACK_WORDS)
+}
+
+/// The same by an alternative label, with less slack.
+pub(super) fn of_synonym(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
+    skill
+        .alternatives
+        .iter()
+        .find_map(|name| of_name(name, skill.kind, words, 1).filter(|found| found.len() > 1))
+}
+
+/// Whether a document has every distinctive word of a label somewhere, its verb aside.
+pub(super) fn is_in_document(skill: &Skill, forms: &BTreeSet<String>) -> bool {
+    let label = words::split(unqualified(&skill.label));
+    let mut nouns =
+        label.iter().skip(usize::from(skill.kind == Kind::Skill)).filter(|word| is_distinctive(word));
+    nouns.all(|word| word.forms.iter().any(|form| forms.contains(form)))
+}
+
+pub(super) fn is_distinctive(word: &Word<'_>) -> bool {
+    !word.is_form_of(GENERAL) && !word.is_in(PREPOSITIONS)
+}
+
+fn of_name(name: &str, kind: Kind, words: &[Word<'_>], slack: usize) -> Option<Vec<usize>> {
+    let name = words::split(name);
+    let needed: Vec<(usize, &Word<'_>)> =
+        name.iter().enumerate().filter(|(_, word)| is_distinctive(word)).collect();
+    let is_verb = |n: usize| n == 0 && kind == Kind::Skill;
+    let places = |(n, own): &(usize, &Word<'_>)| -> Vec<usize> {
+        let synonyms = SYNONYMS.iter().find(|verbs| is_verb(*n) && own.is_in(verbs));
+        let fits = |word: &Word<'_>| {
+            word.forms.contains(&own.key)
+                || (own.key.ends_with('s')
+                    && own
+                        .forms
+                        .iter()
+                        .take(4)
+                        .any(|form| *form == word.key && form.len() + 3 > own.key.len()))
+                || synonyms.is_some_and(|verbs| word.is_form_of(verbs))
+        };
+        (0..words.len()).filter(|at| fits(&words[*at])).collect()
+    };
+    let places: Vec<Vec<usize>> = needed.iter().map(places).collect();
+    places.last()?.iter().find_map(|anchor| {
+        let nearest = places.iter().map(|all| all.iter().copied().min_by_key(|at| at.abs_diff(*anchor)));
+        let mut found: Vec<usize> = nearest.collect::<Option<_>>()?;
+        let holds = |(own, at): (&[(usize, &Word<'_>)], &[usize])| {
+            let between = words.get(at[0] + 1..at[1]).unwrap_or_default();
+            match (is_verb(own[0].0), own[0].0 + 1 == own[1].0) {
+                // `budget management` for `manage budgets`.
+                (true, _) if at[0] > at[1] => {
+                    at[0] == anchor + 1 && !words[at[0]].follows_break && !words[at[0]].key.ends_with("ed")
+                }
+                (true, true) => {
+                    !words[at[1]].follows_break && !between.iter().any(|word| word.is_in(PREPOSITIONS))
+                }
+                // A compound keeps its order: `test equipment` is no `equipment test`.
+                (false, true) => at[1] == at[0] + 1 && !words[at[1]].follows_break,
+                (_, false) => true,
+            }
+        };
+        let is_ordered = needed.windows(2).zip(found.windows(2)).all(holds);
+        found.sort_unstable();
+        found.dedup();
+        (is_ordered && found.len() == needed.len() && span(&found).len() <= name.len() + slack)
+            .then_some(found)
+    })
+}

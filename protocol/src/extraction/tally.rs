@@ -1,0 +1,141 @@
+//! From the mentions of all clauses to one weighted proposal for each skill.
+//!
+//! Specification: `spec/extraction.md`, "Proposals".
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use super::{
+    Genre, Importance, Proposal,
+    clauses::Clause,
+    mentions::{Mention, Source},
+    patterns::PHRASES,
+    sections::Sentence,
+    topic::Topic,
+};
+use crate::{limits::SHOWN_TEXT_BYTES_MAX, skill::SkillId, text::shown, vocabulary::Kind};
+
+/// Evidence beyond four plain mentions adds nothing, so repetition does not pay.
+const EVIDENCE_MAX: u32 = 12_000;
+
+/// The least nearness at which licences and names are weighed: their vectors say little.
+const LICENCE_NEARNESS: i32 = 700;
+const NAME_NEARNESS: i32 = 300;
+
+#[derive(Default)]
+pub(super) struct Tally {
+    /// In order of first mention; `weight` holds the evidence so far.
+    entries: Vec<(Proposal, Source)>,
+    positions: BTreeMap<SkillId, usize>,
+}
+
+impl Tally {
+    pub fn add(&mut self, mentions: &[Mention], clause: &Clause<'_>, sentence: &Sentence, topic: &Topic<'_>) {
+        let (mut rest, mut carried) = (mentions, None);
+        while let Some(mention) = rest.first() {
+            let count = if topic.genre == Genre::Advert { choices(rest, clause) } else { 1 };
+            let span = mention.span();
+            let is_language =
+                topic.vocabulary.get(&mention.skill).is_some_and(|skill| skill.kind == Kind::Language);
+            let before =
+                clause.level_before(&span, mention.source <= Source::Homonym, topic.genre).or(carried);
+            let level = clause.level_after(&span, is_language).or(before.map(|(level, _)| level));
+            let mut alternatives: Vec<SkillId> = Vec::new();
+            for other in &rest[1..count] {
+                if other.skill != mention.skill && !alternatives.contains(&other.skill) {
+                    alternatives.push(other.skill.clone());
+                }
+            }
+            let proposal = Proposal {
+                skill: mention.skill.clone(),
+                alternatives,
+                weight: if mention.source <= Source::Phrase { 3000 } else { 2000 },
+                level: level.filter(|_| mention.source != Source::Licence),
+                importance: clause.importance,
+                sentence: excerpt(&sentence.text, clause.text_of(&span)),
+                words: shown(super::names::unqualified(clause.text_of(&span))),
+                line: sentence.line,
+            };
+            self.merge(proposal, mention.source);
+            rest = &rest[count..];
+            carried = before.filter(|(_, extends)| {
+                *extends && rest.first().is_some_and(|next| next.span().start <= span.end + 1)
+            });
+        }
+    }
+
+    /// The strictest mention of a skill supplies its sentence; the highest stated level at that importance counts.
+    fn merge(&mut self, new: Proposal, source: Source) {
+        let Some(at) = self.positions.get(&new.skill) else {
+            self.positions.insert(new.skill.clone(), self.entries.len());
+            return self.entries.push((new, source));
+        };
+        let (known, known_source) = &mut self.entries[*at];
+        let weight = (known.weight + new.weight).min(EVIDENCE_MAX);
+        let rank = |p: &Proposal, source: Source| {
+            (p.importance, !p.alternatives.is_empty(), Reverse(p.level), source)
+        };
+        if rank(&new, source) < rank(known, *known_source) {
+            (*known, *known_source) = (new, source);
+        }
+        known.weight = weight;
+    }
+
+    /// The proposals, heaviest first.
+    pub fn weighed(self, topic: &Topic<'_>) -> Vec<Proposal> {
+        let weigh = |(mut proposal, source): (Proposal, Source)| {
+            let least = match source {
+                Source::Licence => LICENCE_NEARNESS,
+                Source::Name | Source::Homonym => NAME_NEARNESS,
+                _ => 0,
+            };
+            proposal.weight =
+                proposal.weight.isqrt() * (100 + topic.nearness(&proposal.skill).max(least).unsigned_abs());
+            let label = topic.vocabulary.label(&proposal.skill);
+            // Nearly every advert asks for traits and few CVs state them, so they must not decide a match.
+            if PHRASES.patterns.iter().any(|pattern| pattern.group == "traits" && pattern.label == label) {
+                proposal.weight /= 3;
+                if topic.genre == Genre::Advert {
+                    proposal.importance = Importance::Preferred;
+                }
+            }
+            //DBG
+            proposal
+        };
+        let mut proposals: Vec<Proposal> = self.entries.into_iter().map(weigh).collect();
+        proposals.sort_by_key(|proposal| Reverse(proposal.weight));
+        proposals
+    }
+}
+
+/// How many of the first mentions are alternatives: `A, B or C`, `such as A and B`. At least 1.
+fn choices(mentions: &[Mention], clause: &Clause<'_>) -> usize {
+    const OR: &str = "or oder ou o oppure lub sau";
+    let lead_in = clause.words[..mentions[0].span().start].iter().rev().take(2);
+    let are_examples =
+        mentions[0].source <= Source::Homonym && lead_in.into_iter().any(|word| word.is_in("such e.g like"));
+    let mut count = 1;
+    for (n, pair) in mentions.windows(2).enumerate() {
+        let (end, start) = (pair[0].span().end, pair[1].span().start);
+        let Some(between) = clause.words.get(end..start).filter(|between| between.len() <= 3) else { break };
+        let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|word| word.is_in(OR));
+        let is_or = between.iter().any(|word| word.is_in(OR))
+            && !between.iter().any(|word| word.is_in("equivalent similar with in"));
+        if is_or || are_examples || (between.is_empty() && is_open_ended && count == 1) {
+            count = n + 2;
+        } else if !between.is_empty() || count > 1 {
+            break;
+        }
+    }
+    count
+}
+
+/// A sentence fit to be shown; of a long one, the part with the given words.
+fn excerpt(sentence: &str, words: &str) -> String {
+    match sentence.find(words) {
+        Some(at) if at + words.len() > SHOWN_TEXT_BYTES_MAX => {
+            let start = sentence[..at].rmatch_indices(' ').nth(6).map_or(at, |(start, _)| start);
+            shown(&format!("… {}", &sentence[start..]))
+        }
+        _ => shown(sentence),
+    }
+}

@@ -1,0 +1,86 @@
+//! What a document is about: its language, gist and occupations. Doubtful skills are judged against these.
+
+use std::collections::BTreeSet;
+
+use super::{Genre, Importance, Proposal, sections::Outline, support, words};
+use crate::{linking::Embedding, skill::SkillId, text::shown, titles, vocabulary::Vocabulary};
+
+/// Cosines with the gist, in thousandths, from which a skill is plausible in a document, and central to it.
+const PLAUSIBLE: i32 = 150;
+const CENTRAL: i32 = 280;
+
+pub(super) struct Topic<'v> {
+    pub genre: Genre,
+    pub vocabulary: &'v Vocabulary,
+    /// Whether the vocabulary is the one that the linker and the phrases were made for.
+    pub has_model: bool,
+    pub language: &'static str,
+    pub is_english: bool,
+    pub occupations: Vec<Proposal>,
+    gist: Option<Embedding>,
+    /// The skills that ESCO lists for the occupations.
+    usual: BTreeSet<&'v SkillId>,
+    /// The base forms of all words.
+    forms: BTreeSet<String>,
+}
+
+impl<'v> Topic<'v> {
+    pub fn of(outline: &Outline, genre: Genre, vocabulary: &'v Vocabulary) -> Topic<'v> {
+        let sentences: Vec<&str> = outline.sentences.iter().map(|sentence| sentence.text.as_str()).collect();
+        let has_model = !vocabulary.occupations().is_empty();
+        let language = outline.language;
+        let is_english = language == "en";
+        let gist = (has_model && is_english).then(|| Embedding::of_sentences(sentences.iter().copied()));
+        let occupations = match genre {
+            Genre::Cv if has_model => held(outline, &sentences, gist.as_ref()),
+            Genre::Advert if has_model => advertised(&outline.title, gist.as_ref()),
+            _ => Vec::new(),
+        };
+        let known = occupations.iter().filter_map(|proposal| vocabulary.occupation(&proposal.skill));
+        let usual = known
+            .flat_map(|occupation| vocabulary.essential(occupation).chain(vocabulary.optional(occupation)));
+        let usual = usual.map(|skill| &skill.id).collect();
+        let forms =
+            sentences.iter().flat_map(|text| words::split(text)).flat_map(|word| word.forms).collect();
+        Topic { genre, vocabulary, has_model, language, is_english, occupations, gist, usual, forms }
+    }
+
+    /// The cosine of a skill and the gist, in thousandths; 0 without a gist.
+    pub fn nearness(&self, skill: &SkillId) -> i32 {
+        self.gist.as_ref().map_or(0, |gist| gist.cosine(&Embedding::of_concept(skill, self.vocabulary)))
+    }
+
+    pub fn is_plausible(&self, skill: &SkillId) -> bool {
+        self.usual.contains(skill) || self.nearness(skill) >= PLAUSIBLE
+    }
+
+    pub fn is_central(&self, skill: &SkillId) -> bool {
+        self.usual.contains(skill) || self.nearness(skill) >= CENTRAL
+    }
+
+    pub fn has_words_of(&self, skill: &SkillId) -> bool {
+        self.vocabulary.get(skill).is_some_and(|skill| support::is_in_document(skill, &self.forms))
+    }
+}
+
+fn held(outline: &Outline, sentences: &[&str], gist: Option<&Embedding>) -> Vec<Proposal> {
+    let proposals = titles::held(sentences, gist).into_iter().map(|held| {
+        let source = outline.sentences.iter().find(|sentence| sentence.text.contains(&held.line));
+        let line = source.map_or(1, |sentence| sentence.line);
+        Proposal { level: Some(held.level), line, ..occupation(held.occupation, held.weight, &held.line) }
+    });
+    proposals.collect()
+}
+
+fn advertised(title: &str, gist: Option<&Embedding>) -> Vec<Proposal> {
+    titles::read(title, gist)
+        .occupations
+        .into_iter()
+        .map(|(id, weight)| occupation(id, weight, title))
+        .collect()
+}
+
+fn occupation(skill: SkillId, weight: u32, title: &str) -> Proposal {
+    let (sentence, words, importance) = (shown(title), shown(title), Importance::Required);
+    Proposal { skill, alternatives: Vec::new(), weight, level: None, importance, sentence, words, line: 1 }
+}
