@@ -196,8 +196,9 @@ class Rules:
                         yield held, asked, Reason.TOOL if concept.kind == "t" else Reason.NARROWER
                 elif concept.kind != "g" and (parent.kind == "g" or not self._is_other_work(held, asked)):
                     cosine = self._cosine(held, asked)
-                    is_peripheral = self.stems[held] & PERIPHERAL and not self.stems[asked] & PERIPHERAL
-                    if (cosine >= 0.55 and not is_peripheral) or not concept.uri.startswith(ESCO):
+                    # ESCO also files skills under others that merely go with them: "load cargo" under "inspect cargo".
+                    is_same_action = parent.kind != "s" or parent.label.split()[0] == concept.label.split()[0]
+                    if (cosine >= 0.55 and is_same_action) or not concept.uri.startswith(ESCO):
                         yield held, asked, Reason.NARROWER
                     elif cosine >= 0.48:
                         yield held, asked, Reason.SIMILAR
