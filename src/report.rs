@@ -334,10 +334,17 @@ pub struct SkillRow {
     pub evidence: bool,
 }
 
+impl SkillRow {
+    /// The level to display: a licence has none.
+    pub(crate) fn shown_level(&self) -> Option<Level> {
+        self.level.filter(|_| !knackmesh_protocol::vocabulary::licence::is_exact(&self.skill))
+    }
+}
+
 impl fmt::Display for SkillRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let tier = if self.evidence { " (evidence)" } else { "" };
-        match self.level {
+        match self.shown_level() {
             Some(level) => write!(f, "{} {level}{tier}", self.label),
             None => write!(f, "{}{tier}", self.label),
         }
@@ -514,11 +521,7 @@ fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<Clai
         let claim = found.published.claims().iter().find(|claim| claim.skill == *skill)?;
         Some(claim.state.text().to_owned())
     };
-    // What the own vocabulary lacks is called as its holder calls it.
-    let label = |skill: &SkillId| match vocabulary.get(skill) {
-        Some(known) => known.label.clone(),
-        None => summary.content().called(skill, vocabulary).unwrap_or(vocabulary.label(skill)).to_owned(),
-    };
+    let label = |skill: &SkillId| summary.content().label(skill, vocabulary);
     let own_level = |skill: &SkillId| match &found.proof {
         Proof::Presented(proven) => proven.leaves_level_open(skill),
         _ => false,

@@ -27,7 +27,7 @@ use crate::{
     skill::{Level, SkillId},
     summary::{Opening, Summary},
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
     wire,
 };
 
@@ -497,6 +497,16 @@ fn prove(
             Err(reason) => proven.mismatches.push(format!("{}: {reason}", opening.skill)),
         }
     }
+    // All claims of one credential share a commitment, so any of its openings also opens the claim of its name.
+    for skill in summary.content().claims().iter().map(|claim| claim.skill()) {
+        if licence::is_exact(skill) && proven.claims.iter().all(|c| c.skill != *skill) {
+            let implied = openings.iter().take(CLAIMS_MAX).find_map(|opening| {
+                let opening = Opening { skill: skill.clone(), ..opening.clone() };
+                open(summary, &opening, &proven.credentials, vocabulary).ok()
+            });
+            proven.claims.extend(implied);
+        }
+    }
     proven
 }
 
@@ -525,13 +535,11 @@ fn open(
         .filter(|a| {
             a.skill == opening.skill || vocabulary.is_some_and(|known| a.known_by(known) == opening.skill)
         })
-        .max_by_key(|a| a.level)
-        .ok_or("the credential states no such skill")?;
-    let level = achieved.proven_level().min(claim.level());
-    Ok(ProvenClaim {
-        skill: opening.skill.clone(),
-        credential: at,
-        level,
-        has_level: achieved.level.is_some(),
-    })
+        .max_by_key(|a| a.level);
+    if achieved.is_none() && !credential.name_ids().contains(&opening.skill) {
+        return Err("the credential states no such skill");
+    }
+    let stated = achieved.and_then(|achieved| achieved.level);
+    let level = stated.unwrap_or(Level::MIN).min(claim.level());
+    Ok(ProvenClaim { skill: opening.skill.clone(), credential: at, level, has_level: stated.is_some() })
 }

@@ -46,6 +46,8 @@ limits! {
     DID_BYTES_MAX: usize = 512;
     /// A summary's headline, in bytes of UTF-8.
     HEADLINE_BYTES_MAX: usize = 200;
+    /// Occupations that a node puts into its own summary.
+    OCCUPATIONS_MAX: usize = 4;
     /// Languages in one summary.
     LANGUAGES_MAX: usize = 8;
     /// Addresses at which a holder says it can be reached.

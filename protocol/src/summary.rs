@@ -23,8 +23,12 @@ use crate::{
     skill::{Level, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
+
+mod selection;
+
+pub use self::selection::Selection;
 
 /// A calendar month, `YYYY-MM`: as fine as a public date of award gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -329,49 +333,7 @@ impl Content {
         vocabulary: &Vocabulary,
         view: &SecretKey,
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
-        let mut claims: Vec<Claim> = Vec::new();
-        let mut openings: Vec<Opening> = Vec::new();
-        for verified in credentials {
-            let credential = verified.credential();
-            // A claim names its issuer by a DID, so that seekers can recognise it.
-            let Some(issuer) = credential.issuer_did() else { continue };
-            for mut achieved in credential.skills() {
-                achieved.skill = achieved.known_by(vocabulary);
-                // Where the issuer states no level, the holder may.
-                let own = bare.iter().find(|(skill, _)| *skill == achieved.skill).map(|(_, level)| *level);
-                let level = achieved.level.or(own).unwrap_or(Level::MIN);
-                let rank = (verified.tier(), level);
-                if let Some(at) = claims.iter().position(|c| c.skill == achieved.skill) {
-                    if rank <= (claims[at].tier, claims[at].level) {
-                        continue;
-                    }
-                    claims.remove(at);
-                    openings.retain(|o| o.skill != achieved.skill);
-                }
-                let salt = Salt::of(view, credential.id());
-                let opening = Opening { skill: achieved.skill.clone(), credential: credential.id(), salt };
-                claims.push(Claim {
-                    skill: achieved.skill.clone(),
-                    level,
-                    tier: verified.tier(),
-                    backing: Some(Backing {
-                        issuer: issuer.clone(),
-                        awarded: Month::of(credential.valid_from().unwrap_or(Timestamp::EPOCH)),
-                        commitment: opening.salt.commit(opening.credential),
-                    }),
-                    proof: None,
-                });
-                openings.push(opening);
-            }
-        }
-        for (skill, level) in bare {
-            if !claims.iter().any(|c| c.skill == *skill) {
-                claims.push(Claim::bare(skill.clone(), *level));
-            }
-        }
-        claims.sort_by(|a, b| (b.tier, b.level, &a.skill).cmp(&(a.tier, a.level, &b.skill)));
-        let headline = headline(&claims, vocabulary);
-        Ok((ContentDraft { claims, headline, terms, proofs: Vec::new() }.try_into()?, openings))
+        Selection::new(credentials, bare, vocabulary, view).content(terms, vocabulary)
     }
 
     /// The same with no other claims than those that `keep` names, and a headline of these.
@@ -384,7 +346,7 @@ impl Content {
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
         let claims: Vec<Claim> = self.claims.into_iter().filter(|claim| keep(&claim.skill)).collect();
-        let headline = headline(&claims, vocabulary);
+        let headline = selection::headline(&claims, vocabulary);
         ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
     }
 
@@ -419,7 +381,10 @@ impl Content {
 
     /// What the holder calls a skill, for those whose vocabulary lacks it: the headline has the labels in the order of the claims.
     pub fn called(&self, skill: &SkillId, vocabulary: &Vocabulary) -> Option<&str> {
-        let known = |claim: &Claim| vocabulary.get(&claim.skill).map(|skill| skill.label.as_str());
+        let known = |claim: &Claim| {
+            let occupation = || vocabulary.occupation(&claim.skill).map(|one| one.label.as_str());
+            vocabulary.get(&claim.skill).map(|skill| skill.label.as_str()).or_else(occupation)
+        };
         let mut rest = self.headline.as_str();
         for (at, claim) in self.claims.iter().enumerate() {
             let own = known(claim).filter(|label| rest.starts_with(label)).map(str::len);
@@ -432,6 +397,15 @@ impl Content {
             rest = rest.get(end..)?.strip_prefix(", ")?;
         }
         None
+    }
+
+    /// The name to show for a claim: the vocabulary's, or the holder's for a skill that the vocabulary lacks.
+    pub fn label(&self, skill: &SkillId, vocabulary: &Vocabulary) -> String {
+        let is_known = vocabulary.get(skill).is_some()
+            || vocabulary.occupation(skill).is_some()
+            || licence::is_named_credential(skill);
+        let called = if is_known { None } else { self.called(skill, vocabulary) };
+        called.map_or_else(|| vocabulary.display_name(skill).into_owned(), crate::text::shown)
     }
 
     /// Terms of engagement.
@@ -448,21 +422,6 @@ impl Content {
     pub fn claim(&self, skill: &SkillId) -> Option<&Claim> {
         self.claims.iter().find(|c| c.skill == *skill)
     }
-}
-
-/// Labels joined by commas, as many whole ones as fit.
-fn headline(claims: &[Claim], vocabulary: &Vocabulary) -> String {
-    let mut line = String::new();
-    for claim in claims {
-        let label: String = vocabulary.label(&claim.skill).chars().filter(|c| !c.is_control()).collect();
-        let separator = if line.is_empty() { "" } else { ", " };
-        if line.len() + separator.len() + label.len() > HEADLINE_BYTES_MAX {
-            break;
-        }
-        line.push_str(separator);
-        line.push_str(&label);
-    }
-    line
 }
 
 /// How a holder is reached.

@@ -305,7 +305,7 @@ impl Vocabulary {
     }
 
     /// Licences extend the standard taxonomy only: a custom table defines all of its own names.
-    fn licence_named(&self, name: &str) -> Option<&'static Skill> {
+    pub(crate) fn licence_named(&self, name: &str) -> Option<&'static Skill> {
         if self.occupations().is_empty() { None } else { licence::entry_named(name) }
     }
 
@@ -394,6 +394,12 @@ impl Vocabulary {
     /// As [`Vocabulary::label`], with a named credential in words instead of its slug.
     pub fn display_name<'a>(&'a self, id: &'a SkillId) -> Cow<'a, str> {
         licence::credential_name(id).map_or_else(|| self.label(id).into(), Cow::Owned)
+    }
+
+    /// The name of a requirement. A named credential is marked, so that it is not mistaken for a skill.
+    pub fn need_name(&self, id: &SkillId) -> String {
+        licence::credential_name(id)
+            .map_or_else(|| self.label(id).to_owned(), |name| format!("{name} (credential)"))
     }
 
     /// Further ids of the same skill: those that it replaced or that replaced it, and those of other classifications.

@@ -2,7 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use knackmesh_protocol::{
+    query,
     skill::SkillId,
+    time::Timestamp,
     vocabulary::{Meaning, Vocabulary, licence},
 };
 use proptest::{prelude::*, test_runner::RngSeed};
@@ -83,6 +85,31 @@ fn a_credential_is_identified_by_its_whole_name() {
     assert_ne!(of(&"看".repeat(40)), of(&"看".repeat(41)));
     assert_eq!(licence::credential_name(&of("看護師 c#")).unwrap(), "看護師 C#");
     assert_eq!(licence::credential_id(" - "), None);
+}
+
+#[test]
+fn queries_require_credentials_but_never_by_a_typo() {
+    let vocabulary = Vocabulary::standard();
+    let required = |text: &str| -> Vec<SkillId> {
+        let query = query::parse(text, &vocabulary, Timestamp::EPOCH).unwrap().query;
+        query.skills().into_iter().filter(|id| licence::is_exact(id)).cloned().collect()
+    };
+    let common = "RN|LPN|CNA|BLS|ACLS|CPR|CDL|driving licence|HGV licence|forklift licence|CPA|ACCA|CFA|PMP|\
+        PRINCE2|Six Sigma Green Belt|NVQ|CSCS card|OSHA 30|NEBOSH|ServSafe|CISSP|CCNA|AWS Certified Solutions Architect|\
+        SHRM-CP|QTS|TEFL|SIA licence|Gas Safe|Series 7";
+    for name in common.split('|') {
+        let id = &licence::named(name).unwrap().id;
+        assert!(required(name).contains(id) && required(&format!("{name:?}")).contains(id), "{name}");
+    }
+    for name in ["Cloud Security Certification", "Senior Project Lead"] {
+        for text in [format!("{name:?}"), format!("credential:{name:?}")] {
+            assert_eq!(required(&text), [licence::credential_id(name).unwrap()], "{text}");
+        }
+    }
+    assert_eq!(required("CDL-A"), [id("cdl-a")]);
+    for text in ["\"Machine Lerning\"", "\"Project Management\"", "forklift"] {
+        assert_eq!(required(text), [], "{text}");
+    }
 }
 
 proptest! {

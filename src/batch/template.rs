@@ -89,7 +89,7 @@ pub enum TemplateError {
     #[error("`{{{EMAIL}}}` would write an address into credentials, which others read")]
     Email,
     /// No skill.
-    #[error("no skill is named")]
+    #[error("no skill is named; for a credential without skills, write skills = [\"credential:NAME\"]")]
     NoSkill,
     /// One by which nothing is signed here.
     #[error("`algorithm` is EdDSA or ES256")]

@@ -27,8 +27,9 @@ use crate::{
     batch::valid_for_ms,
     control::{Exit, IssueOrder, PromiseOrder, Refusal, Reply, Request},
     home::Home,
-    node::{id_of, now},
+    node::{id_of, names, now},
     report::rfc3339,
+    taxonomies,
 };
 
 /// Room that is taken for the file of a credential before it is issued.
@@ -46,6 +47,7 @@ pub(super) const ROOM_BYTES: usize = 64 * 1024;
 Examples:
   knack issue --to did:key:z6Mk... --skill rust --level 4 --out rust.json
   knack issue --to did:key:z6Mk... --skill python --skill SQL --level 3 --achievement 'Data course' --expires 2y
+  knack issue --to did:key:z6Mk... --achievement 'Senior Project Lead' --out lead.json
   knack issue --to did:key:z6Mk... --skill rust --level 4 --format sd-jwt --alg ES256 --status --out rust.sd-jwt
   knack issue --to did:key:z6Mk... --skill rust --level 4 --format sd-jwt --copies 10 --copy-to keys.txt --out rust.jwt
   knack issue --to did:key:z6Mk... --skill welding --level 3 --if-attested-by did:key:z6Mk... --by 30d --criteria 'Three seams' --out welder.promise
@@ -70,15 +72,15 @@ struct One {
     #[arg(long, value_name = "DID", value_parser = sound_did)]
     to: Did,
 
-    /// A skill, by its URI or name; may be repeated
-    #[arg(long, value_name = "URI|NAME", required = true)]
+    /// A skill, licence or occupation, by its URI or name; may be repeated
+    #[arg(long, value_name = "URI|NAME", required_unless_present = "achievement")]
     skill: Vec<String>,
 
-    /// How well it is mastered, 1 (novice) to 5 (expert)
+    /// How well it is mastered, 1 (novice) to 5 (expert); required for skills
     #[arg(long, value_name = "N", value_parser = level)]
-    level: Level,
+    level: Option<Level>,
 
-    /// The achievement's name [default: the skills' names]
+    /// The achievement's name, by which queries, roles and seats can require it [default: the skills' names]
     #[arg(long, value_name = "NAME")]
     achievement: Option<String>,
 
@@ -191,11 +193,39 @@ impl Args {
 }
 
 impl One {
+    /// The skills and their level. A credential without skills states its own name.
+    fn awarded(&self, home: &Home) -> Result<(Vec<String>, Level), Refusal> {
+        let mut skills = self.skill.clone();
+        if skills.is_empty() {
+            skills.extend(self.achievement.iter().map(|name| format!("credential:{name}")));
+        }
+        if let Some(level) = self.level {
+            return Ok((skills, level));
+        }
+        let (vocabulary, mut level) = (taxonomies::vocabulary(home), Level::MIN);
+        for name in &mut skills {
+            let read = names::concept(name, &vocabulary)?;
+            let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
+                Refusal::new(
+                    Exit::Usage,
+                    format!("the skill `{name}` needs --level"),
+                    "add --level N, from 1 to 5",
+                )
+            })?;
+            level = level.max(usual);
+            if id != read {
+                *name = id.to_string();
+            }
+        }
+        Ok((skills, level))
+    }
+
     async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let keys = match (self.copies, &self.copy_to) {
             (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &self.to)?,
             _ => Vec::new(),
         };
+        let (skills, level) = self.awarded(home)?;
         let order = IssueOrder {
             achievement: self.achievement,
             issuer_name: self.issuer_name,
@@ -204,7 +234,7 @@ impl One {
             algorithm: Some(self.alg),
             status: self.status,
             file: self.out.as_deref().map(absolute),
-            ..IssueOrder::new(self.to, self.skill, self.level)
+            ..IssueOrder::new(self.to, skills, level)
         };
         if let (Some(assessor), Some(by), Some(criteria), Some(out)) =
             (self.if_attested_by, self.by, self.criteria, &self.out)

@@ -2,7 +2,10 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::{consent::Present, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    consent::Present,
+    vocabulary::{Vocabulary, licence},
+};
 
 use super::{
     Outcome, Screen, ask, mismatch,
@@ -61,9 +64,14 @@ fn print(p: &PreviewReport, vocabulary: &Vocabulary) {
     data!("  modes       {}", list(terms.modes.iter().map(ToString::to_string).collect()));
     data!("  available   {}", list(terms.available.iter().map(ToString::to_string).collect()));
     for (claim, number) in p.content.claims().iter().zip(1..) {
-        data!("  claim {number:<5} {}", vocabulary.label(claim.skill()));
+        data!("  claim {number:<5} {}", vocabulary.display_name(claim.skill()));
         data!("    {WEAK}{}{WEAK:#}", claim.skill());
-        data!("    level {}, tier {}", claim.level(), claim.tier());
+        let kind = match claim.skill() {
+            id if id.is_occupation() => "occupation, ",
+            id if licence::is_exact(id) => "credential, ",
+            _ => "",
+        };
+        data!("    {kind}level {}, tier {}", claim.level(), claim.tier());
         if let Some(backing) = claim.backing() {
             data!("    issuer {}, awarded {}", backing.issuer, backing.awarded);
             data!("    {WEAK}commitment {}{WEAK:#}", backing.commitment);

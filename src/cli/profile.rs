@@ -6,23 +6,28 @@ use knackmesh_protocol::{
     skill::Level,
     summary::Terms,
     terms::{Availability, Language, Region, WorkMode},
+    text::shown,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::{Outcome, Screen, ask, level, mismatch};
 use crate::{
-    control::{ProfileOrder, Reply, Request},
+    control::{Exit, ProfileOrder, Refusal, Reply, Request},
     home::Home,
+    node::names,
+    taxonomies,
 };
 
 /// Show or change what you say besides credentials
 ///
-/// Terms (where, how, from when) and skills that you claim with nothing behind them. Nothing is published by changing it; see
-/// `knack preview`.
+/// Terms (where, how, from when) and the occupations, licences and skills that you claim without proof. Nothing is published by
+/// changing it; see `knack preview`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack profile --region DE-BE --language de --language en --mode remote
-  knack profile --claim haskell=3 --drop cobol")]
+  knack profile --claim haskell=3 --drop cobol
+  knack profile --claim electrician --claim 'driving licence'")]
 pub struct Args {
     /// Country, or a part of it (ISO 3166): DE, DE-BE; `none` removes it
     #[arg(long, value_name = "REGION")]
@@ -40,18 +45,65 @@ pub struct Args {
     #[arg(long, value_name = "DAY")]
     available: Option<Availability>,
 
-    /// A skill that you claim with nothing behind it; may be repeated
-    #[arg(long, value_name = "SKILL=LEVEL", value_parser = claim)]
-    claim: Vec<(String, Level)>,
+    /// An occupation, a licence, or a skill with its level, claimed without proof; may be repeated
+    #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
+    claim: Vec<(String, Option<Level>)>,
 
-    /// A claimed skill to drop; may be repeated
-    #[arg(long, value_name = "SKILL")]
+    /// A claim to drop; may be repeated
+    #[arg(long, value_name = "NAME")]
     drop: Vec<String>,
 }
 
+const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
+
+/// `SKILL=LEVEL`, or an occupation or credential, which needs no level.
 pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
-    let (skill, number) = text.rsplit_once('=').ok_or("write SKILL=LEVEL, such as haskell=3")?;
-    Ok((skill.to_owned(), level(number)?))
+    match optional_level(text)? {
+        (name, Some(level)) => Ok((name, level)),
+        (name, None) => {
+            let ids = names::requirement(&name, &Vocabulary::standard()).unwrap_or_default();
+            let found = ids.into_iter().next().and_then(|id| names::without_level(&name, id));
+            found.map(|(id, level)| (id.to_string(), level)).ok_or_else(|| LEVEL_HINT.to_owned())
+        }
+    }
+}
+
+fn optional_level(text: &str) -> Result<(String, Option<Level>), String> {
+    match text.rsplit_once('=') {
+        Some((name, number)) => Ok((name.to_owned(), Some(level(number)?))),
+        None => Ok((text.to_owned(), None)),
+    }
+}
+
+/// Resolves a claim, and reports any reading other than a skill's exact name.
+fn read(
+    name: &str,
+    level: Option<Level>,
+    vocabulary: &Vocabulary,
+    screen: &Screen,
+) -> Result<(String, Level), Refusal> {
+    let id = names::claim(name, vocabulary)?;
+    let (id, level) = match level {
+        Some(level) => (id, level),
+        None => names::without_level(name, id).ok_or_else(|| {
+            Refusal::new(Exit::Usage, format!("the skill `{}` needs a level", shown(name)), LEVEL_HINT)
+        })?,
+    };
+    let kind = if id.is_occupation() {
+        Some("occupation")
+    } else if licence::is_exact(&id) {
+        Some("credential")
+    } else {
+        names::resolve(name, vocabulary).is_err().then_some("skill")
+    };
+    if let Some(kind) = kind {
+        screen.say(&format!("`{}` is read as the {kind} {}", shown(name), vocabulary.display_name(&id)));
+    }
+    if let Some(licence) = licence::named(name).filter(|licence| licence.id != id) {
+        screen
+            .say(&format!("if you hold the credential, too: `knack profile --claim \"{}\"`", licence.label));
+    }
+    Ok((id.to_string(), level))
 }
 
 impl Args {
@@ -60,8 +112,10 @@ impl Args {
             return Err(mismatch());
         };
         let terms = self.terms(now.terms.clone())?;
-        let order =
-            ProfileOrder { terms: (terms != now.terms).then_some(terms), claim: self.claim, drop: self.drop };
+        let vocabulary = taxonomies::vocabulary(home);
+        let claims = self.claim.iter().map(|(name, level)| read(name, *level, &vocabulary, screen));
+        let claim = claims.collect::<Result<_, _>>()?;
+        let order = ProfileOrder { terms: (terms != now.terms).then_some(terms), claim, drop: self.drop };
         let Reply::Profile(profile) = ask(home, Request::Profile(order)).await? else {
             return Err(mismatch());
         };
@@ -78,14 +132,14 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    fn terms(&self, mut terms: Terms) -> Result<Terms, crate::control::Refusal> {
+    fn terms(&self, mut terms: Terms) -> Result<Terms, Refusal> {
         match self.region.as_deref() {
             None => {}
             Some("none") => terms.region = None,
             Some(region) => {
                 terms.region = Some(region.parse::<Region>().map_err(|e| {
                     let hint = "write a country code such as DE, or a part of a country such as DE-BE";
-                    crate::control::Refusal::new(crate::control::Exit::Usage, e.to_string(), hint)
+                    Refusal::new(Exit::Usage, e.to_string(), hint)
                 })?);
             }
         }

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     text::shown,
     time::Timestamp,
-    vocabulary::{Meaning, Vocabulary},
+    vocabulary::{Meaning, Vocabulary, licence},
 };
 use serde::Serialize;
 
@@ -269,7 +269,8 @@ fn search(words: &str, top: usize, vocabulary: &Vocabulary, screen: &Screen) -> 
         Some(Meaning::Occupations(list)) => list.into_iter().map(ConceptRow::occupation).collect(),
         None => Vec::new(),
     };
-    for row in vocabulary.about(words).into_iter().map(ConceptRow::skill) {
+    let licences = vocabulary.beginning_with(words).into_iter().filter(|entry| licence::is_exact(&entry.id));
+    for row in vocabulary.about(words).into_iter().chain(licences).map(ConceptRow::skill) {
         if !found.iter().any(|known| known.uri == row.uri) {
             found.push(row);
         }
@@ -307,6 +308,11 @@ fn show(name: &str, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
         data!("{STRONG}{}{STRONG:#} ({}, {})", report.concept.label, report.concept.kind, report.framework);
         data!("{WEAK}{}{WEAK:#}", report.concept.uri);
         print("also called", report.names.iter().map(String::as_str));
+        if let Some(licence) = licence::get(&report.concept.uri) {
+            print("country", licence.country.into_iter());
+            print("qualifies as", licence.occupations.iter().map(|id| vocabulary.label(id)));
+            print("implies", licence.skills.iter().map(|id| vocabulary.label(id)));
+        }
         let lists = [
             ("broader", &report.broader),
             ("narrower", &report.narrower),

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     skill::{Level, Tier},
     text::shown,
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 use serde::Deserialize;
 
@@ -38,9 +38,9 @@ struct ContractFile {
 #[serde(deny_unknown_fields)]
 struct SeatLine {
     name: String,
-    /// Skills as `name=level`, with others that do as well after `|`.
+    /// Credentials by name and skills as `name=level`, with others that do as well after `|`.
     needs: Vec<String>,
-    /// What it gives; what it needs when absent.
+    /// What it gives; when absent, the skills that it needs, or else teamwork.
     #[serde(default)]
     gains: Vec<String>,
 }
@@ -96,7 +96,14 @@ pub fn read_contract(
             list.iter().map(|text| skill(text, &written, vocabulary)).collect()
         };
         let needs = skills(&seat.needs)?;
-        let gains = if seat.gains.is_empty() { needs.clone() } else { skills(&seat.gains)? };
+        let mut gains = skills(&seat.gains)?;
+        if gains.is_empty() {
+            // A sponsor endorses skills; only the issuer awards a licence.
+            gains.extend(needs.iter().filter(|need| !licence::is_exact(need.skill())).cloned());
+        }
+        if gains.is_empty() {
+            gains.push(skill("work in teams", &written, vocabulary)?);
+        }
         let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: gain.level() });
         if needs.is_empty() {
             let message = format!("the seat `{}` needs nothing", shown(&seat.name));

@@ -22,6 +22,7 @@ use knackmesh_protocol::{
     limits::IMPORT_BYTES_MAX,
     skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
+    vocabulary::licence,
 };
 
 pub use self::{
@@ -37,7 +38,7 @@ pub use self::{
 use crate::{
     control::{Exit, Refusal, Reply, Request},
     files::{self, encoding},
-    node::skill_named,
+    node::{names, skill_named},
 };
 
 /// A home that answers its owner, however it is reached: commands and the page each have their way.
@@ -99,9 +100,12 @@ fn need(
     tier: Tier,
     vocabulary: &Vocabulary,
 ) -> Result<Need, Refusal> {
-    let skill = |name: &str| Ok::<_, Refusal>(known_as(skill_named(name, vocabulary)?, vocabulary));
-    let others = others.iter().map(|name| skill(name)).collect::<Result<Vec<_>, _>>()?;
-    Need::new(skill(name)?, others, level, tier).map_err(|e| {
+    let mut any_of = Vec::new();
+    for name in std::iter::once(name).chain(others.iter().map(String::as_str)) {
+        any_of.extend(names::requirement(name, vocabulary)?.into_iter().map(|id| known_as(id, vocabulary)));
+    }
+    let level = if any_of.iter().all(licence::is_exact) { Level::MIN } else { level };
+    Need::new(any_of.remove(0), any_of, level, tier).map_err(|e| {
         Refusal::new(Exit::Usage, format!("`{name}`: {e}"), "leave some of the alternatives out")
     })
 }

@@ -84,7 +84,7 @@ impl NeedLine {
     pub fn of(need: &Need, because: Option<String>, vocabulary: &Vocabulary) -> Self {
         NeedLine {
             skill: need.skill().to_string(),
-            label: Some(vocabulary.label(need.skill()).to_owned()),
+            label: Some(vocabulary.need_name(need.skill())),
             or: need.any_of()[1..].iter().map(ToString::to_string).collect(),
             level: need.level(),
             tier: need.tier(),
@@ -106,9 +106,8 @@ impl NeedLine {
 
     /// What its skills are called.
     pub fn called(&self, vocabulary: &Vocabulary) -> String {
-        let label = |skill: &String| {
-            skill.parse().map_or_else(|_| skill.clone(), |id| vocabulary.label(&id).to_owned())
-        };
+        let label =
+            |skill: &String| skill.parse().map_or_else(|_| skill.clone(), |id| vocabulary.need_name(&id));
         let names: Vec<String> = std::iter::once(&self.skill).chain(&self.or).map(label).collect();
         names.join(" or ")
     }

@@ -28,13 +28,16 @@ use crate::{
         Reply,
     },
     report::QueryReport,
-    store::{Act, Consent, Deletion, NETWORK, Parcel, Recipient, StoreError},
+    store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, StoreError},
 };
 
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// The purpose of consents to be counted in an organisation.
 pub(super) const WORKFORCE: &str = "workforce";
+
+/// The data listed in the record of an acceptance without a presentation. Stored records are recognised by this text.
+pub(super) const NO_CREDENTIAL: &str = "answer and contact, no credential";
 
 /// Until when a seeker keeps what was presented at an instant.
 pub(super) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {
@@ -143,7 +146,8 @@ impl OpenHome {
                     return Ok(());
                 }
                 let claims = consent.body().content().claims().iter();
-                let shown = claims.map(|claim| self.vocabulary.label(claim.skill()).to_owned()).collect();
+                let shown =
+                    claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned()).collect();
                 self.store.consents.forget_published()?;
                 let given = of_network(Act::Published, shown, Some(consent.body().expires()));
                 self.write_record(id, given, consent.body().issued(), view)
@@ -255,26 +259,23 @@ impl OpenHome {
     fn recall_shown(&mut self, from: Option<&str>) -> Result<ConsentReply, Refusal> {
         let is_meant =
             |row: &ConsentRow| from.is_none_or(|from| row.to == from || row.number.to_string() == from);
-        let rows = self.consent_rows()?.into_iter().filter(|(row, _)| {
-            row.to != NETWORK
-                && row.state == ConsentState::Given
-                && row.act != Act::Withdrawn
-                && is_meant(row)
+        let mut given = self.consent_rows()?;
+        given.retain(|(row, _)| {
+            row.to != NETWORK && row.state == ConsentState::Given && row.act != Act::Withdrawn
         });
         let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
         let mut told: BTreeSet<String> = BTreeSet::new();
-        for (row, consent) in rows.collect::<Vec<_>>() {
+        for (row, consent) in given.iter().filter(|(row, _)| is_meant(row)).cloned() {
             if !told.insert(consent.audience.clone()) {
                 continue;
             }
-            if let Some(Recipient { seeker, node }) = &consent.recipient {
-                let recall = recall::sign(&self.identity.root, *seeker, now());
-                let deletion =
-                    Deletion { seeker: Some(*seeker), since: now(), confirmed: None, trouble: None };
-                self.store.consents.ask(recall.id(), node, &deletion)?;
-                let (inquiry, until) = (recall.id(), now().plus_ms(LETTER_DELIVERY_MS));
-                let request = PeerRequest::Recall(recall).encode();
-                self.post(&Parcel { to: node.clone(), request, inquiry, until })?;
+            if let Some(recipient) = &consent.recipient {
+                let to_them = given.iter().filter(|(_, other)| other.audience == consent.audience);
+                let kinds: BTreeSet<bool> =
+                    to_them.map(|(_, other)| other.shown == [NO_CREDENTIAL]).collect();
+                for is_pseudonymous in kinds {
+                    self.request_erasure(recipient, is_pseudonymous)?;
+                }
                 asked.push(row);
             } else {
                 not_reached.push(row);
@@ -294,6 +295,27 @@ impl OpenHome {
             Some(from) if asked.is_empty() && not_reached.is_empty() => Err(missing(from)),
             _ => Ok(ConsentReply::Recalled { asked, not_reached }),
         }
+    }
+
+    /// Queues an erasure request, signed by the key that the recipient knows: one who saw no credential must not learn the DID.
+    fn request_erasure(&mut self, recipient: &Recipient, is_pseudonymous: bool) -> Result<(), StoreError> {
+        let Recipient { seeker, node } = recipient;
+        // A queued acceptance could otherwise arrive after the request to erase it.
+        for (number, _) in self.store.inquiries.parcels()? {
+            let Some(parcel) = self.store.inquiries.parcel(number)? else { continue };
+            let Some((_, thread)) = self.store.inquiries.of_inquiry(parcel.inquiry)? else { continue };
+            if !thread.sent && thread.state == Progress::Accepted && thread.inquiry.body().seeker() == *seeker
+            {
+                self.store.inquiries.drop_parcel(number)?;
+            }
+        }
+        let key = if is_pseudonymous { &self.identity.view } else { &self.identity.root };
+        let recall = recall::sign(key, *seeker, now());
+        let deletion = Deletion { seeker: Some(*seeker), since: now(), confirmed: None, trouble: None };
+        self.store.consents.ask(recall.id(), node, &deletion)?;
+        let (inquiry, until) = (recall.id(), now().plus_ms(LETTER_DELIVERY_MS));
+        let request = PeerRequest::Recall(recall).encode();
+        self.post(&Parcel { to: node.clone(), request, inquiry, until })
     }
 
     fn deletions(&self) -> Result<DeletionsReport, StoreError> {

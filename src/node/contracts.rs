@@ -309,12 +309,6 @@ impl OpenHome {
         let verified: Vec<Credential> =
             own.filter_map(|c| c.verified(&self.verifier()).ok()).map(|c| c.credential().clone()).collect();
         let needs = contract.seats().get(seat).map(|seat| seat.needs.as_slice()).unwrap_or_default();
-        let proves = |credential: &Credential, need: &knackmesh_protocol::growth::Need| {
-            let states = |s: &&knackmesh_protocol::credential::Achieved| {
-                need.any_of().contains(&s.skill) && s.proven_level() >= need.level()
-            };
-            credential.skills().iter().find(states).map(|achieved| achieved.skill.clone())
-        };
         let count =
             |credential: &Credential| needs.iter().filter(|need| proves(credential, need).is_some()).count();
         let proof = |need| {
@@ -500,4 +494,12 @@ impl OpenHome {
         }
         Ok(())
     }
+}
+
+/// The skill, licence or name by which a credential meets a need.
+fn proves(credential: &Credential, need: &knackmesh_protocol::growth::Need) -> Option<SkillId> {
+    let mut attained = credential.attainments().into_iter();
+    attained
+        .find(|(skill, level)| need.any_of().contains(skill) && *level >= need.level())
+        .map(|(skill, _)| skill)
 }

@@ -6,14 +6,15 @@ use knackmesh_protocol::{
     consent::Present,
     credential::{Credential, VerifiedCredential, Verifier},
     id::Id,
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
-    summary::{Content, Opening, SummaryError, Terms},
-    vocabulary::{Meaning, Skill, Vocabulary},
+    summary::{Content, Opening, Selection, SummaryError, Terms},
+    vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
 use tracing::debug;
 
-use super::{OpenHome, now, proofs::Attached, service::Answer};
+use super::{OpenHome, names, now, proofs::Attached, service::Answer};
 use crate::{
     control::{ClaimsOrder, Exit, ProfileOrder, ProfileReport, ProofsOrder, Refusal, Reply},
     report::{PreviewReport, QueryReport, SkillRow},
@@ -41,6 +42,23 @@ pub(super) enum Chosen {
 }
 
 impl Chosen {
+    /// The names of credentials that state a skill which is left out: "Advanced Python" would reveal Python.
+    fn revealing_names(
+        &self,
+        credentials: &[VerifiedCredential],
+        vocabulary: &Vocabulary,
+    ) -> BTreeSet<SkillId> {
+        let Chosen::Without(hidden) = self else { return BTreeSet::new() };
+        let reveals =
+            |c: &&Credential| c.skills().iter().any(|skill| hidden.contains(&skill.known_by(vocabulary)));
+        credentials
+            .iter()
+            .map(VerifiedCredential::credential)
+            .filter(reveals)
+            .filter_map(Credential::name_claim)
+            .collect()
+    }
+
     fn shows(&self, skill: &SkillId) -> bool {
         match self {
             Chosen::All => true,
@@ -97,7 +115,7 @@ impl OpenHome {
     }
 
     /// Of what could be published, what the owner chose: now, or else before.
-    fn chosen(&self, claims: &ClaimsOrder, content: &Content) -> Result<Chosen, Refusal> {
+    fn chosen(&self, claims: &ClaimsOrder, content: &Content, all: &Selection) -> Result<Chosen, Refusal> {
         let skill = |name: &String| match name.parse::<usize>() {
             // As the preview counts them.
             Ok(number) => {
@@ -107,7 +125,7 @@ impl OpenHome {
                     Refusal::new(Exit::Usage, message, "see `knack preview`")
                 })
             }
-            Err(_) => self.skill(name),
+            Err(_) => self.own_claim(name, |id| all.contains(id)),
         };
         let skills = |names: &[String]| names.iter().map(skill).collect::<Result<BTreeSet<SkillId>, _>>();
         let is_all = claims.show.len() == 1 && claims.show[0].eq_ignore_ascii_case("all");
@@ -129,7 +147,7 @@ impl OpenHome {
         self.recall(&credentials).await?;
         for (kept, credential) in entries {
             let name = credential.title();
-            let states_a_skill = !credential.skills().is_empty();
+            let states_a_skill = !credential.skills().is_empty() || credential.name_claim().is_some();
             match credential.verified(&self.verifier()) {
                 Ok(_) if !states_a_skill => left_out.push(format!("{name}: it names no skill by a URI")),
                 Ok(credential) if proofs.attach => {
@@ -151,8 +169,13 @@ impl OpenHome {
         let copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
         verified.extend(copies);
         let bare: Vec<(SkillId, Level)> = profile.claims.into_iter().collect();
-        let drafted = Content::draft(&verified, &bare, profile.terms, &self.vocabulary, &self.identity.view);
-        let (content, mut openings) = drafted.map_err(|e| match e {
+        let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &self.identity.view);
+        for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
+            selection.add_name(original, &self.identity.view);
+        }
+        let mut all = selection.clone();
+        all.truncate();
+        let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
             SummaryError::Empty => Refusal::new(
                 Exit::NoConsent,
                 "there is nothing to publish: no verified credential and no claim",
@@ -160,22 +183,29 @@ impl OpenHome {
             ),
             e => Refusal::new(Exit::Refused, e.to_string(), "see `knack credentials` and `knack profile`"),
         })?;
-        openings.retain(|opening| !copied.contains(&opening.credential));
-        let chosen = self.chosen(claims, &content)?;
-        let hidden = content.claims().iter().filter(|claim| !chosen.shows(claim.skill()));
-        let hidden: Vec<&str> = hidden.map(|claim| self.vocabulary.label(claim.skill())).collect();
+        let chosen = self.chosen(claims, &all, &selection)?;
+        let revealing = chosen.revealing_names(&verified, &self.vocabulary);
+        let hidden = selection.retain(|skill| chosen.shows(skill) && !revealing.contains(skill));
         if !hidden.is_empty() {
-            left_out.push(format!("{}: you chose so; `--show all` shows everything", hidden.join(", ")));
+            left_out.push(format!("{}: you chose so; `--show all` shows everything", self.labels(&hidden)));
         }
-        let all = Some(content.clone()).filter(|_| !hidden.is_empty());
-        let content = content.showing(|skill| chosen.shows(skill), &self.vocabulary).map_err(|e| {
+        let excess = selection.truncate();
+        let excess = (!excess.is_empty()).then(|| {
+            let limit = format!("{CLAIMS_MAX} claims or {OCCUPATIONS_MAX} occupations");
+            format!("{}: over the limit of {limit}; make room with `--leave-out`", self.labels(&excess))
+        });
+        let all = Some(all).filter(|_| !hidden.is_empty());
+        let (content, mut openings) = selection.content(profile.terms, &self.vocabulary).map_err(|e| {
             Refusal::new(Exit::NoConsent, e.to_string(), "choose more with --show, or `--show all`")
         })?;
-        openings.retain(|opening| chosen.shows(&opening.skill));
-        if !proofs.attach {
-            return Ok((Draft { content, all, openings, left_out, attached: Attached::default() }, chosen));
-        }
-        let (content, attached) = self.attach(content, candidates, proofs.linkable)?;
+        openings.retain(|opening| !copied.contains(&opening.credential));
+        let (content, mut attached) = if proofs.attach {
+            self.attach(content, candidates, proofs.linkable)?
+        } else {
+            (content, Attached::default())
+        };
+        // Both `publish` and `preview` report this list.
+        attached.left_out.extend(excess);
         Ok((Draft { content, all, openings, left_out, attached }, chosen))
     }
 
@@ -246,13 +276,27 @@ impl OpenHome {
             profile.terms = terms.clone();
             changed = true;
         }
+        let mut adds_occupation = false;
         for (name, level) in &order.claim {
-            profile.claims.insert(self.skill(name)?, *level);
+            let id = names::claim(name, &self.vocabulary)?;
+            adds_occupation |= id.is_occupation();
+            let level = if licence::is_exact(&id) { Level::MIN } else { *level };
+            profile.claims.insert(id, level);
             changed = true;
         }
         for name in &order.drop {
-            profile.claims.remove(&self.skill(name)?);
+            let id = self.own_claim(name, |id| profile.claims.contains_key(id))?;
+            profile.claims.remove(&id);
             changed = true;
+        }
+        let occupations: Vec<SkillId> =
+            profile.claims.keys().filter(|id| id.is_occupation()).cloned().collect();
+        if adds_occupation && occupations.len() > OCCUPATIONS_MAX {
+            let message = format!(
+                "a profile states at most {OCCUPATIONS_MAX} occupations; these are too many: {}",
+                self.labels(&occupations)
+            );
+            return Err(Refusal::new(Exit::Usage, message, "remove one: `knack profile --drop NAME`"));
         }
         if changed {
             self.store.set("profile", &profile)?;
@@ -260,7 +304,7 @@ impl OpenHome {
         }
         let claims = profile.claims.into_iter();
         let row = |(skill, level): (SkillId, Level)| SkillRow {
-            label: self.vocabulary.label(&skill).to_owned(),
+            label: self.vocabulary.display_name(&skill).into_owned(),
             skill,
             level: Some(level),
             evidence: false,
@@ -268,54 +312,26 @@ impl OpenHome {
         Ok(Reply::Profile(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() }))
     }
 
-    /// A skill by its URI or name.
+    /// A skill, licence or occupation by its URI or name.
     pub(super) fn skill(&self, name: &str) -> Result<SkillId, Refusal> {
-        resolve(name, &self.vocabulary)
+        names::concept(name, &self.vocabulary)
     }
-}
 
-/// The one skill that a name means. Where it means several, or something else, the answer says what to claim instead.
-///
-/// # Errors
-/// [`Refusal`] where no skill is called so, or more than one.
-pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> {
-    /// Skills that are offered instead.
-    const OFFERED: usize = 6;
-    let offered = |skills: &mut dyn Iterator<Item = &Skill>| {
-        skills.take(OFFERED).map(|skill| skill.label.as_str()).collect::<Vec<_>>().join(", ")
-    };
-    if let Ok(id) = name.parse::<SkillId>() {
-        return Ok(id);
-    }
-    let occupation = match vocabulary.meaning(name) {
-        Some(Meaning::Skill(skill)) => return Ok(skill.id.clone()),
-        Some(Meaning::OneOf(skills)) => {
-            let message = format!("`{name}` means several skills: {}", offered(&mut skills.into_iter()));
-            return Err(Refusal::new(Exit::Usage, message, "name one of them"));
+    /// The holder's claim that `name` means, by any name that it could have been claimed under; else the exact concept.
+    pub(super) fn own_claim(
+        &self,
+        name: &str,
+        is_held: impl Fn(&SkillId) -> bool,
+    ) -> Result<SkillId, Refusal> {
+        let exact = self.skill(name);
+        if exact.as_ref().is_ok_and(&is_held) {
+            return exact;
         }
-        Some(Meaning::Occupation(occupation)) => Some(occupation),
-        Some(Meaning::Occupations(occupations)) => occupations.first().copied(),
-        None => None,
-    };
-    if let Some(occupation) = occupation {
-        let mut skills: Vec<&Skill> = vocabulary.essential(occupation).collect();
-        skills.sort_by_key(|skill| std::cmp::Reverse(skill.idf));
-        return Err(Refusal::new(
-            Exit::Usage,
-            format!("`{name}` is an occupation, not a skill: say what you can"),
-            format!(
-                "such as {}; `knack taxonomy show '{}'` lists all",
-                offered(&mut skills.into_iter()),
-                occupation.label
-            ),
-        ));
+        let credential = licence::credential_id(name).filter(&is_held);
+        credential.or_else(|| names::claim(name, &self.vocabulary).ok().filter(&is_held)).map_or(exact, Ok)
     }
-    let about = vocabulary.about(name);
-    let near =
-        if about.is_empty() { vocabulary.similar(name).join(", ") } else { offered(&mut about.into_iter()) };
-    let hint = match near.as_str() {
-        "" => "say it in other words, or find a name: `knack taxonomy search WORDS`".to_owned(),
-        near => format!("did you mean {near}? `knack taxonomy search WORDS` finds others"),
-    };
-    Err(Refusal::new(Exit::Usage, format!("no skill is called `{name}`"), hint))
+
+    fn labels(&self, ids: &[SkillId]) -> String {
+        ids.iter().map(|id| self.vocabulary.display_name(id)).collect::<Vec<_>>().join(", ")
+    }
 }

@@ -32,6 +32,8 @@ impl OpenHome {
                 let level = achieved.level.or(own.get(&skill).copied()).unwrap_or(Level::MIN);
                 found.push(Holding { skill, level, tier: verified.tier() });
             }
+            let name = verified.credential().name_claim();
+            found.extend(name.map(|skill| Holding { skill, level: Level::MIN, tier: verified.tier() }));
         }
         found.extend(own.into_iter().map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }));
         found.sort();

@@ -4,7 +4,7 @@
 
 use knackmesh_protocol::{
     credential::{Checks, Credential},
-    inquiry::{Inquiry, Nonce, Undertaking},
+    inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
     letter::{Invitation, Letter, LetterError, Tidings},
     limits::{CLAIMS_MAX, LETTER_DELIVERY_MS, LOG_PROOFS_MAX},
@@ -19,7 +19,7 @@ use knackmesh_protocol::{
 
 use super::{
     OpenHome,
-    consenting::{Given, kept_until},
+    consenting::{Given, NO_CREDENTIAL, kept_until},
     now,
     service::Answer,
     verifying::Logs,
@@ -221,10 +221,9 @@ impl OpenHome {
 
     /// What a skill is called here or, where nobody here knows it, by its holder.
     fn label(&self, skill: &SkillId, thread: &Thread) -> String {
-        let called = thread.summary.as_ref().and_then(|s| s.body().content().called(skill, &self.vocabulary));
-        match self.vocabulary.get(skill) {
-            Some(known) => known.label.clone(),
-            None => shown(called.unwrap_or_else(|| self.vocabulary.label(skill))),
+        match &thread.summary {
+            Some(summary) => summary.body().content().label(skill, &self.vocabulary),
+            None => shown(&self.vocabulary.display_name(skill)),
         }
     }
 
@@ -353,7 +352,7 @@ impl OpenHome {
         }))
     }
 
-    /// Agrees, and proves the skills named or, where none is, those asked for; without a list, nothing.
+    /// Agrees, and proves the skills named or, where none is, those asked for; without a list or a credential, nothing.
     fn accept(
         &mut self,
         number: u64,
@@ -371,13 +370,39 @@ impl OpenHome {
         if now() >= thread.inquiry.body().reply_by() {
             return Err(Refusal::new(Exit::Refused, "its time is over", "nothing was sent"));
         }
-        let Some(share) = share else {
-            thread.state = Progress::Accepted;
-            return self.send(number, thread, tidings, None);
+        let asked = thread.inquiry.body();
+        let has_proof = thread.openings.iter().any(|opening| asked.skills().contains(&opening.skill));
+        let (disclosure, shown) = match share.filter(|share| has_proof || !share.is_empty()) {
+            Some(share) => {
+                let (disclosure, credentials) = self.disclose(&thread, share)?;
+                (Some(Box::new(disclosure)), credentials)
+            }
+            None => (None, vec![NO_CREDENTIAL.to_owned()]),
         };
-        let mut skills = share.iter().map(|name| self.skill(name)).collect::<Result<Vec<SkillId>, _>>()?;
+        let (seeker, undertaking) = (asked.seeker(), asked.undertaking());
+        self.note(Given {
+            act: Act::Accepted,
+            audience: seeker.did().to_string(),
+            purpose: undertaking.purpose.clone(),
+            contact: undertaking.contact.clone(),
+            shown,
+            until: Some(kept_until(now(), undertaking.retention_days)),
+            recipient: asked
+                .invitation()
+                .map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
+        })?;
+        thread.state = Progress::Accepted;
+        self.send(number, thread, tidings, disclosure)
+    }
+
+    /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
+    fn disclose(&mut self, thread: &Thread, share: &[String]) -> Result<(Disclosure, Vec<String>), Refusal> {
+        let asked = thread.inquiry.body();
+        let is_backed = |id: &SkillId| thread.openings.iter().any(|opening| opening.skill == *id);
+        let mut skills =
+            share.iter().map(|name| self.own_claim(name, is_backed)).collect::<Result<Vec<_>, _>>()?;
         if skills.is_empty() {
-            skills = thread.inquiry.body().skills().to_vec();
+            skills = asked.skills().to_vec();
         }
         let answering = Answering {
             identity: &self.identity,
@@ -388,32 +413,21 @@ impl OpenHome {
         let answer = answering.answer(now(), &thread.inquiry, &skills, &thread.openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
-            Refusal::new(Exit::Refused, message, "name others with --share; `knack credentials` lists them")
+            let hint = "name others with --share (`knack credentials` lists them), or show none with --bare";
+            Refusal::new(Exit::Refused, message, hint)
         })?;
         let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
         disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
-        let undertaking = thread.inquiry.body().undertaking();
-        let (seeker, retention_days) = (thread.inquiry.body().seeker(), undertaking.retention_days);
-        let node = thread.inquiry.body().invitation().map(|invitation| invitation.node.clone());
-        self.note(Given {
-            act: Act::Accepted,
-            audience: seeker.did().to_string(),
-            purpose: undertaking.purpose.clone(),
-            contact: undertaking.contact.clone(),
-            shown: self.names_of(&credentials)?,
-            until: Some(kept_until(now(), retention_days)),
-            recipient: node.map(|node| Recipient { seeker, node }),
-        })?;
+        let names = self.names_of(&credentials)?;
         self.store.disclosed(&Disclosed {
-            seeker: Some(seeker),
+            seeker: Some(asked.seeker()),
             verifier: None,
-            purpose: undertaking.purpose.clone(),
-            contact: Some(undertaking.contact.clone()),
+            purpose: asked.undertaking().purpose.clone(),
+            contact: Some(asked.undertaking().contact.clone()),
             credentials,
             at: now(),
         })?;
-        thread.state = Progress::Accepted;
-        self.send(number, thread, tidings, Some(Box::new(disclosure)))
+        Ok((disclosure, names))
     }
 
     fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReply, Refusal> {
@@ -458,7 +472,7 @@ impl OpenHome {
         number: u64,
         mut thread: Thread,
         tidings: Tidings,
-        disclosure: Option<Box<knackmesh_protocol::inquiry::Disclosure>>,
+        disclosure: Option<Box<Disclosure>>,
     ) -> Result<InquiryReply, Refusal> {
         let own: &SecretKey = if thread.sent { &self.identity.root } else { &self.identity.view };
         let written = thread.letters.iter().filter(|letter| letter.body().from() == own.public()).count();

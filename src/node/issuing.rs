@@ -16,6 +16,7 @@ use knackmesh_protocol::{
     limits::{ISSUE_AT_ONCE_MAX, ISSUED_ID_BYTES_MAX, STATUS_URL_BYTES_MAX},
     skill::SkillId,
     time::Timestamp,
+    vocabulary::licence,
 };
 use serde_json::{Map, Value, json};
 
@@ -140,7 +141,14 @@ impl OpenHome {
         if skills.is_empty() {
             return Err(Refusal::new(Exit::Usage, "no skill is named", "name one with --skill URI|NAME"));
         }
-        let label = |id: &SkillId| self.vocabulary.label(id).to_owned();
+        let label = |id: &SkillId| {
+            let mut written = order.skills.iter().zip(&skills).filter(|(_, skill)| *skill == id);
+            let written = written.find_map(|(name, _)| name.strip_prefix("credential:"));
+            written.map_or_else(
+                || self.vocabulary.display_name(id).into_owned(),
+                |name| name.trim().trim_matches('"').to_owned(),
+            )
+        };
         // The last part of a URI is shown where nothing else is known, and a number is no name.
         let is_number =
             |text: &str| text.len() >= 8 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
@@ -151,7 +159,8 @@ impl OpenHome {
         }
         let name = order.achievement.clone();
         let name = name.unwrap_or_else(|| skills.iter().map(label).collect::<Vec<_>>().join(", "));
-        let described = order.description.clone();
+        let described =
+            order.description.clone().or_else(|| skills.iter().all(licence::is_exact).then(|| name.clone()));
         Ok(Issuance {
             nonce: random_id()?,
             issuer: terms.signer.controller().clone(),

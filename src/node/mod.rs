@@ -18,6 +18,7 @@ mod joining;
 mod keeping;
 mod knowledge;
 mod logging;
+pub(crate) mod names;
 mod noticing;
 mod obtaining;
 mod open_home;
@@ -67,8 +68,8 @@ use self::{
     teams::Rounds,
 };
 pub use self::{
-    drafting::resolve as skill_named,
     issuing::{id_of, random_number, signer},
+    names::resolve as skill_named,
     open_home::Opened,
     service::read_query,
     shelf::ShelfError,

@@ -225,9 +225,9 @@ impl Node {
                     rules.hidden_from.iter().any(|domain| comes_from(inquiry.body(), issuer, domain));
                 !is_hidden && (rules.from != Askers::Organisations || organisation.is_some())
             }
-            // A presentation comes with the holder's consent, and with nothing else.
+            // Only an acceptance may carry a presentation, and it need not.
             Change::Letter { letter, disclosure, .. } => {
-                disclosure.is_some() == matches!(letter.body().tidings(), Tidings::Accepted { .. })
+                disclosure.is_none() || matches!(letter.body().tidings(), Tidings::Accepted { .. })
             }
             _ => true,
         }

@@ -128,12 +128,19 @@ impl OpenHome {
             }
         }
         for claim in content.claims().iter().filter(|claim| !proven.contains(claim.skill())) {
-            let label = self.vocabulary.label(claim.skill());
+            let label = self.vocabulary.display_name(claim.skill());
             let by_linking = candidates.iter().any(|c| c.links && !linkable && proves(&c.credential, claim));
             let reason = match (claim.backing(), by_linking) {
                 (None, _) => "no credential is behind it",
                 (Some(_), true) => {
                     "its copies are used, or bound to your DID: --linkable would attach one all the same"
+                }
+                (Some(_), false)
+                    if candidates
+                        .iter()
+                        .any(|c| c.credential.name_claim().as_ref() == Some(claim.skill())) =>
+                {
+                    "a credential's name is proven by presenting the credential"
                 }
                 (Some(_), false) => {
                     "no unused copy in SD-JWT form; ask the issuer for copies bound to keys of `knack keys`"

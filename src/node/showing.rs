@@ -144,7 +144,14 @@ impl OpenHome {
     }
 
     fn show_skills(&self, held: &[&Credential], order: &ShowOrder) -> Result<Showing, Refusal> {
-        let skills = order.skills.iter().map(|name| self.skill(name)).collect::<Result<Vec<SkillId>, _>>()?;
+        let is_held = |id: &SkillId| {
+            held.iter().any(|c| !c.stated_of(std::slice::from_ref(id), &self.vocabulary).is_empty())
+        };
+        let skills = order
+            .skills
+            .iter()
+            .map(|name| self.own_claim(name, is_held))
+            .collect::<Result<Vec<SkillId>, _>>()?;
         let stated = |c: &Credential| c.stated_of(&skills, &self.vocabulary);
         let states = |c: &Credential| skills.is_empty() || !stated(c).is_empty();
         let chosen = held.iter().filter(|credential| states(credential));

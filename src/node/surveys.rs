@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     signed::Signed,
     skill::SkillId,
     time::Timestamp,
+    vocabulary::licence,
     workforce::{Claim, Map, NotAMap, Survey, count, pseudonym},
 };
 
@@ -176,7 +177,9 @@ impl OpenHome {
         };
         let claims: Vec<Claim> = holdings
             .into_iter()
-            .filter(|holding| !left_out.contains(&holding.skill))
+            .filter(|holding| {
+                !left_out.contains(&holding.skill) && !licence::is_named_credential(&holding.skill)
+            })
             .map(|holding| Claim { skill: holding.skill, level: holding.level })
             .collect();
         if claims.is_empty() {

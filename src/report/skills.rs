@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     linking::{self, Confidence, Linked, Linker},
     query,
     skill::SkillId,
-    vocabulary::{Occupation, Skill, Vocabulary},
+    vocabulary::{Occupation, Skill, Vocabulary, licence},
 };
 use serde::Serialize;
 
@@ -104,7 +104,8 @@ pub struct ConceptRow {
 impl ConceptRow {
     /// A skill.
     pub fn skill(skill: &Skill) -> Self {
-        ConceptRow { uri: skill.id.clone(), label: skill.label.clone(), kind: skill.kind.name() }
+        let kind = if licence::is_exact(&skill.id) { "licence" } else { skill.kind.name() };
+        ConceptRow { uri: skill.id.clone(), label: skill.label.clone(), kind }
     }
 
     /// An occupation.

@@ -287,26 +287,28 @@ impl Inquiries {
         found.map(read).transpose()
     }
 
-    /// Deletes what a holder presented until consent to it ended, and says so to the owner.
+    /// Deletes what a holder presented and wrote until consent to it ended, and says so to the owner.
     ///
     /// # Errors
     /// When the disk refuses.
     pub fn recall(&self, recall: &Recall, at: Timestamp) -> Result<(), StoreError> {
         let holder = recall.holder.did();
-        let numbers: Vec<i64> = self.0.read(|c| {
-            c.prepare_cached("select number from presented")?.query_map([], |row| row.get(0))?.collect()
-        })?;
-        for number in numbers.into_iter().map(natural) {
-            let Some((disclosure, came)) = self.presented(number)? else { continue };
-            if disclosure.link.body().subject != holder || !recall.covers(came) {
+        for (number, mut thread) in self.all(true)? {
+            let view = thread.inquiry.body().view();
+            let has_presented = self.presented(number)?.is_some_and(|(disclosure, came)| {
+                disclosure.link.body().subject == holder && recall.covers(came)
+            });
+            if has_presented {
+                let sql = "delete from presented where number = ?1";
+                self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number)]).map(drop))?;
+            } else if view != recall.holder {
                 continue;
             }
-            self.0.write(|c| {
-                c.prepare_cached("delete from presented where number = ?1")?
-                    .execute([integer(number)])
-                    .map(drop)
-            })?;
-            if let Some(mut thread) = self.get(number)? {
+            let letters = thread.letters.len();
+            thread
+                .letters
+                .retain(|letter| letter.body().from() != view || letter.body().written() > recall.at);
+            if has_presented || thread.letters.len() < letters {
                 (thread.recalled, thread.has_news) = (Some(at), true);
                 self.put(number, &thread)?;
             }

@@ -163,6 +163,11 @@ fn answers_are_as_described_and_as_commands_print_them() {
         (report["state"] == "accepted").then_some(report)
     });
     assert_eq!(answered["presented"]["verified"], true, "{answered:#}");
+    own.call("post", "accept", &json!({ "number": number("Driver"), "bare": true }));
+    let bare = until("the answer without a credential comes", || {
+        Some(theirs.get("inquiries/3")).filter(|report| report["state"] == "accepted")
+    });
+    assert!(bare["presented"].is_null(), "{bare:#}");
     clinic.json(&["shortlist", "add", "--inquiry", "1"]);
     theirs.call("post", "message", &json!({ "number": 1, "text": "When?" }));
     theirs.call("post", "end", &json!({ "number": 1 }));

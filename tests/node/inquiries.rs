@@ -245,3 +245,34 @@ fn both_sides_reckon_the_same_score() {
 fn text_of(number: &Value) -> String {
     number.as_u64().map_or_else(|| text(number), |number| number.to_string())
 }
+
+#[test]
+fn an_acceptance_without_a_credential_arrives_and_can_be_recalled() {
+    let [mut employer, mut holder] = Knack::cast(["employer", "holder"]);
+    employer.up(&[]);
+    holder.up(employer.listen());
+    holder.json(&["profile", "--claim", "rust=4"]);
+    holder.json(&["publish"]);
+    until("the employer finds the holder", || employer.finds("rust").pop());
+    let sent = ask(&employer, "Systems engineer");
+    let number = text_of(&arrived(&holder, "Systems engineer")["number"]);
+    holder.json(&["accept", &number, "--contact", "bea@example.org"]);
+    let report = is_at(&employer, "inquiries", sent, "accepted");
+    assert_eq!(report["letters"][0]["contact"], "bea@example.org");
+    assert!(report["presented"].is_null() && !report.to_string().contains(&holder.did()), "{report:#}");
+
+    let sent = sent.to_string();
+    let seen = || employer.json(&["inquiries", &sent]);
+    employer.json(&["message", &sent, "Tuesday?"]);
+    until("the holder reads it", || {
+        (holder.json(&["inbox", &number])["letters"][1]["text"] == "Tuesday?").then_some(())
+    });
+    holder.json(&["message", &number, "Gladly."]);
+    until("the employer reads it", || (seen()["letters"][2]["text"] == "Gladly.").then_some(()));
+
+    assert_eq!(holder.json(&["seen-by"])[0]["to"], employer.did());
+    holder.json(&["withdraw", "--from", &employer.did()]);
+    let report = until("the recall arrives", || Some(seen()).filter(|report| !report["recalled"].is_null()))
+        .to_string();
+    assert!(!report.contains("bea@example.org") && !report.contains("Gladly."), "{report}");
+}

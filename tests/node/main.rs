@@ -8,6 +8,7 @@ mod copies;
 mod crash;
 mod histories;
 mod inquiries;
+mod licences;
 mod network;
 mod notices;
 mod obtaining;

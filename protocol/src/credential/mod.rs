@@ -24,6 +24,7 @@ pub mod import;
 pub mod issuing;
 pub mod logged;
 pub mod meaning;
+mod name;
 pub mod open_badge;
 pub mod open_badge_2;
 pub mod presentation;
@@ -371,7 +372,12 @@ impl Credential {
         let is_wanted = |achieved: &Achieved| {
             skills.contains(&achieved.skill) || skills.contains(&achieved.known_by(vocabulary))
         };
-        self.skills().into_iter().filter(is_wanted).map(|achieved| achieved.skill).collect()
+        let mut stated: Vec<SkillId> =
+            self.skills().into_iter().filter(is_wanted).map(|achieved| achieved.skill).collect();
+        if skills.iter().any(|skill| crate::vocabulary::licence::is_exact(skill) && !stated.contains(skill)) {
+            stated.extend(self.name_ids().into_iter().filter(|id| skills.contains(id)));
+        }
+        stated
     }
 
     fn subject_object(&self) -> Option<&Map<String, Value>> {

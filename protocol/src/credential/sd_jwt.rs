@@ -201,7 +201,7 @@ pub(super) fn disclosing(credential: &Credential, skills: &[SkillId]) -> Option<
     let achievement = credential.document().get("achievement");
     let alignments = items(achievement.and_then(|achievement| achievement.get("alignment")));
     let path = |n: usize| ClaimPath::default().member("achievement").member("alignment").element(n);
-    let wanted: Vec<ClaimPath> = (0..)
+    let mut wanted: Vec<ClaimPath> = (0..)
         .zip(alignments)
         .filter(|(_, alignment)| {
             let target = Alignment::read(alignment).and_then(|alignment| alignment.skill());
@@ -209,6 +209,11 @@ pub(super) fn disclosing(credential: &Credential, skills: &[SkillId]) -> Option<
         })
         .map(|(n, _)| path(n))
         .collect();
+    let is_aligned = |id: &SkillId| credential.skills().iter().any(|achieved| achieved.skill == *id);
+    if credential.name_ids().iter().any(|id| skills.contains(id) && !is_aligned(id)) {
+        let root = ClaimPath::default;
+        wanted.extend([root().member("achievement").member("name"), root().member("name")]);
+    }
     let is_wanted = |disclosure: &Disclosure| wanted.iter().any(|path| disclosure.path().starts_with(path));
     parse(vc.sd_jwt().select(is_wanted).text()).ok()
 }

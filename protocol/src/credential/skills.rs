@@ -13,7 +13,7 @@ use crate::{
     limits::ALIGNMENTS_MAX,
     skill::{Level, SkillId},
     text::shown,
-    vocabulary::{Resolution, Vocabulary},
+    vocabulary::{Resolution, Vocabulary, licence},
 };
 
 /// One skill that a credential states, and how well it says the subject masters it.
@@ -31,7 +31,7 @@ pub struct Achieved {
 impl Achieved {
     /// The skill as `vocabulary` knows it: a skill of another framework is the one that has its name there, if that is one.
     pub fn known_by(&self, vocabulary: &Vocabulary) -> SkillId {
-        if vocabulary.get(&self.skill).is_some() {
+        if vocabulary.get(&self.skill).is_some() || licence::is_exact(&self.skill) {
             return self.skill.clone();
         }
         // Frameworks say in brackets what they mean: `Python (Programming Language)`.

@@ -13,7 +13,7 @@ use crate::{
     skill::SkillId,
     summary::Opening,
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 impl Peer {
@@ -132,6 +132,15 @@ impl Answering<'_> {
         let reduced: Vec<Credential> =
             credentials.iter().map(|(_, c)| c.disclosing(&c.stated_of(skills, self.vocabulary))).collect();
         let shown: Vec<&Credential> = reduced.iter().collect();
+        // Earlier releases report the opening of a name as a mismatch. Any other opening of the credential implies it.
+        for (id, credential) in &credentials {
+            let is_name = |o: &Opening| {
+                licence::is_exact(&o.skill) && credential.skills().iter().all(|a| a.skill != o.skill)
+            };
+            if openings.iter().any(|o| o.credential == *id && !is_name(o)) {
+                openings.retain(|o| o.credential != *id || !is_name(o));
+            }
+        }
         let Identity { root, view, .. } = self.identity;
         let mut disclosure = Disclosure::answer(inquiry, root, view, &shown, openings, now).ok()?;
         let lists = &self.known.status_lists;

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The filters, as an error lists them.
-const FILTERS: [&str; 8] = [
+const FILTERS: [&str; 9] = [
     "region:DE or region:DE-BE",
     "lang:de",
     "tier:issuer",
@@ -21,6 +21,7 @@ const FILTERS: [&str; 8] = [
     "available:now or available:2026-12-01",
     "text:\"distributed systems\"",
     "near:\"graphic design\"",
+    "credential:\"Senior Project Lead\"",
 ];
 
 /// Names of attributes by which nobody may be selected, in lower case without `-` and `_`. No field of any
@@ -112,7 +113,16 @@ pub(super) fn is_protected(name: &str) -> bool {
 pub(super) fn is_key(name: &str) -> bool {
     matches!(
         name.to_ascii_lowercase().as_str(),
-        "region" | "lang" | "language" | "tier" | "issuer" | "mode" | "available" | "text" | "near"
+        "region"
+            | "lang"
+            | "language"
+            | "tier"
+            | "issuer"
+            | "mode"
+            | "available"
+            | "text"
+            | "near"
+            | "credential"
     )
 }
 

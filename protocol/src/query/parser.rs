@@ -16,6 +16,7 @@ use crate::{
     vocabulary::{Resolution, Vocabulary},
 };
 
+mod credentials;
 mod names;
 
 /// What [`parse`] made of a text.
@@ -187,8 +188,13 @@ impl<'a> Parser<'a> {
         match token.kind {
             TokenKind::Open => self.parentheses(token.span, depth + 1),
             TokenKind::Tilde => self.expanded_skill(token.span),
-            TokenKind::Word(name) => self.words(name, token.span),
-            TokenKind::Phrase(name) => self.named(name, token.span),
+            TokenKind::Word(name) => {
+                self.credential_words(name, token.span).unwrap_or_else(|| self.words(name, token.span))
+            }
+            TokenKind::Phrase(name) => self.phrase(name, token.span),
+            TokenKind::Filter { key, value, .. } if key.eq_ignore_ascii_case("credential") => {
+                self.credential(value, token.span)
+            }
             TokenKind::Uri(list) => {
                 let any_of = read_uris(list, token.span)?;
                 let note = self.listed(&any_of);

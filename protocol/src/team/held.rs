@@ -255,11 +255,7 @@ impl Held {
             let proof = Proof {
                 issuer: issuer.clone(),
                 subject: subject.clone(),
-                skills: credential
-                    .skills()
-                    .into_iter()
-                    .map(|s| (s.skill.clone(), s.proven_level()))
-                    .collect(),
+                skills: credential.attainments().into_iter().collect(),
                 from: credential.valid_from(),
                 until: credential.valid_until(),
                 marks: self.lists.values().filter_map(mark).collect(),

@@ -120,6 +120,12 @@ pub fn is_credential_name(name: &str) -> bool {
         && words.iter().any(|word| word.is_document() || word.is_in("diploma badge degree qualification"))
 }
 
+/// Whether `name` has several words and is capitalised like a proper name: `Senior Project Lead`.
+pub fn is_proper_name(name: &str) -> bool {
+    let words = words::of(name);
+    words.len() > 1 && words.iter().all(|word| !word.text.starts_with(char::is_lowercase))
+}
+
 /// A named credential's name, as far as its id preserves it: `Senior Project Lead`.
 pub fn credential_name(id: &SkillId) -> Option<String> {
     let mut parts = id.as_str().strip_prefix(CREDENTIAL)?.split('%');

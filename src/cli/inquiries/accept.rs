@@ -10,6 +10,7 @@ use crate::{
 /// Agree to an inquiry, and present credentials to the one who asks
 ///
 /// They see your DID and the credentials behind the skills that you share, and nothing else. What was shown is in `knack disclosures`.
+/// If you published no credential, they get only your answer and contact, under your pseudonym.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:

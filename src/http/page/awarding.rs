@@ -74,7 +74,9 @@ fn template(sent: &Sent, has_status: bool) -> Result<Template, Refusal> {
         level => level,
     };
     written.insert("level".to_owned(), level.into());
-    written.insert("skills".to_owned(), vec![toml::Value::from(plain("skill"))].into());
+    let skill =
+        if sent.get("skill").is_empty() { format!("credential:{}", plain("badge")) } else { plain("skill") };
+    written.insert("skills".to_owned(), vec![toml::Value::from(skill)].into());
     if !["", "none"].contains(&sent.get("valid")) {
         written.insert("expires".to_owned(), sent.get("valid").into());
     }
@@ -96,7 +98,7 @@ pub(super) fn show(site: &Site, language: Language) -> Outcome {
                     div.field { label for="badge" { (language.say("award-name")) } input #badge name="badge" required; }
                     div.field {
                         label for="skill" { (language.say("award-skill")) }
-                        input #skill name="skill" required data-suggest="/suggest" autocomplete="off";
+                        input #skill name="skill" data-suggest="/suggest?people=1" autocomplete="off";
                     }
                     div.field { label for="criteria" { (language.say("award-criteria")) } input #criteria name="criteria"; }
                     div.line {

@@ -104,7 +104,7 @@ pub(super) fn skills(language: Language, skills: &[SkillRow]) -> Markup {
                 @for skill in skills {
                     li {
                         (skill.label)
-                        @if let Some(level) = skill.level { " " small { "(" (parts::level(language, level)) ")" } }
+                        @if let Some(level) = skill.shown_level() { " " small { "(" (parts::level(language, level)) ")" } }
                         @if skill.evidence { " " small { "(" (language.say("by-work")) ")" } }
                     }
                 }
@@ -124,7 +124,7 @@ fn word(language: Language, claims: &[SkillRow]) -> Markup {
                         ul.wanted {
                             @for claim in claims {
                                 li {
-                                    span { (claim.label) @if let Some(level) = claim.level { " " small { "(" (parts::level(language, level)) ")" } } }
+                                    span { (claim.label) @if let Some(level) = claim.shown_level() { " " small { "(" (parts::level(language, level)) ")" } } }
                                     button.slim.as-link name="drop" value=(claim.skill.as_str()) {
                                         (language.say("remove")) span.quiet { " " (claim.label) }
                                     }
@@ -136,7 +136,7 @@ fn word(language: Language, claims: &[SkillRow]) -> Markup {
                 form.line.three method="post" action="/badges/claim" {
                     div.field {
                         label for="skill" { (language.say("word-add")) }
-                        input #skill name="skill" required data-suggest="/suggest" autocomplete="off";
+                        input #skill name="skill" required data-suggest="/suggest?people=1" autocomplete="off";
                     }
                     div.field {
                         label for="level" { (language.say("word-level")) }

@@ -5,6 +5,7 @@ use knackmesh_protocol::{
     limits::LEASE_MAX_MS,
     skill::Tier,
     summary::{Claim, Content},
+    vocabulary::licence,
 };
 use maud::{Markup, html};
 
@@ -181,13 +182,9 @@ fn shown(site: &Site, language: Language, preview: &PreviewReport, names: &Names
 
 /// A skill with what stands behind it.
 fn line(site: &Site, language: Language, content: &Content, claim: &Claim, names: &Names) -> Markup {
-    let vocabulary = site.vocabulary();
-    let label = match vocabulary.get(claim.skill()) {
-        Some(skill) => skill.label.as_str(),
-        None => content.called(claim.skill(), vocabulary).unwrap_or(vocabulary.label(claim.skill())),
-    };
     html! {
-        b { (label) } ", " (parts::level(language, claim.level()))
+        b { (content.label(claim.skill(), site.vocabulary())) }
+        @if !licence::is_exact(claim.skill()) { ", " (parts::level(language, claim.level())) }
         small {
             @match claim.backing() {
                 Some(backing) => {

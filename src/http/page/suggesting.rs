@@ -1,4 +1,4 @@
-//! Skills and occupations whose names begin with what is typed.
+//! Skills, licences and occupations whose names begin with what is typed.
 
 use knackmesh_protocol::vocabulary::{Meaning, Occupation, Vocabulary};
 use serde_json::json;
@@ -10,6 +10,8 @@ use super::{
 
 /// Names that are offered at once.
 const MOST: usize = 8;
+/// Occupations among them, where skills are offered too.
+const JOBS_MOST: usize = 2;
 /// Letters from which on there is something to offer.
 const LEAST: usize = 2;
 
@@ -67,6 +69,9 @@ fn offers(vocabulary: &Vocabulary, typed: &str, people: bool) -> Vec<Offer> {
         }
         _ => {}
     }
+    if people {
+        found.extend(jobs(vocabulary, typed).into_iter().take(JOBS_MOST));
+    }
     let begun = vocabulary.beginning_with(typed).into_iter();
     found.extend(
         begun.take(2 * MOST).map(|skill| offer(&skill.label, skill.alternatives.iter().take(2).collect())),
@@ -94,6 +99,8 @@ mod tests {
         );
         assert!(names("nurse", true).iter().any(|name| name.contains("nurse")), "{:?}", names("nurse", true));
         assert!(names("w", true).is_empty() && names("zzzzqq", true).is_empty());
+        assert!(names("electrici", true).contains(&"electrician".to_owned()));
+        assert!(names("cscs", true).contains(&"CSCS card".to_owned()));
         assert!(names("co", true).len() <= MOST);
         let found = jobs(&vocabulary, "Nurse");
         assert!(found.iter().any(|(name, _)| name.contains("nurse")) && found.len() <= MOST, "{found:?}");

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     skill::Level,
     team::{Held, Join, State, Why},
     text::shown,
+    vocabulary::licence,
 };
 
 use super::super::{OpenHome, now};
@@ -87,8 +88,10 @@ impl OpenHome {
 
     /// A need by the names of its skills.
     pub(super) fn need_in_words(&self, need: &Need) -> String {
-        let names: Vec<String> = need.any_of().iter().map(|id| shown(self.vocabulary.label(id))).collect();
-        leveled(&names.join(" or "), need.level())
+        let names: Vec<String> =
+            need.any_of().iter().map(|id| shown(&self.vocabulary.need_name(id))).collect();
+        let names = names.join(" or ");
+        if need.any_of().iter().all(licence::is_exact) { names } else { leveled(&names, need.level()) }
     }
 
     pub(super) fn contract_report(&self, held: &Held) -> Result<ContractReport, Refusal> {
@@ -126,11 +129,8 @@ impl OpenHome {
         let proves = |need: &Need| {
             let found = own.iter().find(|credential| {
                 let is_listed = credential.issuer_did().is_some_and(|did| contract.issuers().contains(did));
-                let states = |s: &knackmesh_protocol::credential::Achieved| {
-                    need.any_of().contains(&s.skill) && s.proven_level() >= need.level()
-                };
                 is_listed
-                    && credential.skills().iter().any(states)
+                    && super::proves(credential, need).is_some()
                     && (*credential).clone().verified(&self.verifier()).is_ok()
             });
             found.map(Credential::title)

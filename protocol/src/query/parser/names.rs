@@ -8,7 +8,7 @@ use crate::{
     limits::QUERY_EXPANSION_MAX,
     query::{Expr, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
     skill::SkillId,
-    vocabulary::{Meaning, Occupation, Skill, Vocabulary},
+    vocabulary::{Meaning, Occupation, Skill, Vocabulary, licence},
 };
 
 /// Words that one name can have without quotation marks.
@@ -118,9 +118,10 @@ impl<'a> Parser<'a> {
 
     fn meant(&mut self, name: &str, span: Span, meaning: &Meaning<'_>) -> Result<Expr, QueryError> {
         match meaning {
+            Meaning::Skill(skill) if licence::is_exact(&skill.id) => self.holders(name, &skill.id),
             Meaning::Skill(skill) => {
                 let note = format!("`{}`: the skill {}", shown(name), skill.label);
-                self.skill(vec![skill.id.clone()], note)
+                self.skill(vec![skill.id.clone()], note).and_then(|skill| self.or_certificate(name, skill))
             }
             // A table without occupations does not say what belongs together.
             Meaning::OneOf(skills) if self.vocabulary.occupations().is_empty() => {

@@ -19,15 +19,15 @@ const FILLERS: &str = "valid current active full clean unrestricted unencumbered
 const CUES: &str = "registration qualification required preferred essential desirable equivalent plus valid active \
     hold holds holder designation member membership provider instructor finra accredited";
 /// Before a name: it is not held, or not yet.
-const UNHELD_BEFORE: &str = "studying pursuing towards toward preparing aspiring part student trainee expired lapsed \
-    provisional future";
+const UNHELD_BEFORE: &str = "study studying pursuing towards toward preparing aspiring part student trainee expired lapsed \
+    provisional future undertake";
 /// After a name: the same, or the name is part of another term.
 const UNHELD_AFTER: &str = "candidate student students finalist prep preparation review pending progress expected expired \
-    lapsed firm firms supervision applications renewals data statistics";
+    lapsed firm firms supervision applications renewals data statistics schedules directives orders staff assessor";
 /// Before a name: it is another person's.
 const OTHERS: &str = "supervision direction guidance supervised supervise supervising assist assists assisted assisting \
     supported supporting report reports reported reporting alongside notify notified notifying escalate escalated \
-    escalating directed delegated under recruited recruiting";
+    escalating directed delegated under recruited per";
 /// The same where "with" follows.
 const OTHERS_WITH: &str = "work works worked working closely collaborate collaborated collaborating liaise liaised \
     liaising coordinate coordinated communicate communicated";
@@ -162,8 +162,7 @@ impl Mention {
                 let is_one_clause = !words[end..list.end].iter().any(Word::starts_clause);
                 let after = following(words, list.end).filter(|word| !word.follows("and or with for to"));
                 let last = &words[list.end - 1];
-                let is_shared =
-                    last.key == "certificate" || last.key == "licence" && last.text.ends_with('s');
+                let is_shared = last.key == "certificate" || last.is_document() && last.text.ends_with('s');
                 let before = preceding(words, list.start).filter(|word| word.is_in("licence certificate"));
                 is_one_clause && (is_shared || after.is_some_and(Word::is_document))
                     || before.is_some() && !words[list.start].follows("and or with by from")
@@ -180,6 +179,11 @@ impl Mention {
                 ends_text && (list.start == 0 || follows_person)
                     || near.iter().any(|other| other.name.certainty == Certainty::Clear)
                     || beside().any(|word| word.is_document() || word.is_in(CUES))
+                    || words[..list.start]
+                        .iter()
+                        .rev()
+                        .take(CONTEXT_WORDS)
+                        .any(|word| word.is_in("certificate qualification"))
                     || words[0].is_document() && words.iter().take(3).any(|word| word.gap.contains(':'))
             }
         }
@@ -187,7 +191,11 @@ impl Mention {
 
     /// Short or ambiguous abbreviations count in the table's capitals only: not `pals`, `Peng` or German `als`.
     fn has_its_capitals(&self, words: &[Word<'_>]) -> bool {
-        let [word] = &words[self.words.clone()] else { return true };
+        let word = &words[self.words.end - 1];
+        if self.words.len() > 1 {
+            // "A dedicated project management professional" describes a person.
+            return word.text != "professional" || words[self.words.clone()].iter().any(Word::is_document);
+        }
         let is_distinctive =
             word.key.len() > 5 || word.key.len() > 4 && self.name.certainty == Certainty::Clear;
         is_distinctive || word.text.replace('.', "") == self.name.written.replace('.', "")
@@ -201,7 +209,7 @@ impl Mention {
             && words[start + 1].key == "certificate"
             && words[start].gap == " "
             && preceding(words, start)
-                .is_some_and(|word| !word.is_in(FILLERS) && !word.is_in("completed hold"))
+                .is_some_and(|word| !word.is_in(FILLERS) && !word.is_in("completed hold holds have has"))
     }
 
     /// Whether nothing around the name says that it is another person's licence, or a future one.
@@ -221,13 +229,16 @@ impl Mention {
                 }
                 word => word.is_some_and(|word| word.is_in(UNHELD_AFTER)),
             };
+        // Passing one exam level does not make a charterholder.
+        let is_exam = words[self.words.start].is_in("cfa caia frm")
+            && following(words, self.words.end).is_some_and(|word| word.is_in("level part"));
         let first = &words[start];
         let is_of_another = nearest.is_some_and(|word| {
             word.is_in(OTHERS)
                 || word.is_in(OTHERS_WITH) && first.follows("with")
                 || word.key == "support" && first.follows("the")
         }) || first.follows("to") && before.iter().any(|word| word.is_in(OTHERS));
-        !is_unheld && (!is_of_another || first.follows("as"))
+        !is_unheld && !is_exam && (!is_of_another || first.follows("as"))
     }
 }
 

@@ -112,7 +112,7 @@ badge-remove-why = Er wird auf diesem Computer gelöscht, nicht in Ihren Sicheru
 badge-remove-now = Von diesem Computer entfernen
 word = Fähigkeiten nach eigener Angabe
 word-why = Kein Nachweis belegt sie. Andere sehen das, und sie zählen weniger.
-word-add = Eine Fähigkeit hinzufügen
+word-add = Fähigkeit, Beruf oder Zulassung hinzufügen
 word-level = Wie gut?
 
 verdict-verified = Geprüft
@@ -327,7 +327,7 @@ award = Nachweise ausstellen
 award-how = Sagen Sie, was der Nachweis belegt, und wählen Sie eine Tabelle derer, die ihn bekommen. Unterschrieben wird erst, wenn Sie alles gesehen haben.
 award-badge = Der Nachweis
 award-name = Nachweis
-award-skill = Fähigkeit, die er belegt (auf Englisch)
+award-skill = Fähigkeit, die er belegt (auf Englisch, optional)
 award-criteria = Was dafür zu zeigen war
 award-level-table = wie in der Spalte „level“ der Tabelle
 award-valid = Gültig für

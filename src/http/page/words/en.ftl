@@ -112,7 +112,7 @@ badge-remove-why = It is deleted on this computer, not in your backups. To have 
 badge-remove-now = Remove from this computer
 word = Skills on your own word
 word-why = No badge proves these. Others see that, and they count for less.
-word-add = Add a skill
+word-add = Add a skill, occupation or licence
 word-level = How well?
 
 verdict-verified = Verified
@@ -327,7 +327,7 @@ award = Award badges
 award-how = Say what the badge proves, and choose a table of the people who get it. Nothing is signed before you have seen all of it.
 award-badge = The badge
 award-name = Badge
-award-skill = Skill that it proves
+award-skill = Skill that it proves, if any
 award-criteria = What had to be shown for it
 award-level-table = as in the column “level” of the table
 award-valid = Valid for

@@ -1,0 +1,47 @@
+//! A credential's name as a claim: holding "Senior Project Lead" can be required like a skill.
+//!
+//! Specification: `spec/skills.md`, "Licences and named credentials".
+
+use super::{Credential, name_of};
+use crate::{
+    skill::{Level, SkillId, Tier},
+    vocabulary::licence,
+};
+
+impl Credential {
+    /// The licences and named credentials that it proves by its name or its achievement's.
+    pub fn name_ids(&self) -> Vec<SkillId> {
+        // The slug stays valid when a later release adds the name to the licence table.
+        let ids = |name: String| [licence::credential_id(&name), licence::slug_id(&name)];
+        let mut ids: Vec<SkillId> = self.awarded_names().flat_map(ids).flatten().collect();
+        ids.sort();
+        ids.dedup();
+        ids
+    }
+
+    /// The name to publish as a claim. `None` if it only lists the skills, or contains the subject's stated name.
+    pub fn name_claim(&self) -> Option<SkillId> {
+        let name = self.awarded_names().next()?;
+        let skills: Vec<String> = self.skills().into_iter().map(|skill| skill.name).collect();
+        let person = self.subject_object().and_then(|subject| subject.get("name")).and_then(name_of);
+        let is_personal = person.is_some_and(|person| name.to_lowercase().contains(&person.to_lowercase()));
+        licence::credential_id(&name)
+            .filter(|_| !is_personal && name != crate::text::shown(&skills.join(", ")))
+    }
+
+    /// Everything that it proves, with the highest required level that it satisfies: any level, for a licence.
+    pub fn attainments(&self) -> Vec<(SkillId, Level)> {
+        let skills = self.skills().into_iter().map(|achieved| {
+            let level = if licence::is_exact(&achieved.skill) { Level::MAX } else { achieved.proven_level() };
+            (achieved.skill, level)
+        });
+        skills.chain(self.name_ids().into_iter().map(|id| (id, Level::MAX))).collect()
+    }
+
+    /// The achievement's name, then its own. Endorsements and recorded work award no title.
+    fn awarded_names(&self) -> impl Iterator<Item = String> {
+        let achievement = self.subject_object().and_then(|subject| subject.get("achievement"));
+        let names = [achievement.and_then(|a| a.get("name")), self.document().get("name")];
+        names.into_iter().flatten().filter(|_| self.tier() >= Tier::Issuer).filter_map(name_of)
+    }
+}
