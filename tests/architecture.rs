@@ -90,7 +90,7 @@ const IMPURE_NAMES: [&str; 9] = [
 ];
 
 /// Third-party crates that one adapter alone may name.
-const OWNED: [(&str, &str); 19] = [
+const OWNED: [(&str, &str); 22] = [
     ("age", "backup"),
     ("bip39", "backup"),
     ("rusqlite", "store"),
@@ -101,6 +101,9 @@ const OWNED: [(&str, &str); 19] = [
     ("calamine", "batch"),
     ("chardetng", "files"),
     ("lopdf", "files"),
+    ("html5gum", "files"),
+    ("pulldown_cmark", "files"),
+    ("ttf_parser", "files"),
     ("ureq", "fetch"),
     ("axum", "http"),
     ("axum_server", "http"),

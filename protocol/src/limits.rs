@@ -489,7 +489,15 @@ limits! {
     /// Bytes that are unpacked of one archive, or of one document.
     ARCHIVE_BYTES_MAX: usize = 64 * 1024 * 1024;
     /// Pages of a document whose text is read.
-    DOCUMENT_PAGES_MAX: usize = 64;
+    DOCUMENT_PAGES_MAX: usize = 1000;
+    /// A document with its pictures, its unpacked XML, or one stream of a PDF.
+    DOCUMENT_BYTES_MAX: usize = 16 * 1024 * 1024;
+    /// Glyphs on one page of a PDF.
+    DOCUMENT_PAGE_GLYPHS_MAX: usize = 200_000;
+    /// Nesting of form objects in a PDF.
+    DOCUMENT_FORM_DEPTH_MAX: usize = 32;
+    /// Nesting of the elements or groups of a document.
+    DOCUMENT_DEPTH_MAX: usize = 256;
 
     /// Elements and texts of a document in XML that is written for people.
     DOCUMENT_NODES_MAX: u32 = 1_000_000;

@@ -13,10 +13,12 @@ use knackmesh_protocol::{
 };
 use zip::ZipArchive;
 
-use super::{Part, document, encoding, open_one};
+use super::{Part, as_cv, document, encoding, open_one};
 
 /// The skills in what LinkedIn exports of a person.
 const LINKEDIN_SKILLS: &str = "Skills.csv";
+/// The work history in the same export.
+const LINKEDIN_POSITIONS: &str = "Positions.csv";
 
 /// Whether the bytes are those of an archive.
 pub(super) fn is_one(bytes: &[u8]) -> bool {
@@ -38,26 +40,23 @@ pub(super) fn open(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
         ImportError::OtherFile("an archive or an office document that is damaged or incomplete");
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
     let names: Vec<String> = archive.file_names().filter_map(|name| Some(name.ok()?.into_owned())).collect();
-    let has = |name: &str| names.iter().any(|own| own == name);
-    if has("xl/workbook.xml") {
-        return Err(ImportError::OtherFile("a spreadsheet"));
-    }
-    for (member, read) in [
-        ("word/document.xml", document::of_docx as fn(&str) -> Option<String>),
-        ("content.xml", document::of_odt),
-    ] {
-        if let Some(at) = names.iter().position(|name| name == member) {
-            let mut left = ARCHIVE_BYTES_MAX;
-            let xml =
-                entry(&mut archive, at, &mut left).and_then(|entry| String::from_utf8(entry.bytes).ok());
-            let text = xml.and_then(|xml| read(&xml)).ok_or(DAMAGED)?;
-            return Ok(vec![Part::whole(curriculum(CvFormat::Text, text))]);
-        }
+    match document::read(bytes) {
+        Err(document::ARCHIVE) => {}
+        read => return as_cv(read),
     }
     let mut left = ARCHIVE_BYTES_MAX;
-    if let Some(at) = names.iter().position(|name| name.rsplit('/').next() == Some(LINKEDIN_SKILLS)) {
+    let mut table = |wanted: &str| -> Result<Option<String>, ImportError> {
+        let Some(at) = names.iter().position(|name| name.rsplit('/').next() == Some(wanted)) else {
+            return Ok(None);
+        };
         let entry = entry(&mut archive, at, &mut left).ok_or(DAMAGED)?;
-        let text = encoding::decode(&entry.bytes, None).map_err(|_| ImportError::NotText)?.text;
+        Ok(Some(encoding::decode(&entry.bytes, None).map_err(|_| ImportError::NotText)?.text))
+    };
+    if let Some(mut text) = table(LINKEDIN_SKILLS)? {
+        if let Some(table) = table(LINKEDIN_POSITIONS)? {
+            // The CV reader takes what follows a form feed as prose.
+            text = format!("{}\n\u{c}\n{}", text.trim_end(), positions(&table).map_err(|_| DAMAGED)?);
+        }
         let opened = Ok(curriculum(CvFormat::LinkedIn, text));
         return Ok(vec![Part { place: Some(LINKEDIN_SKILLS.to_owned()), opened }]);
     }
@@ -86,6 +85,20 @@ pub(super) fn open(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
     }
     parts.truncate(BUNDLED_MAX);
     if parts.is_empty() { Err(ImportError::OtherFile("an archive that holds nothing")) } else { Ok(parts) }
+}
+
+/// The title and the description of each position, a line each.
+fn positions(table: &str) -> csv::Result<String> {
+    let mut reader = csv::ReaderBuilder::new().flexible(true).from_reader(table.as_bytes());
+    let headings = reader.headers()?;
+    let columns =
+        ["Title", "Description"].map(|wanted| headings.iter().position(|heading| heading == wanted));
+    let mut text = String::new();
+    for row in reader.records() {
+        let row = row?;
+        text.extend(columns.iter().filter_map(|column| row.get((*column)?)).flat_map(|cell| [cell, "\n"]));
+    }
+    Ok(text)
 }
 
 /// The file at a place, of at most what is `left` of the bytes that are unpacked of one archive.
@@ -165,8 +178,8 @@ mod tests {
         let word = r#"<w:document xmlns:w="w"><w:body><w:p><w:r><w:t>Rust, </w:t></w:r><w:r><w:t>SQL</w:t></w:r></w:p><w:p/></w:body></w:document>"#;
         let writer = r#"<o:document xmlns:o="o" xmlns:text="t"><text:p>Rust,<text:s/><text:span>SQL</text:span></text:p></o:document>"#;
         for (name, xml, format, text) in [
-            ("word/document.xml", word, CvFormat::Text, "Rust, SQL\n\n"),
-            ("content.xml", writer, CvFormat::Text, "Rust, SQL\n"),
+            ("word/document.xml", word, CvFormat::Text, "Rust, SQL"),
+            ("content.xml", writer, CvFormat::Text, "Rust, SQL"),
             ("Basic_LinkedInDataExport/Skills.csv", "Name\nSQL\n", CvFormat::LinkedIn, "Name\nSQL\n"),
         ] {
             let parts = open(&archive(&[("other.xml", "x"), (name, xml)])).unwrap();
@@ -175,6 +188,13 @@ mod tests {
             assert_eq!(opened.text, text, "{name}");
         }
         assert!(open(b"PK\x03\x04\x14").is_err());
+    }
+
+    #[test]
+    fn a_linkedin_export_includes_its_positions() {
+        let positions = "Company Name,Title,Description\nSample Ltd,Welder,\"Welded pipes, tanks\"\n";
+        let parts = open(&archive(&[("Positions.csv", positions), ("Skills.csv", "Name\nSQL\n")])).unwrap();
+        assert_eq!(parts[0].opened.as_ref().unwrap().text, "Name\nSQL\n\u{c}\nWelder\nWelded pipes, tanks\n");
     }
 
     proptest! {

@@ -5,11 +5,12 @@
 
 mod archive;
 mod bundle;
-mod document;
+pub mod document;
 pub mod encoding;
 pub mod pieces;
 
 pub use self::archive::pack;
+use self::document::{Document, DocumentError, Format, pdf};
 use knackmesh_protocol::credential::{
     baked::BakedError,
     cv::CvFormat,
@@ -76,11 +77,18 @@ pub fn open(bytes: &[u8]) -> Result<Found, ImportError> {
 
 /// What is in a file that is no archive.
 fn open_one(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
-    if document::is_pdf(bytes) {
-        return document::of_pdf(bytes).map(|opened| vec![Part::whole(opened)]);
+    if pdf::is_one(bytes) {
+        return match pdf::attachments(bytes).iter().find_map(|file| import::open(file).ok()) {
+            Some(attached) => Ok(vec![Part::whole(attached)]),
+            None => as_cv(document::read(bytes)),
+        };
     }
     let Ok(encoding::Decoded { text, .. }) = encoding::decode(bytes, None) else {
-        return import::open(bytes).map(|opened| vec![Part::whole(opened)]);
+        return match import::open(bytes) {
+            Ok(opened) => Ok(vec![Part::whole(opened)]),
+            Err(refusal @ ImportError::Baked(_)) => Err(refusal),
+            Err(refusal) => cv_or(refusal, bytes),
+        };
     };
     let refusal = match import::open(text.as_bytes()) {
         Ok(opened) if matches!(opened.form, Form::Presentation) => {
@@ -94,13 +102,34 @@ fn open_one(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
         ImportError::Several(_) => bundle::lines(text),
         _ => bundle::inside(text),
     };
-    match parts.is_empty() {
-        false => Ok(parts),
-        true if document::is_prose(text) => {
-            let form = Form::Curriculum(CvFormat::Text);
-            Ok(vec![Part::whole(Opened { form, text: text.to_owned(), baked: None })])
+    if parts.is_empty() { cv_or(refusal, bytes) } else { Ok(parts) }
+}
+
+/// The CV that a file is. Damaged data keeps its `refusal`, and is never read as prose.
+fn cv_or(refusal: ImportError, bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
+    match document::read(bytes) {
+        Ok(Document { format: Format::Json | Format::Xml, .. })
+        | Err(document::BINARY | DocumentError::TooLarge | DocumentError::TextBeforeJson) => Err(refusal),
+        Err(DocumentError::NoText) if matches!(refusal, ImportError::OtherFile(_)) => Err(refusal),
+        Ok(Document { format: Format::Text, text }) if !is_prose(&text) => Err(refusal),
+        read => as_cv(read),
+    }
+}
+
+/// Whether a text is more than an address, a broken token or the remains of a JSON object.
+fn is_prose(text: &str) -> bool {
+    let is_member = |line: &str| line.trim_start_matches('{').starts_with('"') && line.contains("\":");
+    let is_data = text.trim_start_matches('"').starts_with("eyJ")
+        || (text.contains('}') && text.lines().any(is_member));
+    !is_data && text.split_whitespace().nth(1).is_some()
+}
+
+fn as_cv(read: Result<Document, DocumentError>) -> Result<Vec<Part>, ImportError> {
+    match read.map_err(|error| ImportError::OtherFile(error.description()))? {
+        Document { format: Format::JobPosting, .. } => Err(ImportError::OtherFile("a job advert")),
+        Document { text, .. } => {
+            Ok(vec![Part::whole(Opened { form: Form::Curriculum(CvFormat::Text), text, baked: None })])
         }
-        true => Err(refusal),
     }
 }
 
@@ -108,7 +137,52 @@ fn open_one(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
+    use lopdf::dictionary;
+
     use super::*;
+
+    #[test]
+    fn prose_is_a_cv_and_damaged_data_is_not() {
+        for cv in [
+            "- Rust\n- SQL",
+            "[NAME]\nWelder",
+            "\"Jo\" Sample, welder",
+            "<p>Rust and SQL</p>",
+            r"{\rtf1 Rust and SQL}",
+        ] {
+            let found = open(cv.as_bytes()).unwrap();
+            assert!(
+                matches!(found.parts[0].opened.as_ref().unwrap().form, Form::Curriculum(CvFormat::Text)),
+                "{cv}"
+            );
+        }
+        for other in [
+            "{\"a\": 1",
+            "// mine\n{\"a\": \"Rust and SQL\"}",
+            "\"a\": \"Rust\"\n}",
+            "eyJh bc",
+            "<a>Rust and</b>",
+            "https://a.example/badge.json",
+        ] {
+            assert!(open(other.as_bytes()).is_err(), "{other}");
+        }
+    }
+
+    #[test]
+    fn a_cv_attached_to_a_pdf_counts_before_its_text() {
+        let resume = br#"{"basics": {}, "skills": [{"name": "Rust"}]}"#.to_vec();
+        let mut file = lopdf::Document::with_version("1.7");
+        file.add_object(lopdf::Stream::new(dictionary! { "Type" => "EmbeddedFile" }, resume));
+        let catalog = file.add_object(dictionary! { "Type" => "Catalog" });
+        file.trailer.set("Root", catalog);
+        let mut bytes = Vec::new();
+        file.save_to(&mut bytes).unwrap();
+        let found = open(&bytes).unwrap();
+        assert!(matches!(
+            found.parts[0].opened.as_ref().unwrap().form,
+            Form::Curriculum(CvFormat::JsonResume)
+        ));
+    }
 
     #[test]
     fn a_file_is_what_it_holds_in_whatever_encoding() {

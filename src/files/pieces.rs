@@ -93,8 +93,8 @@ pub fn advice(e: &ImportError) -> &'static str {
         }
         ImportError::Several(_) => "name files with one of them each",
         ImportError::OtherFile(_) | ImportError::NotText => {
-            "a credential comes as JSON, as a token, or baked into a PNG or SVG image; a curriculum as JSON, XML, PDF with text, .docx, \
-             .odt or plain text"
+            "a credential comes as JSON, as a token, or baked into a PNG or SVG image; save a CV as .docx, .odt, RTF, \
+             HTML, plain text or PDF with text, without a password"
         }
         ImportError::Baked(BakedError::NothingBaked) => {
             "download the badge from where it was issued: copies made by messengers and image programs lose it"

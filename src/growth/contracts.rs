@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 use serde::Deserialize;
 
-use super::{need, read, roles::usual_level, text_of};
+use super::{need, read, roles::usual_level, source_of};
 use crate::{
     control::{Exit, Proposal, Refusal},
     report::TrustRow,
@@ -79,7 +79,7 @@ pub fn read_contract(
     vocabulary: &Vocabulary,
 ) -> Result<Proposal, Refusal> {
     const HINT: &str = "`knack contract new --help` shows a contract";
-    let text = text_of(&read(file)?, file)?;
+    let text = source_of(&read(file)?, file)?;
     let written = Written { file, text: &text };
     let parsed: Result<ContractFile, String> = match text.trim_start().starts_with('{') {
         true => serde_json::from_str(&text).map_err(|e| e.to_string()),

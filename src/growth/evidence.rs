@@ -20,10 +20,10 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use super::text_of;
 use crate::{
     batch::Table,
     control::{Exit, Refusal},
+    files::document::{self, DocumentError},
     node::skill_named,
     report::LinkedReport,
 };
@@ -249,7 +249,14 @@ fn documents(
             results.into_iter().for_each(|(skill, day)| seen.entry(skill).or_default().add(day));
             continue;
         }
-        let Ok(text) = text_of(&bytes, &file) else { continue };
+        let text = match document::read(&bytes) {
+            Ok(document) => document.text,
+            Err(DocumentError::Unsupported(_) | DocumentError::NoText) => continue,
+            Err(error) => {
+                tracing::warn!("{} was skipped: {error}", file.display());
+                continue;
+            }
+        };
         let written = fs::metadata(&file).and_then(|file| file.modified()).ok();
         let written = written.and_then(|at| at.duration_since(UNIX_EPOCH).ok()).unwrap_or_default();
         let day = u32::try_from(written.as_secs() / 86_400).unwrap_or_default();

@@ -17,9 +17,8 @@ mod roles;
 use std::{fs::File, io::Read, path::Path};
 
 use knackmesh_protocol::{
-    credential::{cv::CvFormat, import::Form},
     growth::{Holding, Need},
-    limits::IMPORT_BYTES_MAX,
+    limits::DOCUMENT_BYTES_MAX,
     skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
     vocabulary::licence,
@@ -37,7 +36,10 @@ pub use self::{
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},
-    files::{self, encoding},
+    files::{
+        document::{self, Format},
+        encoding,
+    },
     node::{names, skill_named},
 };
 
@@ -56,7 +58,7 @@ fn mismatch() -> Refusal {
 /// The bytes of a file; `-` is standard input.
 fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
     let mut bytes = Vec::new();
-    let bound = IMPORT_BYTES_MAX as u64 + 1;
+    let bound = DOCUMENT_BYTES_MAX as u64 + 1;
     let read = if file == Path::new("-") {
         std::io::stdin().lock().take(bound).read_to_end(&mut bytes)
     } else {
@@ -66,25 +68,26 @@ fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
         let message = format!("{} could not be read: {e}", file.display());
         Refusal::new(Exit::Usage, message, "name a file, or - for standard input")
     })?;
-    if bytes.len() > IMPORT_BYTES_MAX {
-        let message = format!("{} has more than {} MiB", file.display(), IMPORT_BYTES_MAX / 1024 / 1024);
+    if bytes.len() > DOCUMENT_BYTES_MAX {
+        let message = format!("{} has more than {} MiB", file.display(), DOCUMENT_BYTES_MAX / 1024 / 1024);
         return Err(Refusal::new(Exit::Usage, message, "cut it into several files"));
     }
     Ok(bytes)
 }
 
-/// What a person reads in a file: its text, or that of a document.
+/// The text of a document, or the source of a JSON object.
 fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
-    let opened = files::open(bytes).ok().into_iter().flat_map(|found| found.parts);
-    let texts = opened.filter_map(|part| part.opened.ok());
-    let document = texts.into_iter().find(|opened| matches!(opened.form, Form::Curriculum(CvFormat::Text)));
-    if let Some(document) = document {
-        return Ok(document.text);
+    let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
+    let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
+    if document.format == Format::Json && document.text.trim_start().starts_with('[') {
+        return Err(refuse("it is a JSON list", "save one role or job advert in a file of its own"));
     }
-    encoding::decode(bytes, None).map(|decoded| decoded.text).map_err(|_| {
-        let message = format!("{} has no text that can be read", file.display());
-        Refusal::new(Exit::Usage, message, "save it as text, PDF or a document of a word processor")
-    })
+    Ok(document.text)
+}
+
+/// A text file as it was written, with its markup and line breaks; of any other document, its text.
+fn source_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
+    encoding::decode(bytes, None).map(|decoded| decoded.text).or_else(|_| text_of(bytes, file))
 }
 
 /// The id by which this vocabulary knows a skill, which may have replaced another.

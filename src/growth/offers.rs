@@ -20,11 +20,12 @@ use serde::{Deserialize, Serialize};
 use super::{
     courses, known_as, money, need, read,
     roles::{NeedLine, usual_level},
-    text_of,
+    source_of,
 };
 use crate::{
     batch::Table,
     control::{Exit, Refusal},
+    files::document::{self, Format},
     node::skill_named,
 };
 
@@ -104,7 +105,7 @@ impl OfferFile {
         vocabulary: &Vocabulary,
     ) -> Result<(Self, Vec<String>), Refusal> {
         let bytes = read(file)?;
-        let text = text_of(&bytes, file).unwrap_or_default();
+        let text = source_of(&bytes, file).unwrap_or_default();
         let is_own =
             text.trim_start().starts_with('{') && text.contains("\"offers\"") && !text.contains("\"@type\"");
         if is_own {
@@ -218,7 +219,17 @@ fn refuse(file: &Path, why: &str) -> Refusal {
 
 /// A row of a table, in the form of a course.
 fn table(bytes: &[u8], file: &Path) -> Result<Vec<courses::Course>, Refusal> {
-    let table = Table::read(bytes, &COLUMNS, None).map_err(|fault| refuse(file, &fault.message))?;
+    // The reader gives the tables of a document as tab-separated rows. A PDF does not show its empty cells.
+    let document = document::read(bytes).ok().filter(|document| {
+        matches!(document.format, Format::Office | Format::Rtf | Format::Html | Format::Markdown)
+    });
+    let in_document =
+        document.and_then(|document| Table::read(document.text.as_bytes(), &COLUMNS, None).ok());
+    let table = match Table::read(bytes, &COLUMNS, None) {
+        Ok(table) if table.texts("title").is_some() => Ok(table),
+        other => in_document.map_or(other, Ok),
+    };
+    let table = table.map_err(|fault| refuse(file, &fault.message))?;
     let Some(titles) = table.texts("title") else { return Err(refuse(file, "there is no column `title`")) };
     let column = |name: &str| table.texts(name).unwrap_or_default();
     let [gains, needs, cost, days, provider, register, currency] =

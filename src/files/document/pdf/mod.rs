@@ -1,0 +1,139 @@
+//! PDF (ISO 32000-1), read by the position of each glyph.
+//!
+//! `lopdf` parses and decrypts the file. `content` places the glyphs of a page, which `font` maps to characters; `spans` groups
+//! them into pieces of lines; `columns` finds the reading order; `paragraphs` joins wrapped lines.
+
+mod columns;
+mod content;
+mod font;
+mod glyph_names;
+mod metrics;
+mod paragraphs;
+mod spans;
+#[cfg(test)]
+mod tests;
+
+use std::{cell::Cell, collections::BTreeSet};
+
+use knackmesh_protocol::limits::{ARCHIVE_BYTES_MAX, DOCUMENT_BYTES_MAX, DOCUMENT_PAGES_MAX};
+use lopdf::{DecompressError, Dictionary, LoadOptions, Object, ObjectId, Stream};
+
+use super::DocumentError;
+
+const DAMAGED: DocumentError = DocumentError::Damaged("a PDF document that is damaged or incomplete");
+
+/// Whether the bytes are those of a PDF document.
+pub(in crate::files) fn is_one(bytes: &[u8]) -> bool {
+    let has = |bytes: &[u8], mark: &[u8]| bytes.windows(mark.len()).any(|window| window == mark);
+    // Some programs write a line of their own before the header.
+    let is_prefixed = || has(&bytes[..bytes.len().min(1024)], b"%PDF-") && has(bytes, b"endobj");
+    bytes.starts_with(b"%PDF-") || (!bytes.starts_with(b"PK\x03\x04") && is_prefixed())
+}
+
+/// The files attached to a document, as far as they can be read.
+pub(in crate::files) fn attachments(bytes: &[u8]) -> Vec<Vec<u8>> {
+    let Ok(pdf) = Pdf::load(bytes) else { return Vec::new() };
+    // The type of an attached file may be left out; then only its file specification shows that it is one.
+    let named = pdf.file.objects.values().filter_map(|object| pdf.dictionary(object.as_dict().ok()?, "EF"));
+    let named: BTreeSet<ObjectId> =
+        named.flat_map(|files| files.iter().filter_map(|(_, file)| file.as_reference().ok())).collect();
+    let attached = pdf.file.objects.iter().filter_map(|(id, object)| {
+        object.as_stream().ok().filter(|stream| named.contains(id) || stream.dict.has_type(b"EmbeddedFile"))
+    });
+    attached.filter_map(|stream| pdf.unpack(stream).ok()).collect()
+}
+
+/// The text of all pages, in reading order.
+pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
+    let pdf = Pdf::load(bytes)?;
+    let pages: Vec<ObjectId> = pdf.file.page_iter().take(DOCUMENT_PAGES_MAX + 1).collect();
+    if pages.len() > DOCUMENT_PAGES_MAX {
+        return Err(DocumentError::TooLarge);
+    }
+    let declared =
+        pdf.file.catalog().ok().and_then(|catalog| pdf.number(pdf.dictionary(catalog, "Pages")?, "Count"));
+    if (pages.len() as f32) < declared.unwrap_or(1.0) {
+        return Err(DAMAGED);
+    }
+    let mut interpreter = content::Interpreter::new(&pdf);
+    let mut text = String::new();
+    for page in pages {
+        let page = interpreter.page(page)?;
+        for (direction, spans) in spans::by_direction(&page) {
+            for column in columns::split(spans, page.right_edge(direction)) {
+                paragraphs::write(&column, &mut text);
+            }
+        }
+    }
+    if interpreter.is_illegible() { Err(DocumentError::UnmappedFonts) } else { Ok(text) }
+}
+
+/// An open file, with accessors that follow references.
+struct Pdf {
+    file: lopdf::Document,
+    /// What may still be unpacked or generated. Each use of a stream counts, so forms that draw each other come to an end.
+    bytes_left: Cell<usize>,
+}
+
+impl Pdf {
+    fn load(bytes: &[u8]) -> Result<Self, DocumentError> {
+        let options = LoadOptions::with_max_decompressed_size(DOCUMENT_BYTES_MAX);
+        // The empty password is tried while loading.
+        match lopdf::Document::load_mem_with_options(bytes, options) {
+            Ok(file) if !file.is_encrypted() => Ok(Pdf { file, bytes_left: Cell::new(ARCHIVE_BYTES_MAX) }),
+            Ok(_) | Err(lopdf::Error::InvalidPassword | lopdf::Error::Decryption(_)) => {
+                Err(DocumentError::Encrypted)
+            }
+            Err(_) => Err(DAMAGED),
+        }
+    }
+
+    fn spend(&self, bytes: usize) -> Result<(), DocumentError> {
+        let left = self.bytes_left.get().saturating_sub(bytes);
+        self.bytes_left.set(left);
+        if left == 0 { Err(DocumentError::TooLarge) } else { Ok(()) }
+    }
+
+    fn unpack(&self, stream: &Stream) -> Result<Vec<u8>, DocumentError> {
+        self.spend(stream.content.len().max(256))?;
+        match stream.get_plain_content_with_limit(DOCUMENT_BYTES_MAX) {
+            Ok(bytes) => self.spend(bytes.len()).map(|()| bytes),
+            Err(lopdf::Error::Decompress(DecompressError::MemoryLimitExceeded { .. })) => {
+                self.spend(DOCUMENT_BYTES_MAX).and(Err(DocumentError::TooLarge))
+            }
+            Err(_) => Err(DAMAGED),
+        }
+    }
+
+    fn resolve<'a>(&'a self, object: &'a Object) -> &'a Object {
+        self.file.dereference(object).map_or(object, |(_, object)| object)
+    }
+
+    fn get<'a>(&'a self, within: &'a Dictionary, key: impl AsRef<[u8]>) -> Option<&'a Object> {
+        within.as_hashmap().get(key.as_ref()).map(|object| self.resolve(object))
+    }
+
+    fn dictionary<'a>(&'a self, within: &'a Dictionary, key: &str) -> Option<&'a Dictionary> {
+        self.get(within, key)?.as_dict().ok()
+    }
+
+    fn array<'a>(&'a self, within: &'a Dictionary, key: &str) -> &'a [Object] {
+        self.get(within, key).and_then(|object| object.as_array().ok()).map_or(&[], Vec::as_slice)
+    }
+
+    fn name<'a>(&'a self, within: &'a Dictionary, key: &str) -> Option<&'a str> {
+        str::from_utf8(self.get(within, key)?.as_name().ok()?).ok()
+    }
+
+    fn number(&self, within: &Dictionary, key: &str) -> Option<f32> {
+        self.get(within, key)?.as_float().ok()
+    }
+
+    fn numbers(&self, objects: &[Object]) -> Vec<f32> {
+        objects.iter().filter_map(|object| self.resolve(object).as_float().ok()).collect()
+    }
+
+    fn stream(&self, within: &Dictionary, key: &str) -> Option<Vec<u8>> {
+        self.unpack(self.get(within, key)?.as_stream().ok()?).ok()
+    }
+}

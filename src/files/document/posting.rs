@@ -1,0 +1,127 @@
+//! Job adverts as JSON: schema.org `JobPosting`, the Greenhouse Job Board API and the Lever Postings API.
+
+use serde_json::Value;
+
+use super::{DocumentError, html, lines, markdown};
+
+/// Members under which postings are nested.
+const CONTAINERS: [&str; 7] = ["@graph", "mainEntity", "itemListElement", "item", "jobs", "job", "data"];
+
+/// Headings for the properties of a `JobPosting` that supplement its description.
+const SECTIONS: [(&str, &[&str]); 2] = [
+    ("Responsibilities", &["responsibilities"]),
+    ("Requirements", &["qualifications", "skills", "experienceRequirements", "educationRequirements"]),
+];
+
+#[derive(PartialEq, Eq)]
+struct Posting {
+    title: String,
+    body: String,
+}
+
+/// The title and the text of the one posting in these JSON texts, if there is any.
+pub(super) fn text(sources: &[String]) -> Result<Option<String>, DocumentError> {
+    let mut postings = Vec::new();
+    for source in sources {
+        // Pages often have raw line breaks inside strings.
+        let value = serde_json::from_str(source)
+            .or_else(|_| serde_json::from_str(&source.replace(['\n', '\r', '\t'], " ")));
+        collect(&value.unwrap_or_default(), &mut postings);
+    }
+    let count = postings.len();
+    postings.retain(|posting| !posting.body.is_empty());
+    postings.dedup();
+    match (postings.as_slice(), count) {
+        (_, 0) => Ok(None),
+        ([], 1) => Err(DocumentError::NoDescription),
+        ([Posting { title, body }], _) => Ok(Some(format!("{title}\n{body}"))),
+        _ => Err(DocumentError::SeveralPostings),
+    }
+}
+
+/// The JSON parser bounds the depth.
+fn collect(value: &Value, postings: &mut Vec<Posting>) {
+    for value in each(value).iter().filter(|value| value.is_object()) {
+        match schema_org(value).or_else(|| greenhouse(value)).or_else(|| lever(value)) {
+            Some(posting) => postings.push(posting),
+            None => CONTAINERS.iter().for_each(|member| collect(&value[member], postings)),
+        }
+    }
+}
+
+fn schema_org(job: &Value) -> Option<Posting> {
+    let mut types = each(&job["@type"]).iter().filter_map(Value::as_str);
+    types.find(|name| name.rsplit(['/', ':']).next() == Some("JobPosting"))?;
+    let mut parts = vec![prose(&job["description"])];
+    for (heading, properties) in SECTIONS {
+        let texts = properties.iter().map(|property| prose(&job[property]));
+        let texts: Vec<String> = texts.filter(|text| !parts[0].contains(text.as_str())).collect();
+        if !texts.is_empty() {
+            parts.push(format!("{heading}\n{}", texts.join("\n")));
+        }
+    }
+    Some(posting(&first(job, &["title", "name"]), parts))
+}
+
+fn greenhouse(job: &Value) -> Option<Posting> {
+    let is_one = job["title"].is_string() && (job["content"].is_string() || job["absolute_url"].is_string());
+    (is_one && job.get("must").is_none())
+        .then(|| posting(&prose(&job["title"]), vec![prose(&job["content"])]))
+}
+
+fn lever(job: &Value) -> Option<Posting> {
+    job["text"].as_str()?;
+    ["lists", "descriptionPlain", "hostedUrl"].iter().find_map(|member| job.get(member))?;
+    let mut parts = vec![first(job, &["description", "descriptionPlain", "descriptionBody"])];
+    parts.extend(each(&job["lists"]).iter().flat_map(|list| [prose(&list["text"]), prose(&list["content"])]));
+    let closing = first(job, &["additional", "additionalPlain"]);
+    if !closing.is_empty() {
+        // Without a heading it would continue the last list, which is usually the requirements.
+        parts.push(format!("Additional information\n{closing}"));
+    }
+    Some(posting(&prose(&job["text"]), parts))
+}
+
+fn posting(title: &str, mut parts: Vec<String>) -> Posting {
+    parts.retain(|part| !part.is_empty());
+    Posting { title: title.replace('\n', " "), body: parts.join("\n") }
+}
+
+fn each(value: &Value) -> &[Value] {
+    value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
+}
+
+fn first(object: &Value, members: &[&str]) -> String {
+    members.iter().map(|member| prose(&object[member])).find(|text| !text.is_empty()).unwrap_or_default()
+}
+
+/// The text of a property: a string, a term with a name, or a list of these.
+fn prose(value: &Value) -> String {
+    match value {
+        Value::String(text) => without_markup(text).trim().to_owned(),
+        Value::Array(items) => {
+            let items = items.iter().map(prose).filter(|item| !item.is_empty());
+            items.map(|item| format!("{}{item}", lines::BULLET)).collect::<Vec<_>>().join("\n")
+        }
+        Value::Object(_) => first(value, &["@value", "name", "description", "credentialCategory"]),
+        _ => String::new(),
+    }
+}
+
+fn without_markup(text: &str) -> String {
+    let keeping_lines = |text: &str| html::fragment(&format!("<pre>{text}"));
+    let mut text = text.to_owned();
+    // Greenhouse escapes its HTML once, and some sites do so twice.
+    for escaped in ["&amp;lt;", "&lt;"] {
+        if text.contains(escaped) && !text.contains('<') {
+            text = keeping_lines(&text);
+        }
+    }
+    if html::is_fragment(&text) {
+        html::fragment(&text)
+    } else if markdown::is_one(&text) {
+        markdown::text(&text)
+    } else {
+        keeping_lines(&text)
+    }
+}
