@@ -11,9 +11,9 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-pub use self::drafting::{Draft, Drafted, excluding};
+pub use self::drafting::{Draft, Drafted, Omissions, excluding};
 use crate::{
-    growth::{Gain, Need},
+    growth::{Gain, Need, requirements},
     key::Did,
     limits::{
         AMOUNT_MAX, NOTICE_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, OFFER_DAYS_MAX, OFFER_GAINS_MAX,
@@ -226,7 +226,8 @@ impl Role {
     pub fn query(&self) -> Result<Query, IllegalQuery> {
         let Terms { region, languages, modes, available: _ } = &self.terms;
         let one_of = |parts: Vec<Expr>| (!parts.is_empty()).then_some(Expr::Or(parts));
-        let skills = self.must.iter().map(need_term);
+        let required = requirements(&self.must);
+        let skills = required.iter().map(need_term);
         let region = region.clone().map(Expr::Region);
         let languages = one_of(languages.iter().cloned().map(Expr::Language).collect());
         let modes = one_of(modes.iter().copied().map(Expr::Mode).collect());

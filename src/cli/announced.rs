@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     control::{NoticeRow, Refusal, Reply, Request},
-    growth::{Answering, Board, RoleFile, read_role},
+    growth::{Answering, Board, Noted, RoleFile, read_noted},
     home::Home,
 };
 
@@ -31,15 +31,28 @@ pub(super) async fn role(
     home: &Home,
     named: &str,
     vocabulary: &Vocabulary,
+    screen: &Screen,
 ) -> Result<(Role, RoleFile), Refusal> {
-    let refusal = match read_role(named, vocabulary) {
-        Ok(file) => return Ok((file.role(vocabulary)?, file)),
-        Err(refusal) => refusal,
-    };
-    // A home that cannot be asked knows none.
-    let board = board(home).await.unwrap_or_default();
-    let job = board.job(named)?.ok_or(refusal)?;
-    Ok((job.role.clone(), RoleFile::announced(job, vocabulary)))
+    let read = read_noted(named, vocabulary);
+    if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
+        // A home that cannot be asked knows none.
+        let board = board(home).await.unwrap_or_default();
+        if let Some(job) = board.job(named)? {
+            return Ok((job.role.clone(), RoleFile::announced(job, vocabulary)));
+        }
+    }
+    let file = print_notes(read?, screen);
+    Ok((file.role(vocabulary)?, file))
+}
+
+/// Reads a role from a file or a job title, and prints what was left out or assumed.
+pub(super) fn read_role(named: &str, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Refusal> {
+    Ok(print_notes(read_noted(named, vocabulary)?, screen))
+}
+
+fn print_notes(noted: Noted, screen: &Screen) -> RoleFile {
+    noted.notes.iter().for_each(|note| screen.say(note));
+    noted.role
 }
 
 /// Announces roles or offers.

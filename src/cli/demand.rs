@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
-    growth::{DemandReport, read_role},
+    growth::DemandReport,
     home::Home,
     taxonomies,
 };
@@ -48,7 +48,7 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let mut roles = Vec::new();
         for named in &self.roles {
-            let file = read_role(named, &vocabulary)?;
+            let file = announced::read_role(named, &vocabulary, screen)?;
             let by = file.by.clone().unwrap_or_else(|| named.clone());
             roles.push((by, file.role(&vocabulary)?));
         }

@@ -2,12 +2,12 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use knackmesh_protocol::{key::Did, text::shown};
+use knackmesh_protocol::{growth::Coverage, key::Did, text::shown};
 
 use super::{Screen, announced, ask, screen::counted};
 use crate::{
     control::{Refusal, Reply, Request},
-    growth::{Job, readiness},
+    growth::Job,
     home::Home,
     taxonomies,
 };
@@ -60,6 +60,7 @@ async fn fitting(home: &Home, seen: &mut BTreeSet<Name>) -> Result<Vec<String>, 
         return Ok(Vec::new());
     }
     let vocabulary = taxonomies::vocabulary(home);
-    roles.retain(|job| readiness(job.role, &holdings, &vocabulary).percent() >= FITTING_PERCENT);
+    let coverage = Coverage::new(&holdings, &vocabulary);
+    roles.retain(|job| coverage.readiness(job.role.must(), |_| 0).gap.percent() >= FITTING_PERCENT);
     Ok(roles.into_iter().map(|job| shown(job.role.title())).collect())
 }

@@ -2,7 +2,10 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::{growth::State, text::shown};
+use knackmesh_protocol::{
+    growth::{State, has_levels},
+    text::shown,
+};
 
 use super::{
     Outcome, Screen, announced,
@@ -17,8 +20,8 @@ use crate::{
 
 /// See what you lack for a job, and what you probably have already
 ///
-/// All of it is reckoned here: nobody is asked, and nobody learns what you lack. A skill that people in work like yours usually
-/// have is a question to you, and counts for nothing until you claim it.
+/// All of it is reckoned here: nobody is asked, and nobody learns what you lack. Related skills count for less than exact ones,
+/// and your occupation earns partial credit for skills typical of it. A missing required licence caps your readiness.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -26,7 +29,7 @@ Examples:
   knack gap job.txt
   knack gap role.json --as nurse --have 'manage budgets=2'")]
 pub struct Args {
-    /// An occupation, a file with a job's text or a role, - for standard input, or an announced role
+    /// A job title, a file with a job's text or a role, - for standard input, or an announced role
     #[arg(value_name = "ROLE")]
     role: String,
 
@@ -37,7 +40,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let (role, _) = announced::role(home, &self.role, &vocabulary).await?;
+        let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let report = GapReport::new(&role, &holdings, &vocabulary);
         screen.show(&report, || print(&report));
@@ -54,6 +57,9 @@ fn print(report: &GapReport) {
     }
     let style = if report.percent == 100 { GOOD } else { BAD };
     data!("{style}{} % ready{style:#}: the sum of what you earn, by how rare each skill is", report.percent);
+    for row in report.must.iter().filter(|row| row.is_missing_licence()) {
+        data!("{BAD}{}{BAD:#} is {}", row.label, row.because);
+    }
 }
 
 fn print_rows(rows: &[GapRow], title: &str) {
@@ -67,7 +73,7 @@ fn print_rows(rows: &[GapRow], title: &str) {
         let percent = |points: u64| format!("{}.{} %", points / 10_000, points / 1000 % 10);
         lines.add_row([
             format!("{}{or}", row.label),
-            row.level.to_string(),
+            if has_levels(&row.skill) { row.level.to_string() } else { "any".to_owned() },
             percent(row.share),
             percent(row.points),
             row.because.clone(),
@@ -86,7 +92,8 @@ fn advise(report: &GapReport, screen: &Screen) {
         };
         screen.say(&format!(
             "{WEAK}do you have this: {}{others}? claim it: knack profile --claim '{}=3'{WEAK:#}",
-            first.label, first.label
+            first.label,
+            first.label.replace('\'', r"'\''")
         ));
     }
     if report.must.iter().any(|row| row.state != State::Met) {

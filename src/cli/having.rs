@@ -5,7 +5,7 @@ use knackmesh_protocol::{growth::Holding, skill::Level, vocabulary::Vocabulary};
 use super::{Screen, ask, mismatch, profile::claim};
 use crate::{
     control::{Exit, Refusal, Reply, Request},
-    growth::{holding, holdings_of},
+    growth::{holding, holdings_of, occupation},
     home::Home,
 };
 
@@ -29,7 +29,13 @@ impl Having {
         screen: &Screen,
     ) -> Result<Vec<Holding>, Refusal> {
         let mut found = match &self.occupation {
-            Some(occupation) => holdings_of(occupation, vocabulary)?,
+            Some(title) => {
+                let (meant, note) = occupation(title, vocabulary)?;
+                if let Some(note) = note {
+                    screen.say(&note);
+                }
+                holdings_of(&meant.label, vocabulary)?
+            }
             None => self.kept(home, screen).await?,
         };
         for (name, level) in &self.have {

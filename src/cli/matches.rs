@@ -50,10 +50,16 @@ impl Args {
                 return;
             }
             let mut rows = table(["job", "by", "ready", "you lack", "apply at", "id"]);
+            let mut reasons = Vec::new();
             for Fit { notice, gap } in &fits {
-                let lacking = gap.must.iter().filter(|row| row.state != State::Met);
-                let names: Vec<&str> = lacking.clone().take(NAMED).map(|row| row.label.as_str()).collect();
-                let more = lacking.count().saturating_sub(NAMED);
+                let (met, mut lacking): (Vec<_>, Vec<_>) =
+                    gap.must.iter().partition(|row| row.state == State::Met);
+                lacking.sort_by_key(|row| (!row.is_missing_licence(), row.skill.is_occupation()));
+                for row in met.iter().filter(|row| row.is_indirect() && row.held.is_some()) {
+                    reasons.push(format!("{}, {}: {}", notice.short_id(), row.label, row.because));
+                }
+                let names: Vec<&str> = lacking.iter().take(NAMED).map(|row| row.label.as_str()).collect();
+                let more = lacking.len().saturating_sub(NAMED);
                 rows.add_row([
                     shown(&gap.title),
                     announced::by(notice),
@@ -68,6 +74,7 @@ impl Args {
                 ]);
             }
             data!("{rows}");
+            reasons.iter().for_each(|reason| data!("{WEAK}{reason}{WEAK:#}"));
             data!("{WEAK}{} announced; `knack gap ID` says more of one{WEAK:#}", counted(all, "job"));
         });
         Ok(ExitCode::SUCCESS)

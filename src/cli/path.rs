@@ -71,7 +71,7 @@ enum Saved {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let (role, _) = announced::role(home, &self.role, &vocabulary).await?;
+        let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
         let (found, left_out) = self.found(home, &role, &vocabulary).await?;
         let offers = in_currency(found, left_out, &self.currency, screen)?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;

@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
-    growth::{NeedLine, RoleFile, read_role},
+    growth::{NeedLine, RoleFile},
     home::Home,
     taxonomies,
 };
@@ -94,7 +94,7 @@ struct New {
     #[arg(long, value_name = "FILE", required_unless_present = "occupation", conflicts_with = "occupation")]
     from: Option<PathBuf>,
 
-    /// An occupation, by name
+    /// An occupation or a job title
     #[arg(long, value_name = "NAME")]
     occupation: Option<String>,
 
@@ -142,19 +142,19 @@ impl Args {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
             Action::Publish { role, apply, lease } => {
-                let mut role = read_role(&role, &vocabulary)?;
+                let mut role = announced::read_role(&role, &vocabulary, screen)?;
                 role.apply = apply.or(role.apply);
                 let role = role.role(&vocabulary)?;
                 warn(role.title(), screen);
                 return announced::publish(home, vec![Announced::Role(Box::new(role))], lease, screen).await;
             }
             Action::Show { role } => {
-                let (_, role) = announced::role(home, &role, &vocabulary).await?;
+                let (_, role) = announced::role(home, &role, &vocabulary, screen).await?;
                 warn(&role.title, screen);
                 screen.show(&role, || print(&role, &vocabulary));
                 return Ok(ExitCode::SUCCESS);
             }
-            Action::New(new) => (new.role(&vocabulary)?, new.out.clone(), new.out == new.from),
+            Action::New(new) => (new.role(&vocabulary, screen)?, new.out.clone(), new.out == new.from),
         };
         role.role(&vocabulary)?;
         warn(&role.title, screen);
@@ -185,7 +185,7 @@ fn warn(title: &str, screen: &Screen) {
 }
 
 impl New {
-    fn role(&self, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+    fn role(&self, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Refusal> {
         let named = match (&self.from, &self.occupation) {
             (Some(file), _) => {
                 let is_there = file.as_os_str() == "-" || file.exists();
@@ -201,7 +201,7 @@ impl New {
             }
             (None, occupation) => occupation.clone().unwrap_or_default(),
         };
-        let mut role = read_role(&named, vocabulary)?;
+        let mut role = announced::read_role(&named, vocabulary, screen)?;
         for name in &self.drop {
             role.strike_out(name, vocabulary)?;
         }
@@ -232,7 +232,11 @@ fn print(role: &RoleFile, vocabulary: &Vocabulary) {
         let mut rows = table([title, "level", "from"]);
         for line in lines {
             let because = line.because.as_deref().map(shown).unwrap_or_default();
-            rows.add_row([line.called(vocabulary), line.level.to_string(), because]);
+            rows.add_row([
+                line.called(vocabulary),
+                if line.has_level() { line.level.to_string() } else { "any".to_owned() },
+                because,
+            ]);
         }
         if !lines.is_empty() {
             data!("{rows}");

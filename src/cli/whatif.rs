@@ -9,14 +9,14 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, level,
+    Outcome, Screen, announced, level,
     path::offered,
     screen::{BAD, GOOD, STRONG, WEAK, table},
     writing::write_whole,
 };
 use crate::{
     control::Refusal,
-    growth::{Planned, WhatIfReport, read_map, read_role},
+    growth::{Planned, WhatIfReport, read_map},
     home::Home,
     taxonomies,
 };
@@ -79,7 +79,7 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let (first, second) = (read_map(&self.first)?, read_map(&self.second)?);
         let planned = self.want.iter().map(|(named, people)| {
-            let role = read_role(named, &vocabulary)?.role(&vocabulary)?;
+            let role = announced::read_role(named, &vocabulary, screen)?.role(&vocabulary)?;
             Ok((role.title().to_owned(), role.must().to_vec(), *people))
         });
         let planned = planned.collect::<Result<Vec<Planned>, Refusal>>()?;

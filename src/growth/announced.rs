@@ -6,7 +6,7 @@ use std::{cmp::Reverse, collections::BTreeSet};
 
 use knackmesh_protocol::{
     credential::Format,
-    growth::{Holding, Need},
+    growth::{Basis, Coverage, Credit, Holding, Need, requirements},
     key::Did,
     notice::Announced,
     role::{Offer, Role},
@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use super::{Answering, DemandReport, GapReport, Offered, mismatch, readiness};
+use super::{Answering, DemandReport, GapReport, Offered, mismatch, report::label_through};
 use crate::control::{Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder};
 
 /// Notices that one answer of the node holds.
@@ -130,8 +130,9 @@ impl Board {
         vocabulary: &Vocabulary,
     ) -> Vec<Job<'_>> {
         let mut jobs = self.jobs(region);
+        let coverage = Coverage::new(holdings, vocabulary);
         jobs.sort_by_cached_key(|job| {
-            let gap = readiness(job.role, holdings, vocabulary);
+            let gap = coverage.readiness(job.role.must(), |_| 0).gap;
             (Reverse((gap.percent(), self.recognises(job.notice), gap.ready())), job.notice.id)
         });
         jobs
@@ -185,19 +186,35 @@ impl<'b> Job<'b> {
     /// # Errors
     /// Where no credential proves a skill that the job names.
     pub fn application(self, holdings: &[Holding], vocabulary: &Vocabulary) -> Result<Application, Refusal> {
-        let is_proven =
-            |id: &SkillId| holdings.iter().any(|held| held.skill == *id && held.tier > Tier::Claimed);
-        let named = self.role.must().iter().chain(self.role.nice()).flat_map(Need::any_of);
-        let skills: Vec<&SkillId> = named.filter(|id| is_proven(id)).collect();
+        let proven: Vec<Holding> =
+            holdings.iter().filter(|held| held.tier > Tier::Claimed).cloned().collect();
+        let coverage = Coverage::new(&proven, vocabulary);
+        let (mut skills, mut proves) = (Vec::<&SkillId>::new(), Vec::new());
+        for need in self.role.must().iter().chain(self.role.nice()) {
+            // Of related skills only the best is disclosed, and only if no named skill does as well.
+            let candidates = || coverage.credits(need.any_of()).filter(Credit::can_meet);
+            let best =
+                candidates().max_by_key(|one| (one.meets(need), one.basis == Basis::Exact, one.factor));
+            for credit in candidates().filter(|one| one.basis == Basis::Exact || Some(*one) == best) {
+                let named = if credit.basis == Basis::Exact { &credit.held.skill } else { need.skill() };
+                proves.push(label_through(named, credit, vocabulary));
+                if !skills.contains(&&credit.held.skill) {
+                    skills.push(&credit.held.skill);
+                }
+            }
+        }
+        proves.dedup();
         if skills.is_empty() {
             let message = "no credential of yours proves a skill that the job asks for";
             let hint = "see what you lack, and which courses give it: `knack gap ROLE`";
             return Err(Refusal::new(Exit::Refused, message, hint));
         }
         let label = |id: &SkillId| vocabulary.label(id).to_owned();
-        let unproven = self.role.must().iter().filter(|need| !need.any_of().iter().any(is_proven));
+        let required = requirements(self.role.must());
+        let unproven =
+            required.iter().filter(|need| !coverage.credits(need.any_of()).any(|one| one.can_meet()));
         Ok(Application {
-            proves: skills.iter().copied().map(label).collect(),
+            proves,
             lacks: unproven.map(Need::skill).map(label).collect(),
             order: ShowOrder {
                 dcql: None,

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use knackmesh_protocol::{
-    growth::{By, Course, Need, path},
+    growth::{By, Need, has_levels, path, requirements},
     key::Did,
     limits::MAP_BYTES_MAX,
     role::Cost,
@@ -11,13 +11,13 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
-    vocabulary::{Kind, Vocabulary},
+    vocabulary::{Kind, Vocabulary, licence},
     wire,
     workforce::{Common, Map, Row, overlap, shortages},
 };
 use serde::Serialize;
 
-use super::{Offered, read};
+use super::{Offered, offers::courses_of, read};
 use crate::{
     control::{Exit, Refusal},
     report::rfc3339,
@@ -240,17 +240,25 @@ impl WhatIfReport {
         });
         let (mut lacking, mut needs) = (Vec::new(), Vec::<(Need, u32)>::new());
         for (role, must, people) in planned {
-            let wanted: Vec<(Need, u32)> = must.iter().map(|need| (need.clone(), *people)).collect();
-            for short in shortages(&maps, &wanted) {
+            let wanted: Vec<(Need, u32)> =
+                requirements(must).into_iter().map(|need| (need, *people)).collect();
+            for mut short in shortages(&maps, &wanted) {
+                let mut need = in_words(&short.need, vocabulary);
+                let substitute = commonest_substitute(maps, &short.need, vocabulary);
+                if let Some((had, skill, reason)) = substitute.filter(|(had, ..)| *had > short.had) {
+                    need = format!("{need} (through {}: {reason})", vocabulary.label(&skill));
+                    (short.had, short.lacking) = (had, people.saturating_sub(had));
+                }
                 lacking.push(LackingRow {
                     role: role.clone(),
-                    need: in_words(&short.need, vocabulary),
+                    need,
                     wanted: *people,
                     had: short.had,
                     lacking: short.lacking,
                 });
                 match needs.iter_mut().find(|(need, _)| *need == short.need) {
                     Some((_, count)) => *count = short.lacking.max(*count),
+                    None if short.lacking == 0 => {}
                     None => needs.push((short.need, short.lacking)),
                 }
             }
@@ -274,7 +282,7 @@ impl WhatIfReport {
 
     /// The cheapest courses after which nothing is lacking, each for as many people as lack what it leads to.
     fn invest(&mut self, needs: &[(Need, u32)], offers: &[Offered], nothing: Cost, vocabulary: &Vocabulary) {
-        let courses: Vec<Course> = offers.iter().enumerate().map(|(at, offer)| offer.course(at)).collect();
+        let courses = courses_of(offers, vocabulary);
         let open: Vec<Need> = needs.iter().map(|(need, _)| need.clone()).collect();
         let found = path(&open, &[], &courses, By::Cost);
         // A course is for those who lack what it gives, or what a later one gives that asks for it.
@@ -363,9 +371,27 @@ impl WhatIfReport {
     }
 }
 
+/// The substitute for a need that most people have: how many, which, and why it counts. The counts of several skills cannot be
+/// added, since they may be of the same people.
+fn commonest_substitute(
+    maps: [&Map; 2],
+    need: &Need,
+    vocabulary: &Vocabulary,
+) -> Option<(u32, SkillId, &'static str)> {
+    let related = need.any_of().iter().flat_map(|skill| vocabulary.counting_for(skill));
+    let related = related
+        .filter(|(_, relation)| relation.is_substitute())
+        .map(|(skill, relation)| (skill, relation.reason));
+    let including = need.any_of().iter().flat_map(licence::accepted_for).map(|id| (id, "includes it"));
+    let together =
+        |skill: &SkillId| maps.iter().map(|map| map.have(skill, need.level())).fold(0, u32::saturating_add);
+    related.chain(including).map(|(skill, reason)| (together(&skill), skill, reason)).max()
+}
+
 fn in_words(need: &Need, vocabulary: &Vocabulary) -> String {
     let names: Vec<&str> = need.any_of().iter().map(|skill| vocabulary.label(skill)).collect();
-    format!("{} {}", names.join(" or "), need.level())
+    let names = names.join(" or ");
+    if has_levels(need.skill()) { format!("{names} {}", need.level()) } else { names }
 }
 
 fn escaped(text: &str) -> String {
@@ -405,6 +431,22 @@ mod tests {
         let counted = Counted { people: 50, rows: rows.iter().map(row).collect() };
         let key = SecretKey::from_seed([seed; 32]).public();
         Map::new(key, key.did(), 5, counted, Timestamp::from_unix_ms(0)).unwrap()
+    }
+
+    #[test]
+    fn staff_with_a_related_skill_count_once() {
+        let vocabulary = Vocabulary::standard();
+        let first = map(1, &[("PostgreSQL", 3, 10), ("MySQL", 3, 5)], &vocabulary);
+        let second = map(2, &[("SQL", 3, 5)], &vocabulary);
+        let sql = crate::growth::NeedLine::named("SQL", Level::MIN, &vocabulary).unwrap();
+        let planned = [("Analyst".to_owned(), vec![sql.need(&vocabulary).unwrap()], 20)];
+        let nothing = Cost { amount: 0, currency: "EUR".parse().unwrap() };
+        let report = WhatIfReport::new([&first, &second], Level::MIN, &planned, &[], nothing, &vocabulary);
+        let row = &report.lacking[0];
+        assert_eq!(
+            (row.need.as_str(), row.had, row.lacking),
+            ("SQL 1 (through PostgreSQL: a tool for it)", 10, 10)
+        );
     }
 
     #[test]

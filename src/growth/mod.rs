@@ -24,6 +24,7 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
+pub(crate) use self::roles::{Noted, occupation, read_noted, titled_role};
 pub use self::{
     announced::{Application, Board, Fit, Job},
     contracts::read_contract,
@@ -116,12 +117,12 @@ fn need(
 /// What somebody holds who does this for a living: what the occupation needs, at the usual level, on their word.
 ///
 /// # Errors
-/// [`Refusal`] where no occupation, or more than one, is called so.
+/// [`Refusal`] where no occupation is called so.
 pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Holding>, Refusal> {
-    let occupation = roles::occupation(occupation, vocabulary)?;
+    let (occupation, _) = roles::occupation(occupation, vocabulary)?;
     let usual = Level::try_from(3).unwrap_or(Level::MIN);
     let holding = |id: &SkillId| Holding { skill: id.clone(), level: usual, tier: Tier::Claimed };
-    Ok(vocabulary.essential(occupation).map(|skill| holding(&skill.id)).collect())
+    Ok(vocabulary.essential(occupation).map(|skill| &skill.id).chain([&occupation.id]).map(holding).collect())
 }
 
 /// A claim that is made here and kept nowhere.

@@ -6,8 +6,10 @@
 use std::path::Path;
 
 use knackmesh_protocol::{
+    extraction::{Genre, Proposal, extract},
     growth::{Course, Gain, Need},
-    linking::{self, Confidence, Linker},
+    limits::OFFER_GAINS_MAX,
+    linking::Linker,
     notice::Announced,
     role::{Cost, Currency, Offer, OfferDraft},
     skill::{Level, Tier},
@@ -30,9 +32,8 @@ use crate::{
 };
 
 /// Columns of a table of offers.
-const COLUMNS: [&str; 8] = ["title", "gains", "needs", "cost", "days", "provider", "register", "currency"];
-/// Skills that are drafted from a course's description.
-const DRAFTED_MAX: usize = 6;
+const COLUMNS: [&str; 9] =
+    ["title", "description", "gains", "needs", "cost", "days", "provider", "register", "currency"];
 
 /// Offers as they are written to a file and printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -118,7 +119,18 @@ impl OfferFile {
         let (mut offers, mut left_out, mut linker) = (Vec::new(), Vec::new(), None);
         for (at, row) in rows.iter().enumerate() {
             match line(row, usual, vocabulary, &mut linker) {
-                Ok(line) => offers.push(line),
+                Ok(mut line) => {
+                    if line.gains.get(OFFER_GAINS_MAX).is_some_and(|gain| gain.guessed) {
+                        let rest: Vec<String> =
+                            line.gains.drain(OFFER_GAINS_MAX..).filter_map(|gain| gain.label).collect();
+                        left_out.push(format!(
+                            "{}: past the limit of {OFFER_GAINS_MAX} skills: {}",
+                            line.title,
+                            rest.join("; ")
+                        ));
+                    }
+                    offers.push(line);
+                }
                 Err(why) if row.title.is_empty() => left_out.push(format!("offer {}: {why}", at + 1)),
                 Err(why) => left_out.push(format!("{}: {why}", shown(&row.title))),
             }
@@ -211,6 +223,11 @@ impl Offered {
     }
 }
 
+/// The offers as input to a path: each also gains what its skills stand in for.
+pub(super) fn courses_of(offers: &[Offered], vocabulary: &Vocabulary) -> Vec<Course> {
+    offers.iter().enumerate().map(|(at, offer)| offer.course(at).with_substitutes(vocabulary)).collect()
+}
+
 fn refuse(file: &Path, why: &str) -> Refusal {
     let hint =
         "write a table with the columns title, gains, cost and days; `knack offer new --help` has an example";
@@ -234,6 +251,7 @@ fn table(bytes: &[u8], file: &Path) -> Result<Vec<courses::Course>, Refusal> {
     let column = |name: &str| table.texts(name).unwrap_or_default();
     let [gains, needs, cost, days, provider, register, currency] =
         ["gains", "needs", "cost", "days", "provider", "register", "currency"].map(column);
+    let description = column("description");
     let at =
         |cells: &[&str], row: usize| cells.get(row).map(|cell| cell.trim()).unwrap_or_default().to_owned();
     let given = |text: String| (!text.is_empty()).then_some(text);
@@ -245,7 +263,8 @@ fn table(bytes: &[u8], file: &Path) -> Result<Vec<courses::Course>, Refusal> {
         title: title.trim().to_owned(),
         provider: given(at(&provider, row)),
         teaches: several(at(&gains, row)),
-        description: String::new(),
+        // Only a row without named skills is guessed, so that a misspelt name is still reported.
+        description: if at(&gains, row).is_empty() { at(&description, row) } else { String::new() },
         needs: several(at(&needs, row)),
         price: given(format!("{} {}", at(&cost, row), at(&currency, row)).trim().to_owned()),
         duration: given(at(&days, row)),
@@ -320,21 +339,11 @@ fn levelled(text: &str, vocabulary: &Vocabulary) -> Result<GainLine, String> {
 
 /// What a description seems to teach.
 fn guessed(text: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Vec<GainLine> {
-    let linked = linking::read(linker, text, 3, DRAFTED_MAX).into_iter();
-    let sure = linked.filter(|linked| linked.confidence == Confidence::High).map(|linked| linked.skill);
-    let named = linking::named(text, vocabulary).into_iter().map(|suggestion| suggestion.skill);
-    let mut skills: Vec<_> = Vec::new();
-    for skill in named.chain(sure) {
-        if !skills.contains(&skill) {
-            skills.push(skill);
-        }
-    }
-    skills.truncate(DRAFTED_MAX);
-    let line = |skill: knackmesh_protocol::skill::SkillId| GainLine {
-        label: Some(vocabulary.label(&skill).to_owned()),
-        skill: skill.to_string(),
-        level: usual_level(),
+    let line = |found: Proposal| GainLine {
+        label: Some(vocabulary.label(&found.skill).to_owned()),
+        skill: found.skill.to_string(),
+        level: found.level.unwrap_or_else(usual_level),
         guessed: true,
     };
-    skills.into_iter().map(line).collect()
+    extract(text, Genre::Course, linker, vocabulary).skills.into_iter().map(line).collect()
 }

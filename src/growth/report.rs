@@ -3,15 +3,21 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
-    growth::{By, Course, Demand, Gap, Holding, Line, Opening, State, demand, gap, path},
+    growth::{
+        Basis, By, Coverage, Credit, Demand, Gain, Gap, Holding, Line, Need, Opening, Readiness, State,
+        demand, path, requirements,
+    },
     id::Id,
     role::{Cost, Role},
     skill::{Level, SkillId, Tier},
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 use serde::Serialize;
 
-use super::Offered;
+use super::{Offered, offers::courses_of};
+
+/// Begins the explanation of a missing licence.
+const REQUIRED: &str = "required";
 
 /// What of a role somebody has and lacks.
 #[derive(Clone, Debug, Serialize)]
@@ -64,19 +70,31 @@ impl GapReport {
     pub fn new(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> Self {
         let held: Vec<SkillId> = holdings.iter().map(|holding| holding.skill.clone()).collect();
         let usual = vocabulary.usual(&held);
-        let of = |needs| {
-            let weight = |id: &SkillId| vocabulary.idf(id);
-            gap(needs, holdings, weight, |id| usual.get(id).copied().unwrap_or_default())
+        let usual = |id: &SkillId| usual.get(id).copied().unwrap_or_default();
+        let coverage = Coverage::new(holdings, vocabulary);
+        let rows = |found: &Readiness<'_>| -> Vec<GapRow> {
+            found
+                .gap
+                .0
+                .iter()
+                .zip(&found.credits)
+                .map(|(line, credit)| GapRow::new(line, *credit, vocabulary))
+                .collect()
         };
-        let rows = |gap: &Gap| gap.0.iter().map(|line| GapRow::new(line, vocabulary)).collect();
-        let must = of(role.must());
+        let found = coverage.readiness(role.must(), usual);
+        let mut must = rows(&found);
+        for (row, need) in must.iter_mut().zip(role.must()) {
+            if let Some(cap) = coverage.cap(need) {
+                row.because = format!("{REQUIRED}: without it you are at most {cap} % ready");
+            }
+        }
         GapReport {
             title: role.title().to_owned(),
-            percent: must.percent(),
-            ready: must.ready(),
-            of: must.of(),
-            must: rows(&must),
-            nice: rows(&of(role.nice())),
+            percent: found.gap.percent(),
+            ready: found.gap.ready(),
+            of: found.gap.of(),
+            must,
+            nice: rows(&coverage.uncapped(role.nice(), usual)),
             vocabulary: vocabulary.digest(),
         }
     }
@@ -84,11 +102,21 @@ impl GapReport {
 
 /// How far `holdings` meet what a role must have, without a word on why.
 pub fn readiness(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> Gap {
-    gap(role.must(), holdings, |id| vocabulary.idf(id), |_| 0)
+    Coverage::new(holdings, vocabulary).readiness(role.must(), |_| 0).gap
 }
 
 impl GapRow {
-    fn new(line: &Line, vocabulary: &Vocabulary) -> Self {
+    /// Whether it asks for a licence or certificate that is not held.
+    pub(crate) fn is_missing_licence(&self) -> bool {
+        self.because.starts_with(REQUIRED)
+    }
+
+    /// Whether it earns points through something other than the skill that it names.
+    pub(crate) fn is_indirect(&self) -> bool {
+        self.points > 0 && self.held.as_ref().is_none_or(|held| held.skill != self.skill)
+    }
+
+    fn new(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> Self {
         let need = &line.need;
         GapRow {
             skill: need.skill().clone(),
@@ -97,7 +125,7 @@ impl GapRow {
             level: need.level(),
             tier: need.tier(),
             state: line.state,
-            because: because(line, vocabulary),
+            because: because(line, credit, vocabulary),
             share: line.share,
             points: line.points,
             usual: line.usual,
@@ -107,10 +135,14 @@ impl GapRow {
 }
 
 /// Why a line stands as it stands, in words.
-fn because(line: &Line, vocabulary: &Vocabulary) -> String {
+fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> String {
     let in_ten = (line.usual / 100).min(10);
-    let Some(held) = &line.held else {
+    let Some(credit @ Credit { held, reason, .. }) = credit else {
         return match line.state {
+            _ if line.points > 0 => {
+                "the job's occupation: earned through the skills that it asks for".to_owned()
+            }
+            _ if line.need.is_occupation() => "the job's occupation: you have not stated it".to_owned(),
             State::Ask => {
                 format!("probably yours already: usual in work like yours ({in_ten} in 10); tick it?")
             }
@@ -118,14 +150,42 @@ fn because(line: &Line, vocabulary: &Vocabulary) -> String {
             _ => "new to you".to_owned(),
         };
     };
-    let name = match held.skill == *line.need.skill() {
-        true => String::new(),
-        false => format!("{} ", vocabulary.label(&held.skill)),
+    let label = vocabulary.label(&held.skill);
+    let (tier, asked) = (held.tier, line.need.tier());
+    if !credit.can_meet() {
+        let advice = match line.state {
+            State::Prove => format!("; prove it, tier {asked} is asked for"),
+            State::Raise => "; your stated level is too low".to_owned(),
+            State::Ask => "; claim it if you have it".to_owned(),
+            _ => String::new(),
+        };
+        return format!("partial credit for {label}: {reason}{advice}");
+    }
+    let have = if held.skill.is_occupation() {
+        format!("experience as {label}")
+    } else if licence::is_exact(&held.skill) {
+        label.to_owned()
+    } else if held.skill == *line.need.skill() {
+        held.level.to_string()
+    } else {
+        format!("{label} {}", held.level)
     };
-    match line.state {
-        State::Met => format!("you have {name}{} ({})", held.level, held.tier),
-        State::Prove => format!("you say so: prove it, tier {} is asked for", line.need.tier()),
-        _ => format!("go further in it: you have {name}{}", held.level),
+    match (line.state, credit.basis) {
+        (State::Met, Basis::Exact) => format!("you have {have} ({tier})"),
+        (State::Met, _) => format!("you have {have} ({tier}): {reason}"),
+        (State::Prove, Basis::Exact) => format!("you say so: prove it, tier {asked} is asked for"),
+        (State::Prove, _) => format!("you have {have} ({reason}): prove it, tier {asked} is asked for"),
+        (_, Basis::Exact) => format!("go further in it: you have {have}"),
+        _ => format!("go further in it: you have {have} ({reason})"),
+    }
+}
+
+/// A skill's label, with the reason if another skill stands in for it: `SQL (through PostgreSQL: a tool for it)`.
+pub(super) fn label_through(skill: &SkillId, credit: Credit<'_>, vocabulary: &Vocabulary) -> String {
+    let label = vocabulary.label(skill);
+    match credit.basis {
+        Basis::Exact => label.to_owned(),
+        _ => format!("{label} (through {}: {})", vocabulary.label(&credit.held.skill), credit.reason),
     }
 }
 
@@ -151,7 +211,7 @@ pub struct DemandRow {
     pub organisations: usize,
     /// Organisations of which a role lacks this one need and no other.
     pub opens: usize,
-    /// Whether it is held, at whatever level.
+    /// Whether it, or a skill that stands in for it, is held, at whatever level.
     pub held: bool,
     /// Of announced roles: the same numbers of those organisations alone that the owner recognises.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -196,7 +256,10 @@ impl DemandReport {
         holdings: &[Holding],
         vocabulary: &Vocabulary,
     ) -> Self {
-        let openings: Vec<Opening<'_>> = roles.map(|(by, role)| Opening { by, must: role.must() }).collect();
+        let required: Vec<(&str, Vec<Need>)> =
+            roles.map(|(by, role)| (by, requirements(role.must()))).collect();
+        let openings: Vec<Opening<'_>> = required.iter().map(|(by, must)| Opening { by, must }).collect();
+        let holdings = Coverage::new(holdings, vocabulary).holdings();
         let mut organisations: Vec<&str> = openings.iter().map(|opening| opening.by).collect();
         organisations.sort_unstable();
         organisations.dedup();
@@ -211,7 +274,7 @@ impl DemandReport {
         DemandReport {
             roles: openings.len(),
             organisations: organisations.len(),
-            skills: demand(&openings, holdings).into_iter().map(row).collect(),
+            skills: demand(&openings, &holdings).into_iter().map(row).collect(),
         }
     }
 }
@@ -279,30 +342,28 @@ impl PathReport {
         nothing: Cost,
         vocabulary: &Vocabulary,
     ) -> Self {
-        let courses: Vec<Course> = offers.iter().enumerate().map(|(at, offer)| offer.course(at)).collect();
-        let found = path(role.must(), holdings, &courses, by);
-        let percent = |holdings: &[Holding]| GapReport::new(role, holdings, vocabulary).percent;
+        let required = requirements(role.must());
+        let covered = Coverage::new(holdings, vocabulary).holdings();
+        let found = path(&required, &covered, &courses_of(offers, vocabulary), by);
+        let percent = |holdings: &[Holding]| readiness(role, holdings, vocabulary).percent();
         let label = |skill: &SkillId| vocabulary.label(skill).to_owned();
         let mut have = holdings.to_vec();
         let mut steps = Vec::new();
         for (place, at) in found.order.iter().enumerate() {
             let Offered { provider, offer } = &offers[*at];
             let mut after = have.clone();
-            after.extend(offer.gains().iter().map(|gain| Holding {
-                skill: gain.skill.clone(),
-                level: gain.level,
-                tier: Tier::Issuer,
-            }));
-            let is_new =
-                |need: &&knackmesh_protocol::growth::Need| !need.is_met(&have) && need.is_met(&after);
+            after.extend(offer.gains().iter().map(Gain::holding));
+            let (before, now) = (Coverage::new(&have, vocabulary), Coverage::new(&after, vocabulary));
+            let newly_met = |need: &Need| now.meeting(need).filter(|_| before.meeting(need).is_none());
+            let closed = |need: &Need| Some(label_through(need.skill(), newly_met(need)?, vocabulary));
             let later = found.order[place + 1..].iter().map(|at| &offers[*at].offer);
-            let opens = later.filter(|later| later.needs().iter().any(|need| is_new(&need)));
+            let opens = later.filter(|later| later.needs().iter().any(|need| newly_met(need).is_some()));
             steps.push(Step {
                 title: offer.title().to_owned(),
                 provider: provider.clone(),
                 cost: offer.cost().clone(),
                 days: offer.days(),
-                closes: role.must().iter().filter(is_new).map(|need| label(need.skill())).collect(),
+                closes: required.iter().filter_map(closed).collect(),
                 opens: opens.map(|later| later.title().to_owned()).collect(),
                 register: offer.register().map(str::to_owned),
             });

@@ -3,13 +3,16 @@
 use std::path::Path;
 
 use knackmesh_protocol::{
-    growth::Need,
+    growth::{Need, has_levels},
     key::Did,
+    limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
     linking::Linker,
     query,
-    role::{Draft, Drafted, Pay, Role, RoleDraft},
+    role::{Draft, Drafted, Omissions, Pay, Role, RoleDraft},
     skill::{Level, Tier},
     summary::Terms,
+    text::shown,
+    titles,
     vocabulary::{Meaning, Occupation, Vocabulary},
 };
 use serde::{Deserialize, Serialize};
@@ -104,6 +107,11 @@ impl NeedLine {
         need(&self.skill, &self.or, self.level, self.tier, vocabulary)
     }
 
+    /// Whether its level matters.
+    pub(crate) fn has_level(&self) -> bool {
+        self.skill.parse().ok().is_none_or(|skill| has_levels(&skill))
+    }
+
     /// What its skills are called.
     pub fn called(&self, vocabulary: &Vocabulary) -> String {
         let label =
@@ -145,7 +153,12 @@ impl RoleFile {
     /// # Errors
     /// [`Refusal`] where the role does not name it.
     pub fn strike_out(&mut self, name: &str, vocabulary: &Vocabulary) -> Result<(), Refusal> {
-        let skill = NeedLine::named(name, Level::MIN, vocabulary)?.skill;
+        // A label as the role shows it comes first: `chef` is an occupation and a program.
+        let has_label = |line: &&NeedLine| line.label.as_deref() == Some(name);
+        let skill = match self.must.iter().chain(&self.nice).find(has_label) {
+            Some(line) => line.skill.clone(),
+            None => NeedLine::named(name, Level::MIN, vocabulary)?.skill,
+        };
         let before = self.must.len() + self.nice.len();
         for list in [&mut self.must, &mut self.nice] {
             list.retain(|line| line.skill != skill);
@@ -189,40 +202,96 @@ impl RoleFile {
     }
 }
 
+/// A role, and what its reader should know about how it was read.
+pub(crate) struct Noted {
+    pub(crate) role: RoleFile,
+    /// What was left out or assumed.
+    pub(crate) notes: Vec<String>,
+    /// Whether a job title was taken for the likeliest of several occupations.
+    pub(crate) is_guess: bool,
+}
+
 /// Reads what `named` is: a file with a role or a job's text, standard input for `-`, or an occupation.
 ///
 /// # Errors
 /// [`Refusal`] where it is none of these, or no skill is found in it.
 pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+    Ok(read_noted(named, vocabulary)?.role)
+}
+
+/// [`read_role`], with notes for the user.
+pub(crate) fn read_noted(named: &str, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
+    if is_file_name(named) { role_in(Path::new(named), vocabulary) } else { titled_role(named, vocabulary) }
+}
+
+/// Titles have dots and slashes too: `Sr. Accountant`, `Nurse (m/f/d)`.
+fn is_file_name(named: &str) -> bool {
     let file = Path::new(named);
-    if named != "-" && !file.exists() {
-        if named.contains(['/', '\\']) || file.extension().is_some_and(|end| !end.is_empty()) {
-            read(file)?;
-        }
-        return usual_role(named, vocabulary);
-    }
-    role_in(file, vocabulary)
+    let extension = file.extension().and_then(|end| end.to_str()).unwrap_or_default();
+    let has_extension =
+        (1..=5).contains(&extension.len()) && extension.bytes().all(|b| b.is_ascii_alphanumeric());
+    let is_path = || file.has_root() || file.parent().is_some_and(Path::exists) || !titles::is_title(named);
+    named == "-" || file.exists() || has_extension || (named.contains(['/', '\\']) && is_path())
 }
 
 /// The role in a file, or one that is drafted from the job's text in it.
-fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
     let text = text_of(&read(file)?, file)?;
-    if text.trim_start().starts_with('{') {
-        return parsed(&text, file, vocabulary);
+    if is_role_json(&text) {
+        return Ok(Noted { role: parsed(&text, file, vocabulary)?, notes: Vec::new(), is_guess: false });
     }
-    let draft = Draft::from_text(&text, &mut Linker::new(), vocabulary);
+    let (draft, omissions) = Draft::with_omissions(&text, &mut Linker::new(), vocabulary);
     if draft.must.is_empty() && draft.nice.is_empty() {
         return Err(nothing_in(file));
     }
-    Ok(RoleFile::drafted(draft, vocabulary))
+    Ok(Noted {
+        role: RoleFile::drafted(draft, vocabulary),
+        notes: notes_on(&omissions, vocabulary),
+        is_guess: false,
+    })
+}
+
+/// A damaged role, such as one under a comment, must be refused and not read as prose.
+fn is_role_json(text: &str) -> bool {
+    let has_key = text.split("\"must\"").skip(1).any(|rest| rest.trim_start().starts_with(':'));
+    text.trim_start().starts_with('{') || (has_key && text.contains('{'))
+}
+
+fn notes_on(omissions: &Omissions, vocabulary: &Vocabulary) -> Vec<String> {
+    let mut notes: Vec<String> =
+        omissions.unread.iter().map(|line| format!("not understood: {}", shown(line))).collect();
+    if !omissions.past_limit.is_empty() {
+        let labels: Vec<&str> = omissions.past_limit.iter().map(|skill| vocabulary.label(skill)).collect();
+        let limit = format!("{ROLE_NEEDS_MAX} needs with {NEED_SKILLS_MAX} alternatives each");
+        notes.push(format!("past the limit of {limit}: {}", labels.join("; ")));
+    }
+    if omissions.is_cut {
+        notes.push("the text is too long: its end was not read".to_owned());
+    }
+    notes
 }
 
 /// What is usually asked of people in an occupation.
 ///
 /// # Errors
-/// [`Refusal`] where no occupation, or more than one, is called so.
+/// [`Refusal`] where `name` is no job title.
 pub fn usual_role(name: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
-    Ok(RoleFile::drafted(Draft::from_occupation(occupation(name, vocabulary)?, vocabulary), vocabulary))
+    Ok(titled_role(name, vocabulary)?.role)
+}
+
+/// [`usual_role`], with notes for the user.
+pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
+    let (occupation, guess) = occupation(title, vocabulary)?;
+    let draft = Draft::from_occupation(occupation, vocabulary);
+    let (is_guess, mut notes) = (guess.is_some(), Vec::from_iter(guess));
+    let (kept, all) = (draft.must.len().saturating_sub(1), vocabulary.essential(occupation).count());
+    if kept < all {
+        notes.push(format!(
+            "{}: the {kept} most specific of its {all} essential skills are used",
+            occupation.label
+        ));
+    }
+    Ok(Noted { role: RoleFile::drafted(draft, vocabulary), notes, is_guess })
 }
 
 /// A term of a query for people who have as many as possible of the skills that a role must have, or that a text speaks of: of
@@ -247,7 +316,7 @@ pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<St
 /// # Errors
 /// [`Refusal`] where the file cannot be read, or is no role.
 pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Refusal> {
-    let query = role_in(file, vocabulary)?.role(vocabulary)?.query();
+    let query = role_in(file, vocabulary)?.role.role(vocabulary)?.query();
     query
         .map(|query| query.to_string())
         .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))
@@ -266,37 +335,42 @@ fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, 
     role.by_uri(vocabulary)
 }
 
-/// The one occupation that a name means.
-pub(super) fn occupation<'v>(name: &str, vocabulary: &'v Vocabulary) -> Result<&'v Occupation, Refusal> {
-    /// Occupations that are offered instead.
-    const OFFERED: usize = 6;
-    let wanted = name.trim().to_lowercase();
+/// The occupation that a job title most likely means; and, unless it is the only one of that name, a note that says so.
+pub(crate) fn occupation<'v>(
+    title: &str,
+    vocabulary: &'v Vocabulary,
+) -> Result<(&'v Occupation, Option<String>), Refusal> {
+    let wanted = title.trim().to_lowercase();
     let is_it = |text: &str| text.to_lowercase() == wanted;
     let all = || vocabulary.occupations().iter();
     // Some are called like a program, or like a skill.
     if let Some(occupation) = all().find(|one| is_it(&one.label)) {
-        return Ok(occupation);
+        return Ok((occupation, None));
     }
     let called: Vec<&Occupation> = all().filter(|one| one.alternatives.iter().any(is_it)).collect();
-    let (message, hint) = match (called.as_slice(), vocabulary.meaning(name)) {
-        ([occupation], _) => return Ok(*occupation),
-        ([], Some(Meaning::Occupation(occupation))) => return Ok(occupation),
-        ([], Some(Meaning::Skill(_) | Meaning::OneOf(_))) => {
-            let hint = "name an occupation, such as `electrician`, or a file with a job's text";
-            (format!("`{name}` is a skill, not an occupation"), hint)
-        }
-        ([], None) => {
-            let hint = "find its name: `knack taxonomy search WORDS`, or name a file with a job's text";
-            (format!("no file and no occupation is called `{name}`"), hint)
-        }
-        (several, meaning) => {
-            let meant = match &meaning {
-                Some(Meaning::Occupations(meant)) if several.is_empty() => meant.as_slice(),
-                _ => several,
-            };
-            let labels: Vec<&str> = meant.iter().take(OFFERED).map(|one| one.label.as_str()).collect();
-            (format!("`{name}` means several occupations: {}", labels.join(", ")), "name one of them")
-        }
+    let meaning = vocabulary.meaning(title);
+    if let ([occupation], _) | ([], Some(Meaning::Occupation(occupation))) = (called.as_slice(), &meaning) {
+        return Ok((occupation, None));
+    }
+    let is_title = !called.is_empty() || titles::is_title(title);
+    let read = if is_title { titles::read(title, None).occupations } else { Vec::new() };
+    let likely: Vec<&Occupation> = read.iter().filter_map(|(id, _)| vocabulary.occupation(id)).collect();
+    let title = shown(title);
+    if let Some((best, others)) = likely.split_first().or(called.split_first()) {
+        let others: Vec<&str> = others.iter().map(|other| other.label.as_str()).collect();
+        let others = if others.is_empty() {
+            String::new()
+        } else {
+            format!("; it may also mean: {}", others.join(", "))
+        };
+        return Ok((best, Some(format!("`{title}` was read as {}{others}", best.label))));
+    }
+    let (message, hint) = if matches!(meaning, Some(Meaning::Skill(_) | Meaning::OneOf(_))) {
+        let hint = "name an occupation, such as `electrician`, or a file with a job's text";
+        (format!("`{title}` is a skill, not an occupation"), hint)
+    } else {
+        let hint = "find its name: `knack taxonomy search WORDS`, or name a file with a job's text";
+        (format!("no file and no occupation is called `{title}`"), hint)
     };
     Err(Refusal::new(Exit::Usage, message, hint))
 }

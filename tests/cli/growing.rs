@@ -157,10 +157,12 @@ fn guessed_skills_wait_until_they_are_confirmed() {
 fn what_is_no_role_is_refused_with_advice() {
     let ada = at_home(&[
         ("empty.txt", ""),
+        ("comment.json", &format!("// a draft\n{ROLE}")),
         ("bad.json", r#"{"title": "x", "must": []}"#),
         ("odd.json", r#"{"must": 1}"#),
     ]);
-    let files = ["empty.txt", "bad.json", "odd.json", "missing.txt"].map(|name| ada.file(name));
+    let files =
+        ["empty.txt", "comment.json", "bad.json", "odd.json", "missing.txt"].map(|name| ada.file(name));
     for role in files.iter().map(String::as_str).chain(["juggler of flames", "SQL"]) {
         let outcome = ada.run(&["gap", role, "--as", "nurse"]);
         assert_eq!(outcome.code, Some(2), "{role}: {outcome:?}");
@@ -214,5 +216,52 @@ fn withdrawing_a_role_leaves_an_offer_of_its_title() {
     assert_eq!(
         ["role", "offer"].map(|kind| yard.json(&[kind, "list"]).as_array().map(Vec::len)),
         [Some(0), Some(1)]
+    );
+}
+
+#[test]
+fn a_related_skill_counts_in_every_command_with_its_reason() {
+    let role = r#"{"title": "Ship's data steward", "must": [{"skill": "SQL"}, {"skill": "first aid"}]}"#;
+    let courses = "title,gains,cost,days\nQueries,SQL,1,1\nRescue,provide first aid,50,1\n";
+    let (ada, school) = (at_home(&[("role.json", role), ("courses.csv", courses)]), Knack::new("school"));
+    let (did, badge, title) =
+        (text(&ada.json(&["init"])["did"]), ada.file("badge.json"), "Ship's data steward");
+    school.run(&["issue", "--to", &did, "--skill", "PostgreSQL", "--level", "3", "--out", &badge]).ok();
+    ada.run(&["import", &badge]).ok();
+    ada.json(&["role", "publish", &ada.file("role.json"), "--apply", "https://yard.example/a"]);
+    let gap = ada.json(&["gap", title]);
+    assert_eq!(rows(&gap, "must")[0], ("SQL", "met"));
+    assert_eq!(gap["must"][0]["because"], "you have PostgreSQL 3 (issuer): a tool for it");
+    assert_eq!(ada.json(&["matches"])[0]["gap"], gap);
+    let path = ada.json(&["path", title, "--offers", &ada.file("courses.csv")]);
+    assert_eq!((&path["percent"], &path["cost"]["amount"]), (&gap["percent"], &5000.into()));
+    assert_eq!(
+        path["steps"][0]["closes"][0],
+        "first aid (through provide first aid: the same in other words)"
+    );
+    let door = &ada.json(&["demand"])["skills"][0];
+    assert_eq!((&door["label"], &door["opens"]), (&"first aid".into(), &1.into()));
+    let application = ada.json(&["apply", title]);
+    assert_eq!(application["proves"][0], "SQL (through PostgreSQL: a tool for it)");
+    assert_eq!(application["lacks"], serde_json::json!(["first aid"]));
+}
+
+#[test]
+fn an_imported_cv_is_ready_for_its_own_job_and_a_missing_licence_is_named() {
+    let sample = |name: &str| format!("{}/protocol/tests/readiness/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+    let carer = at_home(&[]);
+    carer.run(&["import", &sample("care.cv"), "--claim-all"]).ok();
+    let own = carer.json(&["gap", &sample("care.job")]);
+    assert!(own["percent"].as_u64() >= Some(60), "{own}");
+    let shown = carer.run(&["gap", &sample("nurse.job")]).ok().stdout;
+    assert!(shown.contains("(RN) is required: without it you are at most 25 % ready"), "{shown}");
+}
+
+#[test]
+fn any_job_title_is_read_and_the_reading_is_shown() {
+    let outcome = at_home(&[]).run(&["gap", "Sr. Accountant (m/f/d)", "--as", "accountant"]).ok();
+    assert!(
+        outcome.stderr.contains("was read as accountant") && outcome.stdout.contains("100 % ready"),
+        "{outcome:?}"
     );
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::{Holding, Need};
 use crate::{
     ranking::{SCALE, signals::tier_factor},
-    skill::{SkillId, Tier},
+    skill::{Level, SkillId, Tier},
 };
 
 /// How usual a skill must be, in thousandths, to be asked about rather than taught.
@@ -85,14 +85,18 @@ pub fn gap(
         let share = SCALE * weight / total;
         let held = || holdings.iter().filter(|holding| need.any_of.contains(&holding.skill));
         // Of equals the first.
-        let best =
-            held().rev().max_by_key(|holding| (credit(share, holding, need), holding.level, holding.tier));
+        let best = held().rev().max_by_key(|holding| {
+            (credit(share, holding.level, holding.tier, need), holding.level, holding.tier)
+        });
         let usual = greatest(need, &usual);
         let (state, points) = match best {
             Some(_) if need.is_met(holdings) => (State::Met, share),
             Some(best) => {
                 let has_level = held().any(|holding| holding.level >= need.level);
-                (if has_level { State::Prove } else { State::Raise }, credit(share, best, need))
+                (
+                    if has_level { State::Prove } else { State::Raise },
+                    credit(share, best.level, best.tier, need),
+                )
             }
             None if usual >= LIKELY => (State::Ask, 0),
             None if usual >= NEAR => (State::Near, 0),
@@ -104,9 +108,9 @@ pub fn gap(
 }
 
 /// What a claim earns that may fall short: by level, then by what stands behind it, each rounded down.
-fn credit(share: u64, holding: &Holding, need: &Need) -> u64 {
+pub(super) fn credit(share: u64, level: Level, tier: Tier, need: &Need) -> u64 {
     let asked = u64::from(need.level.get());
-    let points = share * u64::from(holding.level.get()).min(asked) / asked;
+    let points = share * u64::from(level.get()).min(asked) / asked;
     let factor = |tier: Tier| tier_factor(tier);
-    points * factor(holding.tier).min(factor(need.tier)) / factor(need.tier)
+    points * factor(tier).min(factor(need.tier)) / factor(need.tier)
 }

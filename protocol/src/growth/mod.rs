@@ -5,16 +5,20 @@
 //!
 //! Specification: `spec/growth.md`.
 
+mod coverage;
 mod demand;
 mod gap;
 mod path;
+mod readiness;
 
 use serde::{Deserialize, Serialize};
 
 pub use self::{
+    coverage::{Basis, Coverage, Credit, has_levels, requirements},
     demand::{Demand, Opening, demand},
     gap::{Gap, Line, State, gap},
     path::{By, Course, Path, path},
+    readiness::Readiness,
 };
 use crate::{
     limits::NEED_SKILLS_MAX,
@@ -78,7 +82,9 @@ impl Need {
 
     /// Whether this claim is all that is needed.
     pub fn is_met_by(&self, holding: &Holding) -> bool {
-        self.any_of.contains(&holding.skill) && holding.level >= self.level && holding.tier >= self.tier
+        self.any_of.contains(&holding.skill)
+            && (holding.level >= self.level || !has_levels(&holding.skill))
+            && holding.tier >= self.tier
     }
 
     /// Whether one of these claims is.

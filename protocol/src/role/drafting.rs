@@ -1,76 +1,27 @@
 //! A role from a job's text, or from an occupation: a draft, for whoever hires to strike out and add.
 //!
-//! A text is read line by line, since a line says how well something must be known, and whether it must be at all.
+//! The text is read by [`extraction`](crate::extraction); this module turns its proposals into needs.
 
 use std::collections::BTreeSet;
 
 use crate::{
+    extraction::{Genre, Importance, Proposal, extract},
     growth::Need,
-    limits::ROLE_NEEDS_MAX,
-    linking::{self, Confidence, Linker},
+    limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
+    linking::Linker,
     skill::{Level, SkillId, Tier},
     stems::stems,
-    text::shown,
-    vocabulary::{Occupation, Skill, Vocabulary},
+    titles,
+    vocabulary::{Occupation, Skill, Vocabulary, licence},
 };
 
-/// Skills that the model may find in one line.
-const PER_LINE: usize = 2;
-/// Words of a line that may be a heading, and of a title.
-const HEADING_WORDS_MAX: usize = 8;
+/// The level of a skill for which an advert states none.
+const USUAL_LEVEL: u8 = 3;
+/// Without a job title, an occupation is guessed only from a text with this many skills.
+const GUESS_SKILLS_MIN: usize = 5;
+/// Another reading of the title is accepted too if it has this percentage of the best one's weight.
+const READING_PERCENT: u32 = 70;
 
-/// Words that ask for more than usual, and for less.
-const MUCH: [&str; 9] = [
-    "expert",
-    "extensive",
-    "excellent",
-    "very good",
-    "in-depth",
-    "profound",
-    "advanced",
-    "deep knowledge",
-    "mastery",
-];
-const LITTLE: [&str; 9] = [
-    "basic",
-    "first experience",
-    "familiarity",
-    "familiar with",
-    "some experience",
-    "awareness",
-    "exposure to",
-    "beginner",
-    "willingness to learn",
-];
-/// Under or beside these words nothing is a must.
-const WELCOME: [&str; 11] = [
-    "nice to have",
-    "nice-to-have",
-    "a plus",
-    "an advantage",
-    "advantageous",
-    "desirable",
-    "preferred",
-    "a bonus",
-    "ideally",
-    "good to have",
-    "optional",
-];
-/// What stands under these is about the employer, not about whom it looks for.
-const EMPLOYER: [&str; 12] = [
-    "we offer",
-    "what you get",
-    "benefits",
-    "about us",
-    "who we are",
-    "our company",
-    "our offer",
-    "your advantages",
-    "why join",
-    "how to apply",
-    "contact",
-    "equal opportunit",
-];
 /// Words of a title by which people are left out for what they are.
 const EXCLUDING: [&str; 14] = [
     "young",
@@ -109,12 +60,16 @@ pub struct Drafted {
     pub because: String,
 }
 
-/// Where a line stands.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Section {
-    Asked,
-    Welcome,
-    Employer,
+/// What an advert asks for and its draft does not.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Omissions {
+    /// Requirement lines in which no skill was recognised.
+    pub unread: Vec<String>,
+    /// Skills past the limits of a role.
+    pub past_limit: Vec<SkillId>,
+    /// Whether the text was too long to be read to its end.
+    pub is_cut: bool,
 }
 
 /// A word of a title that leaves people out for what they are.
@@ -126,44 +81,35 @@ pub fn excluding(title: &str) -> Option<&'static str> {
 impl Draft {
     /// Reads a job's text.
     pub fn from_text(text: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Draft {
-        let mut draft = Draft { title: title(text), ..Draft::default() };
-        let mut section = Section::Asked;
-        let mut known: BTreeSet<SkillId> = BTreeSet::new();
-        for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
-            let lower = line.to_lowercase();
-            let says = |words: &[&str]| words.iter().any(|word| lower.contains(word));
-            let is_heading =
-                line.ends_with(':') || (is_short(line) && !line.starts_with(['-', '*', '•', '·', '–']));
-            if is_heading && line.ends_with(':') | says(&EMPLOYER) | says(&WELCOME) {
-                section = match () {
-                    () if says(&EMPLOYER) => Section::Employer,
-                    () if says(&WELCOME) => Section::Welcome,
-                    () => Section::Asked,
-                };
-                continue;
-            }
-            if section == Section::Employer || shown(line) == draft.title {
-                continue;
-            }
-            let level = if says(&MUCH) {
-                4
-            } else if says(&LITTLE) {
-                2
-            } else {
-                3
-            };
-            let is_welcome = section == Section::Welcome || says(&WELCOME);
-            let list = if is_welcome { &mut draft.nice } else { &mut draft.must };
-            for skill in skills(line, linker, vocabulary) {
-                if known.insert(skill.clone()) {
-                    list.extend(drafted(skill, level, &shown(line)));
-                }
-            }
-        }
-        draft.bounded(vocabulary)
+        Draft::with_omissions(text, linker, vocabulary).0
     }
 
-    /// The skills that an occupation needs, without one all of whose words another one has, heaviest first; those that are of
+    /// Reads a job's text, and reports what the draft leaves out. The occupation comes first, then licences, requirements
+    /// and duties; the last are the first to fall past the limit.
+    pub fn with_omissions(text: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> (Draft, Omissions) {
+        let mut found = extract(text, Genre::Advert, linker, vocabulary);
+        let mut omissions = Omissions { unread: found.unread, past_limit: Vec::new(), is_cut: found.is_cut };
+        let because = match titles::is_title(&found.title) {
+            true => Some(found.title.as_str()),
+            false => (found.skills.len() >= GUESS_SKILLS_MIN).then_some("guessed from the whole text"),
+        };
+        let must = Vec::from_iter(because.and_then(|because| occupation_need(&found.occupations, because)));
+        let mut draft = Draft { title: found.title, must, nice: Vec::new() };
+        found.skills.sort_by_key(|one| (!licence::is_exact(&one.skill), one.importance == Importance::Duty));
+        for Proposal { skill, mut alternatives, level, importance, sentence, .. } in found.skills {
+            let list = if importance == Importance::Preferred { &mut draft.nice } else { &mut draft.must };
+            if list.len() == ROLE_NEEDS_MAX {
+                omissions.past_limit.extend([skill].into_iter().chain(alternatives));
+                continue;
+            }
+            omissions.past_limit.extend(alternatives.drain(alternatives.len().min(NEED_SKILLS_MAX - 1)..));
+            let level = if licence::is_exact(&skill) { 1 } else { level.map_or(USUAL_LEVEL, Level::get) };
+            list.extend(drafted(skill, alternatives, level, &sentence));
+        }
+        (draft, omissions)
+    }
+
+    /// The occupation and the skills that it needs, without one all of whose words another one has, heaviest first; those that are of
     /// use in it are welcome.
     pub fn from_occupation(occupation: &Occupation, vocabulary: &Vocabulary) -> Draft {
         let because = format!("ESCO: {}", occupation.label);
@@ -180,72 +126,30 @@ impl Draft {
             kept.sort_by(|a, b| (b.idf, &a.id).cmp(&(a.idf, &b.id)));
             kept.truncate(ROLE_NEEDS_MAX);
             kept.into_iter()
-                .filter_map(|skill| drafted(skill.id.clone(), level, &because))
+                .filter_map(|skill| drafted(skill.id.clone(), Vec::new(), level, &because))
                 .collect::<Vec<_>>()
         };
+        let itself = drafted(occupation.id.clone(), Vec::new(), 1, &because);
+        let essential = heaviest(vocabulary.essential(occupation).collect(), USUAL_LEVEL);
         Draft {
             title: occupation.label.clone(),
-            must: heaviest(vocabulary.essential(occupation).collect(), 3),
+            must: itself.into_iter().chain(essential).take(ROLE_NEEDS_MAX).collect(),
             nice: heaviest(vocabulary.optional(occupation).collect(), 2),
         }
     }
-
-    /// As many needs as a role may have: where there are more, the rarest skills, in the order in which they stand.
-    fn bounded(mut self, vocabulary: &Vocabulary) -> Draft {
-        for list in [&mut self.must, &mut self.nice] {
-            let mut rarest: Vec<(u32, usize)> =
-                list.iter().enumerate().map(|(at, one)| (vocabulary.idf(one.need.skill()), at)).collect();
-            rarest.sort_by_key(|(weight, at)| (std::cmp::Reverse(*weight), *at));
-            let kept: BTreeSet<usize> = rarest.into_iter().take(ROLE_NEEDS_MAX).map(|(_, at)| at).collect();
-            let mut at = 0;
-            list.retain(|_| {
-                at += 1;
-                kept.contains(&(at - 1))
-            });
-        }
-        self
-    }
 }
 
-fn drafted(skill: SkillId, level: u8, because: &str) -> Option<Drafted> {
-    let need = Need::new(skill, Vec::new(), Level::try_from(level).ok()?, Tier::Claimed).ok()?;
+/// One need for all likely readings of the title, which come best first.
+fn occupation_need(readings: &[Proposal], because: &str) -> Option<Drafted> {
+    let (best, others) = readings.split_first()?;
+    let likely = others.iter().filter(|other| 100 * other.weight >= READING_PERCENT * best.weight);
+    let others = likely.take(NEED_SKILLS_MAX - 1).map(|other| other.skill.clone()).collect();
+    drafted(best.skill.clone(), others, 1, because)
+}
+
+fn drafted(skill: SkillId, others: Vec<SkillId>, level: u8, because: &str) -> Option<Drafted> {
+    let need = Need::new(skill, others, Level::try_from(level).ok()?, Tier::Claimed).ok()?;
     Some(Drafted { need, because: because.to_owned() })
-}
-
-/// What a line asks for: what it names in so many words, then what the model is sure of; only where that is nothing, what is worth
-/// a look. A skill that says the same in more or fewer words than one before it is left out.
-fn skills(line: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Vec<SkillId> {
-    let linked = linking::read(linker, line, PER_LINE, PER_LINE);
-    let of = |confidence| linked.iter().filter(move |linked| linked.confidence == confidence);
-    let named = linking::named(line, vocabulary).into_iter().map(|suggestion| suggestion.skill);
-    let mut likely: Vec<SkillId> =
-        named.chain(of(Confidence::High).map(|linked| linked.skill.clone())).collect();
-    if likely.is_empty() {
-        likely.extend(of(Confidence::Medium).map(|linked| linked.skill.clone()));
-    }
-    let mut found: Vec<(SkillId, BTreeSet<String>)> = Vec::new();
-    for skill in likely {
-        let words: BTreeSet<String> = stems(vocabulary.label(&skill)).into_iter().collect();
-        let says_it =
-            |(_, known): &(SkillId, BTreeSet<String>)| words.is_subset(known) || known.is_subset(&words);
-        if !found.iter().any(says_it) {
-            found.push((skill, words));
-        }
-    }
-    found.into_iter().map(|(skill, _)| skill).collect()
-}
-
-/// The first line, if it is as short as a title.
-fn title(text: &str) -> String {
-    let first = text.lines().map(str::trim).find(|line| line.chars().any(char::is_alphanumeric));
-    first
-        .filter(|line| is_short(line))
-        .map(|line| shown(line.trim_matches([':', '#', '*', ' '])))
-        .unwrap_or_default()
-}
-
-fn is_short(line: &str) -> bool {
-    line.split_whitespace().nth(HEADING_WORDS_MAX).is_none() && !line.ends_with(['.', ';', '!'])
 }
 
 #[cfg(test)]

@@ -2,7 +2,9 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod jobs;
 mod relations;
+mod rules;
 
 use knackmesh_protocol::{
     skill::SkillId,

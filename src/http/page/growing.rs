@@ -3,7 +3,7 @@
 use std::io::Write;
 
 use knackmesh_protocol::{
-    growth::{By, Holding, State},
+    growth::{By, Holding, State, has_levels},
     role::{Cost, Role},
     skill::Level,
     text::shown,
@@ -11,6 +11,7 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
+    jobs::ready,
     parts::{level, tag},
     sent::{Sent, Upload},
     site::{Outcome, Screen, Site},
@@ -18,7 +19,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},
-    growth::{DemandReport, GapReport, GapRow, OfferFile, PathReport, RoleFile, read_role, usual_role},
+    growth::{DemandReport, GapReport, GapRow, Noted, OfferFile, PathReport, read_noted, titled_role},
     http::keeper::mismatch,
 };
 
@@ -35,6 +36,7 @@ struct Found {
     /// Where there are courses.
     path: Option<PathReport>,
     left_out: Vec<String>,
+    notes: Vec<String>,
 }
 
 pub(super) fn show(language: Language, found: &Markup) -> Outcome {
@@ -82,7 +84,8 @@ pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome
     let holdings = holdings(site).await?;
     let found = site.work(move |site| reckon(site, &sent, &holdings)).await??;
     let body = html! {
-        @for gap in &found.gaps { (lacking(language, &shown(&gap.title), gap)) }
+        @for gap in &found.gaps { (lacking(language, &shown(&gap.title), gap, &ready(language, gap))) }
+        (notes(language, &found.notes))
         @if let Some(demand) = &found.demand { (asked_for(language, demand)) }
         @if let Some(path) = &found.path { (way(language, path, &Markup::default())) }
         (left_out(language, &found.left_out))
@@ -100,9 +103,18 @@ pub(super) async fn holdings(site: &Site) -> Result<Vec<Holding>> {
 
 /// What of a file does not count, and why.
 pub(super) fn left_out(language: Language, lines: &[String]) -> Markup {
+    listed(&language.say("grow-left-out"), lines)
+}
+
+/// What was left out or assumed in reading a job.
+pub(super) fn notes(language: Language, lines: &[String]) -> Markup {
+    listed(&language.say("grow-notes"), lines)
+}
+
+fn listed(heading: &str, lines: &[String]) -> Markup {
     html! {
         @if !lines.is_empty() {
-            details open { summary { (language.say("grow-left-out")) } ul lang="en" { @for line in lines { li { (line) } } } }
+            details open { summary { (heading) } ul lang="en" { @for line in lines { li { (line) } } } }
         }
     }
 }
@@ -123,12 +135,12 @@ fn named(refusal: Refusal, file: &tempfile::NamedTempFile, name: &str) -> Refusa
 }
 
 /// The roles of a form, one at least, each after the name of its organisation: an occupation, a text, files.
-pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, RoleFile)>> {
+pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
     let vocabulary = site.vocabulary();
     let mut roles = Vec::new();
     let occupation = sent.get("role");
     if !occupation.is_empty() {
-        roles.push((occupation.to_owned(), usual_role(occupation, vocabulary)?));
+        roles.push((occupation.to_owned(), titled_role(occupation, vocabulary)?));
     }
     let typed = Some(sent.get("text")).filter(|text| !text.is_empty());
     let typed = typed.map(|text| Upload {
@@ -138,9 +150,9 @@ pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, RoleFile)>>
     });
     for job in typed.iter().chain(sent.files.iter().filter(|file| file.field == "jobs")) {
         let text = file(&job.bytes, &job.name)?;
-        let read = read_role(&text.path().display().to_string(), vocabulary);
-        let role = read.map_err(|refusal| named(refusal, &text, &job.name))?;
-        roles.push((role.by.clone().unwrap_or_else(|| job.name.clone()), role));
+        let read = read_noted(&text.path().display().to_string(), vocabulary);
+        let noted = read.map_err(|refusal| named(refusal, &text, &job.name))?;
+        roles.push((noted.role.by.clone().unwrap_or_else(|| job.name.clone()), noted));
     }
     if roles.is_empty() {
         let hint = "name an occupation, or choose a file with a job's text";
@@ -165,7 +177,9 @@ pub(super) fn courses(site: &Site, sent: &Sent) -> Result<(OfferFile, Vec<String
 
 fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
     let vocabulary = site.vocabulary();
-    let roles = roles(site, sent)?.into_iter().map(|(by, file)| Ok((by, file.role(vocabulary)?)));
+    let read = roles(site, sent)?;
+    let notes = read.iter().flat_map(|(_, noted)| noted.notes.clone()).collect();
+    let roles = read.into_iter().map(|(by, noted)| Ok((by, noted.role.role(vocabulary)?)));
     let roles: Vec<(String, Role)> = roles.collect::<Result<_>>()?;
     let (_, first) = roles.first().ok_or_else(mismatch)?;
     let (courses, mut left_out) = courses(site, sent)?;
@@ -186,21 +200,22 @@ fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
     });
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
     let gaps = roles.iter().map(|(_, role)| GapReport::new(role, holdings, vocabulary)).collect();
-    Ok(Found { gaps, demand, path, left_out })
+    Ok(Found { gaps, demand, path, left_out, notes })
 }
 
-pub(super) fn lacking(language: Language, heading: &str, gap: &GapReport) -> Markup {
+pub(super) fn lacking(language: Language, heading: &str, gap: &GapReport, badge: &Markup) -> Markup {
     let (have, lack): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.state == State::Met);
     let mut lack = lack;
-    lack.sort_by_key(|row| (row.state, std::cmp::Reverse(row.share)));
+    lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
     let all = gap.must.len();
     html! {
         section.panel {
-            h2 { (heading) }
+            div.row-head { h2 { (heading) } (badge) }
             p { b { (language.with("grow-have", [("have", have.len().into()), ("all", all.into())])) } }
             progress max=(all.max(1)) value=(have.len()) aria-label=(language.say("grow")) {}
             @if !have.is_empty() {
-                ul.skills { @for row in &have { li { (row.label) " " small { "(" (level(language, row.level)) ")" } } } }
+                ul.skills { @for row in &have { li { (levelled(language, row)) } } }
+                @for row in have.iter().filter(|row| row.is_indirect()) { p.soft lang="en" { (row.label) ": " (row.because) } }
             }
             @if !lack.is_empty() {
                 h3 { (language.say("grow-lack")) }
@@ -216,8 +231,14 @@ pub(super) fn lacking(language: Language, heading: &str, gap: &GapReport) -> Mar
     }
 }
 
+/// A need's label, with its level where that matters.
+pub(super) fn levelled(language: Language, row: &GapRow) -> Markup {
+    html! { (row.label) @if has_levels(&row.skill) { " " small { "(" (level(language, row.level)) ")" } } }
+}
+
 fn need(language: Language, row: &GapRow) -> Markup {
     let (kind, name) = match row.state {
+        _ if row.is_missing_licence() => ("care", "grow-licence"),
         State::Met => ("good", "grow-met"),
         State::Prove => ("care", "grow-prove"),
         State::Raise => ("care", "grow-raise"),
@@ -228,11 +249,12 @@ fn need(language: Language, row: &GapRow) -> Markup {
     html! {
         div.row-head {
             h4 {
-                (row.label) " " small.soft { "(" (level(language, row.level)) ")" }
+                (row.label) @if has_levels(&row.skill) { " " small.soft { "(" (level(language, row.level)) ")" } }
                 @if !row.or.is_empty() { " " small.soft { (language.with("grow-or", [("others", row.or.join(", ").into())])) } }
             }
             (tag(kind, &language.say(name)))
         }
+        @if row.is_indirect() || row.is_missing_licence() { p.soft lang="en" { (row.because) } }
         @if row.state == State::Ask {
             form method="post" action="/badges/claim" {
                 input type="hidden" name="skill" value=(row.skill);

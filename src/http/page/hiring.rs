@@ -24,8 +24,8 @@ use crate::{
 
 /// The first draft: of a file rather than of a text, and of a text rather than of an occupation.
 pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (_, role) = site.work(move |site| growing::roles(site, &sent)).await??.pop().ok_or_else(damaged)?;
-    show(site, language, &role, &Sent::default(), None)
+    let (_, noted) = site.work(move |site| growing::roles(site, &sent)).await??.pop().ok_or_else(damaged)?;
+    show(site, language, &noted.role, &noted.notes, &Sent::default(), None)
 }
 
 /// Takes what was changed, and announces if that was said.
@@ -40,7 +40,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     }
     match done {
         Ok(()) if is_final => Ok(Answer::Go(PLACE.to_owned())),
-        done => show(site, language, &role, &sent, done.err()),
+        done => show(site, language, &role, &[], &sent, done.err()),
     }
 }
 
@@ -80,11 +80,19 @@ fn edit(role: &mut RoleFile, sent: &Sent, vocabulary: &Vocabulary) -> Result<(),
     Ok(())
 }
 
-fn show(site: &Site, language: Language, role: &RoleFile, sent: &Sent, fault: Option<Refusal>) -> Outcome {
+fn show(
+    site: &Site,
+    language: Language,
+    role: &RoleFile,
+    notes: &[String],
+    sent: &Sent,
+    fault: Option<Refusal>,
+) -> Outcome {
     let title = language.say("announce-new-job");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-draft")) } }
         @if let Some(refusal) = &fault { (frame::fault(language, refusal)) }
+        (growing::notes(language, notes))
         form.shown method="post" action="/announce/job" {
             h2 { (language.say("announce-shown")) }
             div.flow {
@@ -124,7 +132,7 @@ fn need(language: Language, at: usize, line: &NeedLine, is_must: bool, vocabular
     let name = shown(&line.called(vocabulary));
     html! {
         li {
-            span { (name) }
+            span { (name) @if let Some(sentence) = &line.because { br; small.soft { (shown(sentence)) } } }
             span {
                 select name={ "need-" (at) } aria-label={ (language.say("hire-need")) ": " (name) } {
                     option value="must" { (language.say("hire-must")) }
@@ -133,7 +141,9 @@ fn need(language: Language, at: usize, line: &NeedLine, is_must: bool, vocabular
                 }
             }
             span {
-                select name={ "level-" (at) } aria-label={ (language.say("word-level")) " " (name) } { (parts::levels(language, line.level.get())) }
+                @if line.has_level() {
+                    select name={ "level-" (at) } aria-label={ (language.say("word-level")) " " (name) } { (parts::levels(language, line.level.get())) }
+                }
             }
             label.pick {
                 input type="checkbox" name={ "proof-" (at) } checked[line.tier > Tier::Claimed];

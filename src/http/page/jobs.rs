@@ -151,7 +151,7 @@ impl Market {
                         @if !rows.is_empty() {
                             div.word[name == "grow-lack"] {
                                 dt { (language.say(name)) }
-                                @for row in rows { dd { (row.label) " " small { "(" (parts::level(language, row.level)) ")" } } }
+                                @for row in rows { dd { (growing::levelled(language, row)) } }
                             }
                         }
                     }
@@ -174,7 +174,7 @@ impl Market {
         let gap = job.fit(&self.holdings, self.site.vocabulary()).gap;
         html! {
             div.row-head { div.head { h1 { (shown(&gap.title)) } (self.facts(job)) } (ready(language, &gap)) }
-            (growing::lacking(language, &language.say("job-asks"), &gap))
+            (growing::lacking(language, &language.say("job-asks"), &gap, &Markup::default()))
             @if gap.must.iter().any(|row| row.state != State::Met) { div #way { (self.way(job.role, asked)) } }
         }
     }
@@ -244,7 +244,7 @@ fn choices(
     }
 }
 
-fn ready(language: Language, gap: &GapReport) -> Markup {
+pub(super) fn ready(language: Language, gap: &GapReport) -> Markup {
     let kind = if gap.percent == 100 { "good" } else { "none" };
     parts::tag(kind, &language.with("jobs-ready", [("percent", gap.percent.into())]))
 }

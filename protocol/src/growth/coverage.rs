@@ -1,0 +1,189 @@
+//! Everything that a person's claims count for: themselves, related skills, and what an occupation or licence suggests.
+//!
+//! Gaps, paths, demand and applications all ask this module, so they agree on which needs are met.
+
+use std::collections::BTreeMap;
+
+use super::{Course, Gain, Holding, Need, gap::credit};
+use crate::{
+    skill::{Level, SkillId, Tier},
+    vocabulary::{Kind, Vocabulary, licence},
+};
+
+/// The factor of an exact match.
+pub(super) const FULL: u32 = 1000;
+/// The factor of a skill that is typical of a stated occupation or licence.
+const TYPICAL: u32 = 400;
+
+/// How a claim bears on a skill.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Basis {
+    /// It is that skill.
+    Exact,
+    /// It can stand in for the skill, and so meet a need.
+    Substitute,
+    /// It is related, and earns partial credit.
+    Related,
+    /// It is an occupation or licence whose holders typically have the skill; partial credit.
+    Typical,
+}
+
+/// A claim that counts for a skill.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Credit<'a> {
+    /// The claim.
+    pub held: &'a Holding,
+    /// How it counts.
+    pub basis: Basis,
+    /// Its worth in thousandths of an exact match.
+    pub factor: u32,
+    /// Why, in words; empty for an exact match.
+    pub reason: &'static str,
+}
+
+impl Credit<'_> {
+    /// Whether it meets a need, given the level and tier.
+    pub fn can_meet(&self) -> bool {
+        matches!(self.basis, Basis::Exact | Basis::Substitute)
+    }
+
+    /// Whether it meets the need for which it was found.
+    pub fn meets(&self, need: &Need) -> bool {
+        self.can_meet() && self.level() >= need.level && self.held.tier >= need.tier
+    }
+
+    pub(super) fn level(&self) -> Level {
+        if has_levels(&self.held.skill) { self.held.level } else { Level::MAX }
+    }
+
+    pub(super) fn points(&self, share: u64, need: &Need) -> u64 {
+        credit(share, self.level(), self.held.tier, need) * u64::from(self.factor) / u64::from(FULL)
+    }
+}
+
+/// A person's claims, indexed by what they count for. Build it once for any number of roles.
+#[derive(Clone, Debug)]
+pub struct Coverage<'a> {
+    pub(super) vocabulary: &'a Vocabulary,
+    credits: BTreeMap<&'a SkillId, Vec<Credit<'a>>>,
+}
+
+impl<'a> Coverage<'a> {
+    /// Indexes `holdings`.
+    pub fn new(holdings: &'a [Holding], vocabulary: &'a Vocabulary) -> Self {
+        let mut credits: BTreeMap<&SkillId, Vec<Credit<'_>>> = BTreeMap::new();
+        for held in holdings {
+            let mut add = |skill, basis, factor, reason| {
+                credits.entry(skill).or_default().push(Credit { held, basis, factor, reason });
+            };
+            add(&held.skill, Basis::Exact, FULL, "");
+            for (skill, relation) in vocabulary.covered_by(&held.skill) {
+                let basis = if relation.is_substitute() { Basis::Substitute } else { Basis::Related };
+                add(skill, basis, relation.factor, relation.reason);
+            }
+            if let Some(occupation) = vocabulary.occupation(&held.skill) {
+                for skill in
+                    vocabulary.essential(occupation).filter(|skill| is_presumable(&skill.id, vocabulary))
+                {
+                    add(&skill.id, Basis::Typical, TYPICAL, "typical of that occupation");
+                }
+            }
+            if let Some(licence) = licence::get(&held.skill) {
+                for skill in licence.skills.iter().chain(&licence.occupations) {
+                    add(skill, Basis::Typical, TYPICAL, "typical of its holders");
+                }
+                for included in vocabulary.get(&held.skill).into_iter().flat_map(|entry| &entry.broader) {
+                    add(included, Basis::Substitute, FULL, "includes it");
+                }
+            }
+        }
+        Coverage { vocabulary, credits }
+    }
+
+    /// The claims that count for any of `skills`.
+    pub fn credits(&self, skills: &[SkillId]) -> impl DoubleEndedIterator<Item = Credit<'a>> {
+        skills.iter().filter_map(|skill| self.credits.get(skill)).flatten().copied()
+    }
+
+    /// The claim that meets a need most exactly.
+    pub fn meeting(&self, need: &Need) -> Option<Credit<'a>> {
+        self.credits(&need.any_of).filter(|credit| credit.meets(need)).max_by_key(|credit| credit.factor)
+    }
+
+    /// The claims and all that they stand in for, as input to [`path`](super::path()) and [`demand`](super::demand()).
+    pub fn holdings(&self) -> Vec<Holding> {
+        let all = self
+            .credits
+            .iter()
+            .flat_map(|(skill, credits)| credits.iter().map(move |credit| (*skill, credit)));
+        all.filter(|(_, credit)| credit.can_meet())
+            .map(|(skill, credit)| Holding {
+                skill: skill.clone(),
+                level: credit.level(),
+                tier: credit.held.tier,
+            })
+            .collect()
+    }
+}
+
+impl Gain {
+    /// What somebody holds after the course.
+    pub fn holding(&self) -> Holding {
+        Holding { skill: self.skill.clone(), level: self.level, tier: Tier::Issuer }
+    }
+}
+
+impl Course {
+    /// The same course, also gaining everything that its gains stand in for.
+    pub fn with_substitutes(self, vocabulary: &Vocabulary) -> Course {
+        let gained: Vec<Holding> = self.gains.iter().map(Gain::holding).collect();
+        let covered = Coverage::new(&gained, vocabulary).holdings().into_iter();
+        Course { gains: covered.map(|held| Gain { skill: held.skill, level: held.level }).collect(), ..self }
+    }
+}
+
+impl Need {
+    /// Whether it asks for experience in an occupation.
+    pub fn is_occupation(&self) -> bool {
+        self.any_of.iter().all(SkillId::is_occupation)
+    }
+
+    /// Whether only a licence or a named credential meets it.
+    pub fn is_licence(&self) -> bool {
+        self.any_of.iter().all(licence::is_exact)
+    }
+
+    pub(super) fn is_skill(&self) -> bool {
+        self.any_of.iter().any(has_levels)
+    }
+
+    /// Whether it is an occupation that is also met by meeting all skills among `needs`.
+    pub(super) fn follows_from(&self, needs: &[Need]) -> bool {
+        self.is_occupation() && self.tier == Tier::Claimed && needs.iter().any(Need::is_skill)
+    }
+}
+
+/// What it takes to meet all of `needs`: an occupation follows from the skills, and a licence counts at any level.
+pub fn requirements(needs: &[Need]) -> Vec<Need> {
+    let levelled =
+        |need: &Need| Need { level: if need.is_skill() { need.level } else { Level::MIN }, ..need.clone() };
+    needs.iter().filter(|need| !need.follows_from(needs)).map(levelled).collect()
+}
+
+/// Whether the level of a claim matters. Licences and occupations are held or not.
+pub fn has_levels(skill: &SkillId) -> bool {
+    !skill.is_occupation() && !licence::is_exact(skill)
+}
+
+/// Whether an occupation may suggest the skill. It never suggests a licence, a language or a named product.
+pub(super) fn is_presumable(skill: &SkillId, vocabulary: &Vocabulary) -> bool {
+    has_levels(skill)
+        && vocabulary.get(skill).is_some_and(|skill| {
+            // ESCO files products and programming languages under knowledge, and capitalises only proper names.
+            let is_name =
+                skill.label.chars().take(2).any(char::is_uppercase) && !skill.label.starts_with("ICT ");
+            !is_name && !matches!(skill.kind, Kind::Technology | Kind::Language)
+        })
+}
