@@ -249,7 +249,7 @@ class Rules:
             # ISCO's major groups are skill levels: an assistant is not close to the professional.
             if support >= 0.88 and digits >= 2 and not is_other_subject:
                 yield held, asked, Reason.CLOSE
-            elif support >= 0.76:
+            elif support >= 0.7:
                 yield held, asked, Reason.SIMILAR
 
     def labelled(self) -> Iterator[Pair]:

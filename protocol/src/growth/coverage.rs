@@ -15,6 +15,11 @@ pub(super) const FULL: u32 = 1000;
 /// The factor of a skill that is typical of a stated occupation or licence.
 const TYPICAL: u32 = 400;
 
+/// The factor of a neighbouring occupation, before the job's skills corroborate it.
+const NEIGHBOURING: u32 = 250;
+/// The factor of an occupation that is not stated, but shown by a licence to practise it or by corroborating skills.
+pub(super) const SHOWN: u32 = 800;
+
 /// How a claim bears on a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -74,14 +79,23 @@ impl<'a> Coverage<'a> {
     /// Indexes `holdings`.
     pub fn new(holdings: &'a [Holding], vocabulary: &'a Vocabulary) -> Self {
         let mut credits: BTreeMap<&SkillId, Vec<Credit<'_>>> = BTreeMap::new();
+        let main_level =
+            holdings.iter().filter(|held| held.skill.is_occupation()).map(|held| held.level).max();
         for held in holdings {
+            // A lesser occupation is often a second reading of a title: its neighbours are two guesses away.
+            let is_lesser = held.skill.is_occupation() && Some(held.level) < main_level;
             let mut add = |skill, basis, factor, reason| {
                 credits.entry(skill).or_default().push(Credit { held, basis, factor, reason });
             };
             add(&held.skill, Basis::Exact, FULL, "");
             for (skill, relation) in vocabulary.covered_by(&held.skill) {
-                let basis = if relation.is_substitute() { Basis::Substitute } else { Basis::Related };
-                add(skill, basis, relation.factor, relation.reason);
+                if relation.is_substitute() && !is_lesser {
+                    add(skill, Basis::Substitute, relation.factor, relation.reason);
+                } else if skill.is_occupation() {
+                    add(skill, Basis::Related, NEIGHBOURING, "a neighbouring occupation");
+                } else {
+                    add(skill, Basis::Related, relation.factor, relation.reason);
+                }
             }
             if let Some(occupation) = vocabulary.occupation(&held.skill) {
                 for skill in
@@ -93,6 +107,9 @@ impl<'a> Coverage<'a> {
             if let Some(licence) = licence::get(&held.skill) {
                 for skill in licence.skills.iter().chain(&licence.occupations) {
                     add(skill, Basis::Typical, TYPICAL, "typical of its holders");
+                }
+                for occupation in licence.occupations.iter().filter(|_| licence.is_statutory) {
+                    add(occupation, Basis::Substitute, SHOWN, "a licence for that work");
                 }
                 for included in vocabulary.get(&held.skill).into_iter().flat_map(|entry| &entry.broader) {
                     add(included, Basis::Substitute, FULL, "includes it");

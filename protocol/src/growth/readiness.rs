@@ -2,7 +2,11 @@
 //!
 //! Specification: `spec/growth.md`, "Readiness".
 
-use super::{Basis, Coverage, Credit, Gap, Line, Need, State, coverage::is_presumable, gap};
+use super::{
+    Basis, Coverage, Credit, Gap, Line, Need, State,
+    coverage::{FULL, SHOWN, is_presumable},
+    gap,
+};
 use crate::{ranking::SCALE, skill::SkillId, vocabulary::licence};
 
 /// The factor of a job's skills for somebody who already works in its occupation.
@@ -94,15 +98,19 @@ impl<'a> Coverage<'a> {
 
 impl Readiness<'_> {
     /// Somebody with all of a job's skills is ready whatever their title. The square keeps a few generic skills from counting
-    /// as experience.
+    /// as experience; beside a neighbouring occupation they count in full.
     fn credit_occupations_by_skills(&mut self, needs: &[Need]) {
-        let skills = || self.gap.0.iter().filter(|line| line.need.is_skill());
-        let earned: u64 = skills().map(|line| line.points).sum();
-        let of = skills().map(|line| line.share).sum::<u64>().max(1);
-        let are_met = skills().all(|line| line.state == State::Met);
+        let others = || self.gap.0.iter().filter(|line| !line.need.is_occupation());
+        let earned: u64 = others().map(|line| line.points).sum();
+        let of = others().map(|line| line.share).sum::<u64>().max(1);
+        let are_met = others().all(|line| line.state == State::Met);
         for (line, credit) in self.gap.0.iter_mut().zip(&mut self.credits) {
             if !line.need.follows_from(needs) {
                 continue;
+            }
+            if credit.is_some_and(|credit| !credit.can_meet()) {
+                let most = line.share * u64::from(SHOWN) / u64::from(FULL);
+                line.points = most.min(line.points + line.share * earned / of);
             }
             let points = line.share * earned / of * earned / of;
             if points > line.points {
