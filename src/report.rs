@@ -25,6 +25,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::skills::ExtractionReport;
 pub use self::{
     issued::{IssuedRow, NotAStanding, Standing, StatusRow},
     logged::{LogFound, LogRow},

@@ -24,10 +24,11 @@ use super::{
     log::beside,
     mismatch,
     screen::{BAD, GOOD, WEAK, print_checks, short},
+    skills::language_note,
     source,
 };
 use crate::{
-    control::{Exit, ImportOrder, ImportedRow, LogOrder, Refusal, Reply, Request},
+    control::{Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Refusal, Reply, Request},
     fetch::Fetcher,
     files::{
         Found,
@@ -45,7 +46,7 @@ use crate::{
 ///
 /// What is authentic and about your DID is kept, each credential of a bundle by itself; nothing is published by importing.
 /// Nobody is asked, unless you say --fetch. A badge that is bound to an e-mail address, which you name by --email, or to
-/// nobody, is kept with its label and backs no claim. Of a curriculum vitae only names of skills are taken, and only once you confirm them.
+/// nobody, is kept with its label and backs no claim. Of a curriculum vitae only occupations, licences and skills are taken, and only once you confirm them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -70,6 +71,10 @@ pub struct Args {
     /// Take the skills that a curriculum vitae claims into your profile, as your own word
     #[arg(long)]
     claim_all: bool,
+
+    /// Show every skill found in a CV, not only the best 12
+    #[arg(long)]
+    all: bool,
 }
 
 fn address(text: &str) -> Result<String, String> {
@@ -141,7 +146,7 @@ impl Args {
             Row::Imported(_) | Row::Claims(_) => None,
         });
         let worst = worst.max();
-        screen.show(&rows, || rows.iter().for_each(|row| print(row, screen)));
+        screen.show(&rows, || rows.iter().for_each(|row| print(row, self.all, screen)));
         Ok(worst.map_or(ExitCode::SUCCESS, ExitCode::from))
     }
 
@@ -229,17 +234,22 @@ impl Args {
         session: &mut Session,
     ) -> Result<Claims, Refusal> {
         let vocabulary = taxonomies::vocabulary(&session.home);
-        let curriculum = cv::read_as(format, text, &vocabulary).map_err(|e| {
+        let review = cv::review(format, text, &vocabulary).map_err(|e| {
             Refusal::new(Exit::NotVerified, format!("{file}: {e}"), "export the curriculum again")
         })?;
-        if format == CvFormat::Text && curriculum.skills.is_empty() {
-            let message = format!("{file}: it is a text that names no skill, and no credential");
+        if format == CvFormat::Text && review.curriculum.skills.is_empty() {
+            let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();
+            let message = format!("{file}: it is a text that names no skill, and no credential{note}");
             let hint = "claim skills with `knack profile --claim NAME=LEVEL`; a credential is JSON, a token, or in an image";
             return Err(Refusal::new(Exit::NotVerified, message, hint));
         }
-        let mut claims = Claims::new(file, curriculum, &vocabulary);
+        let mut claims = Claims::new(file, review, &vocabulary);
         if self.claim_all {
-            match session.ask(&Request::Profile(claims.order())).await? {
+            let Reply::Profile(profile) = session.ask(&Request::Profile(ProfileOrder::default())).await?
+            else {
+                return Err(mismatch());
+            };
+            match session.ask(&Request::Profile(claims.order(&profile))).await? {
                 Reply::Profile(_) => claims.claimed = true,
                 _ => return Err(mismatch()),
             }
@@ -268,10 +278,10 @@ async fn keep_proof(
     Ok(())
 }
 
-fn print(row: &Row, screen: &Screen) {
+fn print(row: &Row, all: bool, screen: &Screen) {
     match row {
         Row::Imported(imported) => print_imported(imported),
-        Row::Claims(claims) => claims.print(),
+        Row::Claims(claims) => claims.print(all),
         Row::Refused { file, reason } => {
             data!("{BAD}refused{BAD:#}  {}", shown(file));
             screen.advise(reason);

@@ -7,7 +7,12 @@ use std::{
     process::ExitCode,
 };
 
-use knackmesh_protocol::{linking::Linker, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    extraction::{Genre, SHOWN},
+    limits::DOCUMENT_BYTES_MAX,
+    linking::Linker,
+    vocabulary::Vocabulary,
+};
 
 use super::{
     Outcome, Screen,
@@ -15,22 +20,26 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
+    files::{
+        document::{self, Document, DocumentError, Format},
+        encoding,
+    },
     home::Home,
-    report::LinkedReport,
+    report::{ExtractionReport, LinkedReport},
     taxonomies,
 };
 
-/// The longest document, and with --lines the longest line, in bytes.
+/// The longest line with --lines, in bytes.
 const TEXT_BYTES_MAX: u64 = 4 * 1024 * 1024;
-/// Skills of a document that are shown where no other number is asked for.
+/// Skills of a document that --json prints where no other number is asked for.
 const DOCUMENT_TOP: usize = 50;
 /// The same of a line.
 const LINE_TOP: usize = 10;
 
 /// Read a text for the skills that it speaks of
 ///
-/// A CV, a job advertisement, a line from either: nothing leaves this machine. What is printed are suggestions. `high` is right
-/// about seven times in ten, `medium` is worth a look, `low` is shown with --all. The text should be English.
+/// Proposes the occupations, licences and skills of a CV, a job advert or a course description, each with its sentence.
+/// Nothing leaves this machine. Outside English only job titles, licences, languages and technologies are found.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -38,7 +47,7 @@ Examples:
   echo 'You will weld steel parts' | knack skills -
   knack skills --lines --json advertisements.txt > skills.jsonl")]
 pub struct Args {
-    /// The text; - reads standard input
+    /// The document; - reads standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
 
@@ -46,23 +55,46 @@ pub struct Args {
     #[arg(long, value_name = "N")]
     top: Option<usize>,
 
-    /// Read each line by itself; with --json one object a line, as soon as it is read
+    /// List the nearest skills of each line, unchecked; with --json one object a line, as soon as it is read
     #[arg(long)]
     lines: bool,
 
-    /// Show what is uncertain, too
+    /// Show all proposals, not only the best 12; with --lines, uncertain skills too
     #[arg(long)]
     all: bool,
+
+    /// The kind of document; by default it is detected
+    #[arg(long, value_enum, conflicts_with = "lines")]
+    kind: Option<Kind>,
+}
+
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum Kind {
+    Cv,
+    Advert,
+    Course,
 }
 
 impl Args {
     pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         if self.lines {
-            return self.read_lines(open(&self.file)?, &vocabulary, screen);
+            return self.read_lines(open_lines(&self.file)?, &vocabulary, screen);
         }
-        let report = read_document(&self.file, self.top.unwrap_or(DOCUMENT_TOP), &vocabulary)?;
-        screen.show(&report, || self.print(&report, screen));
+        let text = document_in(&bytes_of(open(&self.file)?, &self.file)?, &self.file)?.text;
+        let genre = match self.kind {
+            Some(Kind::Cv) => Genre::Cv,
+            Some(Kind::Advert) => Genre::Advert,
+            Some(Kind::Course) => Genre::Course,
+            None => Genre::of(&text),
+        };
+        let top = self.top.unwrap_or(match (self.all, screen.json) {
+            (true, _) => usize::MAX,
+            (false, true) => DOCUMENT_TOP,
+            (false, false) => SHOWN,
+        });
+        let report = ExtractionReport::new(&text, genre, top, &vocabulary);
+        screen.show(&report, || print_document(&report, screen));
         Ok(ExitCode::SUCCESS)
     }
 
@@ -114,20 +146,72 @@ impl Args {
     }
 }
 
-/// The skills that a whole file speaks of; `-` is standard input.
-pub(super) fn read_document(
-    file: &Path,
-    top: usize,
-    vocabulary: &Vocabulary,
-) -> Result<LinkedReport, Refusal> {
-    let mut bytes = Vec::new();
-    let text = open(file)?;
-    text.take(TEXT_BYTES_MAX + 1).read_to_end(&mut bytes).map_err(|e| unreadable(file, &e))?;
-    if bytes.len() as u64 > TEXT_BYTES_MAX {
-        return Err(too_long("the text"));
+fn print_document(report: &ExtractionReport, screen: &Screen) {
+    let occupations: Vec<&str> = report.occupations.iter().map(|row| row.label.as_str()).collect();
+    match occupations.as_slice() {
+        [] => {}
+        [main] => data!("{STRONG}occupation{STRONG:#} {main}"),
+        [main, rest @ ..] => {
+            data!("{STRONG}occupation{STRONG:#} {main} {WEAK}(less so: {}){WEAK:#}", rest.join("; "))
+        }
     }
-    let text = String::from_utf8_lossy(&bytes);
-    Ok(LinkedReport::of_document(&text, top, &mut Linker::new(), vocabulary))
+    let mut rows = table(["skill", if report.is_advert { "need" } else { "level" }, "because of"]);
+    for row in &report.proposals {
+        let labels = std::iter::once(row.label.as_str())
+            .chain(row.alternatives.iter().map(|other| other.label.as_str()));
+        let need = match (report.is_advert, row.level) {
+            (true, Some(level)) => format!("{}, level {level}", row.importance),
+            (true, None) => row.importance.to_owned(),
+            (false, level) => level.map_or("-".to_owned(), |level| level.to_string()),
+        };
+        rows.add_row([&labels.collect::<Vec<_>>().join(" or "), &need, &row.sentence]);
+    }
+    if !report.proposals.is_empty() {
+        data!("{rows}");
+    }
+    for line in &report.unread {
+        data!("{WEAK}not understood:{WEAK:#} {line}");
+    }
+    let notes = [
+        (report.proposals.len() + report.more == 0)
+            .then(|| "no skill found; --lines lists the nearest ones".to_owned()),
+        (report.more > 0).then(|| format!("{} more were found; --all shows them", report.more)),
+        report.cut.then(|| "the text is too long: its end was not read".to_owned()),
+        language_note(report.language),
+    ];
+    notes.iter().flatten().for_each(|note| screen.say(&format!("{WEAK}{note}{WEAK:#}")));
+}
+
+/// What to tell of a text that is not in English.
+pub(super) fn language_note(language: &str) -> Option<String> {
+    let read = "only job titles, licences, languages and technologies were looked for";
+    (language != "en").then(|| format!("the text is not in English ({language}): {read}"))
+}
+
+fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Refusal> {
+    let mut bytes = Vec::new();
+    input.take(DOCUMENT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes).map_err(|e| unreadable(file, &e))?;
+    if bytes.len() > DOCUMENT_BYTES_MAX { Err(refused(file, DocumentError::TooLarge)) } else { Ok(bytes) }
+}
+
+fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Refusal> {
+    document::read(bytes).map_err(|e| refused(file, e))
+}
+
+fn refused(file: &Path, e: DocumentError) -> Refusal {
+    Refusal::new(Exit::Usage, format!("{}: {e}", file.display()), e.advice())
+}
+
+/// The lines of a file in UTF-8. Text keeps its own line breaks, and is streamed if it needs no decoding.
+fn open_lines(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {
+    let mut input = open(file)?;
+    if document::starts_as_text(input.fill_buf().map_err(|e| unreadable(file, &e))?) {
+        return Ok(input);
+    }
+    let bytes = bytes_of(input, file)?;
+    let document = document_in(&bytes, file)?;
+    let source = encoding::decode(&bytes, None).ok().filter(|_| document.format == Format::Text);
+    Ok(Box::new(io::Cursor::new(source.map_or(document.text, |source| source.text))))
 }
 
 fn open(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {

@@ -1,8 +1,12 @@
 //! What a holder has its node take in, and what it is told.
 
-use knackmesh_protocol::skill::SkillId;
+use knackmesh_protocol::{
+    extraction::{self, Merged},
+    skill::{Level, SkillId},
+};
 use serde::{Deserialize, Serialize};
 
+use super::{ProfileOrder, ProfileReport};
 use crate::report::CredentialRow;
 
 /// A credential or a badge to take in.
@@ -37,4 +41,17 @@ pub struct SuggestionRow {
     pub words: String,
     /// Where they stand: `name`, `description`, `criteria`, `tags`.
     pub place: String,
+}
+
+impl ProfileReport {
+    /// The order that adds imported claims to this profile, and the outcome of each.
+    pub(crate) fn import(&self, proposed: &[(SkillId, Option<Level>)]) -> (ProfileOrder, Vec<Merged>) {
+        let held = self.claims.iter().filter_map(|row| Some((row.skill.clone(), row.level?)));
+        let outcomes = extraction::merge(held.collect(), proposed);
+        let claim = proposed.iter().zip(&outcomes).filter_map(|((skill, _), outcome)| match outcome {
+            Merged::Claimed(level) => Some((skill.to_string(), *level)),
+            _ => None,
+        });
+        (ProfileOrder { claim: claim.collect(), ..ProfileOrder::default() }, outcomes)
+    }
 }

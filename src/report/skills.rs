@@ -2,10 +2,11 @@
 
 use knackmesh_protocol::{
     credential::suggestion::Suggestion,
+    extraction::{self, Extraction, Genre, Proposal},
     linking::{self, Confidence, Linked, Linker},
     query,
-    skill::SkillId,
-    vocabulary::{Occupation, Skill, Vocabulary, licence},
+    skill::{Level, SkillId},
+    vocabulary::{Framework, Occupation, Skill, Vocabulary, licence},
 };
 use serde::Serialize;
 
@@ -44,8 +45,6 @@ pub struct LinkedRow {
     pub evidence: Vec<String>,
 }
 
-/// Skills that one sentence of a document may name.
-const PER_SENTENCE: usize = 5;
 /// Skills of a text by which people are asked for.
 const ROLE_SKILLS_MAX: usize = 48;
 
@@ -57,7 +56,32 @@ impl LinkedReport {
 
     /// Reads a document, at most `top` skills.
     pub fn of_document(text: &str, top: usize, linker: &mut Linker, vocabulary: &Vocabulary) -> Self {
-        LinkedReport::new(linking::read(linker, text, PER_SENTENCE, top), linking::named(text, vocabulary))
+        let found = extraction::extract(text, Genre::of(text), linker, vocabulary).skills;
+        LinkedReport::of_proposals(&found[..top.min(found.len())], vocabulary)
+    }
+
+    fn of_proposals(proposals: &[Proposal], vocabulary: &Vocabulary) -> Self {
+        let mut report = LinkedReport::default();
+        for proposal in proposals {
+            for uri in std::iter::once(&proposal.skill).chain(&proposal.alternatives).cloned() {
+                let label = vocabulary.label(&uri).to_owned();
+                if vocabulary.get(&uri).is_some_and(|skill| skill.framework == Framework::Esco) {
+                    let evidence = proposal.words.split(' ').map(str::to_lowercase).collect();
+                    let score = f64::from(proposal.weight) / 1000.0;
+                    report.skills.push(LinkedRow {
+                        uri,
+                        label,
+                        score,
+                        confidence: Confidence::High.name(),
+                        evidence,
+                    });
+                } else {
+                    let words = if uri == proposal.skill { proposal.words.clone() } else { label.clone() };
+                    report.named.push(NamedRow { uri, label, words });
+                }
+            }
+        }
+        report
     }
 
     fn new(found: Vec<Linked>, named: Vec<Suggestion>) -> Self {
@@ -86,6 +110,67 @@ impl LinkedRow {
             score: (linked.score * 10_000.0).round() / 10_000.0,
             confidence: linked.confidence.name(),
             evidence: linked.evidence,
+        }
+    }
+}
+
+/// What the extractor found in a document.
+#[derive(Serialize)]
+pub(crate) struct ExtractionReport {
+    /// The proposals in the form that `--lines` prints.
+    #[serde(flatten)]
+    linked: LinkedReport,
+    pub is_advert: bool,
+    pub language: &'static str,
+    pub occupations: Vec<ProposalRow>,
+    pub proposals: Vec<ProposalRow>,
+    /// How many further proposals were left out.
+    pub more: usize,
+    pub unread: Vec<String>,
+    pub cut: bool,
+}
+
+/// A [`Proposal`] with labels.
+#[derive(Serialize)]
+pub(crate) struct ProposalRow {
+    uri: SkillId,
+    pub label: String,
+    pub alternatives: Vec<ConceptRow>,
+    weight: u32,
+    pub level: Option<Level>,
+    pub importance: &'static str,
+    pub sentence: String,
+}
+
+impl ExtractionReport {
+    /// Reads a document, at most `top` skills.
+    pub fn new(text: &str, genre: Genre, top: usize, vocabulary: &Vocabulary) -> Self {
+        let Extraction { occupations, skills, unread, is_cut, language, .. } =
+            extraction::extract(text, genre, &mut Linker::new(), vocabulary);
+        let (best, rest) = skills.split_at(top.min(skills.len()));
+        let row = |proposal: &Proposal| ProposalRow {
+            uri: proposal.skill.clone(),
+            label: vocabulary.label(&proposal.skill).to_owned(),
+            alternatives: proposal
+                .alternatives
+                .iter()
+                .filter_map(|id| vocabulary.get(id))
+                .map(ConceptRow::skill)
+                .collect(),
+            weight: proposal.weight,
+            level: proposal.level,
+            importance: proposal.importance.name(),
+            sentence: proposal.sentence.clone(),
+        };
+        ExtractionReport {
+            linked: LinkedReport::of_proposals(best, vocabulary),
+            is_advert: genre == Genre::Advert,
+            language,
+            occupations: occupations.iter().map(row).collect(),
+            proposals: best.iter().map(row).collect(),
+            more: rest.len(),
+            unread,
+            cut: is_cut,
         }
     }
 }

@@ -292,7 +292,7 @@ fn of_a_curriculum_only_confirmed_skills_are_claimed() {
         .iter()
         .map(|c| (text(&c["label"]), c["level"].as_u64().expect("a level")))
         .collect();
-    assert_eq!(claimed, [("Rust".to_owned(), 5), ("Kubernetes".to_owned(), 1)], "{profile:#}");
+    assert_eq!(claimed, [("Rust".to_owned(), 5), ("Kubernetes".to_owned(), 3)], "{profile:#}");
     assert_eq!(home.status()["credentials"], 0);
     assert_eq!(
         finish(home.command(&["verify", &file]).arg("--json")).code,
@@ -364,4 +364,26 @@ fn deflated_zeros() -> Vec<u8> {
     code(0, 7);
     let byte = |bits: &[bool]| bits.iter().rev().fold(0, |byte, bit| byte << 1 | u8::from(*bit));
     [vec![0x78, 0x9c], bits.chunks(8).map(byte).collect(), vec![0; 4]].concat()
+}
+
+#[test]
+fn a_text_cv_shows_its_sentences_and_lowers_no_claim() {
+    let home = Knack::new("home");
+    let file = write(&home, "cv.txt", include_str!("../../protocol/benches/sample-cv.txt"));
+    let said = home.run(&["import", &file]).ok().stdout;
+    assert!(
+        said.contains("more were found; --all shows them") && said.contains("occupation; line"),
+        "{said}"
+    );
+    home.json(&["profile", "--claim", "Microsoft Excel=5"]);
+    let (_, rows) = import(&home, &[&file, "--claim-all"]);
+    let skills = rows[0]["claims"]["skills"].as_array().expect("skills");
+    let excel = skills.iter().find(|skill| skill["label"] == "Microsoft Excel").expect("Excel");
+    assert_eq!((&excel["level"], &excel["outcome"]), (&json!(4), &json!({"result": "kept", "level": 5})));
+    assert!(text(&excel["sentence"]).contains("Excel (advanced)"), "{excel}");
+    assert!(skills.iter().any(|skill| skill["outcome"]["result"] == "no-room"), "{rows:#}");
+    let profile = home.json(&["profile"]);
+    let claims = profile["claims"].as_array().expect("claims");
+    assert_eq!(claims.len(), 32);
+    assert!(claims.iter().any(|claim| claim["label"] == "Microsoft Excel" && claim["level"] == 5));
 }

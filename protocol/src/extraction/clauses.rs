@@ -29,7 +29,7 @@ pub(super) fn split(sentence: &Sentence, genre: Genre, is_english: bool) -> Vec<
         let words = words::split(text);
         let cues = Cues::of(&words);
         let is_wish = words.first().is_some_and(|word| word.is_in(WISHES))
-            || words.last().is_some_and(|word| word.is_in("plus advantage"));
+            || words.last().is_some_and(|word| word.is_in("plus advantage preferably ideally"));
         let importance = match sentence.section {
             _ if genre != Genre::Advert => Importance::Duty,
             _ if is_wish || cues.has("optional") => Importance::Preferred,
@@ -41,6 +41,7 @@ pub(super) fn split(sentence: &Sentence, genre: Genre, is_english: bool) -> Vec<
             {
                 Importance::Required
             }
+            _ if cues.has("qualification") => Importance::Required,
             _ => Importance::Duty,
         };
         let is_listed = matches!(sentence.section, Section::Skills | Section::Preferred);
@@ -69,7 +70,11 @@ fn parts(text: &str) -> Vec<&str> {
             && cues.spans("optional").any(|span| {
                 span.start > at && !text[word.at.start..words[span.start].at.start].contains(')')
             });
-        if (is_contrast && !is_idiom) || word.is_in(WISHES) || follows_verdict || is_remark {
+        if (is_contrast && !is_idiom)
+            || (word.is_in(WISHES) && at + 1 < words.len())
+            || follows_verdict
+            || is_remark
+        {
             starts.push(word.at.start);
         }
     }
@@ -90,6 +95,15 @@ fn denied(words: &[Word<'_>], cues: &Cues, is_english: bool) -> Vec<bool> {
             words[span.start].follows_break && ahead.len() == 1 && ahead[0].is_in("experience knowledge");
         let start = match words[span.start].is_in("no") {
             _ if is_rating => (0..span.start).rfind(|at| words[*at].follows_break).unwrap_or(0),
+            // `A, B and C are not needed` denies the list; `you know A, B is not needed` only its last part.
+            false
+                if is_predicate
+                    && span.start > 0
+                    && words[span.start - 1].is_in("is")
+                    && !words.iter().any(|word| word.is_in("or")) =>
+            {
+                (0..span.start).rfind(|at| words[*at].follows_break).unwrap_or(0)
+            }
             false if is_predicate => 0,
             _ => span.start,
         };

@@ -1,15 +1,21 @@
 //! From raw text to logical lines and sentences: markup removed, wrapped lines joined, flattened ones split.
 
-use super::level;
+use super::{level, support, words};
 
 /// A line of at least this many bytes may have been wrapped.
 const WRAPPED_BYTES: usize = 45;
+
+/// A line of more bytes may be a list that lost its line breaks.
+const FLATTENED_BYTES: usize = 400;
+
+/// Words other than verbs with which list items and sentences start.
+const OPENERS: &str = "ability able experience knowledge excellent good strong must previous proven we you this if responsible minimum to";
 
 /// Words that no line ends with unless it was wrapped.
 const DANGLING: &str = "and or of in with to for the a an on as by no not including using &";
 
 /// Abbreviations whose dot ends no sentence.
-const ABBREVIATIONS: &str = "e.g i.e eg sr jr dr mr mrs ms st vs incl approx min no ph.d b.s b.a m.s b.sc m.sc u.s z.b jan feb mar apr jun jul aug sep sept oct nov dec";
+const ABBREVIATIONS: &str = "e.g i.e eg sr jr dr mr mrs ms st vs incl approx min no ph.d b.s b.a m.s sc bsc msc b.sc m.sc u.s z.b jan feb mar apr jun jul aug sep sept oct nov dec";
 
 /// A paragraph, heading, list item or table cell.
 pub(super) struct Line {
@@ -28,6 +34,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         let is_marked = raw.starts_with('#') || (raw.starts_with("**") && raw.ends_with("**"));
         let is_bullet =
             raw.starts_with(is_bullet) || (raw.starts_with(['-', '*', '–', '+']) && !raw.starts_with("**"));
+        let is_typo = raw.ends_with('.') && raw.matches("  ").count() == 1;
         let spaced = raw.replace('\u{a0}', " ").replace(" * ", "\t").replace("   ", "\t").replace('*', "");
         let cells = spaced
             .split(|c| matches!(c, '\t' | '\r' | '\u{c}') || (self::is_bullet(c) && !is_rating(raw, c)));
@@ -43,7 +50,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                         (dangles && previous.len() > WRAPPED_BYTES / 2)
                             || (is_lower && previous.len() >= WRAPPED_BYTES)
                     }
-                    _ => is_close && (is_lower || dangles),
+                    _ => is_close && (is_lower || dangles || is_typo),
                 }
             };
             match lines.last_mut() {
@@ -83,6 +90,30 @@ fn cleaned(cell: &str) -> String {
     cell.split_whitespace().filter(|word| !is_noise(word)).collect::<Vec<_>>().join(" ")
 }
 
+/// Whether a list item starts here although no punctuation says so: `… order stock Train new staff`.
+fn starts_item(before: &str, after: &str) -> bool {
+    if !after.starts_with(char::is_uppercase)
+        || !before.ends_with(|c: char| c.is_alphanumeric() || c == ')')
+        || !before.trim().contains(' ')
+        || ends_with_one_of(before, DANGLING)
+    {
+        return false;
+    }
+    let Some((first, rest)) = after.split_once(' ') else { return false };
+    let opens = |word: &words::Word<'_>| word.is_in(OPENERS) || support::is_verb(word);
+    let is_name = before.rsplit(' ').next().is_some_and(|last| last.starts_with(char::is_uppercase));
+    let is_sentence_case = rest.starts_with(char::is_lowercase)
+        && first.ends_with(char::is_lowercase)
+        && !rest.starts_with("experience")
+        && !rest.starts_with("skills");
+    matches!(first, "The" | "Our" | "Benefits:" | "Requirements:" | "Responsibilities:" | "Duties:")
+        && !is_name
+        || (is_sentence_case
+            && words::split(first)
+                .first()
+                .is_some_and(|word| if is_name { word.is_in(OPENERS) } else { opens(word) }))
+}
+
 fn ends_with_one_of(text: &str, list: &str) -> bool {
     let last = text.rsplit([' ', '(']).next().unwrap_or_default();
     list.split(' ').any(|word| word.eq_ignore_ascii_case(last))
@@ -99,7 +130,9 @@ pub(super) fn sentences(line: &str, bytes_max: usize) -> Vec<&str> {
         let is_long = (c == ',' && length > bytes_max / 2)
             || (c == ' ' && length > bytes_max * 3 / 4)
             || length >= bytes_max;
-        if is_stop || is_long || end == line.len() {
+        let is_run_on =
+            c == ' ' && line.len() > FLATTENED_BYTES && starts_item(&line[start..at], &line[end..]);
+        if is_stop || is_run_on || is_long || end == line.len() {
             found.push(line[start..end].trim());
             start = end;
         }

@@ -2,7 +2,7 @@
 //!
 //! Specification: `spec/extraction.md`, "Mentions".
 
-use std::{cmp::Reverse, ops::Range};
+use std::{cmp::Reverse, collections::BTreeSet, ops::Range};
 
 use super::{
     Genre,
@@ -25,7 +25,7 @@ const SCORE_MIN: f64 = 6.5;
 
 /// Nouns that turn the words before them into other people: `the marketing team`.
 const OTHERS: &str =
-    "team department company firm agency provider vendor organisation division group industry";
+    "team department company firm agency provider vendor organisation division group industry job";
 
 /// How a skill was recognised. Of two mentions of the same words the earlier source wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -63,11 +63,21 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
         candidates.extend(licences(clause));
         candidates.extend(phrases(clause, topic));
     }
-    let has_products =
-        candidates.iter().filter(|m| matches!(m.source, Source::Name | Source::Homonym)).count() > 1;
+    let has_products = candidates
+        .iter()
+        .filter(|m| matches!(m.source, Source::Name | Source::Homonym))
+        .map(|m| m.span().start)
+        .collect::<BTreeSet<_>>()
+        .len()
+        > 1;
     let is_entry = topic.genre == Genre::Cv && is_entry(clause);
     candidates.retain(|mention| match mention.source {
-        Source::Homonym if has_products => true,
+        Source::Homonym
+            if has_products
+                || (clause.is_listed && clause.words.len() == 1 && topic.is_plausible(&mention.skill)) =>
+        {
+            true
+        }
         Source::Homonym => !is_entry && is_used(clause, mention),
         Source::Ambiguous => !is_entry && topic.is_central(&mention.skill),
         Source::Synonym => {
@@ -79,29 +89,74 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
     candidates.sort_by_key(|mention| {
         (mention.source != Source::Licence, Reverse(mention.words.len()), mention.source)
     });
-    let (excluded, mut taken) = (excluded(clause, topic.genre), vec![false; clause.words.len()]);
-    let mut found = Vec::new();
-    let mut take = |mention: Mention, taken: &mut [bool]| {
-        let new = mention.words.iter().filter(|at| !taken[**at]).count();
-        // The linker may reuse a verb, but not the object that another skill already explains.
-        let is_new = new > 0
-            && (mention.source != Source::Linker || mention.words.iter().skip(1).all(|at| !taken[*at]));
-        let barred = if mention.source == Source::Licence { &clause.denied } else { &excluded };
-        if is_new && !mention.words.iter().any(|at| barred[*at]) {
-            mention.words.iter().for_each(|at| taken[*at] = true);
-            found.extend((!is_about_others(clause, &mention)).then_some(mention));
-        }
+    let mut chosen = Selection {
+        clause,
+        excluded: excluded(clause, topic.genre),
+        taken: vec![false; clause.words.len()],
+        mentions: Vec::new(),
     };
-    candidates.into_iter().for_each(|mention| take(mention, &mut taken));
-    let is_open =
-        |(at, word): (usize, &Word<'_>)| !taken[at] && !excluded[at] && support::is_distinctive(word);
-    let needs_linker =
-        topic.has_model && topic.is_english && !is_entry && clause.words.iter().enumerate().any(is_open);
-    if let Some(linker) = linker.filter(|_| needs_linker) {
-        linked(clause, topic, linker).into_iter().for_each(|mention| take(mention, &mut taken));
+    candidates.into_iter().for_each(|mention| chosen.offer(mention));
+    if let Some(linker) =
+        linker.filter(|_| topic.has_model && topic.is_english && !is_entry && chosen.has_open_words())
+    {
+        linked(clause, topic, linker).into_iter().for_each(|mention| chosen.offer(mention));
     }
-    found.sort_by_key(|mention| mention.span().start);
-    found
+    chosen.mentions.retain(|mention| !is_about_others(clause, mention));
+    chosen.mentions.sort_by_key(|mention| mention.span().start);
+    chosen.mentions
+}
+
+/// The mentions chosen so far. Each explains a word that no earlier one does.
+struct Selection<'c> {
+    clause: &'c Clause<'c>,
+    excluded: Vec<bool>,
+    taken: Vec<bool>,
+    mentions: Vec<Mention>,
+}
+
+impl Selection<'_> {
+    fn offer(&mut self, new: Mention) {
+        let barred = if new.source == Source::Licence { &self.clause.denied } else { &self.excluded };
+        if new.words.iter().all(|at| self.taken[*at]) || new.words.iter().any(|at| barred[*at]) {
+            return;
+        }
+        if new.source == Source::Linker {
+            // It may share its verb, and `calibrate laboratory equipment` replaces `laboratory equipment`.
+            let is_part = |old: &Mention| {
+                old.source == Source::Label && old.words.iter().all(|at| new.words.contains(at))
+            };
+            let clashes = |old: &Mention| {
+                let shares_verb = old.words.len() > 1 && old.words[0] == new.words[0];
+                !is_part(old)
+                    && old.words.iter().skip(usize::from(shares_verb)).any(|at| new.words.contains(at))
+            };
+            if self.mentions.iter().any(clashes) {
+                return;
+            }
+            self.mentions.retain(|old| self.clause.is_listed || !is_part(old));
+        }
+        new.words.iter().for_each(|at| self.taken[*at] = true);
+        self.mentions.push(new);
+    }
+
+    fn has_open_words(&self) -> bool {
+        self.clause
+            .words
+            .iter()
+            .enumerate()
+            .any(|(at, word)| !self.taken[at] && !self.excluded[at] && support::is_distinctive(word))
+    }
+}
+
+/// Whether a word abbreviates the name before it. Then that name decides: `Loss Prevention Certified (LPC)` is no counsellor.
+fn is_abbreviation(clause: &Clause<'_>, at: usize) -> bool {
+    let word = &clause.words[at];
+    let initials = clause.words[..at]
+        .iter()
+        .rev()
+        .filter(|word| !word.is_in("of in and"))
+        .filter_map(|word| word.text.chars().next());
+    clause.text[..word.at.start].ends_with('(') && initials.take(word.text.len()).eq(word.text.chars().rev())
 }
 
 fn licences(clause: &Clause<'_>) -> Vec<Mention> {
@@ -109,7 +164,12 @@ fn licences(clause: &Clause<'_>) -> Vec<Mention> {
         let overlaps =
             |at: &usize| clause.words[*at].at.start < bytes.end && bytes.start < clause.words[*at].at.end;
         let words: Vec<usize> = (0..clause.words.len()).filter(overlaps).collect();
-        (!words.is_empty()).then(|| Mention { skill: licence.id.clone(), words, source: Source::Licence })
+        let is_meant = match words.as_slice() {
+            [] => false,
+            [only] => !is_abbreviation(clause, *only),
+            _ => true,
+        };
+        is_meant.then(|| Mention { skill: licence.id.clone(), words, source: Source::Licence })
     });
     found.collect()
 }
@@ -118,6 +178,7 @@ fn phrases(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
     let found = PHRASES.find(&clause.words).into_iter().filter_map(|found| {
         let skill = names::skill(found.pattern.label, topic.vocabulary)?;
         let source = match found.pattern {
+            pattern if pattern.is_ambiguous && names::is_product(skill) => Source::Homonym,
             _ if names::is_product(skill) || skill.kind == Kind::Language => Source::Name,
             _ if !topic.is_english && clause.text_of(&found.span()).contains(char::is_lowercase) => {
                 return None;
@@ -139,17 +200,18 @@ fn linked(clause: &Clause<'_>, topic: &Topic<'_>, linker: &mut Linker) -> Vec<Me
         let skill = topic
             .vocabulary
             .get(&linked.skill)
-            .filter(|s| !names::is_product(s) && s.kind != Kind::Language)?;
+            .filter(|s| !names::is_product(s) && s.kind != Kind::Language && !support::is_false_friend(s))?;
         let is_central = topic.is_central(&skill.id);
         let is_enough = |words: &Vec<usize>| match words.as_slice() {
             [only] => is_central && !names::is_common(&clause.words[*only]),
             _ => topic.is_plausible(&skill.id),
         };
-        let by_synonym = || {
-            (is_central && topic.has_words_of(&skill.id))
-                .then(|| support::of_synonym(skill, &clause.words))?
+        let by_item = || {
+            (clause.is_listed && topic.is_usual(&skill.id)).then(|| support::of_item(skill, &clause.words))?
         };
-        let words = support::of_label(skill, &clause.words).filter(is_enough).or_else(by_synonym)?;
+        let by_synonym = || is_central.then(|| support::of_synonym(skill, &clause.words))?;
+        let words =
+            support::of_label(skill, &clause.words).filter(is_enough).or_else(by_synonym).or_else(by_item)?;
         Some(Mention { skill: linked.skill, words, source: Source::Linker })
     });
     supported.collect()
@@ -171,7 +233,7 @@ fn is_used(clause: &Clause<'_>, mention: &Mention) -> bool {
     let next = clause.words.get(span.end).filter(|next| !next.follows_break);
     next.is_some_and(|next| {
         next.is_form_of("developer engineer programming app application framework component cloud")
-    }) || (before.is_some_and(|word| word.is_in("in with using use uses of know"))
+    }) || (before.is_some_and(|word| word.is_in("in with using use uses of know embedded"))
         && !next.is_some_and(Word::is_capitalised))
 }
 
@@ -197,6 +259,13 @@ fn excluded(clause: &Clause<'_>, genre: Genre) -> Vec<bool> {
 /// Whether the words name a team or a company: `worked with the quality assurance team`.
 fn is_about_others(clause: &Clause<'_>, mention: &Mention) -> bool {
     let (span, words) = (mention.span(), &clause.words);
+    // `highly trained staff` train nobody.
+    if span.start > 0
+        && words[span.start - 1].is_in("highly fully well")
+        && words[span.start].is_in("trained managed run maintained")
+    {
+        return true;
+    }
     if mention.source <= Source::Homonym || span.len() > mention.words.len() {
         return false;
     }

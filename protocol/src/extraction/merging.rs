@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::{
-    limits::{CLAIMS_MAX, CV_OCCUPATIONS_MAX},
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
 };
 
@@ -15,7 +15,7 @@ pub enum Merged {
     Claimed(Level),
     /// The profile keeps its own level: the import states none, or no higher one.
     Kept(Level),
-    /// The profile already has [`CLAIMS_MAX`] claims, or [`CV_OCCUPATIONS_MAX`] occupations.
+    /// The profile already has [`CLAIMS_MAX`] claims, or [`OCCUPATIONS_MAX`] occupations.
     NoRoom,
 }
 
@@ -25,7 +25,7 @@ pub fn merge(mut held: BTreeMap<SkillId, Level>, proposed: &[(SkillId, Option<Le
         Some(own) if *stated <= Some(*own) => Merged::Kept(*own),
         None if held.len() >= CLAIMS_MAX => Merged::NoRoom,
         None if skill.is_occupation()
-            && held.keys().filter(|id| id.is_occupation()).count() >= CV_OCCUPATIONS_MAX =>
+            && held.keys().filter(|id| id.is_occupation()).count() >= OCCUPATIONS_MAX =>
         {
             Merged::NoRoom
         }

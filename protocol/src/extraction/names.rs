@@ -36,7 +36,7 @@ const VENDORS: [&str; 11] = [
 const UNMISTAKABLE: &str = "python java linux unix sql html php android ios rust";
 
 /// Names that CVs and adverts use for employers, profiles or something else far more often than for a skill.
-const MISLEADING: &str = "linkedin facebook twitter instagram youtube google skype source ts ml plan energy history database migration consultation logic logging assembly dies hair literature";
+const MISLEADING: &str = "linkedin facebook twitter instagram youtube google skype webinar source ts ml plan energy history database migration consultation logic logging assembly dies hair literature";
 
 static COMMON_WORDS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| knackmesh_words::PIECES.lines().collect());
 
@@ -94,6 +94,7 @@ fn named(
     let with_vendor = || {
         let may_be_product = first.is_capitalised()
             && span.len() <= 2
+            && text.contains(char::is_lowercase)
             && text.len() > SHORT_NAME_CHARS
             && (span.len() == 2 || !is_common(first));
         VENDORS
@@ -129,6 +130,7 @@ fn named(
     } else {
         match (is_label, span.len()) {
             (true, _) if is_item && (clause.is_listed || span.len() == clause.words.len()) => Source::Label,
+            _ if super::support::is_false_friend(skill) => return None,
             (true, 1) if is_common(first) && !is_item => return None,
             (true, 1) => Source::Ambiguous,
             (true, _) => Source::Label,
@@ -166,6 +168,13 @@ fn product(clause: &Clause<'_>, span: &Range<usize>, skill: &Skill) -> Option<So
     let is_item = clause.is_listed && words::is_item(&clause.words, span);
     if word.is_in(UNMISTAKABLE) && (word.is_capitalised() || !word.is_in("rust")) {
         return Some(Source::Name);
+    }
+    if ["tion", "ment", "ing", "ics"].iter().any(|ending| word.key.ends_with(ending))
+        && !skill.is_first
+        && !word.text.chars().skip(1).any(char::is_uppercase)
+        && word.key.len() > 9
+    {
+        return None;
     }
     if !is_common(word) && !is_short {
         return (is_popular || (is_written_so && !is_acronym)).then_some(Source::Name);

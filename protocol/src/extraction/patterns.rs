@@ -2,7 +2,11 @@
 //!
 //! Specification: `spec/extraction.md`, "Patterns".
 
-use std::{collections::BTreeMap, ops::Range, sync::LazyLock};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+    sync::LazyLock,
+};
 
 use super::words::{self, Word};
 
@@ -40,7 +44,7 @@ pub(super) struct Pattern {
 #[derive(Clone)]
 struct Slot {
     /// Keys, or words with capitals that must be written so.
-    choices: Vec<String>,
+    choices: BTreeSet<String>,
     follows_gap: bool,
 }
 
@@ -155,7 +159,7 @@ impl Pattern {
             || matches!(self.label, "colleagues" | "boilerplate");
         let fits = |slot: &Slot, word: &Word<'_>| {
             let forms = if is_inflected && !self.is_item { &word.forms[..] } else { &word.forms[..1] };
-            slot.choices.iter().any(|choice| choice == word.text || forms.contains(choice))
+            forms.iter().any(|form| slot.choices.contains(form)) || slot.choices.contains(word.text)
         };
         let (first, rest) = self.slots.split_first()?;
         if !fits(first, &words[start]) || (self.is_initial && start > 0) {
@@ -187,7 +191,10 @@ fn reach(words: &[Word<'_>], verb: usize) -> usize {
     );
     let ends = |(n, word): (usize, &Word<'_>)| {
         (word.is_in(PREPOSITIONS) && (n > 1 || !takes_preposition))
-            || (word.follows_break && (word.is_capitalised() || (n == 0 && verb > 1)))
+            || (word.follows_break
+                && (word.is_capitalised()
+                    || !super::support::is_verb(word) && n == 0
+                    || (n > 0 && word.key.ends_with("ing"))))
     };
     ahead.iter().take(GAP_WORDS + 1).enumerate().position(ends).unwrap_or(GAP_WORDS + 1)
 }

@@ -16,6 +16,9 @@ const TITLE_WORDS: usize = 14;
 /// A line of more words is prose, not a contact detail.
 const DETAIL_WORDS: usize = 9;
 
+/// What adverts say of an employer: `Acme builds payment software`.
+const EMPLOYER_VERBS: &str = "is are has was makes builds sells provides offers operates runs serves develops produces delivers helps imports manufactures specialises";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Section {
     /// Before the first heading.
@@ -101,6 +104,10 @@ impl Outline {
                     lasting = if lasting == Section::Details { Section::Work } else { lasting };
                     section = lasting;
                 }
+                // Dates mean that the work history has resumed, as it does beside a column of skills.
+                None if genre == Genre::Cv && section == Section::Skills && is_period(text) => {
+                    (section, lasting) = (Section::Work, Section::Work);
+                }
                 None => {}
             }
             if is_about_work(text, section, genre) {
@@ -118,10 +125,7 @@ impl Outline {
                 return true;
             }
             let words = words::split(&sentence.text);
-            let has_subject = words.iter().skip(1).take(6).any(|word| {
-                word.is_in("is has was makes builds sells provides offers operates runs serves develops produces delivers helps imports manufactures specialises")
-            });
-            !(has_subject || (has_sections && !starts_with_verb(&words))) || Cues::of(&words).has("candidate")
+            !has_sections || starts_with_verb(&words) || Cues::of(&words).has("candidate")
         });
     }
 }
@@ -147,6 +151,12 @@ pub(super) fn genre(text: &str) -> Genre {
     if advert > cv { Genre::Advert } else { Genre::Cv }
 }
 
+fn is_period(text: &str) -> bool {
+    words::split(text).iter().filter(|word| word.is_year() || word.is_in("present current today")).count()
+        == 2
+        && text.contains(['-', '–', '—'])
+}
+
 fn starts_with_verb(words: &[Word<'_>]) -> bool {
     words.first().is_some_and(|word| super::support::is_verb(word))
 }
@@ -155,13 +165,16 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
     if genre != Genre::Advert {
         return section.counts();
     }
-    let cues = Cues::of(&words::split(text));
-    let is_blurb = (cues.has("blurb") || text.starts_with("Our ")) && !cues.has("candidate");
-    let is_offer = || {
-        words::split(text)
-            .iter()
-            .any(|word| word.is_in("get receive enjoy free eligible access benefit offered"))
-    };
+    let words = words::split(text);
+    let cues = Cues::of(&words);
+    let has_subject = matches!(section, Section::Opening | Section::Work)
+        && !starts_with_verb(&words)
+        && words.iter().skip(1).take(6).any(|word| word.is_in(EMPLOYER_VERBS));
+    let is_addressed =
+        ["candidate", "mandatory", "optional", "qualification"].iter().any(|cue| cues.has(cue));
+    let is_blurb = (has_subject || cues.has("blurb") || text.starts_with("Our ")) && !is_addressed;
+    let is_offer =
+        || words.iter().any(|word| word.is_in("get receive enjoy free eligible access benefit offered"));
     !cues.has("boilerplate") && !is_blurb && (section.counts() || (cues.has("demand") && !is_offer()))
 }
 

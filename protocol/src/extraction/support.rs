@@ -26,8 +26,37 @@ const SYNONYMS: [&str; 8] = [
     "assist help support",
 ];
 
+/// Skills whose labels occur in ordinary sentences with another meaning than ESCO's.
+const FALSE_FRIENDS: [&str; 21] = [
+    "assist at check-in",
+    "business ICT systems",
+    "design drawings",
+    "manage accounts",
+    "own management skills",
+    "assist community",
+    "basic chemicals",
+    "build networks",
+    "follow work schedule",
+    "manage processes",
+    "manage work",
+    "meet commitments",
+    "personal development",
+    "study topics",
+    "support managers",
+    "negotiate with stakeholders",
+    "control production",
+    "manage tests",
+    "create model",
+    "provide information",
+    "business processes",
+];
+
 /// Other words that may stand between those of a label.
-const SLACK_WORDS: usize = 3;
+const SLACK_WORDS: usize = 2;
+
+pub(super) fn is_false_friend(skill: &Skill) -> bool {
+    FALSE_FRIENDS.contains(&skill.label.as_str())
+}
 
 /// Whether labels of skills start with this word.
 pub(super) fn is_verb(word: &Word<'_>) -> bool {
@@ -45,16 +74,28 @@ pub(super) fn of_label(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> 
     of_name(unqualified(&skill.label), skill.kind, words, SLACK_WORDS)
 }
 
-/// The same by an alternative label, with less slack.
+/// The same by an alternative label, word for word, if the clause also has the nouns of the preferred one.
 pub(super) fn of_synonym(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
+    if !has_nouns(skill, &words.iter().flat_map(|word| word.forms.clone()).collect()) {
+        return None;
+    }
     skill
         .alternatives
         .iter()
-        .find_map(|name| of_name(name, skill.kind, words, 1).filter(|found| found.len() > 1))
+        .find_map(|name| of_name(name, skill.kind, words, 0).filter(|found| found.len() > 1))
 }
 
-/// Whether a document has every distinctive word of a label somewhere, its verb aside.
-pub(super) fn is_in_document(skill: &Skill, forms: &BTreeSet<String>) -> bool {
+/// All words of a short list item, if the label has every one of them: `Sterilization` for `sterilization techniques`.
+pub(super) fn of_item(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
+    let label = words::split(&skill.label);
+    let is_in_label =
+        |word: &Word<'_>| label.iter().any(|own| own.forms.iter().any(|form| word.forms.contains(form)));
+    let is_most = label.iter().filter(|word| is_distinctive(word)).count() <= words.len() + 1;
+    (is_most && words.iter().all(is_in_label)).then(|| (0..words.len()).collect())
+}
+
+/// Whether some base forms include every distinctive word of a label, its verb aside.
+pub(super) fn has_nouns(skill: &Skill, forms: &BTreeSet<String>) -> bool {
     let label = words::split(unqualified(&skill.label));
     let mut nouns =
         label.iter().skip(usize::from(skill.kind == Kind::Skill)).filter(|word| is_distinctive(word));
@@ -96,7 +137,9 @@ fn of_name(name: &str, kind: Kind, words: &[Word<'_>], slack: usize) -> Option<V
                     at[0] == anchor + 1 && !words[at[0]].follows_break && !words[at[0]].key.ends_with("ed")
                 }
                 (true, true) => {
-                    !words[at[1]].follows_break && !between.iter().any(|word| word.is_in(PREPOSITIONS))
+                    !words[at[1]].follows_break
+                        && !between.iter().any(|word| word.is_in(PREPOSITIONS) || word.is_in("and of"))
+                        && words.get(at[0] + 1).is_none_or(|next| !next.follows_break)
                 }
                 // A compound keeps its order: `test equipment` is no `equipment test`.
                 (false, true) => at[1] == at[0] + 1 && !words[at[1]].follows_break,
@@ -106,7 +149,15 @@ fn of_name(name: &str, kind: Kind, words: &[Word<'_>], slack: usize) -> Option<V
         let is_ordered = needed.windows(2).zip(found.windows(2)).all(holds);
         found.sort_unstable();
         found.dedup();
-        (is_ordered && found.len() == needed.len() && span(&found).len() <= name.len() + slack)
+        // `manage the sales database` does not manage sales.
+        let next = words.get(span(&found).end).filter(|next| !next.follows_break && is_distinctive(next));
+        let is_modifier = found.len() == 2
+            && is_verb(needed[0].0)
+            && next.is_some_and(|next| !next.key.ends_with("ly") && !next.key.ends_with("ing"));
+        (is_ordered
+            && !is_modifier
+            && found.len() == needed.len()
+            && span(&found).len() <= name.len() + slack)
             .then_some(found)
     })
 }

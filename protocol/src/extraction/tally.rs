@@ -50,7 +50,10 @@ impl Tally {
                 alternatives,
                 weight: if mention.source <= Source::Phrase { 3000 } else { 2000 },
                 level: level.filter(|_| mention.source != Source::Licence),
-                importance: clause.importance,
+                importance: match (topic.genre, mention.source, clause.importance) {
+                    (Genre::Advert, Source::Licence, Importance::Duty) => Importance::Required,
+                    (.., importance) => importance,
+                },
                 sentence: excerpt(&sentence.text, clause.text_of(&span)),
                 words: shown(super::names::unqualified(clause.text_of(&span))),
                 line: sentence.line,
@@ -98,7 +101,6 @@ impl Tally {
                     proposal.importance = Importance::Preferred;
                 }
             }
-            //DBG
             proposal
         };
         let mut proposals: Vec<Proposal> = self.entries.into_iter().map(weigh).collect();
@@ -111,8 +113,8 @@ impl Tally {
 fn choices(mentions: &[Mention], clause: &Clause<'_>) -> usize {
     const OR: &str = "or oder ou o oppure lub sau";
     let lead_in = clause.words[..mentions[0].span().start].iter().rev().take(2);
-    let are_examples =
-        mentions[0].source <= Source::Homonym && lead_in.into_iter().any(|word| word.is_in("such e.g like"));
+    let are_examples = mentions[0].source <= Source::Homonym
+        && lead_in.into_iter().any(|word| word.is_in("such e.g like qualification"));
     let mut count = 1;
     for (n, pair) in mentions.windows(2).enumerate() {
         let (end, start) = (pair[0].span().end, pair[1].span().start);
@@ -120,7 +122,11 @@ fn choices(mentions: &[Mention], clause: &Clause<'_>) -> usize {
         let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|word| word.is_in(OR));
         let is_or = between.iter().any(|word| word.is_in(OR))
             && !between.iter().any(|word| word.is_in("equivalent similar with in"));
-        if is_or || are_examples || (between.is_empty() && is_open_ended && count == 1) {
+        let is_slashed = between.is_empty()
+            && clause.words[start].follows_slash
+            && pair[0].source == pair[1].source
+            && pair[0].source == Source::Licence;
+        if is_or || is_slashed || are_examples || (between.is_empty() && is_open_ended && count == 1) {
             count = n + 2;
         } else if !between.is_empty() || count > 1 {
             break;

@@ -2,7 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{Genre, Importance, Proposal, sections::Outline, support, words};
+use super::{
+    Genre, Importance, Proposal,
+    sections::{Outline, Section},
+    support, words,
+};
 use crate::{linking::Embedding, skill::SkillId, text::shown, titles, vocabulary::Vocabulary};
 
 /// Cosines with the gist, in thousandths, from which a skill is plausible in a document, and central to it.
@@ -32,7 +36,7 @@ impl<'v> Topic<'v> {
         let is_english = language == "en";
         let gist = (has_model && is_english).then(|| Embedding::of_sentences(sentences.iter().copied()));
         let occupations = match genre {
-            Genre::Cv if has_model => held(outline, &sentences, gist.as_ref()),
+            Genre::Cv if has_model => held(outline, gist.as_ref()),
             Genre::Advert if has_model => advertised(&outline.title, gist.as_ref()),
             _ => Vec::new(),
         };
@@ -50,21 +54,27 @@ impl<'v> Topic<'v> {
         self.gist.as_ref().map_or(0, |gist| gist.cosine(&Embedding::of_concept(skill, self.vocabulary)))
     }
 
+    pub fn is_usual(&self, skill: &SkillId) -> bool {
+        self.usual.contains(skill)
+    }
+
     pub fn is_plausible(&self, skill: &SkillId) -> bool {
-        self.usual.contains(skill) || self.nearness(skill) >= PLAUSIBLE
+        self.is_usual(skill) || self.nearness(skill) >= PLAUSIBLE
     }
 
     pub fn is_central(&self, skill: &SkillId) -> bool {
-        self.usual.contains(skill) || self.nearness(skill) >= CENTRAL
+        self.is_usual(skill) || self.nearness(skill) >= CENTRAL
     }
 
     pub fn has_words_of(&self, skill: &SkillId) -> bool {
-        self.vocabulary.get(skill).is_some_and(|skill| support::is_in_document(skill, &self.forms))
+        self.vocabulary.get(skill).is_some_and(|skill| support::has_nouns(skill, &self.forms))
     }
 }
 
-fn held(outline: &Outline, sentences: &[&str], gist: Option<&Embedding>) -> Vec<Proposal> {
-    let proposals = titles::held(sentences, gist).into_iter().map(|held| {
+fn held(outline: &Outline, gist: Option<&Embedding>) -> Vec<Proposal> {
+    let history = outline.sentences.iter().filter(|sentence| sentence.section != Section::Skills);
+    let lines: Vec<&str> = history.map(|sentence| sentence.text.as_str()).collect();
+    let proposals = titles::held(&lines, gist).into_iter().map(|held| {
         let source = outline.sentences.iter().find(|sentence| sentence.text.contains(&held.line));
         let line = source.map_or(1, |sentence| sentence.line);
         Proposal { level: Some(held.level), line, ..occupation(held.occupation, held.weight, &held.line) }

@@ -47,18 +47,18 @@ pub(super) struct Word<'t> {
     pub forms: Vec<String>,
     /// Whether a comma, bracket, colon or dash precedes it.
     pub follows_break: bool,
-    follows_slash: bool,
+    pub follows_slash: bool,
 }
 
 impl Word<'_> {
     /// Whether it is in a space-separated list.
     pub fn is_in(&self, list: &str) -> bool {
-        list.split(' ').any(|word| word == self.key)
+        is_listed(&self.key, list)
     }
 
     /// Whether one of its base forms is.
     pub fn is_form_of(&self, list: &str) -> bool {
-        list.split(' ').any(|word| self.forms.iter().any(|form| form == word))
+        self.forms.iter().any(|form| is_listed(form, list))
     }
 
     pub fn is_capitalised(&self) -> bool {
@@ -90,7 +90,7 @@ pub(super) fn split(text: &str) -> Vec<Word<'_>> {
             start.get_or_insert(at);
         } else if let Some(start) = start.take() {
             let key = key(&text[start..at]);
-            if SKIPPED.split(' ').any(|word| word == key) {
+            if is_listed(&key, SKIPPED) {
                 continue;
             }
             let gap = &text[words.last().map_or(0, |word| word.at.end)..start];
@@ -126,6 +126,10 @@ pub(super) fn key(word: &str) -> String {
         }
         key => key,
     }
+}
+
+fn is_listed(word: &str, list: &str) -> bool {
+    list.contains(word) && list.split(' ').any(|listed| listed == word)
 }
 
 fn forms(key: &str) -> Vec<String> {

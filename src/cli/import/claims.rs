@@ -1,17 +1,21 @@
 //! The skills that a curriculum vitae claims: printed for the holder to confirm, or confirmed at once.
 
 use knackmesh_protocol::{
-    credential::cv::{ClaimedSkill, Curriculum, CvFormat},
-    limits::CLAIMS_MAX,
+    credential::cv::{ClaimedSkill, Curriculum, CvFormat, Review},
+    extraction::{Merged, SHOWN},
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
     text::shown,
-    vocabulary::Vocabulary,
+    vocabulary::{Meaning, Vocabulary, licence},
 };
 use serde::Serialize;
 
 use crate::{
-    cli::screen::{GOOD, STRONG, WEAK},
-    control::ProfileOrder,
+    cli::{
+        screen::{GOOD, STRONG, WEAK},
+        skills::language_note,
+    },
+    control::{ProfileOrder, ProfileReport},
     report::Label,
 };
 
@@ -28,6 +32,9 @@ pub(super) struct Claims {
     dropped: Vec<String>,
     /// Whether they were taken into the profile.
     pub claimed: bool,
+    /// Lines of its skills section in which nothing was recognised.
+    unread: Vec<String>,
+    language: &'static str,
 }
 
 /// One of them.
@@ -44,14 +51,47 @@ struct Claim {
     #[serde(skip_serializing_if = "Option::is_none")]
     unclear_level: Option<String>,
     place: String,
+    /// The sentence that mentions it; null for an entry of a structured list.
+    sentence: Option<String>,
+    /// Whether `knack profile --claim` takes its label for this very skill.
+    #[serde(skip)]
+    is_label_unique: bool,
+    /// What `--claim-all` did with it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outcome: Option<Outcome>,
+}
+
+/// [`Merged`] as it is reported.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case", tag = "result", content = "level")]
+enum Outcome {
+    Claimed(Level),
+    Kept(Level),
+    NoRoom,
 }
 
 impl Claims {
-    pub fn new(file: &str, curriculum: Curriculum, vocabulary: &Vocabulary) -> Self {
-        let Curriculum { format, skills, is_cut, dropped } = curriculum;
+    pub fn new(file: &str, review: Review, vocabulary: &Vocabulary) -> Self {
+        let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
         let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
             let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
-            Claim { name, skill, label, level, unclear_level, place }
+            let is_label_unique = match label.as_ref().and_then(|label| vocabulary.meaning(label)) {
+                Some(Meaning::Skill(meant)) => Some(&meant.id) == skill.as_ref(),
+                Some(Meaning::Occupation(meant)) => Some(&meant.id) == skill.as_ref(),
+                _ => false,
+            };
+            let sentence = skill.as_ref().and_then(|skill| review.sentences.get(skill)).cloned();
+            Claim {
+                name,
+                skill,
+                label,
+                level,
+                unclear_level,
+                place,
+                sentence,
+                is_label_unique,
+                outcome: None,
+            }
         };
         Claims {
             file: file.to_owned(),
@@ -67,63 +107,38 @@ impl Claims {
             cut: is_cut,
             dropped,
             claimed: false,
+            unread: review.unread,
+            language: review.language,
         }
     }
 
-    /// What takes them into the profile, those first that stand first, as many as can be published. Where no level is
-    /// stated, the lowest is claimed.
-    pub fn order(&self) -> ProfileOrder {
-        let known = self
-            .skills
-            .iter()
-            .filter_map(|claim| Some((claim.skill.as_ref()?.to_string(), claim.level.unwrap_or(Level::MIN))));
-        ProfileOrder { claim: known.take(CLAIMS_MAX).collect(), ..ProfileOrder::default() }
+    /// The order that takes them into a profile. Notes the outcome of each.
+    pub fn order(&mut self, profile: &ProfileReport) -> ProfileOrder {
+        let known = self.skills.iter().filter_map(|claim| Some((claim.skill.clone()?, claim.level)));
+        let (order, outcomes) = profile.import(&known.collect::<Vec<_>>());
+        for (claim, merged) in self.skills.iter_mut().filter(|claim| claim.skill.is_some()).zip(outcomes) {
+            claim.outcome = Some(match merged {
+                Merged::Claimed(level) => Outcome::Claimed(level),
+                Merged::Kept(level) => Outcome::Kept(level),
+                _ => Outcome::NoRoom,
+            });
+        }
+        order
     }
 
-    pub fn print(&self) {
+    pub fn print(&self, all: bool) {
         let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
             self.skills.iter().partition(|claim| claim.skill.is_some());
         if self.claimed {
-            let taken = self.order().claim.len();
-            data!(
-                "{GOOD}claimed{GOOD:#} {}: {taken} skills are in your profile, as your own word",
-                shown(&self.file)
-            );
-            for claim in known.iter().take(taken) {
-                let level = claim.level.unwrap_or(Level::MIN);
-                let stated = match (claim.level, &claim.unclear_level) {
-                    (Some(_), _) => String::new(),
-                    (None, Some(said)) => {
-                        format!(", the lowest, since `{said}` is not understood as a level")
-                    }
-                    (None, None) => ", the lowest, since none is stated".to_owned(),
-                };
-                data!("  {} {level}{WEAK}{stated}{WEAK:#}", claim.title());
-            }
-            if taken < known.len() {
-                data!(
-                    "  {WEAK}{} more were left: {CLAIMS_MAX} can be published{WEAK:#}",
-                    known.len() - taken
-                );
-            }
+            self.print_claimed(&known);
         } else {
-            data!("{STRONG}claims{STRONG:#} {}: nothing was taken yet", shown(&self.file));
-            match known.is_empty() {
-                true => data!(
-                    "  it names no skill that the vocabulary knows; `knack profile --claim 'NAME=LEVEL'` claims one"
-                ),
-                false => data!("  claim those that are yours, or all of them by --claim-all:"),
-            }
-            for claim in &known {
-                let Some(skill) = &claim.skill else { continue };
-                let became = claim.label.as_ref().filter(|label| !label.eq_ignore_ascii_case(&claim.name));
-                let became = became.map_or_else(String::new, |label| format!("{label}; "));
-                data!(
-                    "    {}  {WEAK}({became}{}){WEAK:#}",
-                    command(&claim.name, skill, claim.level),
-                    claim.place
-                );
-            }
+            self.print_proposed(&known, all);
+        }
+        if let Some(note) = language_note(self.language) {
+            data!("  {WEAK}{note}{WEAK:#}");
+        }
+        if !self.unread.is_empty() {
+            data!("  {WEAK}not understood: {}{WEAK:#}", self.unread.join("; "));
         }
         if !unknown.is_empty() {
             let names: Vec<&str> = unknown.iter().map(|claim| claim.name.as_str()).collect();
@@ -136,14 +151,96 @@ impl Claims {
             data!("  {WEAK}not looked at, or not kept: {}{WEAK:#}", self.dropped.join(", "));
         }
     }
+
+    fn print_claimed(&self, known: &[&Claim]) {
+        let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
+            known.iter().partition(|claim| claim.outcome == Some(Outcome::NoRoom));
+        data!(
+            "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as your own word",
+            shown(&self.file),
+            taken.len()
+        );
+        for claim in taken {
+            let (level, why) = match (claim.outcome, &claim.unclear_level) {
+                (Some(Outcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
+                (Some(Outcome::Claimed(level)), _) if claim.level.is_some() || claim.is_licence() => {
+                    (level, String::new())
+                }
+                (_, Some(said)) => {
+                    (Level::UNSTATED, format!(", since `{said}` is not understood as a level"))
+                }
+                _ => (Level::UNSTATED, ", since no level is stated".to_owned()),
+            };
+            data!("  {} {level}{WEAK}{why}  ({}){WEAK:#}", claim.title(), claim.source());
+        }
+        if !left.is_empty() {
+            let names: Vec<&str> = left.iter().map(|claim| claim.title()).collect();
+            data!(
+                "  {} more were left out, since {CLAIMS_MAX} claims can be published, {OCCUPATIONS_MAX} of them occupations: {}",
+                left.len(),
+                names.join("; ")
+            );
+            data!("  {WEAK}`knack profile --drop NAME` makes room{WEAK:#}");
+        }
+    }
+
+    fn print_proposed(&self, known: &[&Claim], all: bool) {
+        data!("{STRONG}claims{STRONG:#} {}: nothing was taken yet", shown(&self.file));
+        if known.is_empty() {
+            data!(
+                "  it names no skill that the vocabulary knows; `knack profile --claim 'NAME=LEVEL'` claims one"
+            );
+            return;
+        }
+        data!("  claim those that are yours, or all of them by --claim-all:");
+        let count = if all {
+            known.len()
+        } else {
+            SHOWN + known.iter().filter(|claim| claim.is_occupation()).count()
+        };
+        for claim in known.iter().take(count) {
+            let Some(skill) = &claim.skill else { continue };
+            let command = command(
+                if claim.is_label_unique { claim.title() } else { skill.as_str() },
+                skill,
+                claim.level,
+            );
+            let label =
+                if command.contains(claim.title()) { String::new() } else { format!("{}; ", claim.title()) };
+            data!("    {command}  {WEAK}({label}{}){WEAK:#}", claim.source());
+        }
+        if known.len() > count {
+            data!("  {} more were found; --all shows them", known.len() - count);
+        }
+        if known.iter().any(|claim| claim.level.is_none()) {
+            data!(
+                "  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}",
+                Level::UNSTATED
+            );
+        }
+    }
 }
 
 impl Claim {
-    /// The name as written, and what it became where that is another.
-    fn title(&self) -> String {
-        match self.label.as_ref().filter(|label| !label.eq_ignore_ascii_case(&self.name)) {
-            Some(label) => format!("{} ({label})", self.name),
-            None => self.name.clone(),
+    fn title(&self) -> &str {
+        self.label.as_deref().unwrap_or(&self.name)
+    }
+
+    fn is_occupation(&self) -> bool {
+        self.skill.as_ref().is_some_and(SkillId::is_occupation)
+    }
+
+    fn is_licence(&self) -> bool {
+        self.skill.as_ref().is_some_and(licence::is_exact)
+    }
+
+    /// Where it stands, and in which words.
+    fn source(&self) -> String {
+        let kind = if self.is_occupation() { "occupation; " } else { "" };
+        match self.sentence.as_deref().unwrap_or(&self.name) {
+            "" => format!("{kind}inferred from the whole text"),
+            text if text.eq_ignore_ascii_case(self.title()) => format!("{kind}{}", self.place),
+            text => format!("{kind}{}: {text}", self.place),
         }
     }
 }

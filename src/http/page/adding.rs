@@ -2,10 +2,12 @@
 
 use knackmesh_protocol::{
     credential::{
-        cv::{self, Curriculum},
+        cv::{self, Review},
         import::Form,
     },
-    skill::Level,
+    extraction::{Merged, SHOWN},
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
+    skill::{Level, SkillId},
 };
 use maud::{Markup, html};
 
@@ -13,11 +15,11 @@ use super::{
     badges::skills,
     parts::{self, Names, icon, tag},
     sent::{Sent, Upload},
-    site::{Outcome, Screen, Site},
+    site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    control::{Exit, ImportOrder, ImportedRow, Refusal, Reply, Request},
+    control::{Exit, ImportOrder, ImportedRow, ProfileOrder, Refusal, Reply, Request},
     files::{
         self,
         pieces::{self, Piece},
@@ -28,14 +30,14 @@ use crate::{
 /// What became of a file, or of a thing in it.
 enum Became {
     Added(Box<ImportedRow>),
-    Claims(Curriculum),
+    Claims(Review),
     Refused(Refusal),
 }
 
 /// What a file holds, before the node is asked.
 enum Held {
     Piece(Piece),
-    Claims(String, Curriculum),
+    Claims(String, Review),
     Refused(String, Refusal),
 }
 
@@ -86,7 +88,7 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
                 };
                 (piece.name, became)
             }
-            Held::Claims(name, curriculum) => (name, Became::Claims(curriculum)),
+            Held::Claims(name, review) => (name, Became::Claims(review)),
             Held::Refused(name, refusal) => (name, Became::Refused(refusal)),
         });
     }
@@ -120,8 +122,8 @@ fn open(site: &Site, file: &Upload) -> Vec<Held> {
             }
         };
         if let Form::Curriculum(format) = opened.form {
-            held.push(match cv::read_as(format, &opened.text, site.vocabulary()) {
-                Ok(curriculum) => Held::Claims(name, curriculum),
+            held.push(match cv::review(format, &opened.text, site.vocabulary()) {
+                Ok(review) => Held::Claims(name, review),
                 Err(e) => refused(&name, e.to_string(), "export the curriculum again"),
             });
             continue;
@@ -145,15 +147,17 @@ fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Nam
                 (skills(language, &credential.skills))
                 p { (verdict) }
                 @if !row.suggestions.is_empty() {
-                    @let offered = row.suggestions.iter().map(|s| (s.skill.to_string(), s.label.clone(), None)).collect::<Vec<_>>();
+                    @let offered = row.suggestions.iter().map(|s| Offered { skill: &s.skill, label: &s.label, level: None, sentence: &s.words }).collect::<Vec<_>>();
                     (offer(language, "claims-named", &offered))
                 }
             }
         }
-        Became::Claims(curriculum) => {
+        Became::Claims(review) => {
+            let curriculum = &review.curriculum;
             let known = curriculum.skills.iter().filter_map(|claim| {
                 let skill = claim.skill.as_ref()?;
-                Some((skill.to_string(), site.vocabulary().label(skill).to_owned(), claim.level))
+                let sentence = review.sentences.get(skill).unwrap_or(&claim.name);
+                Some(Offered { skill, label: site.vocabulary().label(skill), level: claim.level, sentence })
             });
             let (known, unknown): (Vec<_>, Vec<&str>) = (
                 known.collect(),
@@ -162,11 +166,14 @@ fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Nam
                     .iter()
                     .filter(|claim| claim.skill.is_none())
                     .map(|claim| claim.name.as_str())
+                    .chain(review.unread.iter().map(String::as_str))
                     .collect(),
             );
             html! {
                 div.row-head { h3 { (name) } (tag("care", &language.say("your-turn"))) }
                 @if known.is_empty() { p { (language.say("claims-none")) } } @else { (offer(language, "claims-cv", &known)) }
+                @if review.language != "en" { p.hint { (language.say("claims-language")) } }
+                @if curriculum.is_cut { p.hint { (language.say("claims-cut")) } }
                 @if !unknown.is_empty() { p.hint { (language.with("claims-unknown", [("names", unknown.join(", ").into())])) } }
             }
         }
@@ -178,23 +185,79 @@ fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Nam
     }
 }
 
-/// Skills for the holder to confirm, each with a level.
-fn offer(language: Language, why: &str, skills: &[(String, String, Option<Level>)]) -> Markup {
+/// A skill for the holder to confirm.
+struct Offered<'a> {
+    skill: &'a SkillId,
+    label: &'a str,
+    level: Option<Level>,
+    sentence: &'a str,
+}
+
+/// The occupations and the best skills, and the rest on request.
+fn offer(language: Language, why: &str, skills: &[Offered<'_>]) -> Markup {
+    let occupations = skills.iter().filter(|offered| offered.skill.is_occupation()).count();
+    let (best, rest) = skills.split_at(skills.len().min(occupations + SHOWN));
     html! {
-        form.flow method="post" action="/badges/claim" {
+        form.flow method="post" action="/badges/confirm" {
             p { (language.say(why)) }
-            ul.wanted {
-                @for (skill, label, level) in skills {
-                    li {
+            (choices(language, best))
+            @if !rest.is_empty() {
+                details { summary { (language.with("claims-more", [("count", rest.len().into())])) } (choices(language, rest)) }
+            }
+            p.hint { (language.say("claims-levels")) }
+            button.slim { (icon("good")) (language.say("claims-take")) }
+        }
+    }
+}
+
+fn choices(language: Language, skills: &[Offered<'_>]) -> Markup {
+    html! {
+        ul.wanted {
+            @for Offered { skill, label, level, sentence } in skills {
+                li {
+                    div {
                         label { input type="checkbox" name="skill" value=(skill); " " (label) }
-                        label {
-                            span.quiet { (language.with("find-level", [("skill", label.into())])) }
-                            select name={ "level:" (skill) } { (parts::levels(language, level.map_or(1, Level::get))) }
+                        @if !sentence.is_empty() && !sentence.eq_ignore_ascii_case(label) { p.hint { q { (sentence) } } }
+                    }
+                    label {
+                        span.quiet { (language.with("find-level", [("skill", (*label).into())])) }
+                        select name={ "level:" (skill) } {
+                            @if level.is_none() { option value="" selected { (language.say("claims-unstated")) } }
+                            (parts::levels(language, level.map_or(0, Level::get)))
                         }
                     }
                 }
             }
-            button.slim { (icon("good")) (language.say("claims-take")) }
         }
     }
+}
+
+/// Takes the ticked skills into the profile by the rules of `knack import`, or none if they do not all fit.
+pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
+    let ticked = sent.all("skill").map(|skill| {
+        let level = match sent.get(&format!("level:{skill}")) {
+            "" => None,
+            level => Some(Level::try_from(level.parse::<u8>().ok()?).ok()?),
+        };
+        Some((skill.parse().ok()?, level))
+    });
+    let wrong = || Refusal::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
+    let ticked: Vec<_> = ticked.collect::<Option<_>>().ok_or_else(wrong)?;
+    let Reply::Profile(profile) = site.ask(Request::Profile(ProfileOrder::default())).await? else {
+        return Err(mismatch());
+    };
+    let (order, outcomes) = profile.import(&ticked);
+    let excess = outcomes.iter().filter(|outcome| **outcome == Merged::NoRoom).count();
+    if excess > 0 {
+        let message = format!(
+            "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
+        );
+        return Err(Refusal::new(
+            Exit::Usage,
+            message,
+            format!("go back and tick {excess} fewer, or remove skills that you added earlier"),
+        ));
+    }
+    site.ask(Request::Profile(order)).await?;
+    Ok(Answer::Go("/badges#word".to_owned()))
 }

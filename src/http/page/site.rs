@@ -352,6 +352,7 @@ async fn route(site: &Site, language: Language, path: &str, request: Request) ->
         "/badges/add" => adding::add(site, language, sent).await,
         "/badges/remove" => badges::remove(site, &sent).await,
         "/badges/terms" => working::save(site, &sent).await,
+        "/badges/confirm" => adding::confirm(site, &sent).await,
         "/badges/claim" => badges::claim(site, &sent).await,
         "/inbox" => inbox::act(site, &sent).await,
         "/rules" => answering::change_rules(site, &sent).await,

@@ -195,6 +195,11 @@ claims-cv = Ein Lebenslauf belegt für sich nichts, doch andere können ihn als 
 claims-named = Der Text nennt Fähigkeiten, die er nicht belegt. Was davon können Sie?
 claims-none = Darin fand sich keine Fähigkeit, die wir kennen. Sie können Fähigkeiten mit Namen hinzufügen.
 claims-unknown = Uns nicht bekannt und weggelassen: { $names }
+claims-more = { $count } weitere anzeigen
+claims-unstated = nicht angegeben
+claims-levels = Ohne Angabe gilt die mittlere Stufe. Eine Stufe, die Sie früher angegeben haben, wird nie gesenkt.
+claims-language = Der Text ist nicht auf Englisch. Wir haben daher nur nach Berufen, Zulassungen, Sprachen und Technologien gesucht. Weitere Fähigkeiten können Sie mit Namen hinzufügen.
+claims-cut = Die Datei ist sehr lang; ihr Ende wurde nicht gelesen.
 claims-take = Angekreuzte hinzufügen
 
 see-all = Das ist alles, was andere über Sie lesen.

@@ -195,6 +195,11 @@ claims-cv = A CV proves nothing by itself, but others may read it as your own wo
 claims-named = Its text names skills that it does not prove. Which of these are yours?
 claims-none = No skill that we know was found in it. You can add skills by name.
 claims-unknown = Not among the skills we know, and left out: { $names }
+claims-more = Show { $count } more
+claims-unstated = not stated
+claims-levels = A level that is not stated counts as the middle one. A level that you gave earlier is never lowered.
+claims-language = This text is not in English, so we looked only for job titles, licences, languages and technologies. You can add other skills by name.
+claims-cut = This file is very long, and its end was not read.
 claims-take = Add those I ticked
 
 see-all = This is all that others read about you.

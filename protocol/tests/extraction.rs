@@ -1,0 +1,239 @@
+//! The skill extractor on invented CVs, adverts and course descriptions. Expected results are model-labelled.
+
+#![allow(clippy::unwrap_used)]
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::{LazyLock, Mutex, PoisonError},
+};
+
+use knackmesh_protocol::{
+    credential::cv::{self, CvFormat},
+    extraction::{Extraction, Genre, Merged, Proposal, extract, merge},
+    limits::{CLAIMS_MAX, EXTRACTION_BYTES_MAX, SHOWN_TEXT_BYTES_MAX},
+    linking::Linker,
+    skill::{Level, SkillId},
+    vocabulary::Vocabulary,
+};
+use proptest::{prelude::*, test_runner::RngSeed};
+use serde_json::json;
+
+static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
+
+fn read(text: &str, genre: Genre) -> Extraction {
+    static LINKER: LazyLock<Mutex<Linker>> = LazyLock::new(Mutex::default);
+    extract(text, genre, &mut LINKER.lock().unwrap_or_else(PoisonError::into_inner), &VOCABULARY)
+}
+
+/// Compares each text's skills with `label|alternative=level; …`. `!` marks a required skill and `?` a preferred one.
+#[track_caller]
+fn check(genre: Genre, cases: &[(&str, &str)]) {
+    let written = |p: &Proposal| {
+        let ids = std::iter::once(&p.skill).chain(&p.alternatives);
+        let labels: Vec<_> = ids.map(|id| VOCABULARY.label(id).split(" (").next().unwrap()).collect();
+        let mark = match p.importance.name() {
+            "required" => "!",
+            "preferred" => "?",
+            _ => "",
+        };
+        format!("{mark}{}{}", labels.join("|"), p.level.map(|level| format!("={level}")).unwrap_or_default())
+    };
+    let wrong = cases.iter().filter_map(|(text, expected)| {
+        let found: BTreeSet<String> = read(text, genre).skills.iter().map(written).collect();
+        (found != expected.split_terminator("; ").map(str::to_owned).collect())
+            .then(|| format!("{text:?}: {found:?}\n"))
+    });
+    let wrong: String = wrong.collect();
+    assert!(wrong.is_empty(), "{wrong}");
+}
+
+#[test]
+fn headings_addresses_dates_and_hobbies_are_no_skills() {
+    check(
+        Genre::Cv,
+        &[
+            ("12 Mill ST\nWork History\nClerk, Spring 2019 to Current\nEducation\nSkills\nSQL", "SQL"),
+            ("## Hobbies\nPhotography\n## Technical skills\nSQL", "SQL"),
+            ("INTERESTS:\nPhotography\nS K I L L S\nSQL", "SQL"),
+            ("Interests: photography\nTools: SQL", "SQL"),
+            ("Ann     Interests     Photography     Skills     SQL", "SQL"),
+            ("Member of the Project Management Institute", ""),
+            ("Worked with the quality assurance team", ""),
+            ("I excel at my job, go far and react quickly", ""),
+            ("Wrote services in Go and React", "Go; React"),
+        ],
+    );
+}
+
+#[test]
+fn an_advert_has_duties_requirements_and_wishes() {
+    check(
+        Genre::Advert,
+        &[
+            (
+                "Clerk\nAbout us\nLeaders in accounting.\nYour tasks\n- Payroll\nREQUIREMENTS\n- SQL\n**Nice to have**\n- Docker\nPerks:\n- Spanish",
+                "manage payroll; !SQL; ?Docker",
+            ),
+            ("Clerk\nAcme builds payroll software.\nWhat you'll need\nSQL", "!SQL"),
+            ("Clerk\nRequirements:\nSQL is required, Docker preferred.", "!SQL; ?Docker"),
+            ("Clerk\nRequirements:\nSQL (Docker is a plus)", "!SQL; ?Docker"),
+            ("Clerk\nRequirements:\nDocker is helpful but not required", "?Docker"),
+            ("Clerk\nRequirements:\nPython, Java or Go, and SQL", "!Python|Java|Go; !SQL"),
+            ("Clerk   Requirements   SQL   Benefits   Spanish", "!SQL"),
+            ("Clerk\nRequirements\nA degree in accounting or computer science\nTeamwork", "?work in teams"),
+            (
+                "Entwickler\nIhr Profil\nSQL und die Arbeit mit Git\nDocker von Vorteil\nWir bieten\nKurse für Python",
+                "!SQL; !Git; ?Docker",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn negation_ends_with_its_clause() {
+    check(
+        Genre::Cv,
+        &[
+            ("I have never used Java, but I know SQL.", "SQL"),
+            ("Used not only Java but also SQL", "Java; SQL"),
+            ("Ran payroll with no errors and used SQL", "manage payroll; SQL"),
+            ("In all those years at the firm I had no experience with\nJava or SQL.", ""),
+        ],
+    );
+    check(
+        Genre::Advert,
+        &[
+            ("Clerk\nNo knowledge of Excel or accounting is needed.", ""),
+            ("Clerk\nJava is not required; you must know SQL.", "!SQL"),
+            ("Clerk\nYou must know SQL, Java is not required.", "!SQL"),
+            ("Clerk\nYou don't need Java.", ""),
+        ],
+    );
+}
+
+#[test]
+fn stated_levels_are_read() {
+    check(
+        Genre::Cv,
+        &[
+            (
+                "Skills\nWound care: expert\nSQL (advanced)\nInfection control 4/5\nPalliative care ★★★☆☆",
+                "carry out wound care=5; SQL=4; infection control=4; palliative care=3",
+            ),
+            ("Skills\nSQL\tExpert\nJava ●●○○○", "SQL=5; Java=2"),
+            ("Expert in SQL and Java, basic knowledge of Docker", "SQL=5; Java=5; Docker=1"),
+            ("Languages\nGerman (native), French B2", "German=5; French=3"),
+        ],
+    );
+    assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1.get(), 3);
+}
+
+#[test]
+fn the_same_work_in_other_words_is_the_same_skill() {
+    check(
+        Genre::Cv,
+        &[
+            ("Gave medication", "administer prescribed medication"),
+            ("Drug administration", "administer prescribed medication"),
+            ("Helped residents to wash", "provide basic support to patients"),
+            ("Calibrated the laboratory equipment", "calibrate laboratory equipment"),
+        ],
+    );
+    check(
+        Genre::Course,
+        &[(
+            "Introduction to Docker\nPrerequisites\nLinux\nWhat you will learn\nKubernetes",
+            "Docker; Kubernetes",
+        )],
+    );
+}
+
+#[test]
+fn an_advert_keeps_its_title_its_sentences_and_what_was_not_understood() {
+    let text = "Job title: Truck Driver\nRequirements\n- You hold a Class A CDL.\n- A head for zorbling";
+    let found = read(text, Genre::of(text));
+    assert_eq!(
+        (found.title.as_str(), VOCABULARY.label(&found.occupations[0].skill)),
+        ("Truck Driver", "cargo vehicle driver")
+    );
+    assert_eq!((found.skills[0].sentence.as_str(), found.skills[0].line), ("You hold a Class A CDL.", 3));
+    assert_eq!(found.unread, ["A head for zorbling"]);
+}
+
+#[test]
+fn other_languages_yield_occupations_and_technologies_only() {
+    let text = "Berufserfahrung\n2018 - heute: Elektrikerin\nInstallation und Wartung, die Planung mit AutoCAD\nHobbys\nLinux";
+    let found = read(text, Genre::of(text));
+    assert_eq!((found.language, VOCABULARY.label(&found.occupations[0].skill)), ("de", "electrician"));
+    check(Genre::Cv, &[(text, "AutoCAD")]);
+}
+
+#[test]
+fn titles_and_prose_of_structured_cvs_are_read() {
+    let resume = json!({"basics": {}, "work": [{"position": "Accountant", "highlights": ["Ran the payroll"]}], "skills": ["reporting"]});
+    let europass = json!({"LearnerInfo": {"WorkExperience": [{"Position": {"Label": "Accountant"}, "Activities": "<p>Ran the payroll</p>"}]}});
+    let xml = "<Candidate xmlns='http://www.europass.eu/1.0'><PositionHistory><PositionTitle>Accountant</PositionTitle>\
+        <Description>Ran the payroll</Description></PositionHistory></Candidate>";
+    for (format, text) in [
+        (CvFormat::JsonResume, resume.to_string()),
+        (CvFormat::Europass, europass.to_string()),
+        (CvFormat::EuropassXml, xml.to_owned()),
+        (CvFormat::LinkedIn, "Name\n\u{c}\nAccountant\nRan the payroll".to_owned()),
+    ] {
+        let review = cv::review(format, &text, &VOCABULARY).unwrap();
+        let known = review.curriculum.skills.iter().filter_map(|claim| claim.skill.as_ref());
+        let found: Vec<_> = known.map(|id| (VOCABULARY.label(id), review.sentences[id].as_str())).collect();
+        assert_eq!(
+            found,
+            [("accountant", "Accountant"), ("manage payroll", "Ran the payroll")],
+            "{format:?}"
+        );
+    }
+}
+
+#[test]
+fn an_import_lowers_nothing_and_reports_what_does_not_fit() {
+    let id = |n: usize| format!("urn:skill:{n}").parse::<SkillId>().unwrap();
+    let level = |n: u8| Level::try_from(n).unwrap();
+    let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), level(2))).collect();
+    let proposed =
+        [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))].map(|(n, l)| (id(n), l.map(level)));
+    let kept = Merged::Kept(level(2));
+    assert_eq!(
+        merge(held, &proposed),
+        [kept, kept, Merged::Claimed(level(3)), Merged::NoRoom, Merged::Claimed(level(5))]
+    );
+}
+
+#[test]
+fn a_text_beyond_the_limit_is_reported_as_cut() {
+    let found = read(&format!("SQL{}Java", "\n".repeat(EXTRACTION_BYTES_MAX)), Genre::Cv);
+    assert_eq!((found.skills.len(), found.is_cut), (1, true));
+}
+
+#[test]
+fn every_phrase_belongs_to_a_skill() {
+    let labels: BTreeSet<&str> = VOCABULARY.skills().iter().map(|skill| skill.label.as_str()).collect();
+    let rows = include_str!("../assets/phrases.txt").lines().filter(|line| !line.starts_with('#'));
+    for (label, _) in rows.filter_map(|line| line.split_once(": ")) {
+        assert!(labels.contains(label), "{label}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 96, rng_seed: RngSeed::Fixed(3), ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_text_gives_distinct_proposals_from_its_own_lines(
+        text in "((Skills|SQL|Go|RN|or|not|but|required|preferred|expert|manage|staff|degree|School|the|İ|é|●|4/5|\\PC)[ \n\t,.:;()/-]{0,2}){0,24}",
+        genre in prop::sample::select(vec![Genre::Cv, Genre::Advert, Genre::Course]),
+    ) {
+        let found = read(&text, genre).skills;
+        prop_assert!(found.is_sorted_by(|a, b| a.weight >= b.weight));
+        prop_assert_eq!(found.iter().map(|p| &p.skill).collect::<BTreeSet<_>>().len(), found.len());
+        for proposal in found {
+            prop_assert!((1..=text.lines().count()).contains(&proposal.line));
+            prop_assert!((1..=SHOWN_TEXT_BYTES_MAX).contains(&proposal.sentence.len()));
+        }
+    }
+}
