@@ -81,7 +81,9 @@ fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
     let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
     let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
     if document.format == Format::Json && document.text.trim_start().starts_with('[') {
-        return Err(refuse("it is a JSON list", "save one role or job advert in a file of its own"));
+        let syntax = serde_json::from_str::<serde_json::Value>(&document.text).err();
+        let why = syntax.map_or("it is a JSON list".to_owned(), |e| format!("invalid JSON: {e}"));
+        return Err(refuse(&why, "save one role or job advert in a file of its own"));
     }
     Ok(document.text)
 }

@@ -9,6 +9,7 @@ mod badges;
 mod batch;
 mod benching;
 mod contract;
+mod documents;
 mod errors;
 mod files;
 mod growing;

@@ -2,7 +2,7 @@
 
 use encoding_rs::Encoding;
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
-use knackmesh_protocol::limits::DOCUMENT_DEPTH_MAX;
+use knackmesh_protocol::{limits::DOCUMENT_DEPTH_MAX, titles};
 
 use super::{DocumentError, Format, encoding, lines, posting};
 
@@ -72,6 +72,19 @@ const SKIPPED_NAMES: &[&str] = &[
     "related-jobs",
 ];
 
+/// Headings above a job board's recommendations.
+const OTHER_JOBS: &[&str] = &[
+    "similar jobs",
+    "more jobs",
+    "related jobs",
+    "recommended jobs",
+    "people also viewed",
+    "set alert for similar jobs",
+    "ähnliche jobs",
+    "offres similaires",
+    "ofertas similares",
+];
+
 fn head(source: &str) -> String {
     source.trim_start().chars().take(2048).collect::<String>().to_ascii_lowercase()
 }
@@ -102,7 +115,7 @@ pub(super) fn charset(source: &str) -> Option<&'static Encoding> {
 /// The text of a page, with its main heading first.
 pub(super) fn page(source: &str) -> Result<(Format, String), DocumentError> {
     let page = Page::parse(source);
-    let visible = page.text.trim();
+    let visible = before_other_jobs(page.text.trim());
     match posting::text(&page.linked_data) {
         // Some sites embed only a teaser, or the description with its line breaks removed.
         Ok(Some(posting)) if posting.trim().lines().count() <= 2 && visible.len() > posting.len() => {
@@ -115,21 +128,20 @@ pub(super) fn page(source: &str) -> Result<(Format, String), DocumentError> {
     if visible.is_empty() {
         return Err(DocumentError::NoText);
     }
-    // Several top-level headings are sections, or the site's name and the title; the window title tells which.
-    let named = page
-        .headings
-        .iter()
-        .take(8)
-        .filter_map(|heading| Some((page.title.find(heading.as_str())?, heading)))
-        .min();
-    let title =
-        named.map(|(_, heading)| heading).or(page.headings.first().filter(|_| page.headings.len() == 1));
-    let title = title.map(String::as_str).or_else(|| {
-        let parts: Vec<&str> =
-            page.title.split(['|', '–']).flat_map(|part| part.split(" - ")).map(str::trim).take(8).collect();
-        visible.lines().map(str::trim).find(|line| parts.contains(line)).or(parts.first().copied())
-    });
-    Ok((Format::Html, titled(title.unwrap_or_default(), visible)))
+    Ok((Format::Html, titled(page.main_heading(), visible)))
+}
+
+/// The text up to a job board's recommendations, if they follow an advert.
+fn before_other_jobs(text: &str) -> &str {
+    const ADVERT_BYTES_MIN: usize = 500;
+    let mut end = 0;
+    for line in text.split_inclusive('\n') {
+        if end > ADVERT_BYTES_MIN && OTHER_JOBS.contains(&line.trim().to_lowercase().as_str()) {
+            break;
+        }
+        end += line.len();
+    }
+    &text[..end]
 }
 
 fn titled(title: &str, text: &str) -> String {
@@ -198,6 +210,18 @@ impl Page {
         }
         page.close_from(0);
         page
+    }
+
+    /// An `h1` may be the title, the site's name or a section, and the window title holds the first two in either order.
+    fn main_heading(&self) -> &str {
+        let parts = self.title.split(['|', '–']).flat_map(|part| part.split(" - ")).map(str::trim);
+        let mut parts = parts.filter(|part| !part.is_empty()).take(8);
+        let headings = self.headings.iter().map(String::as_str).take(8);
+        let headings = headings.filter(|heading| self.headings.len() == 1 || self.title.contains(heading));
+        let shown = parts.clone().filter(|part| self.text.lines().any(|line| line.trim() == *part));
+        let mut candidates = headings.chain(shown);
+        let job = candidates.clone().find(|candidate| titles::is_title(candidate));
+        job.or(candidates.next()).or(parts.next()).unwrap_or_default()
     }
 
     fn content(&self) -> Content {

@@ -145,8 +145,12 @@ pub(super) fn normalise(text: &str) -> String {
 /// Expands ligatures and styled letters, composes accents and drops invisible characters.
 fn plain_characters(line: &str) -> String {
     let mut plain = String::with_capacity(line.len());
-    for c in line.chars() {
+    let mut chars = line.chars();
+    while let Some(c) = chars.next() {
         match c {
+            // A terminal's colour code ends with a letter.
+            '\u{1b}' if chars.as_str().starts_with('[') => _ = chars.find(char::is_ascii_alphabetic),
+
             '\t' => plain.push(c),
             '‐' | '‑' => plain.push('-'),
             SOFT_HYPHEN

@@ -161,7 +161,9 @@ fn decode(bytes: &[u8]) -> Result<String, DocumentError> {
     if let Some(format) = signature::unsupported(bytes) {
         return Err(DocumentError::Unsupported(format));
     }
-    let mut decoded = encoding::decode(bytes, None).map_err(|_| BINARY)?;
+    let mut decoded = encoding::decode(bytes, None)
+        .or_else(|_| encoding::decode(bytes, Some(encoding_rs::UTF_8)))
+        .map_err(|_| BINARY)?;
     if let Some(declared) = decoded.guessed.and_then(|_| html::charset(&decoded.text)) {
         decoded = encoding::decode(bytes, Some(declared)).unwrap_or(decoded);
     }

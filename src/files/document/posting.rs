@@ -51,7 +51,7 @@ fn collect(value: &Value, postings: &mut Vec<Posting>) {
 
 fn schema_org(job: &Value) -> Option<Posting> {
     let mut types = each(&job["@type"]).iter().filter_map(Value::as_str);
-    types.find(|name| name.rsplit(['/', ':']).next() == Some("JobPosting"))?;
+    types.find(|name| name.trim().to_lowercase().rsplit(['/', ':']).next() == Some("jobposting"))?;
     let mut parts = vec![prose(&job["description"])];
     for (heading, properties) in SECTIONS {
         let texts = properties.iter().map(|property| prose(&job[property]));

@@ -66,12 +66,14 @@ const CODE_PAGES: &[(i32, i32, &str)] = &[
 ];
 
 pub(super) fn is_one(bytes: &[u8]) -> bool {
-    bytes.trim_ascii_start().starts_with(b"{\\rtf")
+    // Converters also write bare paragraphs.
+    [&b"{\\rtf"[..], b"{\\pard"].iter().any(|start| bytes.trim_ascii_start().starts_with(start))
 }
 
 pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
     let mut reader = Reader { rest: bytes.trim_ascii_start(), ..Reader::default() };
     reader.group.fallback_length = 1;
+    reader.is_utf_8 = !bytes.is_ascii() && str::from_utf8(bytes).is_ok();
     let mut outer = Vec::new();
     loop {
         match reader.take(1)?[0] {
@@ -81,7 +83,7 @@ pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
                 reader.flush();
                 reader.fallback_left = 0;
                 reader.group = outer.pop().ok_or(DAMAGED)?;
-                if outer.is_empty() {
+                if outer.is_empty() && !is_one(reader.rest) {
                     return Ok(reader.text);
                 }
             }
@@ -109,6 +111,8 @@ struct Reader<'a> {
     group: Group,
     code_page: Option<&'static Encoding>,
     fonts: BTreeMap<i32, &'static Encoding>,
+    /// Whether the file has unescaped UTF-8, as templates filled in by a script do.
+    is_utf_8: bool,
     fallback_left: i32,
     high_surrogate: Option<u16>,
     /// Text in the current code page that is not decoded yet.
@@ -222,7 +226,10 @@ impl<'a> Reader<'a> {
 
     fn flush(&mut self) {
         let encoding = self.fonts.get(&self.group.font).copied().or(self.code_page).unwrap_or(WINDOWS_1252);
-        self.text.push_str(&encoding.decode_without_bom_handling(&self.pending).0);
+        match str::from_utf8(&self.pending) {
+            Ok(text) if self.is_utf_8 => self.text.push_str(text),
+            _ => self.text.push_str(&encoding.decode_without_bom_handling(&self.pending).0),
+        }
         self.pending.clear();
     }
 }

@@ -77,6 +77,25 @@ fn markup_is_removed() {
 }
 
 #[test]
+fn what_scripts_and_terminals_write_is_read() {
+    check("{\\pard Jörg\\par}\n{\\pard Welder\\par}", Format::Rtf, "Jörg\nWelder");
+    check(
+        "\x1b[32mWelder\x1b[0m at Sample Ltd\0since the summer of 2020",
+        Format::Text,
+        "Welder at Sample Ltd since the summer of 2020",
+    );
+}
+
+#[test]
+fn a_job_board_page_starts_with_its_job_and_ends_before_others() {
+    let duties = ["You weld pipes."; 40].join(" ");
+    let page = format!(
+        "<html><title>Sample Ltd | Welder</title><p>Sample Ltd<p>Welder<p>{duties}<h2>Similar jobs</h2>Cook"
+    );
+    check(page, Format::Html, &format!("Welder\nSample Ltd\n{duties}"));
+}
+
+#[test]
 fn every_form_of_a_posting_gives_the_same_text() {
     for source in [
         POSTING,

@@ -13,6 +13,9 @@ use super::{super::lines::ICON, DAMAGED, DocumentError, Pdf, font::Font};
 /// An operator that is appended to a stream, because the parser stops at a syntax error without reporting it.
 const SENTINEL: &str = "EndOfContent";
 
+/// What a byte of text costs of the document's budget, which thereby also bounds the text.
+const GLYPH_BYTES: usize = 16;
+
 /// A glyph, in coordinates in which its line runs to the right and `y` grows downwards.
 #[derive(Clone)]
 pub(super) struct Glyph {
@@ -210,10 +213,17 @@ impl<'a> Interpreter<'a> {
         let resources = ancestors().find_map(|node| pdf.dictionary(node, "Resources"));
         let frame = |transform| Frame { resources, state: State::new(transform), ..Frame::default() };
         self.run(&content, frame(Matrix::default()))?;
-        for (form, transform) in
-            pdf.array(page, "Annots").iter().filter_map(|annotation| appearance(pdf, annotation))
-        {
-            self.form(form, &frame(transform))?;
+        for field in pdf.array(page, "Annots").iter().filter_map(|annotation| field(pdf, annotation)) {
+            let before = self.page.glyphs.len();
+            if let Some((form, transform)) = appearance(pdf, field) {
+                self.form(form, &frame(transform))?;
+            }
+            if self.page.glyphs.len() == before
+                && let Some(value) = value(pdf, field)
+            {
+                pdf.spend(GLYPH_BYTES * value.text.len())?;
+                self.page.glyphs.push(value);
+            }
         }
         self.glyph_count += self.page.glyphs.len();
         self.unmapped_count += self.page.glyphs.iter().filter(|glyph| !glyph.is_mapped).count();
@@ -366,7 +376,7 @@ impl<'a> Interpreter<'a> {
             let right = left + (character.width * stretch).abs() * a.hypot(b);
             let is_mapped = character.text.is_some();
             let text = character.text.unwrap_or_else(|| ICON.to_string().into());
-            self.pdf.spend(16 * text.len())?;
+            self.pdf.spend(GLYPH_BYTES * text.len())?;
             if self.page.glyphs.len() == DOCUMENT_PAGE_GLYPHS_MAX {
                 return Err(DocumentError::TooLarge);
             }
@@ -400,12 +410,32 @@ impl<'a> Interpreter<'a> {
     }
 }
 
-/// The form that shows a filled-in field or typed-on text, and its place on the page.
-fn appearance<'a>(pdf: &'a Pdf, annotation: &'a Object) -> Option<(&'a Stream, Matrix)> {
+/// The annotation, if it is a visible form field or text typed onto the page.
+fn field<'a>(pdf: &'a Pdf, annotation: &'a Object) -> Option<&'a Dictionary> {
     const HIDDEN: u32 = 2;
     let annotation = pdf.resolve(annotation).as_dict().ok()?;
     let is_shown = pdf.number(annotation, "F").unwrap_or_default() as u32 & HIDDEN == 0;
-    pdf.name(annotation, "Subtype").filter(|kind| is_shown && matches!(*kind, "Widget" | "FreeText"))?;
+    (is_shown && matches!(pdf.name(annotation, "Subtype")?, "Widget" | "FreeText")).then_some(annotation)
+}
+
+/// The value of a field that leaves it to the viewer to draw it, as a single glyph.
+fn value(pdf: &Pdf, field: &Dictionary) -> Option<Glyph> {
+    let text = lopdf::decode_text_string(pdf.get(field, "V")?).ok()?.into();
+    let (Bounds { min, max }, size) = (Bounds::of(&pdf.numbers(pdf.array(field, "Rect")))?, 10.0);
+    Some(Glyph {
+        text,
+        left: min.0,
+        right: max.0,
+        y: size - max.1,
+        size,
+        font: 0,
+        direction: 0,
+        is_mapped: true,
+    })
+}
+
+/// The form object that draws a field, and its place on the page.
+fn appearance<'a>(pdf: &'a Pdf, annotation: &'a Dictionary) -> Option<(&'a Stream, Matrix)> {
     let form = pdf.get(pdf.dictionary(annotation, "AP")?, "N")?.as_stream().ok()?;
     let (x, y) = Bounds::of(&pdf.numbers(pdf.array(&form.dict, "BBox")))?.min;
     let from = Matrix::of(&pdf.numbers(pdf.array(&form.dict, "Matrix"))).apply(x, y);

@@ -193,7 +193,8 @@ impl Font {
     fn mapped(&self, code: u32) -> Option<String> {
         let (first, (_, units)) =
             self.unicode.range(..=code).next_back().filter(|(_, (last, _))| code <= *last)?;
-        let (last, others) = units.split_last()?;
+        // Of several glyphs that draw one cluster, all but one map to nothing.
+        let Some((last, others)) = units.split_last() else { return Some(String::new()) };
         let text =
             String::from_utf16(&[others, &[last.wrapping_add((code - first) as u16)]].concat()).ok()?;
         let is_void =

@@ -52,7 +52,7 @@ pub(super) struct Span {
 pub(super) fn by_direction(page: &Page) -> Vec<(i16, Vec<Span>)> {
     let mut directions = BTreeMap::<i16, Vec<Span>>::new();
     let letters = letters(&page.glyphs);
-    for (order, run) in letters.chunk_by(|a, b| is_adjacent(&a.glyph, &b.glyph)).enumerate() {
+    for (order, run) in runs(&letters).enumerate() {
         directions.entry(run[0].glyph.direction).or_default().push(span(run, order));
     }
     let mut directions: Vec<_> =
@@ -129,10 +129,16 @@ fn gap(a: &Glyph, b: &Glyph) -> f32 {
     (b.left - a.right) / a.size.max(b.size)
 }
 
-fn is_adjacent(a: &Glyph, b: &Glyph) -> bool {
-    a.direction == b.direction
-        && (a.y - b.y).abs() < BASELINE_SHIFT * a.size.max(b.size)
-        && (-0.7..CELL_GAP).contains(&gap(a, b))
+/// Splits letters where the line ends or has a wide gap. Letter spacing widens a word space on both sides.
+fn runs(letters: &[Letter]) -> impl Iterator<Item = &[Letter]> {
+    let mut recent = [0.0_f32; 2];
+    letters.chunk_by(move |Letter { glyph: a, .. }, Letter { glyph: b, .. }| {
+        let widest = CELL_GAP + 2.0 * recent[0].min(recent[1]).clamp(0.0, 0.4);
+        let is_level = a.direction == b.direction && (a.y - b.y).abs() < BASELINE_SHIFT * a.size.max(b.size);
+        let is_adjacent = is_level && (-0.7..widest).contains(&gap(a, b));
+        recent = [recent[1], if is_adjacent { gap(a, b) } else { 0.0 }];
+        is_adjacent
+    })
 }
 
 /// The letter spacing of a stretch in one font: the median gap between its letters.
@@ -142,7 +148,8 @@ fn tracking(letters: &[Letter]) -> f32 {
         .filter(|pair| pair.iter().all(|letter| letter.glyph.text.starts_with(char::is_alphanumeric)));
     let mut gaps: Vec<f32> = pairs.map(|pair| gap(&pair[0].glyph, &pair[1].glyph)).collect();
     gaps.sort_by(f32::total_cmp);
-    if gaps.len() < 3 { 0.0 } else { gaps[(gaps.len() - 1) / 2].max(-0.05) }
+    let needed = if letters.iter().skip(1).any(|letter| letter.follows_space) { 3 } else { 2 };
+    if gaps.len() < needed { 0.0 } else { gaps[(gaps.len() - 1) / 2].max(-0.05) }
 }
 
 fn span(run: &[Letter], order: usize) -> Span {
@@ -158,14 +165,17 @@ fn span(run: &[Letter], order: usize) -> Span {
             text.push_str(&glyph.text);
         }
     }
-    let (first, middle, last) = (&run[0].glyph, &run[run.len() / 2].glyph, &run[run.len() - 1].glyph);
+    let (first, last) = (&run[0].glyph, &run[run.len() - 1].glyph);
+    let mut by_size: Vec<&Glyph> = run.iter().map(|letter| &letter.glyph).collect();
+    by_size.sort_by(|a, b| a.size.total_cmp(&b.size));
+    let median = by_size[run.len() / 2];
     let mut fonts = run
         .iter()
         .filter(|letter| letter.glyph.text.starts_with(char::is_alphanumeric))
         .map(|letter| letter.glyph.font);
     let opening = fonts.next().unwrap_or(first.font);
     let fonts = (opening, fonts.next_back().unwrap_or(opening));
-    Span { text, left: first.left, right: last.right, y: middle.y, size: middle.size, fonts, order }
+    Span { text, left: first.left, right: last.right, y: median.y, size: median.size, fonts, order }
 }
 
 /// Joins the parts of a line that were drawn apart, stretched by justification, or set off by a list marker.
@@ -195,6 +205,9 @@ fn absorb(span: &mut Span, next: &Span) -> bool {
     } else if gap > -0.7 && (gap < 0.5 || is_justified) {
         span.text.extend([if gap > WORD_GAP { " " } else { "" }, &next.text]);
         (span.right, span.fonts.1, span.order) = (next.right, next.fonts.1, next.order);
+        if next.text.len() * 2 > span.text.len() {
+            (span.y, span.size) = (next.y, next.size);
+        }
     } else {
         return false;
     }
@@ -204,9 +217,12 @@ fn absorb(span: &mut Span, next: &Span) -> bool {
 /// Makes a list item of a span that has a drawn bullet before it.
 fn mark_item(span: &mut Span, dots: &BTreeSet<(i32, i32)>) {
     let size = span.size.min(30.0);
-    let (from, to) = ((span.left - 1.8 * size) as i32, span.left as i32);
-    let mut heights = (span.y - 0.6 * size) as i32..span.y as i32;
-    if let Some((_, x)) = heights.find_map(|y| dots.range((y, from)..(y, to)).next()) {
+    let dot = |from: f32| {
+        let (from, to) = (from as i32, (from + 1.8 * size) as i32);
+        ((span.y - 0.6 * size) as i32..span.y as i32).find_map(|y| dots.range((y, from)..(y, to)).next())
+    };
+    // Dots on both sides decorate a heading.
+    if let (Some((_, x)), None) = (dot(span.left - 1.8 * size), dot(span.right)) {
         span.text.insert(0, lines::BULLET);
         span.left = *x as f32;
     }

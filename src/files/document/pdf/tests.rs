@@ -54,7 +54,7 @@ fn check(content: &str, text: &str) {
 #[test]
 fn words_and_lines_come_from_positions() {
     check("[(W) 80 (ound) -280 (care)] TJ 0 20 Td (Skills) Tj", "Skills\nWound care");
-    check("3 Tc (KEY SKILLS) Tj", "KEY SKILLS");
+    check("3 Tc (KEY SKILLS) Tj (SQL) '", "KEY SKILLS\nSQL");
     check("(Bold) Tj 0.3 0 Td (Bold) Tj", "Bold");
     check("(First) Tj ET 1 0 0 1 72 700 cm /Aid Do BT", "First aid");
     check("0 1 -1 0 50 50 Tm (Turned page) Tj (Next line) '", "Turned page\nNext line");
@@ -111,6 +111,16 @@ fn only_a_user_password_keeps_a_document_closed() {
         file.encrypt(&state).unwrap();
         assert_eq!(read(file), expected);
     }
+}
+
+#[test]
+fn form_fields_are_read_beside_their_labels() {
+    let mut file = document("(Trade) Tj");
+    let place = [100, 698, 200, 710].map(Object::from).to_vec();
+    let field =
+        dictionary! { "Subtype" => "Widget", "Rect" => place, "V" => Object::string_literal("Welder") };
+    file.get_dictionary_mut(file.get_pages()[&1]).unwrap().set("Annots", vec![field.into()]);
+    assert_eq!(read(file).unwrap(), "Trade\tWelder");
 }
 
 #[test]
