@@ -60,6 +60,12 @@ fn headings_addresses_dates_and_hobbies_are_no_skills() {
             ("Member of the Project Management Institute", ""),
             ("Worked with the quality assurance team", ""),
             ("I excel at my job, go far and react quickly", ""),
+            ("Worked with the site management team", ""),
+            ("Loss Prevention Certified (LPC)", "manage theft prevention"),
+            (
+                "Skills\nBudgeting, version control systems",
+                "manage budgets; tools for software configuration management",
+            ),
             ("Wrote services in Go and React", "Go; React"),
         ],
     );

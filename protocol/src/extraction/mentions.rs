@@ -87,7 +87,7 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
         _ => true,
     });
     candidates.sort_by_key(|mention| {
-        (mention.source != Source::Licence, Reverse(mention.words.len()), mention.source)
+        (mention.source != Source::Licence, Reverse(mention.words.len()), mention.words[0], mention.source)
     });
     let mut chosen = Selection {
         clause,
@@ -118,6 +118,10 @@ impl Selection<'_> {
     fn offer(&mut self, new: Mention) {
         let barred = if new.source == Source::Licence { &self.clause.denied } else { &self.excluded };
         if new.words.iter().all(|at| self.taken[*at]) || new.words.iter().any(|at| barred[*at]) {
+            return;
+        }
+        // `version control systems` are no `control systems`.
+        if new.source == Source::Label && self.taken[new.words[0]] && !self.taken[new.span().end - 1] {
             return;
         }
         if new.source == Source::Linker {

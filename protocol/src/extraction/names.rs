@@ -169,10 +169,11 @@ fn product(clause: &Clause<'_>, span: &Range<usize>, skill: &Skill) -> Option<So
     if word.is_in(UNMISTAKABLE) && (word.is_capitalised() || !word.is_in("rust")) {
         return Some(Source::Name);
     }
+    // O*NET shortens `Budgeting software` to `Budgeting`.
     if ["tion", "ment", "ing", "ics"].iter().any(|ending| word.key.ends_with(ending))
         && !skill.is_first
         && !word.text.chars().skip(1).any(char::is_uppercase)
-        && word.key.len() > 9
+        && word.key.len() > 7
     {
         return None;
     }

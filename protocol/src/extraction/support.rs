@@ -136,6 +136,13 @@ fn of_name(name: &str, kind: Kind, words: &[Word<'_>], slack: usize) -> Option<V
                 (true, _) if at[0] > at[1] => {
                     at[0] == anchor + 1 && !words[at[0]].follows_break && !words[at[0]].key.ends_with("ed")
                 }
+                // A `management team` manages no team.
+                (true, true)
+                    if !own[0].1.key.ends_with("ment")
+                        && ["ment", "tion"].iter().any(|ending| words[at[0]].key.ends_with(ending)) =>
+                {
+                    between.first().is_some_and(|word| word.is_in("of"))
+                }
                 (true, true) => {
                     !words[at[1]].follows_break
                         && !between.iter().any(|word| word.is_in(PREPOSITIONS) || word.is_in("and of"))

@@ -32,7 +32,8 @@ impl Tally {
     pub fn add(&mut self, mentions: &[Mention], clause: &Clause<'_>, sentence: &Sentence, topic: &Topic<'_>) {
         let (mut rest, mut carried) = (mentions, None);
         while let Some(mention) = rest.first() {
-            let count = if topic.genre == Genre::Advert { choices(rest, clause) } else { 1 };
+            let count =
+                if topic.genre == Genre::Advert { choices(rest, clause, topic.is_english) } else { 1 };
             let span = mention.span();
             let is_language =
                 topic.vocabulary.get(&mention.skill).is_some_and(|skill| skill.kind == Kind::Language);
@@ -110,17 +111,17 @@ impl Tally {
 }
 
 /// How many of the first mentions are alternatives: `A, B or C`, `such as A and B`. At least 1.
-fn choices(mentions: &[Mention], clause: &Clause<'_>) -> usize {
-    const OR: &str = "or oder ou o oppure lub sau";
-    let lead_in = clause.words[..mentions[0].span().start].iter().rev().take(2);
+fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize {
+    let or = if is_english { "or" } else { "oder ou o of oppure lub sau" };
+    let mut lead_in = clause.words[..mentions[0].span().start].iter().rev().take(2);
     let are_examples = mentions[0].source <= Source::Homonym
-        && lead_in.into_iter().any(|word| word.is_in("such e.g like qualification"));
+        && lead_in.any(|word| word.is_in("such e.g like qualification"));
     let mut count = 1;
     for (n, pair) in mentions.windows(2).enumerate() {
         let (end, start) = (pair[0].span().end, pair[1].span().start);
         let Some(between) = clause.words.get(end..start).filter(|between| between.len() <= 3) else { break };
-        let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|word| word.is_in(OR));
-        let is_or = between.iter().any(|word| word.is_in(OR))
+        let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|word| word.is_in(or));
+        let is_or = between.iter().any(|word| word.is_in(or))
             && !between.iter().any(|word| word.is_in("equivalent similar with in"));
         let is_slashed = between.is_empty()
             && clause.words[start].follows_slash

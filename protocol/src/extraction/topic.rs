@@ -73,7 +73,12 @@ impl<'v> Topic<'v> {
 
 fn held(outline: &Outline, gist: Option<&Embedding>) -> Vec<Proposal> {
     let history = outline.sentences.iter().filter(|sentence| sentence.section != Section::Skills);
-    let lines: Vec<&str> = history.map(|sentence| sentence.text.as_str()).collect();
+    let is_job = |line: &&str| {
+        !["Student Council", "Student Government", "Fraternity", "Sorority"]
+            .iter()
+            .any(|body| line.contains(body))
+    };
+    let lines: Vec<&str> = history.map(|sentence| sentence.text.as_str()).filter(is_job).collect();
     let proposals = titles::held(&lines, gist).into_iter().map(|held| {
         let source = outline.sentences.iter().find(|sentence| sentence.text.contains(&held.line));
         let line = source.map_or(1, |sentence| sentence.line);

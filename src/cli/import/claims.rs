@@ -247,8 +247,9 @@ impl Claim {
 
 /// The command that claims a skill, by its name where a shell takes that as it is, by its URI otherwise.
 pub(super) fn command(name: &str, skill: &SkillId, level: Option<Level>) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || " .+#/_-()".contains(c);
+    let is_plain = |c: char| c.is_alphanumeric() || " .+#/_-(),'".contains(c);
     let name = if name.chars().all(is_plain) { name } else { skill.as_str() };
     let level = level.map_or("LEVEL".to_owned(), |level| level.to_string());
-    format!("knack profile --claim '{name}={level}'")
+    let quote = if name.contains('\'') && name.chars().all(is_plain) { '"' } else { '\'' };
+    format!("knack profile --claim {quote}{name}={level}{quote}")
 }
