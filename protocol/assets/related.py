@@ -43,8 +43,17 @@ LIGHT_WORDS = re.compile(
     r"\b(a|an|the|of|in|on|to|for|with|and|s|techniques?|principles|methods|methodologies|procedures|processes|rules"
     r"|activities|practices|duties|tasks)\b"
 )
-SYNONYMS = {"personnel": "staff", "employees": "staff", "client": "customer", "clients": "customer", "oversee": "supervise",
-    "analysis": "analyse", "maintenance": "maintain", "machinery": "machine", "legislation": "law"}
+SYNONYMS = {
+    "personnel": "staff",
+    "employees": "staff",
+    "client": "customer",
+    "clients": "customer",
+    "oversee": "supervise",
+    "analysis": "analyse",
+    "maintenance": "maintain",
+    "machinery": "machine",
+    "legislation": "law",
+}
 # Selling or teaching a thing, or doing it to animals, is different work.
 OTHER_WORK = re.compile(r"^(?:sell|teach|advertise|purchase|buy|transport|store|clean)\b|history")
 ANIMALS = re.compile(r"animal|veterinar|livestock|equi[dn]|\bpets?\b|\bdogs?\b|aquacult")
@@ -236,7 +245,8 @@ class Rules:
     def occupations(self) -> Iterator[Pair]:
         by_code = {c.code: n for n, c in enumerate(self.concepts) if c.kind == "o"}
         children = collections.Counter(code.rpartition(".")[0] for code in by_code)
-        for code, held in by_code.items():
+        for held in by_code.values():
+            code = self.concepts[held].code
             while (code := code.rpartition(".")[0]) in by_code:
                 yield held, by_code[code], Reason.NARROWER
                 yield by_code[code], held, Reason.CLOSE if self._cosine(held, by_code[code]) >= 0.6 else Reason.SIMILAR
