@@ -131,6 +131,13 @@ fn stated_levels_are_read() {
             ("Languages\nGerman (native), French B2", "German=5; French=3"),
         ],
     );
+    check(
+        Genre::Advert,
+        &[(
+            "Clerk\nRequirements\n- very good knowledge of SQL\n- basic knowledge of Python",
+            "!SQL=4; !Python=2",
+        )],
+    );
     assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1.get(), 3);
 }
 
@@ -140,6 +147,7 @@ fn the_same_work_in_other_words_is_the_same_skill() {
         Genre::Cv,
         &[
             ("Gave medication", "administer prescribed medication"),
+            ("Hired to manage a team", "lead a team"),
             ("Drug administration", "administer prescribed medication"),
             ("Helped residents to wash", "provide basic support to patients"),
             ("Calibrated the laboratory equipment", "calibrate laboratory equipment"),

@@ -147,6 +147,11 @@ impl Clause<'_> {
         let extends = at + 1 < span.start || gap.contains(':');
         let level = match word.key.as_str() {
             _ if gap.contains([',', ')', '|']) || !(extends || is_name) => return None,
+            "extensive" | "excellent" | "depth" | "deep" | "profound" | "mastery" => Level::try_from(4).ok(),
+            "good" if at > 0 && self.words[at - 1].is_in("very") => Level::try_from(4).ok(),
+            // An advert asks for 2 to 4: the ends of the scale would admit everybody or nobody.
+            "basic" | "basics" | "some" if genre == Genre::Advert => Level::try_from(2).ok(),
+            "expert" if genre == Genre::Advert => Level::try_from(4).ok(),
             "familiar" | "familiarity" => Level::try_from(2).ok(),
             // Adverts say `proficient` of any working knowledge.
             "proficient" if genre == Genre::Advert => None,

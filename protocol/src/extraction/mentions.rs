@@ -11,7 +11,7 @@ use super::{
     patterns::{self, PHRASES},
     support,
     topic::Topic,
-    words::Word,
+    words::{self, Word},
 };
 use crate::{
     linking::Linker,
@@ -22,6 +22,7 @@ use crate::{
 /// Candidates of the linker that are checked for each clause, and the score they need.
 const CANDIDATES: usize = 12;
 const SCORE_MIN: f64 = 6.5;
+const SCATTERED_SCORE_MIN: f64 = 7.0;
 
 /// Nouns that turn the words before them into other people: `the marketing team`.
 const OTHERS: &str =
@@ -87,7 +88,15 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
         _ => true,
     });
     candidates.sort_by_key(|mention| {
-        (mention.source != Source::Licence, Reverse(mention.words.len()), mention.words[0], mention.source)
+        // In prose a phrase beats a label, so that `manage a team` and `managed a team` are one skill.
+        let yields = mention.source == Source::Label && !words::is_item(&clause.words, &mention.span());
+        (
+            mention.source != Source::Licence,
+            Reverse(mention.words.len()),
+            mention.words[0],
+            yields,
+            mention.source,
+        )
     });
     let mut chosen = Selection {
         clause,
@@ -213,9 +222,16 @@ fn linked(clause: &Clause<'_>, topic: &Topic<'_>, linker: &mut Linker) -> Vec<Me
         let by_item = || {
             (clause.is_listed && topic.is_usual(&skill.id)).then(|| support::of_item(skill, &clause.words))?
         };
+        let scattered = || {
+            (linked.score >= SCATTERED_SCORE_MIN && topic.is_usual(&skill.id))
+                .then(|| support::of_scattered(skill, &clause.words))?
+        };
         let by_synonym = || is_central.then(|| support::of_synonym(skill, &clause.words))?;
-        let words =
-            support::of_label(skill, &clause.words).filter(is_enough).or_else(by_synonym).or_else(by_item)?;
+        let words = support::of_label(skill, &clause.words)
+            .filter(is_enough)
+            .or_else(by_synonym)
+            .or_else(by_item)
+            .or_else(scattered)?;
         Some(Mention { skill: linked.skill, words, source: Source::Linker })
     });
     supported.collect()

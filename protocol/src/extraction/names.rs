@@ -59,7 +59,7 @@ pub(crate) fn listed<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<&'v S
     let is_alternative = skill.framework == Framework::Esco
         && skill.kind != Kind::Unstated
         && !unqualified(&skill.label).eq_ignore_ascii_case(name);
-    let is_loose = is_alternative && matches!(words::split(name).as_slice(), [word] if is_common(word));
+    let is_loose = matches!(words::split(name).as_slice(), [word] if (is_alternative && is_common(word)) || is_activity(word, skill));
     (!is_loose).then_some(skill)
 }
 
@@ -169,12 +169,7 @@ fn product(clause: &Clause<'_>, span: &Range<usize>, skill: &Skill) -> Option<So
     if word.is_in(UNMISTAKABLE) && (word.is_capitalised() || !word.is_in("rust")) {
         return Some(Source::Name);
     }
-    // O*NET shortens `Budgeting software` to `Budgeting`.
-    if ["tion", "ment", "ing", "ics"].iter().any(|ending| word.key.ends_with(ending))
-        && !skill.is_first
-        && !word.text.chars().skip(1).any(char::is_uppercase)
-        && word.key.len() > 7
-    {
+    if is_activity(word, skill) {
         return None;
     }
     if !is_common(word) && !is_short {
@@ -199,6 +194,15 @@ fn product(clause: &Clause<'_>, span: &Range<usize>, skill: &Skill) -> Option<So
     } else {
         Source::Homonym
     })
+}
+
+/// Whether a product's name is that of an activity: O*NET shortens `Budgeting software` to `Budgeting`.
+fn is_activity(word: &Word<'_>, skill: &Skill) -> bool {
+    skill.framework == Framework::Onet
+        && !skill.is_first
+        && word.key.len() > 7
+        && ["tion", "ment", "ing", "ics"].iter().any(|ending| word.key.ends_with(ending))
+        && !skill.label.chars().skip(1).any(char::is_uppercase)
 }
 
 /// Whether the word model has it as a whole word, as it has the 20,000 or so most frequent in English.

@@ -169,6 +169,7 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
     let cues = Cues::of(&words);
     let has_subject = matches!(section, Section::Opening | Section::Work)
         && !starts_with_verb(&words)
+        && !(section == Section::Work && text.starts_with("The "))
         && words.iter().skip(1).take(6).any(|word| word.is_in(EMPLOYER_VERBS));
     let is_addressed =
         ["candidate", "mandatory", "optional", "qualification"].iter().any(|cue| cues.has(cue));

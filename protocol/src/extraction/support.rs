@@ -85,6 +85,29 @@ pub(super) fn of_synonym(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>
         .find_map(|name| of_name(name, skill.kind, words, 0).filter(|found| found.len() > 1))
 }
 
+/// The words of a label in any order and form, within a few words: enough for a skill of the document's occupation.
+pub(super) fn of_scattered(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
+    let label = words::split(unqualified(&skill.label));
+    let position = |(n, own): (usize, &Word<'_>)| {
+        let synonyms = SYNONYMS.iter().find(|verbs| n == 0 && skill.kind == Kind::Skill && own.is_in(verbs));
+        let is_same =
+            |word: &Word<'_>| word.forms.contains(&own.key) || own.key.strip_suffix('s') == Some(&word.key);
+        words
+            .iter()
+            .position(is_same)
+            .or_else(|| words.iter().position(|word| synonyms.is_some_and(|verbs| word.is_form_of(verbs))))
+    };
+    let found: BTreeSet<usize> = label
+        .iter()
+        .enumerate()
+        .filter(|(_, word)| is_distinctive(word))
+        .map(position)
+        .collect::<Option<_>>()?;
+    let found = Vec::from_iter(found);
+    let is_enough = found.len() > 1 || (found.len() == 1 && skill.kind == Kind::Knowledge);
+    (is_enough && span(&found).len() <= label.len() + 2 * SLACK_WORDS).then_some(found)
+}
+
 /// All words of a short list item, if the label has every one of them: `Sterilization` for `sterilization techniques`.
 pub(super) fn of_item(skill: &Skill, words: &[Word<'_>]) -> Option<Vec<usize>> {
     let label = words::split(&skill.label);
