@@ -6,6 +6,7 @@
 
 mod backdated;
 mod growing;
+mod hiring;
 mod inquiries;
 pub mod team;
 
@@ -246,6 +247,18 @@ pub enum Progress<'a> {
 /// # Errors
 /// When a node fails, or the outcome is not what it must be.
 pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Refusal> {
+    run_with_advert(say).await.map(|whole| whole.report)
+}
+
+/// The report with the search by advert, as the command prints it.
+#[derive(Serialize)]
+pub(crate) struct WholeReport {
+    #[serde(flatten)]
+    pub report: Report,
+    pub by_advert: hiring::AdvertSearch,
+}
+
+pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
     let dir = TempDir::with_prefix("knack-demo-").map_err(|e| {
         Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
     })?;
@@ -357,10 +370,17 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Refusal> {
         ),
     );
 
+    steps.begin("three people publish their CVs", 1);
+    let by_advert = hiring::search(&employer, dir.path(), &bootstrap).await?;
+    steps.done(
+        "advert",
+        "three people without badges published what their CVs say; the employer searched with a job advert",
+    );
+
     let report = conclude(*query, &professionals, (inquiries, backdated, growth), steps.timings)?;
     let everybody = issuers.into_iter().chain(professionals).chain([employer]);
     try_join_all(everybody.map(|actor| actor.node.stop())).await?;
-    Ok(report)
+    Ok(WholeReport { report, by_advert })
 }
 
 /// A query of the employer's.
@@ -507,8 +527,8 @@ fn conclude(
         return Err(broken("Chloe", "alone must be verified and not recognised"));
     }
     let network = NetworkRow {
-        nodes: professionals.len() + ISSUERS.len() + 1,
-        professionals: CAST.len(),
+        nodes: professionals.len() + hiring::CVS.len() + ISSUERS.len() + 1,
+        professionals: CAST.len() + hiring::CVS.len(),
         issuers: ISSUERS.len(),
     };
     Ok(Report { query, network, names, inquiries, backdated, growth, not_shown, timings_ms })

@@ -146,6 +146,11 @@ def main(esco: Path, onet: Path, translations: Path) -> None:
     names = {"en": english} | {language: translated(translations / f"{language}.tsv", number) for language in LANGUAGES[1:]}
     labelled = {row["preferredLabel"].strip(): at for at, row in enumerate(rows)}
     everyday = [["en", *row[1:]] for row in table(ASSETS / "own.tsv") if row[0] == "job"] + table(HERE / "everyday.tsv")
+    settled = {(language, normalised(title)) for language, _, titles in everyday for title in titles.split("|")}
+    for language, occupations in names.items():
+        for columns in occupations:
+            columns[1] += [title for title in columns[0] if (language, normalised(title)) in settled]
+            columns[0] = [title for title in columns[0] if (language, normalised(title)) not in settled]
     for language, label, titles in everyday:
         names[language][labelled[label]][0] += titles.split("|")
     (HERE / "titles").mkdir(exist_ok=True)

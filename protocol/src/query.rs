@@ -20,6 +20,7 @@ use crate::{
 mod codes;
 mod error;
 mod filter;
+mod job;
 mod lexer;
 mod matching;
 mod parser;
@@ -27,6 +28,7 @@ mod simplify;
 mod words;
 
 pub use error::{QueryError, QueryErrorKind};
+pub use job::Job;
 pub use matching::{ClaimFacts, Profile};
 pub use parser::{Parsed, parse};
 pub use words::{NotWords, Words};
@@ -99,6 +101,11 @@ impl SkillTerm {
     /// Whether all its skills were found by one word, none of them asked for above the others.
     pub fn is_topic(&self) -> bool {
         self.begins_with(TOPIC)
+    }
+
+    /// Whether it only widens the candidates of a [`Job`], and earns no points.
+    pub(crate) fn is_reach(&self) -> bool {
+        self.begins_with(job::REACH)
     }
 
     fn begins_with(&self, prefix: &str) -> bool {
@@ -235,9 +242,15 @@ impl Expr {
         match self {
             // Nobody claims the name of a collection or of a topic. Of a collection the rarest skills will do: whoever has
             // none of them has little of it.
+            Expr::Skill(term) if term.is_reach() => {
+                Some(term.any_of.iter().skip(1).filter(|_| term.begins_with(job::REACH_NEAR)).collect())
+            }
             Expr::Skill(term) if term.is_collection() => {
                 let mut skills: Vec<&SkillId> = term.any_of.iter().skip(1).collect();
-                skills.sort_by_key(|skill| std::cmp::Reverse(idf(skill)));
+                match Job::decode(&term.any_of) {
+                    Some(job) => skills.sort_by_key(|skill| job.members().position(|id| id == *skill)),
+                    None => skills.sort_by_key(|skill| std::cmp::Reverse(idf(skill))),
+                }
                 skills.truncate(COLLECTION_CELLS);
                 Some(skills)
             }

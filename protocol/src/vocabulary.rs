@@ -92,6 +92,11 @@ pub enum Kind {
 }
 
 impl Skill {
+    /// Whether it is one of the widely claimed skills, which have everyday names.
+    pub(crate) const fn is_common(&self) -> bool {
+        self.everyday > 0 || self.is_first
+    }
+
     /// One that an imported classification adds.
     fn imported(id: SkillId) -> Skill {
         Skill {
@@ -199,7 +204,7 @@ impl Vocabulary {
     /// The taxonomy that comes with the program: every skill of ESCO 1.1.1 in English, the technologies of O*NET, and
     /// occupations with their skills. It is read when something of it is first asked for, once in a process.
     pub fn standard() -> Vocabulary {
-        Vocabulary { table: OnceLock::new(), digest: None, weights: 2, imported: Arc::default() }
+        Vocabulary { table: OnceLock::new(), digest: None, weights: 4, imported: Arc::default() }
     }
 
     /// The same with classifications that were imported, each as [`Taxonomy::to_text`] writes it, the most important first.
@@ -448,7 +453,12 @@ impl Vocabulary {
         self.weights
     }
 
-    /// The same table under another version of the ranking, 1 or 2.
+    /// Whether that version knows jobs and related skills.
+    pub(crate) const fn ranks_jobs(&self) -> bool {
+        self.weights >= 4
+    }
+
+    /// The same table under another version of the ranking: 1, 2 or 4.
     pub fn weighing(self, weights: u32) -> Vocabulary {
         Vocabulary { weights, ..self }
     }

@@ -9,14 +9,14 @@ use super::{
 use crate::{
     control::Refusal,
     demo::{
-        self, Progress, Report,
+        self, Progress, WholeReport,
         team::{self, TeamReport},
     },
 };
 
 /// The whole job on this machine: issuers, professionals, an employer, each a real node
 ///
-/// Starts 16 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes, withdraws,
+/// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes, withdraws,
 /// asks, verifies and ranks. Leaves nothing behind.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack demo\n  knack demo --json\n  knack demo team")]
@@ -44,7 +44,7 @@ impl Args {
             Progress::Done(line) => bar.suspend(|| screen.say(&format!("- {line}"))),
         };
         let shown: Result<(), Refusal> = match self.story {
-            None => demo::run(say).await.map(|report| {
+            None => demo::run_with_advert(say).await.map(|report| {
                 bar.finish_and_clear();
                 screen.show(&report, || print(&report));
             }),
@@ -58,7 +58,7 @@ impl Args {
     }
 }
 
-fn print(report: &Report) {
+fn print(WholeReport { report, by_advert }: &WholeReport) {
     let mut query = report.query.clone();
     query.withheld.clear();
     let name = |key: &str| report.names.get(key).copied().unwrap_or("?");
@@ -100,6 +100,11 @@ fn print(report: &Report) {
         grown.answer
     );
     data!("\n{STRONG}found out{STRONG:#}\n  a degree {}", report.backdated);
+    data!("\n{STRONG}search by job advert{STRONG:#} (sample CVs of a nurse, a nursing assistant and a chef)");
+    by_advert.advert.lines().for_each(|line| data!("  | {line}"));
+    by_advert.found.understood.iter().for_each(|note| data!("read as {note}"));
+    print_query(&by_advert.found);
+    by_advert.found.results.iter().take(1).for_each(print_why);
 }
 
 fn print_team(report: &TeamReport) {

@@ -8,14 +8,11 @@ use serde::Serialize;
 use super::{Outcome, Screen, ask, duration_ms, mismatch, screen::print_query};
 use crate::{
     control::{Exit, QueryOrder, Refusal, Reply, Request},
-    growth::{people_for, people_meeting},
+    growth::{JobQuery, people_meeting},
     home::Home,
     node::read_query,
     taxonomies,
 };
-
-/// Skills of a job text that are looked at; those worth offering are asked for.
-const ROLE_TOP: usize = 100;
 
 /// Ask the network for people
 ///
@@ -28,26 +25,30 @@ const ROLE_TOP: usize = 100;
 Examples:
   knack query 'rust>=3 AND (kubernetes OR nomad) \"distributed systems\" region:DE tier:issuer -java'
   knack query '\"machine learning\">=2 lang:de mode:remote' --top 20 --json
-  knack query 'nurse region:DE' --explain
+  knack query 'Senior Financial Analyst region:DE' --explain
   knack query --role job.txt region:DE
   knack query 'rust tier:issuer' --fetch --deadline 15s
 
-A query: skills or an occupation by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill takes in \
+A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill takes in \
 narrower skills, near:skill related ones, weld* what begins so; AND (or nothing), OR, NOT (or -), parentheses; region:DE \
-lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID; any other word is looked for in the text.")]
+lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; any other word is looked for in the text.")]
 pub struct Args {
     /// What is asked; quote it for the shell
     #[arg(value_name = "QUERY", required_unless_present = "role")]
     query: Option<String>,
 
-    /// Ask for people who have as many as possible of the skills that a text speaks of, such as a job advertisement, or that
-    /// a role of `knack role` must have; - reads standard input
+    /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a role of `knack role`; - reads standard input
     #[arg(long, value_name = "FILE")]
     role: Option<PathBuf>,
 
-    /// Only people who meet all that the role must have, with its levels and tiers, and fit its region, languages and modes
-    #[arg(long, requires = "role")]
+    /// No related skills or similar occupations. With --role: only people who meet all that it must have, with its levels and
+    /// tiers, and fit its region, languages and modes
+    #[arg(long)]
     exact: bool,
+
+    /// Strike an occupation or a skill out of how the job title or advert was read; may be repeated
+    #[arg(long, value_name = "NAME")]
+    without: Vec<String>,
 
     /// Say how the query is read, and ask nobody
     #[arg(long)]
@@ -90,9 +91,9 @@ struct Explanation {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let query = self.asked(home)?;
+        let JobQuery { query, notes } = self.asked(home)?;
         if self.explain {
-            return explain(query, &taxonomies::vocabulary(home), screen);
+            return explain(query, notes, &taxonomies::vocabulary(home), screen);
         }
         let order = QueryOrder {
             query,
@@ -106,7 +107,8 @@ impl Args {
         let bar = screen.progress("asking the network");
         let answer = ask(home, Request::Query(order)).await;
         bar.finish_and_clear();
-        let Reply::Found(report) = answer? else { return Err(mismatch()) };
+        let Reply::Found(mut report) = answer? else { return Err(mismatch()) };
+        report.understood.extend(notes);
         for note in &report.understood {
             screen.say(note);
         }
@@ -125,23 +127,35 @@ impl Args {
 }
 
 impl Args {
-    /// The query as it was typed, with what a text asks for before it.
-    fn asked(&self, home: &Home) -> Result<String, Refusal> {
+    /// The query as it was typed, after what `--role` asks for; and notes on how that file was read.
+    fn asked(&self, home: &Home) -> Result<JobQuery, Refusal> {
         let typed = self.query.clone().unwrap_or_default();
-        let Some(file) = &self.role else { return Ok(typed) };
         let vocabulary = taxonomies::vocabulary(home);
-        let role = if self.exact {
-            people_meeting(file, &vocabulary)?
-        } else {
-            people_for(file, ROLE_TOP, &vocabulary)?
+        let (role, notes) = match &self.role {
+            None => (String::new(), Vec::new()),
+            Some(file) if self.exact => (people_meeting(file, &vocabulary)?, Vec::new()),
+            Some(file) => {
+                JobQuery::of_file(file, usize::MAX, &vocabulary).map(|job| (job.query, job.notes))?
+            }
         };
-        Ok(if typed.contains(" OR ") { format!("{role} ({typed})") } else { format!("{role} {typed}") })
+        let is_exact = self.exact && !typed.is_empty();
+        let mut parts =
+            vec![if !role.is_empty() && typed.contains(" OR ") { format!("({typed})") } else { typed }];
+        parts.insert(0, role);
+        parts.extend(is_exact.then(|| "match:exact".to_owned()));
+        parts.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
+        parts.retain(|part| !part.is_empty());
+        Ok(JobQuery { query: parts.join(" "), notes })
     }
 }
 
-fn explain(query: String, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
+fn explain(query: String, notes: Vec<String>, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
     let parsed = read_query(&query, vocabulary)?;
-    let report = Explanation { query, canonical: parsed.query.to_string(), understood: parsed.notes };
+    let report = Explanation {
+        query,
+        canonical: parsed.query.to_string(),
+        understood: [parsed.notes, notes].concat(),
+    };
     screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));
     Ok(ExitCode::SUCCESS)
 }

@@ -354,7 +354,17 @@ fn skills(result: &ResultRow) -> String {
         (false, _) => format!("{} {}?", c.label, c.level),
     };
     let tier = |c: &crate::report::ClaimRow| if c.tier == Tier::Evidence { " (evidence)" } else { "" };
-    let mut shown: Vec<String> = result.claims.iter().take(4).map(|c| one(c) + tier(c)).collect();
+    // Of a long profile, show what earned the most.
+    let mut claims: Vec<_> = result.claims.iter().collect();
+    if claims.len() > 4 {
+        let main = claims.iter().find(|c| c.skill.is_occupation()).map(|c| &c.skill);
+        claims.sort_by_cached_key(|c| {
+            let terms =
+                result.explanation.iter().filter(|term| term.term.starts_with(&format!("{}: ", c.label)));
+            (Some(&c.skill) != main, -terms.map(|term| term.points).sum::<i64>())
+        });
+    }
+    let mut shown: Vec<String> = claims.into_iter().take(4).map(|c| one(c) + tier(c)).collect();
     if result.claims.len() > 4 {
         shown.push(format!("+{}", result.claims.len() - 4));
     }

@@ -3,6 +3,7 @@
 //!
 //! The protocol reckons ([`knackmesh_protocol::growth`]). Here names become skills, and skills names.
 
+mod adverts;
 mod announced;
 mod contracts;
 mod courses;
@@ -24,8 +25,10 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
+pub(crate) use self::adverts::JobQuery;
 pub(crate) use self::roles::{Noted, occupation, read_noted, titled_role};
 pub use self::{
+    adverts::people_for,
     announced::{Application, Board, Fit, Job},
     contracts::read_contract,
     evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did, policy_in, read_policy, scan},
@@ -33,7 +36,7 @@ pub use self::{
     minting::{Minted, Minting},
     offers::{OfferFile, OfferLine, Offered},
     report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness},
-    roles::{NeedLine, RoleFile, people_for, people_meeting, read_role, usual_role},
+    roles::{NeedLine, RoleFile, people_meeting, read_role, usual_role},
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},

@@ -7,7 +7,6 @@ use knackmesh_protocol::{
     key::Did,
     limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
     linking::Linker,
-    query,
     role::{Draft, Drafted, Omissions, Pay, Role, RoleDraft},
     skill::{Level, Tier},
     summary::Terms,
@@ -18,10 +17,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::{Job, need, read, text_of};
-use crate::{
-    control::{Exit, Refusal},
-    report::LinkedReport,
-};
+use crate::control::{Exit, Refusal};
 
 /// A role as it is written to a file and printed. Skills may be named or stated by their URIs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -252,7 +248,7 @@ fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
 }
 
 /// A damaged role, such as one under a comment, must be refused and not read as prose.
-fn is_role_json(text: &str) -> bool {
+pub(super) fn is_role_json(text: &str) -> bool {
     let has_key = text.split("\"must\"").skip(1).any(|rest| rest.trim_start().starts_with(':'));
     text.trim_start().starts_with('{') || (has_key && text.contains('{'))
 }
@@ -294,23 +290,6 @@ pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted,
     Ok(Noted { role: RoleFile::drafted(draft, vocabulary), notes, is_guess })
 }
 
-/// A term of a query for people who have as many as possible of the skills that a role must have, or that a text speaks of: of
-/// these the `top` best.
-///
-/// # Errors
-/// [`Refusal`] where the file cannot be read, or names no skill.
-pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<String, Refusal> {
-    let text = text_of(&read(file)?, file)?;
-    let found = match text.trim_start().starts_with('{') {
-        true => {
-            let role = parsed(&text, file, vocabulary)?.role(vocabulary)?;
-            query::role(&role.must().iter().flat_map(Need::any_of).cloned().collect::<Vec<_>>())
-        }
-        false => LinkedReport::of_document(&text, top, &mut Linker::new(), vocabulary).as_query(),
-    };
-    found.ok_or_else(|| nothing_in(file))
-}
-
 /// The query that a role is: for people who meet all that it must have, and fit its terms.
 ///
 /// # Errors
@@ -322,12 +301,12 @@ pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Re
         .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))
 }
 
-fn nothing_in(file: &Path) -> Refusal {
+pub(super) fn nothing_in(file: &Path) -> Refusal {
     let message = format!("no skill was found in {}", file.display());
     Refusal::new(Exit::Usage, message, "see what is read from it: `knack skills FILE --all`")
 }
 
-fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+pub(super) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
     let role: RoleFile = serde_json::from_str(text).map_err(|e| {
         let message = format!("{} is no role: {e}", file.display());
         Refusal::new(Exit::Usage, message, "make one: `knack role new --from JOB_TEXT --out role.json`")

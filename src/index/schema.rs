@@ -270,6 +270,18 @@ impl ClaimColumns {
         Ok(self.skill.dictionary().term_ord(skill.as_str())?)
     }
 
+    /// How many different skills are claimed in this segment.
+    pub fn skill_count(&self) -> usize {
+        self.skill.num_terms()
+    }
+
+    /// The skill that a number stands for.
+    pub fn skill_of_number(&self, number: u64) -> Option<SkillId> {
+        let mut uri = String::new();
+        self.skill.ord_to_str(number, &mut uri).ok()?;
+        uri.parse().ok()
+    }
+
     /// The number that stands for an issuer in this segment; `None` when nobody names it.
     pub fn number_of_issuer(&self, issuer: &str) -> tantivy::Result<Option<u64>> {
         Ok(self.issuer.dictionary().term_ord(issuer)?)

@@ -9,11 +9,14 @@ use std::{borrow::Cow, cmp::Reverse};
 use knackmesh_protocol::{
     key::{Did, PublicKey},
     query::{Query, SkillTerm, Words},
-    ranking::{Award, Evidence, Recognition, Shares, Standing, WEIGHTS_VERSION, likeness, signals},
+    ranking::{
+        Award, Evidence, JobScorer, Recognition, Relevance, SCALE, Shares, Standing, WEIGHTS_VERSION,
+        likeness, signals,
+    },
     skill::{Level, SkillId, Tier},
     summary::Month,
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 use tantivy::{
     Searcher, SegmentReader,
@@ -37,6 +40,9 @@ pub(super) struct Scoring<'q> {
     shape: Shape,
     skills: Vec<SkillShare<'q>>,
     texts: Vec<TextShare>,
+    /// Each job with the place in `skills` that computes the strength of its claims.
+    jobs: Vec<(JobScorer, usize)>,
+    vocabulary: Vocabulary,
     now: Month,
     /// Months from 1970-01 until now.
     months: u32,
@@ -50,17 +56,19 @@ pub(super) struct Scoring<'q> {
 enum Shape {
     Skill(usize),
     Text(usize),
+    Job(usize),
     Sum(Vec<Shape>),
     Best(Vec<Shape>),
 }
 
 impl Shape {
-    fn score(&self, skills: &[Evidence<u64>], texts: &[u64]) -> u64 {
+    fn score(&self, skills: &[Evidence<u64>], texts: &[u64], jobs: &[u64]) -> u64 {
         match self {
             Shape::Skill(at) => skills.get(*at).map_or(0, Evidence::points),
             Shape::Text(at) => texts.get(*at).copied().unwrap_or(0),
-            Shape::Sum(parts) => parts.iter().map(|p| p.score(skills, texts)).sum(),
-            Shape::Best(parts) => parts.iter().map(|p| p.score(skills, texts)).max().unwrap_or(0),
+            Shape::Job(at) => jobs.get(*at).copied().unwrap_or(0),
+            Shape::Sum(parts) => parts.iter().map(|p| p.score(skills, texts, jobs)).sum(),
+            Shape::Best(parts) => parts.iter().map(|p| p.score(skills, texts, jobs)).max().unwrap_or(0),
         }
     }
 }
@@ -70,7 +78,7 @@ struct SkillShare<'q> {
     share: u64,
     /// The skills that meet it, with what their claims count, in thousandths.
     skills: Vec<(SkillId, u64)>,
-    /// Stands in for the claim whose points are asked for: no signal looks at its skill.
+    /// Stands in for the claim whose points are asked for. Its skill has levels, if any of `skills` has.
     standing: Standing,
     /// Points by age in months and grade, as far as they were asked for.
     points: Vec<u32>,
@@ -81,6 +89,7 @@ struct Parts<'q, 'v> {
     vocabulary: &'v Vocabulary,
     skills: Vec<SkillShare<'q>>,
     texts: Vec<(&'q Words, u64)>,
+    jobs: Vec<(JobScorer, usize)>,
 }
 
 impl<'q> Parts<'q, '_> {
@@ -89,6 +98,12 @@ impl<'q> Parts<'q, '_> {
         let is_first = self.vocabulary.weights() == WEIGHTS_VERSION;
         match shares {
             Shares::Skill(term, share) => {
+                if let Some(job) = JobScorer::new(&term, share, self.vocabulary) {
+                    self.jobs.push((job, self.skills.len()));
+                    let head = term.any_of.iter().take(1).map(|head| (head.clone(), 0)).collect();
+                    self.skill(term, SCALE, head);
+                    return Shape::Job(self.jobs.len() - 1);
+                }
                 let factor = |skill| if is_first { 1000 } else { likeness(&term, skill, self.vocabulary) };
                 let skills = term.any_of.iter().map(|skill| (skill.clone(), factor(skill))).collect();
                 self.skill(term, share, skills)
@@ -110,7 +125,8 @@ impl<'q> Parts<'q, '_> {
 
     fn skill(&mut self, term: Cow<'q, SkillTerm>, share: u64, skills: Vec<(SkillId, u64)>) -> Shape {
         // A term without a skill is met by nobody.
-        let Some((skill, _)) = skills.first() else { return Shape::Sum(Vec::new()) };
+        let graded = skills.iter().find(|(skill, _)| !licence::is_exact(skill));
+        let Some((skill, _)) = graded.or(skills.first()) else { return Shape::Sum(Vec::new()) };
         let standing = Standing {
             skill: skill.clone(),
             level: term.min,
@@ -144,24 +160,34 @@ impl<'q> Scoring<'q> {
     ) -> tantivy::Result<Self> {
         let now = Month::of(now);
         let months = months_since_epoch(now);
-        let mut parts = Parts { vocabulary, skills: Vec::new(), texts: Vec::new() };
+        let mut parts = Parts { vocabulary, skills: Vec::new(), texts: Vec::new(), jobs: Vec::new() };
         let shape = parts.shape(Shares::of(query, vocabulary));
-        let Parts { skills, texts, .. } = parts;
+        let Parts { skills, texts, jobs, .. } = parts;
         let texts = texts.into_iter().map(|(words, share)| text_share(words, share, fields, searcher));
         let texts = texts.collect::<tantivy::Result<_>>()?;
         let issuer = PublicKey::from_bytes([0; 32]).did();
         let is_first = vocabulary.weights() == WEIGHTS_VERSION;
-        Ok(Scoring { shape, skills, texts, now, months, issuer, is_first })
+        Ok(Scoring {
+            shape,
+            skills,
+            texts,
+            jobs,
+            vocabulary: vocabulary.clone(),
+            now,
+            months,
+            issuer,
+            is_first,
+        })
     }
 
     /// Prepares to score a segment's documents.
     pub fn of_segment<'s>(&'s mut self, segment: &SegmentReader) -> tantivy::Result<SegmentScoring<'s, 'q>> {
         let columns = ClaimColumns::open(segment)?;
-        let mut asked: Vec<(u64, (usize, u64))> = Vec::new();
+        let mut asked: Vec<(u64, (usize, u64, bool))> = Vec::new();
         for (i, skill) in self.skills.iter().enumerate() {
             for (id, factor) in &skill.skills {
                 if let Some(number) = columns.as_ref().map(|c| c.number_of_skill(id)).transpose()?.flatten() {
-                    asked.push((number, (i, *factor)));
+                    asked.push((number, (i, *factor, licence::is_exact(id))));
                 }
             }
         }
@@ -179,7 +205,9 @@ impl<'q> Scoring<'q> {
         let texts = self.texts.iter().map(|t| Ok((t.weight.scorer(segment, 1.0)?, t.share)));
         let texts = texts.collect::<tantivy::Result<_>>()?;
         let best = vec![Evidence::default(); self.skills.len()];
+        let skill_count = columns.as_ref().map_or(0, ClaimColumns::skill_count);
         Ok(SegmentScoring {
+            relevances: self.jobs.iter().map(|_| vec![None; skill_count]).collect(),
             columns,
             set_of,
             sets,
@@ -191,13 +219,16 @@ impl<'q> Scoring<'q> {
         })
     }
 
-    fn points(&mut self, skill: usize, facts: Facts) -> u32 {
+    fn points(&mut self, skill: usize, mut facts: Facts, is_licence: bool) -> u32 {
         let (now, months) = (self.now, self.months);
         let Some(SkillShare { term, share, standing, points, .. }) = self.skills.get_mut(skill) else {
             return 0;
         };
         if !(term.min.get()..=term.max.get()).contains(&facts.level) {
             return 0;
+        }
+        if is_licence {
+            facts.level = term.min.get();
         }
         // An award of the future is as fresh as one of today.
         let age = facts.awarded.map(|month| months.saturating_sub(month));
@@ -243,13 +274,22 @@ pub(super) struct SegmentScoring<'s, 'q> {
     columns: Option<ClaimColumns>,
     /// For each skill's number, a place in `sets`; skills above those asked for are left out.
     set_of: Vec<u32>,
-    /// Requirements that a skill meets, each with what its claims count there, in thousandths.
-    sets: Vec<Vec<(usize, u64)>>,
+    /// Requirements that a skill meets, each with what its claims count there, in thousandths, and whether it is a licence.
+    sets: Vec<Vec<(usize, u64, bool)>>,
     texts: Vec<(Box<dyn Scorer>, u64)>,
     /// Points of each skill, and of each text, of the document at hand.
     best: Vec<Evidence<u64>>,
     found: Vec<u64>,
+    /// For each job, the skills that came up so far, by number.
+    relevances: Vec<Vec<Option<Box<Claimed>>>>,
     buffer: Vec<u64>,
+}
+
+/// What a skill means for a job.
+#[derive(Clone)]
+struct Claimed {
+    relevance: Relevance,
+    is_licence: bool,
 }
 
 impl SegmentScoring<'_, '_> {
@@ -271,13 +311,38 @@ impl SegmentScoring<'_, '_> {
                 let facts = columns.facts(row);
                 let is_first = self.scoring.is_first;
                 let issuer = (!is_first && facts.awarded.is_some()).then(|| columns.issuer(row));
-                for (skill, factor) in &self.sets[set as usize] {
-                    let points = u64::from(self.scoring.points(*skill, facts)) * factor / 1000;
+                for (skill, factor, is_licence) in &self.sets[set as usize] {
+                    let points = u64::from(self.scoring.points(*skill, facts, *is_licence)) * factor / 1000;
                     self.best[*skill].add(points, issuer);
                 }
             }
         }
-        self.scoring.shape.score(&self.best, &self.found)
+        let jobs: Vec<u64> = (0..self.relevances.len()).map(|job| self.job_points(job, document)).collect();
+        self.scoring.shape.score(&self.best, &self.found, &jobs)
+    }
+
+    fn job_points(&mut self, job: usize, document: u32) -> u64 {
+        let Some(columns) = &self.columns else { return 0 };
+        let (rows, known) = (columns.rows(document), &mut self.relevances[job]);
+        columns.skills(rows.clone(), &mut self.buffer);
+        for number in &self.buffer {
+            if let Some(unknown @ None) = known.get_mut(*number as usize) {
+                *unknown = columns.skill_of_number(*number).map(|skill| {
+                    let relevance = self.scoring.jobs[job].0.relevance(&skill, &self.scoring.vocabulary);
+                    Box::new(Claimed { relevance, is_licence: licence::is_exact(&skill) })
+                });
+            }
+        }
+        let strengths = self.scoring.jobs[job].1;
+        let claims = rows.zip(&self.buffer).filter_map(|(row, number)| {
+            let (claimed, facts) = (known.get(*number as usize)?.as_ref()?, columns.facts(row));
+            // A level outside the term's range has no strength.
+            let strength = self.scoring.points(strengths, facts, claimed.is_licence);
+            let tier = *Tier::ALL.get(usize::from(facts.tier))?;
+            (strength > 0).then(|| claimed.relevance.claimed(facts.level, tier, strength.into()))
+        });
+        let claims: Vec<_> = claims.collect();
+        self.scoring.jobs[job].0.points(&claims)
     }
 }
 

@@ -89,3 +89,19 @@ fn a_network_too_small_is_refused() {
     assert_eq!(outcome.code, Some(2), "{outcome:?}");
     assert!(outcome.stderr.contains("none would withhold"), "{outcome:?}");
 }
+
+#[test]
+fn matching_is_measured_beside_bm25_and_a_query_that_finds_nobody_counts_zero() {
+    let dir = TempDir::new().expect("a folder");
+    let measure = || finish(knack().args(["bench", "matching", "--json", "--data"]).arg(dir.path()));
+    assert!(measure().stderr.contains("holds no collection"));
+    let collection = serde_json::json!({
+        "cvs": {"a": "[NAME]\nLawyer, 2019 - today", "b": "Welder, 2020 - today"},
+        "titles": {"1": "Attorney", "2": "Midwife"},
+        "relevant": {"1": ["a"], "2": ["b"]},
+    });
+    fs::write(dir.path().join("sample.json"), collection.to_string()).expect("a file");
+    let row = &measure().ok().json()["searches"][0];
+    assert_eq!(row["found_nobody"], 1, "{row}");
+    assert_eq!([&row["knackmesh"], &row["bm25"]].map(|of| of["ndcg_at_10"].as_f64()), [Some(0.5), Some(0.0)]);
+}

@@ -138,6 +138,7 @@ fn the_demonstration_tells_everything_in_one_object() {
             ("inquiries.accepted", Value::is_string),
             ("inquiries.declined", Value::is_string),
             ("growth.percent_after", |v| v.as_u64() == Some(100)),
+            ("by_advert.results.1.score", Value::is_u64),
             ("timings_ms.query", Value::is_u64),
         ],
     );

@@ -6,6 +6,7 @@ mod harness;
 mod consent;
 mod copies;
 mod crash;
+mod hiring;
 mod histories;
 mod inquiries;
 mod licences;

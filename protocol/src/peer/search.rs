@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rand_core::Rng;
 
-use self::judging::{provable, verdict, why_withheld};
+use self::judging::{Asked, provable, verdict, why_withheld};
 use super::{
     CommandId, Coverage, Failure, Lent, Output, Peer, Pending, Reply,
     admission::Source,
@@ -437,7 +437,7 @@ impl Peer {
         search.phase = Phase::Proving;
         search.waiting = 0;
         let query = &search.specification.query;
-        let asked_skills = query.skills();
+        let asked_skills = Asked::of(query, lent.vocabulary);
         let score = |s: &Summary| {
             ranking::score(query, s, &ranking::stated(s, lent.trust), lent.vocabulary, now).points
         };
@@ -595,6 +595,7 @@ impl Peer {
         coverage.index_age_ms = self.reconciled().map(|at| now.since_ms(at));
         let mut found: Vec<(i64, [u8; 32], Rated)> = Vec::new();
         let mut withheld = Vec::new();
+        let asked = Asked::of(&query, lent.vocabulary);
         for (view, lead) in leads {
             let summary = lead.summary.body();
             if !self.catalogue.is_believed(&lead.summary, now) {
@@ -615,13 +616,13 @@ impl Peer {
             }
             if !ranking::matches(&query, summary, &standing, lent.vocabulary) {
                 let reason = why_withheld(&lead.proof, &published);
-                let can_be_asked = decides && !provable(summary, &query.skills()).is_empty();
+                let can_be_asked = decides && !provable(summary, &asked).is_empty();
                 let can_be_asked = can_be_asked.then(|| Box::new(lead.summary.clone()));
                 withheld.push(Withheld { view, reason, can_be_asked });
                 continue;
             }
             let score = ranking::score(&query, summary, &standing, lent.vocabulary, now);
-            let (verified, recognised) = verdict(&query, &standing);
+            let (verified, recognised) = verdict(&query, &asked, &standing);
             let statement = ScoreStatement {
                 seeker: self.identity.root.public(),
                 query: query.clone(),

@@ -3,21 +3,28 @@
 //! Recursive descent that goes no deeper than [`QUERY_DEPTH_MAX`] parentheses.
 
 use super::{
-    Expr, IllegalQuery, Query, SkillTerm,
+    Expr, IllegalQuery, Job, Query, SkillTerm,
     error::{QueryError, QueryErrorKind},
     filter::{self, shown},
     lexer::{self, Comparison, Span, Token, TokenKind},
     simplify::is_positive,
 };
 use crate::{
-    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX},
+    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, SEARCH_CELLS_MAX},
     skill::{Level, SkillId},
     time::Timestamp,
     vocabulary::{Resolution, Vocabulary},
 };
 
 mod credentials;
+mod jobs;
 mod names;
+mod settings;
+
+use self::settings::Settings;
+
+/// URIs that one job may add to a query; one skill may add a quarter as many. A query that gets too large is read again with less.
+const ROOMS: [usize; 8] = [188, 164, 140, 96, 60, 36, 18, 6];
 
 /// What [`parse`] made of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,10 +46,65 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
     if source.len() > QUERY_BYTES_MAX {
         return Err(too_large(whole, format!("a query of more than {QUERY_BYTES_MAX} bytes")));
     }
-    let tokens = lexer::tokens(source)?;
+    if !vocabulary.ranks_jobs() {
+        return parse_with_titles(source, &[], vocabulary, now);
+    }
+    parse_with_titles(source, &jobs::title_spans(source, vocabulary), vocabulary, now).or_else(|refusal| {
+        // A title is never refused for its punctuation: "OR Nurse", "(Senior) Buyer, Metals".
+        let has_syntax = source.contains(['<', '>', '=', '~', ':', '"'])
+            || source.contains(" AND")
+            || source.contains(" OR");
+        match !has_syntax && jobs::names_job(source, vocabulary) {
+            true => parse_with_titles(source, &[whole], vocabulary, now),
+            false => Err(refusal),
+        }
+    })
+}
+
+/// Reads a query in which `titles` are job titles, as widely as the limits on its size and on shards allow.
+fn parse_with_titles(
+    source: &str,
+    titles: &[Span],
+    vocabulary: &Vocabulary,
+    now: Timestamp,
+) -> Result<Parsed, QueryError> {
+    let mut rest = source.to_owned();
+    titles.iter().for_each(|span| rest.replace_range(span.at..span.end(), &" ".repeat(span.length)));
+    let mut tokens = lexer::tokens(&rest)?;
+    tokens.extend(titles.iter().map(|&span| Token {
+        kind: TokenKind::Filter { key: jobs::TITLE, value: &source[span.at..span.end()], value_span: span },
+        span,
+    }));
+    tokens.sort_by_key(|token| token.span.at);
+    let settings = Settings::take(&mut tokens, vocabulary)?;
+    let read = |room| parse_tokens(source, &tokens, &settings, room, vocabulary, now);
+    let fits = |outcome: &Result<Parsed, QueryError>| match outcome {
+        Ok(parsed) => parsed
+            .query
+            .covering_skills(|id| vocabulary.idf(id))
+            .is_none_or(|shards| shards.len() <= SEARCH_CELLS_MAX),
+        Err(refusal) => refusal.kind != QueryErrorKind::TooLarge,
+    };
+    let rooms = ROOMS.into_iter().filter(|_| settings.reads_jobs && !settings.is_exact);
+    rooms.map(read).find(fits).unwrap_or_else(|| read(0))
+}
+
+fn parse_tokens(
+    source: &str,
+    tokens: &[Token<'_>],
+    settings: &Settings<'_>,
+    room: usize,
+    vocabulary: &Vocabulary,
+    now: Timestamp,
+) -> Result<Parsed, QueryError> {
+    let whole = Span { at: 0, length: source.len() };
     let end = source.trim_end().len();
     let mut parser = Parser {
-        tokens: &tokens,
+        tokens,
+        settings,
+        room,
+        is_negated: false,
+        used_strikes: Vec::new(),
         next: 0,
         end: Span { at: end, length: 0 },
         vocabulary,
@@ -65,6 +127,10 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
             ..error(*span, "this only excludes: it would ask for everyone else", &[], "rust -java")
         });
     }
+    if let Some((name, span)) = settings.struck.iter().find(|(_, span)| !parser.used_strikes.contains(span)) {
+        let found = format!("`{}` is not part of a job title or advert here", shown(name));
+        return Err(error(*span, &found, &[], "a name that --explain shows; to exclude people, write -NAME"));
+    }
     let nested_constraint = parser.nested_constraint.unwrap_or(whole);
     let (notes, cut) = (parser.notes, parser.cut);
     let query = Query::new(one_of(alternatives)).map_err(|illegal| match illegal {
@@ -84,6 +150,13 @@ const OPERATORS: [&str; 3] = ["AND", "OR", "another term"];
 
 struct Parser<'a> {
     tokens: &'a [Token<'a>],
+    settings: &'a Settings<'a>,
+    /// One of [`ROOMS`], or 0.
+    room: usize,
+    /// Whether the term at hand excludes people.
+    is_negated: bool,
+    /// The `without:` terms that struck something out.
+    used_strikes: Vec<Span>,
     next: usize,
     /// The end of the text, where an error about something missing points.
     end: Span,
@@ -174,7 +247,9 @@ impl<'a> Parser<'a> {
         while self.advance_if(TokenKind::Not).is_some() {
             negated = !negated;
         }
+        self.is_negated ^= negated;
         let expr = self.positive_term(depth)?;
+        self.is_negated ^= negated;
         Ok(if negated { Expr::Not(Box::new(expr)) } else { expr })
     }
 
@@ -191,10 +266,20 @@ impl<'a> Parser<'a> {
             TokenKind::Word(name) => {
                 self.credential_words(name, token.span).unwrap_or_else(|| self.words(name, token.span))
             }
-            TokenKind::Phrase(name) => self.phrase(name, token.span),
             TokenKind::Filter { key, value, .. } if key.eq_ignore_ascii_case("credential") => {
                 self.credential(value, token.span)
             }
+            TokenKind::Phrase(name) if self.settings.reads_jobs && jobs::names_job(name, self.vocabulary) => {
+                // With an issuer, a quoted name that is no occupation's is a credential's.
+                match self.has_filter("issuer") && self.vocabulary.meaning(name).is_none() {
+                    true => self.credential(name, token.span),
+                    false => self.title(name, token.span),
+                }
+            }
+            TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case(jobs::TITLE) => {
+                self.title(value, value_span)
+            }
+            TokenKind::Phrase(name) => self.phrase(name, token.span),
             TokenKind::Uri(list) => {
                 let any_of = read_uris(list, token.span)?;
                 let note = self.listed(&any_of);
@@ -259,7 +344,10 @@ impl<'a> Parser<'a> {
             Some((TokenKind::Phrase(name), span)) => (name.to_owned(), self.one_skill(name, span)?),
             Some((TokenKind::Uri(list), span)) => match read_uris(list, span)?.as_slice() {
                 [id] => (list.to_owned(), id.clone()),
-                _ => return Err(error(span, "several skills after ~", &["one skill"], "(~rust OR ~go)")),
+                ids => {
+                    let several = || error(span, "several skills after ~", &["one skill"], "(~rust OR ~go)");
+                    return self.job(Job::decode(ids).ok_or_else(several)?, "", span);
+                }
             },
             _ => {
                 return Err(error(
@@ -277,7 +365,7 @@ impl<'a> Parser<'a> {
         let label = self.vocabulary.label(&id);
         let note =
             format!("`~{}`: the skill {label} or one of {narrower} narrower skills{more}", shown(&name));
-        self.skill(any_of, note)
+        self.with_related(any_of, note)
     }
 
     fn one_skill(&self, name: &str, span: Span) -> Result<SkillId, QueryError> {
@@ -291,7 +379,21 @@ impl<'a> Parser<'a> {
     fn skill(&mut self, mut any_of: Vec<SkillId>, note: String) -> Result<Expr, QueryError> {
         // A claim may name the skill as an earlier or a later version of its classification does.
         let same: Vec<SkillId> = any_of.iter().flat_map(|id| self.vocabulary.same(id)).cloned().collect();
-        any_of.extend(same.into_iter().take(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
+        // The weights of a job term belong to just its URIs.
+        if Job::decode(&any_of).is_none() {
+            any_of.extend(same.into_iter().take(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
+        }
+        let (min, max) = self.noted_levels(note)?;
+        Ok(Expr::Skill(SkillTerm { any_of, min, max }))
+    }
+
+    /// URIs that the term at hand may add. An exclusion adds none.
+    const fn room(&self) -> usize {
+        if self.is_negated { 0 } else { self.room }
+    }
+
+    /// Reads the levels of a term, and notes them with how it was understood.
+    fn noted_levels(&mut self, note: String) -> Result<(Level, Level), QueryError> {
         let (min, max) = self.levels()?;
         self.notes.push(match (min, max) {
             (Level::MIN, Level::MAX) => note,
@@ -299,7 +401,7 @@ impl<'a> Parser<'a> {
             (min, max) if min == max => format!("{note} at level {min}"),
             (min, max) => format!("{note} at level {min} to {max}"),
         });
-        Ok(Expr::Skill(SkillTerm { any_of, min, max }))
+        Ok((min, max))
     }
 
     /// `[ comparison level ]`

@@ -6,12 +6,13 @@
 //! rounding down. The explanation lists the share and what each signal added or took away, so the terms telescope to the
 //! score exactly. No floating point, no randomness, no attribute of a person other than what the signed summary states.
 //!
-//! Two versions of the weights are in force: the first for tables without occupations, which simulations, vectors and old
-//! statements use, the second for the taxonomy that nodes come with. The table says which ([`Vocabulary::weights`]).
+//! Two versions of the weights are in force: 1 for tables without occupations, which simulations and vectors use, and 4 for
+//! the standard taxonomy ([`Vocabulary::weights`]). Statements of versions 2 and 3 can still be recomputed.
 //!
 //! Specification: `spec/ranking.md`.
 
 mod evidence;
+mod job;
 mod likeness;
 mod shares;
 pub mod signals;
@@ -20,6 +21,7 @@ mod statement;
 use serde::{Deserialize, Serialize};
 
 pub use evidence::Evidence;
+pub use job::{JobClaim, JobScorer, Relevance};
 pub use likeness::likeness;
 pub use shares::Shares;
 pub use statement::{Recomputed, ScoreStatement, StatementError, version_of};
@@ -47,6 +49,9 @@ pub const WEIGHTS_VERSION_2: u32 = 2;
 /// The second version with one more figure: a claim counts for more where its issuer is named and can be asked about. Statements
 /// say so where there is such a claim.
 pub const WEIGHTS_VERSION_3: u32 = 3;
+
+/// The third version with jobs (titles and adverts) and the table of related skills.
+pub const WEIGHTS_VERSION_4: u32 = 4;
 
 /// Points that a query has to give, before the signals.
 pub const SCALE: u64 = 1_000_000;
@@ -297,8 +302,14 @@ impl Scorer<'_> {
     /// The best claim that meets the term, by the signals and by how like it is to what was asked for; and an eighth of the
     /// best that another issuer proved.
     fn skill(&self, term: &SkillTerm, share: u64) -> Score {
+        if let Some(job) = JobScorer::new(term, share, self.vocabulary) {
+            let claims = self.standing.iter().filter(|s| (term.min..=term.max).contains(&s.level));
+            return job.score(claims, self.vocabulary, self.now);
+        }
         let claims = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
-        self.of_claims(claims, share, term.min, |skill| likeness(term, skill, self.vocabulary))
+        self.of_claims(claims, share, term.min, term.any_of.first(), |skill| {
+            likeness(term, skill, self.vocabulary)
+        })
     }
 
     /// The best claim whose label has the words; where only the headline has them, they count as the holder's word does.
@@ -306,7 +317,7 @@ impl Scorer<'_> {
         let has_words =
             |s: &&Standing| self.vocabulary.get(&s.skill).is_some_and(|skill| words.occur_in(&skill.label));
         let claims = self.standing.iter().filter(has_words);
-        let mut score = self.of_claims(claims, share, Level::MIN, |_| 1000);
+        let mut score = self.of_claims(claims, share, Level::MIN, None, |_| 1000);
         let bare = share * signals::BARE_WORD / 1000;
         let texts = texts(self.summary, self.vocabulary);
         if score.points < points(bare) && texts.iter().any(|text| words.occur_in(text)) {
@@ -321,6 +332,7 @@ impl Scorer<'_> {
         claims: impl Iterator<Item = &'s Standing>,
         share: u64,
         asked: Level,
+        wanted: Option<&SkillId>,
         likeness: impl Fn(&SkillId) -> u64,
     ) -> Score {
         let context = |standing| signals::Context { standing, asked, now: self.now };
@@ -338,7 +350,15 @@ impl Scorer<'_> {
         let mut score = explain(share, label, &context(claim));
         let alike = points(earned) - score.points;
         if alike != 0 {
-            score.add(format!("{label}: related to what was asked"), alike);
+            let relation =
+                wanted.and_then(|wanted| likeness::relation(wanted, &claim.skill, self.vocabulary));
+            let reason = match wanted.zip(relation) {
+                Some((wanted, relation)) => {
+                    format!("counts for {}, as {}", self.vocabulary.label(wanted), relation.reason)
+                }
+                None => "related to what was asked".to_owned(),
+            };
+            score.add(format!("{label}: {reason}"), alike);
         }
         if evidence.further() > 0 {
             score

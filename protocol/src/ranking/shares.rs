@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{SCALE, WEIGHTS_VERSION};
 use crate::{
-    query::{Expr, Query, SkillTerm, Words},
+    query::{Expr, Job, Query, SkillTerm, Words},
     vocabulary::{IDF_UNKNOWN, Vocabulary},
 };
 
@@ -30,6 +30,10 @@ impl<'q> Shares<'q> {
 
 fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<'q> {
     match expr {
+        Expr::Skill(term) if vocabulary.ranks_jobs() && term.is_reach() => Shares::Sum(Vec::new()),
+        Expr::Skill(term) if vocabulary.ranks_jobs() && Job::decode(&term.any_of).is_some() => {
+            Shares::Skill(Cow::Borrowed(term), share)
+        }
         Expr::Skill(term) if vocabulary.weights() != WEIGHTS_VERSION && term.is_collection() => {
             collection(term, share, vocabulary)
         }
@@ -63,6 +67,10 @@ fn weight(expr: &Expr, vocabulary: &Vocabulary) -> u64 {
     match expr {
         Expr::And(parts) => parts.iter().map(|p| weight(p, vocabulary)).sum(),
         Expr::Or(parts) => parts.iter().map(|p| weight(p, vocabulary)).max().unwrap_or(0),
+        // Related skills do not change what the skill asked for weighs.
+        Expr::Skill(term) if vocabulary.ranks_jobs() && !term.is_topic() => {
+            term.any_of.first().map_or(IDF_UNKNOWN, |asked| vocabulary.idf(asked)).into()
+        }
         Expr::Skill(term) => {
             term.any_of.iter().map(|s| vocabulary.idf(s)).max().unwrap_or(IDF_UNKNOWN).into()
         }

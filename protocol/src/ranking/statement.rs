@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Score, Standing, Term, WEIGHTS_VERSION_3, score};
+use super::{Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, score};
 use crate::{
     id::Id,
     key::PublicKey,
@@ -16,7 +16,11 @@ use crate::{
 
 /// The version of weights and signals by which claims that stand so are scored.
 pub fn version_of(standing: &[Standing], vocabulary: &Vocabulary) -> u32 {
-    if standing.iter().any(|claim| claim.named) { WEIGHTS_VERSION_3 } else { vocabulary.weights() }
+    if standing.iter().any(|claim| claim.named) {
+        vocabulary.weights().max(WEIGHTS_VERSION_3)
+    } else {
+        vocabulary.weights()
+    }
 }
 
 /// A seeker's signed word on how one candidate was scored.
@@ -93,6 +97,10 @@ impl ScoreStatement {
         summary: &Signed<Summary>,
         vocabulary: &Vocabulary,
     ) -> Result<Recomputed, StatementError> {
+        let is_earlier =
+            vocabulary.ranks_jobs() && matches!(self.weights, WEIGHTS_VERSION_2 | WEIGHTS_VERSION_3);
+        let earlier = is_earlier.then(|| vocabulary.clone().weighing(WEIGHTS_VERSION_2));
+        let vocabulary = earlier.as_ref().unwrap_or(vocabulary);
         if self.weights != version_of(&self.standing, vocabulary) {
             return Err(StatementError::Weights(self.weights));
         }

@@ -14,8 +14,12 @@ use crate::{
     stems::normalised,
 };
 
-/// Titles that count: the n-th counts 1/n, so later ones change nothing.
+/// Titles that count: the n-th counts 1/n^1.5, so later ones change nothing.
 const TITLES: u32 = 8;
+/// Lines at the top of a CV, where people state what they are.
+const HEAD_LINES: usize = 3;
+/// The first title without a date counts as much as the one in this place with a date.
+const UNDATED_PLACE: u32 = 3;
 /// Words of a piece of a line that may be a title.
 const TITLE_WORDS: usize = 7;
 /// Points behind the best at which a second reading of a title weighs nothing.
@@ -45,13 +49,21 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let topical: Vec<i32> =
         gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
     let mut found: BTreeMap<usize, (u32, String)> = BTreeMap::new();
-    for (place, (written, title)) in
-        (1..=TITLES).zip(lines.iter().filter_map(|line| title_in(line, language)))
-    {
+    // Titles beside a date or at the top are jobs. Others may be a skill, a course or somebody else's job, and count less.
+    let mut places = [0, UNDATED_PLACE - 1];
+    for (at, line) in lines.iter().enumerate() {
+        let is_job =
+            at < HEAD_LINES || lines[at - 1..lines.len().min(at + 2)].iter().any(|line| has_year(line));
+        let place = &mut places[usize::from(!is_job)];
+        let Some((written, title)) = (*place < TITLES).then(|| title_in(line, language)).flatten() else {
+            continue;
+        };
+        *place += 1;
         let mut points = title.points();
-        points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine / 2);
+        points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine / 4);
         for (number, weight) in best(&points, 2, SPAN) {
-            found.entry(number).or_insert_with(|| (0, written.clone())).0 += weight / place;
+            found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
+                100 * weight / (10_000 * place.pow(3)).isqrt();
         }
     }
     if found.is_empty() && lines.len() >= 10 {
@@ -77,6 +89,11 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     parts.into_iter().enumerate().filter_map(held).collect()
 }
 
+fn has_year(line: &str) -> bool {
+    let mut numbers = line.split(|c: char| !c.is_ascii_digit());
+    numbers.any(|number| number.len() == 4 && (number.starts_with("19") || number.starts_with("20")))
+}
+
 /// The first short piece of a line that names a person at work and is half of a known title.
 fn title_in(line: &str, language: usize) -> Option<(String, Title)> {
     let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
@@ -99,8 +116,20 @@ fn title_in(line: &str, language: usize) -> Option<(String, Title)> {
     candidates.filter(is_short).find_map(|piece| {
         let is_prose =
             piece.starts_with(char::is_lowercase) && !piece.starts_with("iOS") || piece.ends_with('.');
-        let title = (!is_prose).then(|| Title::new(&piece, Some(language)))?;
+        let is_other =
+            ["associate of", "associate in", "master of", "doctor of", "reporting to", "reported to"]
+                .iter()
+                .any(|start| piece.to_lowercase().starts_with(start))
+                || is_among("advisor adviser supervisor mentor", &piece.to_lowercase())
+                    && line.contains(&format!("{piece}:"));
+        let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
         let is_one = title.is_exact() || title.overlaps.best >= 500 && ends_in_head(&piece, title.language);
+        // A single word is a title only if it is a known one, and no chance abbreviation.
+        let is_one = is_one
+            && (title.text.contains(' ')
+                || title.is_exact()
+                || title.overlaps.is_known && piece.len() > 3
+                || piece.len() > 12);
         is_one.then_some((piece, title))
     })
 }

@@ -24,7 +24,7 @@ struct Title {
     column: u8,
     /// The sum of the weights of its features.
     weight: u32,
-    /// The hash of its words in order. Stems alone do not tell "engineer" from "engineering".
+    /// The hash of its words in any order. Stems alone do not tell "engineer" from "engineering".
     spelling: u32,
 }
 
@@ -36,6 +36,8 @@ pub(super) struct Overlaps {
     pub best: u32,
     /// Occupations that have the text as a preferred title, word for word.
     pub exact: Vec<usize>,
+    /// Whether any title has just its words.
+    pub is_known: bool,
 }
 
 impl TitleIndex {
@@ -107,7 +109,8 @@ impl TitleIndex {
                 shared[title] += weight;
             }
         }
-        let mut found = Overlaps { by_occupation: vec![0; PRIORS.len()], best: 0, exact: Vec::new() };
+        let mut found =
+            Overlaps { by_occupation: vec![0; PRIORS.len()], best: 0, exact: Vec::new(), is_known: false };
         let spelled = spelling(text);
         for number in touched {
             let Title { occupation, column, weight, spelling } = self.titles[number];
@@ -116,6 +119,7 @@ impl TitleIndex {
             let best = &mut found.by_occupation[usize::from(occupation)];
             *best = (*best).max((twice / total) as u32);
             found.best = found.best.max((twice / (total + unknown)) as u32);
+            found.is_known |= spelling == spelled;
             if column == 0 && spelling == spelled {
                 found.exact.push(usize::from(occupation));
             }
@@ -137,7 +141,7 @@ fn for_each_feature(language: usize, text: &str, mut each: impl FnMut(u32)) {
 }
 
 fn spelling(text: &str) -> u32 {
-    words(text).fold(0, |sum: u32, word| sum.rotate_left(5) ^ hash(word.as_bytes()))
+    words(text).filter(|word| *word != "of").fold(0, |sum: u32, word| sum.wrapping_add(hash(word.as_bytes())))
 }
 
 /// log2(all / some) in 256ths, interpolated linearly between powers of two.

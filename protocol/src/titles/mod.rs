@@ -30,8 +30,8 @@ use crate::{
 
 /// Points behind the best at which an occupation weighs nothing.
 const SPAN: i32 = 900;
-/// Points for having every feature of a preferred title, and again for being one word for word.
-const EXACT: i32 = 300;
+/// Points for being a preferred title word for word.
+const EXACT: i32 = 450;
 /// The overlap of a text that is a known title.
 const KNOWN: u32 = 880;
 /// How much better than English another language must overlap.
@@ -49,8 +49,22 @@ const NOISE_PAIRS: [[&str; 2]; 7] = [
     ["night", "shift"],
     ["all", "genders"],
 ];
+/// The same where they begin a longer title.
+const LEADING_NOISE: &str =
+    "lead principal associate graduate trainee dedicated seasoned motivated qualified";
+/// Ranks of management, as the classifications would name them.
+const RANKS: [(&str, &str); 8] = [
+    (" assistant vice president ", " director "),
+    (" vice president ", " director "),
+    (" vp ", " director "),
+    (" svp ", " director "),
+    (" avp ", " director "),
+    (" head of ", " director of "),
+    (" assistant director of ", " director of "),
+    (" assistant manager ", " manager "),
+];
 /// English words that end known titles, and mostly mean something else.
-const NO_HEADS: &str = "professional master member student graduate major expert player ii iii";
+const NO_HEADS: &str = "professional master member student graduate major expert player holder learner thinker speaker winner solver starter user server compiler router processor ii iii";
 /// English words for a person at work that too few known titles end with.
 const MORE_HEADS: &str =
     "head vp svp avp ceo cfo cto coo cio ciso cmo founder lead nurse intern trainee apprentice chief";
@@ -75,7 +89,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
     let title = Title::new(title, None);
     let mut points = title.points();
     if let Some(gist) = gist {
-        points.iter_mut().zip(&*TOPIC_ROWS).for_each(|(points, row)| *points += gist.cosine(row) / 2);
+        points.iter_mut().zip(&*TOPIC_ROWS).for_each(|(points, row)| *points += gist.cosine(row) / 4);
     }
     let is_known = title.overlaps.best > 0 || gist.is_some();
     let best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
@@ -94,9 +108,34 @@ pub fn is_title(text: &str) -> bool {
     let title = Title::new(text, None);
     let has_head = words(&title.text).any(|word| is_head_word(title.language, word));
     match title.language {
-        ENGLISH => has_head || title.is_exact(),
+        ENGLISH => has_head || title.overlaps.is_known,
         _ => title.overlaps.best >= if has_head { 400 } else { 650 },
     }
+}
+
+/// Whether a text is one of the known titles, apart from seniority and word order.
+pub(crate) fn is_known(text: &str) -> bool {
+    Title::new(text, None).overlaps.is_known
+}
+
+/// Whether it is a preferred or everyday title.
+pub(crate) fn is_preferred(text: &str) -> bool {
+    Title::new(text, None).is_exact()
+}
+
+/// Whether it has an English word for a person at work.
+pub(crate) fn has_english_head(text: &str) -> bool {
+    words(&without_noise(text)).any(|word| is_head_word(ENGLISH, word))
+}
+
+/// Whether it ends in such a word.
+pub(crate) fn ends_in_person(text: &str) -> bool {
+    words(&without_noise(text)).last().is_some_and(|word| is_head_word(ENGLISH, word))
+}
+
+/// Whether a word of a title only gives seniority, hours or a gender marker.
+pub(crate) fn is_noise(word: &str) -> bool {
+    is_among(NOISE, &word.to_lowercase())
 }
 
 /// The occupations most like `work`, nearest first, down to a cosine of `least`.
@@ -120,7 +159,7 @@ impl Title {
         let text = without_noise(title);
         let english = TitleIndex::of(ENGLISH).overlaps(&text);
         let others = match language {
-            None if english.best >= KNOWN => Vec::new(),
+            None if english.is_known => Vec::new(),
             None => language::of_title(&text),
             Some(language) => vec![language],
         };
@@ -154,7 +193,7 @@ impl Title {
         let points = |(number, overlap): (usize, &u32)| {
             let overlap = *overlap as i32;
             let meaning = embedding.as_ref().map_or(overlap, |title| title.cosine(&TOPIC_ROWS[number]));
-            let exact = i32::from(overlap == 1000) + i32::from(self.overlaps.exact.contains(&number));
+            let exact = i32::from(self.overlaps.exact.contains(&number));
             overlap + meaning + EXACT * exact + i32::from(PRIORS[number])
         };
         self.overlaps.by_occupation.iter().enumerate().map(points).collect()
@@ -162,7 +201,10 @@ impl Title {
 }
 
 fn is_head_word(language: usize, word: &str) -> bool {
-    if language == ENGLISH && is_among(NO_HEADS, word) {
+    // Some known titles end in their subject: "teacher of welding techniques".
+    let is_thing =
+        word.ends_with('s') && !word.ends_with("ss") || word.ends_with("ing") || word.ends_with("ment");
+    if language == ENGLISH && (is_thing || is_among(NO_HEADS, word)) {
         return false;
     }
     is_among(MORE_HEADS, word) || TitleIndex::of(language).is_head_word(word)
@@ -184,7 +226,11 @@ fn without_noise(title: &str) -> String {
             kept.push(word);
         }
     }
-    kept.join(" ").replace('_', " ")
+    if kept.len() > 2 && is_among(LEADING_NOISE, kept[0]) {
+        kept.remove(0);
+    }
+    let padded = format!(" {} ", kept.join(" ").replace('_', " "));
+    RANKS.iter().fold(padded, |text, (rank, plain)| text.replace(rank, plain)).trim().to_owned()
 }
 
 /// The `most` best by their points, each weighted by `span` less its distance from the best, in thousandths.

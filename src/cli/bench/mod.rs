@@ -1,5 +1,6 @@
 //! `knack bench`.
 
+mod matching;
 mod network;
 mod skills;
 mod soak;
@@ -25,6 +26,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
+    Matching(matching::Args),
     Network(network::Args),
     Skills(skills::Args),
     Soak(soak::Args),
@@ -33,6 +35,7 @@ enum Action {
 impl Args {
     pub async fn run(self, screen: &Screen) -> Outcome {
         match self.action {
+            Action::Matching(args) => args.run(screen),
             Action::Network(args) => args.run(screen).await,
             Action::Skills(args) => args.run(screen),
             Action::Soak(args) => args.run(screen).await,

@@ -89,10 +89,11 @@ fn role(given: &str) -> Result<(String, Option<String>), Refusal> {
         Refusal::new(
             Exit::Usage,
             format!("{}: {why}", path.display()),
-            "name a text file, or say it in a few words",
+            "name a job advert, or say it in a few words",
         )
     };
-    let text = fs::read_to_string(&path).map_err(|e| refuse(e.to_string()))?;
+    let bytes = fs::read(&path).map_err(|e| refuse(e.to_string()))?;
+    let text = crate::files::document::read(&bytes).map_err(|e| refuse(e.to_string()))?.text;
     let text = written(&text).map_err(refuse)?;
     let (name, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok((name.trim().to_owned(), Some(rest.trim().to_owned()).filter(|rest| !rest.is_empty())))

@@ -230,6 +230,7 @@ pub(super) async fn found(site: &Site, language: Language, number: u64) -> Outco
                 h2 #found { (language.with("found", [("people", people.into())])) }
                 a href="#complete" { (language.say("complete")) }
             }
+            @for note in &report.understood { p.soft.small lang="en" { (note.replace('`', "")) } }
             @if people == 0 {
                 div.empty { h3 { (language.say("found-none")) } p { (language.say("found-none-why")) } }
             }
@@ -359,7 +360,18 @@ fn reason(language: Language, term: &str) -> Markup {
         text.split(' ').find_map(|word| word.trim_end_matches(',').parse::<u64>().ok()).unwrap_or(0)
     };
     let (skill, why) = term.rsplit_once(": ").unwrap_or(("", term));
+    let backing = language.say(if why.contains("proven, tier") { "why-proven" } else { "why-word" });
+    let backed = |key: &str| format!("{} ({backing})", language.say(key));
     let said = match why {
+        _ if why.starts_with("stated occupation") => {
+            language.with("why-occupation", [("percent", number(why).into())])
+        }
+        _ if why.ends_with("no occupation stated") => {
+            return html! { (language.with("why-skills", [("percent", number(why).into())])) };
+        }
+        _ if why.starts_with("proof of this work") => language.say("why-proof"),
+        _ if why.starts_with("typical of this work") => backed("why-typical"),
+        _ if why.starts_with("asked for") => backed("why-covered"),
         "covered" => language.say("why-covered"),
         "claimed, not proven" | "stated, not proven" => language.say("why-word"),
         "issuer recognised" => language.say("check-recognised"),
@@ -402,7 +414,6 @@ fn complete(language: Language, report: &QueryReport) -> Markup {
                 summary { (language.say("specialists")) }
                 p.raw {
                     (report.query)
-                    @for note in &report.understood { "\n" (note) }
                     @for row in &report.withheld { "\n" (person(&row.view)) ": " (row.reason) }
                     "\n" (report.elapsed_ms) " ms"
                 }

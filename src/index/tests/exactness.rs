@@ -243,3 +243,44 @@ fn equals_keep_their_order_for_a_day_and_another_one_in_each_index() {
     assert_ne!(best(&index, morning, 5), best(&index, evening.plus_ms(1), 5));
     assert_ne!(best(&index, morning, 5), best(&other, morning, 5));
 }
+
+#[test]
+fn jobs_and_related_skills_are_ordered_as_the_ranking_orders_them() {
+    use knackmesh_protocol::vocabulary::licence;
+    use proptest::{strategy::ValueTree, test_runner::TestRunner};
+
+    let vocabulary = Arc::new(Vocabulary::standard());
+    let sources = [
+        "ICU nurse wound care",
+        "nurse>=3 OR cook",
+        "nurse AND \"first aid\"",
+        "SQL OR RN",
+        "Java Developer tier:peer",
+    ];
+    let queries = sources.map(|source| parse(source, &vocabulary, now()).unwrap().query);
+    let mut pool: Vec<SkillId> =
+        queries.iter().flat_map(|query| query.skills().into_iter().step_by(5)).cloned().collect();
+    pool.extend(std::iter::repeat_n(licence::named("RN").unwrap().id.clone(), 10));
+    let claims = btree_map(select(pool), (level(), select(&Tier::ALL[..]), select(&MONTHS[..])), 1..30);
+    let mut index = SummaryIndex::in_memory(vocabulary.clone()).unwrap();
+    let (mut runner, mut held) = (TestRunner::deterministic(), BTreeMap::new());
+    for view in 0..80 {
+        let drawn = claims.new_tree(&mut runner).unwrap().current().into_iter();
+        let stated = drawn.map(|(skill, (level, tier, month))| {
+            (
+                skill,
+                level,
+                tier,
+                (tier > Tier::Claimed).then(|| (ISSUERS[0].parse().unwrap(), month.parse().unwrap())),
+            )
+        });
+        let summary = summary(view, stated.collect(), "", Terms::default());
+        index.put(&summary, 1).unwrap();
+        held.insert(summary.view(), summary);
+    }
+    index.commit().unwrap();
+    for query in &queries {
+        assert!(index.nominate(query, 1, now()).unwrap().matched > 1, "{query}");
+        check(&index, &held, query, &vocabulary);
+    }
+}

@@ -4,30 +4,61 @@ use super::Proof;
 use crate::{
     published::{ProofState, Published},
     query::{Query, Requirement},
-    ranking::{Recognition, Standing},
+    ranking::{JobScorer, Recognition, SCALE, Standing},
     skill::{SkillId, Tier},
     summary::Summary,
+    vocabulary::Vocabulary,
 };
 
+/// The claims that a query has a use for.
+pub(super) struct Asked<'a> {
+    skills: Vec<&'a SkillId>,
+    jobs: Vec<JobScorer>,
+    vocabulary: &'a Vocabulary,
+}
+
+impl<'a> Asked<'a> {
+    pub fn of(query: &'a Query, vocabulary: &'a Vocabulary) -> Self {
+        let jobs = query.requirements().into_iter().filter_map(|requirement| match requirement {
+            Requirement::Skill(term) => JobScorer::new(term, SCALE, vocabulary),
+            Requirement::Text(_) => None,
+        });
+        Asked { skills: query.skills(), jobs: jobs.collect(), vocabulary }
+    }
+
+    /// A job gives points for claims that its terms do not list.
+    fn counts_for_job(&self, skill: &SkillId) -> bool {
+        self.jobs.iter().any(|job| job.relevance(skill, self.vocabulary).counts())
+    }
+}
+
 /// The skills asked for that the summary says a credential stands behind; all such skills when the query names none.
-pub(super) fn provable(summary: &Summary, asked: &[&SkillId]) -> Vec<SkillId> {
+pub(super) fn provable(summary: &Summary, asked: &Asked<'_>) -> Vec<SkillId> {
     let backed = summary.content().claims().iter().filter(|c| c.backing().is_some());
-    backed.map(|c| c.skill().clone()).filter(|s| asked.is_empty() || asked.contains(&s)).collect()
+    let is_asked =
+        |s: &SkillId| asked.skills.is_empty() || asked.skills.contains(&s) || asked.counts_for_job(s);
+    backed.map(|c| c.skill().clone()).filter(is_asked).collect()
 }
 
 /// Verified: every skill that meets a requirement is proven, and there is one. Recognised: by listed issuers only.
-pub(super) fn verdict(query: &Query, standing: &[Standing]) -> (bool, bool) {
+pub(super) fn verdict(query: &Query, asked: &Asked<'_>, standing: &[Standing]) -> (bool, bool) {
     let mut met: Vec<&Standing> = Vec::new();
     for requirement in query.requirements() {
         if let Requirement::Skill(term) = requirement {
             let meets = |s: &&Standing| term.is_met_by(&s.skill, s.level);
             // Of a skill that is proven without a level, the holder's word for the level counts where the proof does not do.
-            let is_better =
-                |s: &Standing| standing.iter().filter(meets).any(|o| o.skill == s.skill && o.tier > s.tier);
+            // Nor does a bare claim of a related skill spoil the proof of the skill asked for.
+            let is_wanted =
+                |o: &Standing| asked.vocabulary.ranks_jobs() && term.any_of.first() == Some(&o.skill);
+            let is_better = |s: &Standing| {
+                standing.iter().filter(meets).any(|o| (o.skill == s.skill || is_wanted(o)) && o.tier > s.tier)
+            };
             met.extend(standing.iter().filter(meets).filter(|s| !is_better(s)));
         }
     }
-    if query.skills().is_empty() {
+    let is_best = |s: &&Standing| !standing.iter().any(|o| o.skill == s.skill && o.tier > s.tier);
+    met.extend(standing.iter().filter(|s| asked.counts_for_job(&s.skill)).filter(is_best));
+    if asked.skills.is_empty() {
         met.extend(standing.iter().filter(|s| s.tier > Tier::Claimed));
     }
     let verified = !met.is_empty() && met.iter().all(|s| s.award.is_some());

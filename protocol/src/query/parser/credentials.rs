@@ -84,7 +84,7 @@ impl Parser<'_> {
         }
     }
 
-    fn has_filter(&self, name: &str) -> bool {
+    pub(super) fn has_filter(&self, name: &str) -> bool {
         self.tokens.iter().any(
             |token| matches!(token.kind, TokenKind::Filter { key, .. } if key.eq_ignore_ascii_case(name)),
         )

@@ -6,7 +6,8 @@
 use super::{Parser, error, filter::shown, lexer::Span, unknown};
 use crate::{
     limits::QUERY_EXPANSION_MAX,
-    query::{Expr, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
+    linking::occupation_number,
+    query::{Expr, Job, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
     skill::SkillId,
     vocabulary::{Meaning, Occupation, Skill, Vocabulary, licence},
 };
@@ -121,7 +122,8 @@ impl<'a> Parser<'a> {
             Meaning::Skill(skill) if licence::is_exact(&skill.id) => self.holders(name, &skill.id),
             Meaning::Skill(skill) => {
                 let note = format!("`{}`: the skill {}", shown(name), skill.label);
-                self.skill(vec![skill.id.clone()], note).and_then(|skill| self.or_certificate(name, skill))
+                self.with_related(vec![skill.id.clone()], note)
+                    .and_then(|skill| self.or_certificate(name, skill))
             }
             // A table without occupations does not say what belongs together.
             Meaning::OneOf(skills) if self.vocabulary.occupations().is_empty() => {
@@ -131,6 +133,12 @@ impl<'a> Parser<'a> {
             Meaning::OneOf(skills) => {
                 let note = format!("`{}`: another name of several skills, any of which counts", shown(name));
                 self.topic(name, skills, &note)
+            }
+            Meaning::Occupation(occupation) if self.ranks_as_job(occupation) => {
+                self.any_occupation(name, span, &[occupation])
+            }
+            Meaning::Occupations(all) if all.iter().all(|one| self.ranks_as_job(one)) => {
+                self.any_occupation(name, span, all)
             }
             Meaning::Occupation(occupation) => self.occupation(name, occupation),
             Meaning::Occupations(occupations) => {
@@ -143,6 +151,50 @@ impl<'a> Parser<'a> {
                 })
             }
         }
+    }
+
+    /// Occupations of imported classifications have no embedding, and are asked for by their skills.
+    fn ranks_as_job(&self, occupation: &Occupation) -> bool {
+        self.settings.reads_jobs && occupation_number(&occupation.id).is_some()
+    }
+
+    fn any_occupation(
+        &mut self,
+        name: &str,
+        span: Span,
+        occupations: &[&Occupation],
+    ) -> Result<Expr, QueryError> {
+        let job = Job::new(occupations.iter().map(|one| (one.id.clone(), 1)).collect(), Vec::new(), 0);
+        let job = job.ok_or_else(|| unknown(name, span, Vec::new()))?;
+        self.job(job, &format!("`{}`: ", shown(name)), span)
+    }
+
+    /// Skills, and those that count for the first of them.
+    pub(super) fn with_related(
+        &mut self,
+        mut any_of: Vec<SkillId>,
+        mut note: String,
+    ) -> Result<Expr, QueryError> {
+        let vocabulary = self.vocabulary;
+        let room = (self.room() / 4).min(QUERY_EXPANSION_MAX.saturating_sub(any_of.len()));
+        let related = any_of.first().filter(|_| room > 0).map(|asked| vocabulary.counting_for(asked));
+        let related = related
+            .into_iter()
+            .flatten()
+            .filter(|(id, relation)| relation.is_substitute() && !any_of.contains(id));
+        let related: Vec<SkillId> = related.map(|(id, _)| id).collect();
+        if let Some(first) = related.first() {
+            let (count, such) = (related.len(), vocabulary.label(first));
+            note += &match count {
+                1 => format!(" (or, for less, {such})"),
+                _ if count > room => {
+                    format!(" (or, for less, the closest {room} of {count} related skills, such as {such})")
+                }
+                _ => format!(" (or, for less, {count} related skills such as {such})"),
+            };
+        }
+        any_of.extend(related.into_iter().take(room));
+        self.skill(any_of, note)
     }
 
     /// The essential skills of an occupation, as many as fit, the rarest first: they tell most.

@@ -244,7 +244,7 @@ seen-none-why = Wenn Sie jemandem etwas zeigen, steht es hier.
 seen-purpose = Der genannte Zweck: { $purpose }
 
 find = Leute finden, die es können
-find-how = Nennen Sie Fähigkeiten oder einen Beruf, auf Englisch, etwa wound care oder nurse.
+find-how = Nennen Sie einen Beruf, etwa Pflegefachkraft, oder Fähigkeiten auf Englisch, etwa wound care.
 find-must = Gesucht wird
 find-skill = Fähigkeit oder Beruf
 find-level = Stufe für { $skill }
@@ -406,6 +406,11 @@ lists-where = Gehört nach
 lists-save = Neue Liste speichern
 lists-outdated = Dieses Zuhause wurde aus einer Sicherung wiederhergestellt. Führen Sie zuerst knack status-list export aus.
 
+why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
+why-skills = Die Fähigkeiten passen zu { $percent } % zur Stelle
+why-proof = Nachweis für diese Tätigkeit
+why-typical = typisch für die Stelle
+why-proven = belegt
 why-covered = kann es
 why-word = eigene Angabe, nicht belegt
 why-related = verwandt mit dem, was Sie suchen

@@ -244,7 +244,7 @@ seen-none-why = When you show something to somebody, it stands here.
 seen-purpose = They said it is for: { $purpose }
 
 find = Find people by what they can do
-find-how = Name skills or an occupation, such as wound care or nurse.
+find-how = Enter a job title or skills, such as ICU nurse or wound care.
 find-must = They must be able to
 find-skill = Skill or occupation
 find-level = Level for { $skill }
@@ -406,6 +406,11 @@ lists-where = Belongs at
 lists-save = Save the new list
 lists-outdated = This home was restored from a backup. Run knack status-list export first.
 
+why-occupation = their occupation, { $percent } % like the job
+why-skills = Their skills are { $percent } % like the job
+why-proof = proof of this kind of work
+why-typical = typical of the job
+why-proven = proven
 why-covered = can do it
 why-word = own word, not proven
 why-related = related to what you asked for

@@ -1,0 +1,276 @@
+//! A job as a query: weighted occupations and requirements, in terms that every released node accepts.
+//!
+//! The *job term* lists the occupations and skills, and its first URI encodes their weights. It alone earns points. *Reach
+//! terms* beside it list similar occupations and typical skills, so that an index or a shard returns the people worth scoring.
+//!
+//! Specification: `spec/query.md`, "Jobs".
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+};
+
+use super::{Expr, SkillTerm};
+use crate::{
+    extraction::{Extraction, Importance},
+    limits::{JOB_REQUIREMENTS_MAX, QUERY_EXPANSION_MAX, TITLE_OCCUPATIONS_MAX},
+    linking::Embedding,
+    skill::{Level, SkillId},
+    titles,
+    vocabulary::{Vocabulary, licence},
+};
+
+/// How the first URI of a job term begins.
+pub(super) const JOB: &str = "urn:knackmesh:role:job:";
+/// How the first URI of a reach term begins.
+pub(super) const REACH: &str = "urn:knackmesh:role:reach:";
+/// The reach term whose shards are asked.
+pub(super) const REACH_NEAR: &str = "urn:knackmesh:role:reach:near";
+
+/// Thousandths of an advert's score that go to its requirements.
+const ADVERT_REQUIREMENTS: u32 = 400;
+/// The least cosine of an occupation, and of a skill, by which somebody is a candidate.
+const OCCUPATION_COSINE: i32 = 400;
+const SKILL_COSINE: i32 = 250;
+/// What an essential skill gains on that cosine.
+const BONUS: i32 = 100;
+const RADIX: u32 = 36;
+
+/// What an employer looks for. Its text form is a query.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Job {
+    /// Weights in thousandths of their sum, heaviest first.
+    pub(crate) occupations: Vec<(SkillId, u32)>,
+    /// Alternatives of which one will do, with weights in thousandths of the score, heaviest first.
+    pub(crate) requirements: Vec<(Vec<SkillId>, u32)>,
+}
+
+impl Job {
+    /// The job that an advert describes; `None` if nothing in it was understood.
+    pub fn of_advert(advert: &Extraction) -> Option<Job> {
+        let requirements = advert.skills.iter().map(|proposal| {
+            let any_of = std::iter::once(&proposal.skill).chain(&proposal.alternatives).cloned().collect();
+            (any_of, proposal.weight / if proposal.importance == Importance::Preferred { 2 } else { 1 })
+        });
+        let occupations = advert.occupations.iter().map(|proposal| (proposal.skill.clone(), proposal.weight));
+        Job::of_parts(occupations.collect(), requirements.collect())
+    }
+
+    /// The job with these occupations and requirements, each with a relative weight. A requirement lists alternatives.
+    pub fn of_parts(occupations: Vec<(SkillId, u32)>, requirements: Vec<(Vec<SkillId>, u32)>) -> Option<Job> {
+        // One or two requirements say less about a job than its title does.
+        let share = ADVERT_REQUIREMENTS * requirements.len().min(4) as u32 / 4;
+        Job::new(occupations, requirements, share)
+    }
+
+    /// Keeps the heaviest that fit into one term. Requirements get `share` thousandths, or all without an occupation.
+    pub(super) fn new(
+        mut occupations: Vec<(SkillId, u32)>,
+        mut requirements: Vec<(Vec<SkillId>, u32)>,
+        share: u32,
+    ) -> Option<Job> {
+        let mut seen = BTreeSet::new();
+        occupations.sort_by_key(|(_, weight)| Reverse(*weight));
+        occupations.retain(|(id, _)| seen.len() < TITLE_OCCUPATIONS_MAX && seen.insert(id.clone()));
+        requirements.sort_by_key(|(_, weight)| Reverse(*weight));
+        requirements.truncate(JOB_REQUIREMENTS_MAX);
+        requirements.retain_mut(|(any_of, _)| {
+            any_of.retain(|id| seen.len() < QUERY_EXPANSION_MAX - 1 && seen.insert(id.clone()));
+            any_of.sort();
+            !any_of.is_empty()
+        });
+        scale(&mut occupations, 1000);
+        scale(&mut requirements, if occupations.is_empty() { 1000 } else { share });
+        occupations.sort_by(|a, b| b.1.cmp(&a.1).then(a.0.cmp(&b.0)));
+        (!seen.is_empty()).then_some(Job { occupations, requirements })
+    }
+
+    /// Whether it names an occupation or a skill.
+    pub fn names(&self, id: &SkillId) -> bool {
+        self.members().any(|member| member == id)
+    }
+
+    /// The same job without some of its occupations and skills.
+    pub(super) fn without(mut self, mut is_struck: impl FnMut(&SkillId) -> bool) -> Option<Job> {
+        let share = self.requirements_share();
+        self.occupations.retain(|(id, _)| !is_struck(id));
+        self.requirements.iter_mut().for_each(|(any_of, _)| any_of.retain(|id| !is_struck(id)));
+        Job::new(self.occupations, self.requirements, share)
+    }
+
+    /// Only the likeliest occupation, where it has one.
+    pub(super) fn narrowed(mut self) -> Job {
+        if let Some((main, _)) = self.occupations.first() {
+            (self.occupations, self.requirements) = (vec![(main.clone(), 1000)], Vec::new());
+        }
+        self
+    }
+
+    /// Decodes the URIs of a job term; `None` for any other term, and for weights that do not add up.
+    pub(crate) fn decode(any_of: &[SkillId]) -> Option<Job> {
+        let (head, members) = any_of.split_first()?;
+        let digits: Option<Vec<u32>> =
+            head.as_str().strip_prefix(JOB)?.chars().map(|c| c.to_digit(RADIX)).collect();
+        let digits = digits.filter(|digits| digits.len() == 3 * members.len())?;
+        let (mut occupations, mut groups) = (Vec::new(), BTreeMap::new());
+        for (id, code) in members.iter().zip(digits.chunks_exact(3)) {
+            match (code[0], code[1] * RADIX + code[2]) {
+                (0, weight) => occupations.push((id.clone(), weight)),
+                (group, weight) => groups.entry(group).or_insert((Vec::new(), weight)).0.push(id.clone()),
+            }
+        }
+        occupations.sort_by_key(|(_, weight)| Reverse(*weight));
+        let job = Job { occupations, requirements: groups.into_values().collect() };
+        let is_bounded =
+            job.occupations.len() <= TITLE_OCCUPATIONS_MAX && job.requirements.len() <= JOB_REQUIREMENTS_MAX;
+        (is_bounded && job.requirements_share() <= 1000).then_some(job)
+    }
+
+    fn encode(&self) -> Vec<SkillId> {
+        let mut codes: BTreeMap<&SkillId, (u32, u32)> =
+            self.occupations.iter().map(|(id, weight)| (id, (0, *weight))).collect();
+        for (group, (any_of, weight)) in (1..).zip(&self.requirements) {
+            codes.extend(any_of.iter().map(|id| (id, (group, *weight))));
+        }
+        let digits = codes.values().flat_map(|(group, weight)| [*group, weight / RADIX, weight % RADIX]);
+        let head = JOB.chars().chain(digits.filter_map(|digit| char::from_digit(digit, RADIX)));
+        std::iter::once(SkillId::known(head.collect())).chain(codes.into_keys().cloned()).collect()
+    }
+
+    /// Occupations, then required skills, each heaviest first.
+    pub(super) fn members(&self) -> impl Iterator<Item = &SkillId> {
+        let skills = self.requirements.iter().flat_map(|(any_of, _)| any_of);
+        self.occupations.iter().map(|(id, _)| id).chain(skills)
+    }
+
+    pub(crate) fn requirements_share(&self) -> u32 {
+        self.requirements.iter().map(|(_, weight)| weight).sum()
+    }
+
+    /// The mixture of its occupations.
+    pub(crate) fn work(&self, vocabulary: &Vocabulary) -> Embedding {
+        let parts: Vec<_> =
+            self.occupations.iter().map(|(id, _)| Embedding::of_concept(id, vocabulary)).collect();
+        Embedding::mixture(parts.iter().zip(self.occupations.iter().map(|(_, weight)| *weight)))
+    }
+
+    /// The job term or a reach term, with at most `room` URIs in the reach terms.
+    pub(super) fn expr(&self, (min, max): (Level, Level), room: usize, vocabulary: &Vocabulary) -> Expr {
+        let term = |any_of| Expr::Skill(SkillTerm { any_of, min, max });
+        let mut reach = self.reach(vocabulary);
+        reach.truncate(room);
+        let (near, wide) = reach.split_at((room / 4).min(reach.len()));
+        let wide = wide.chunks(QUERY_EXPANSION_MAX - 1).map(|ids| (format!("{REACH}wide"), ids));
+        let lists =
+            std::iter::once((REACH_NEAR.to_owned(), near)).chain(wide).filter(|(_, ids)| !ids.is_empty());
+        let lists = lists.map(|(head, ids)| [&[SkillId::known(head)], ids].concat());
+        Expr::Or(std::iter::once(self.encode()).chain(lists).map(term).collect())
+    }
+
+    /// Further claims by which somebody is a candidate, the most telling of each kind first.
+    fn reach(&self, vocabulary: &Vocabulary) -> Vec<SkillId> {
+        let work = self.work(vocabulary);
+        let mut typical = Vec::new();
+        for (place, (id, _)) in self.occupations.iter().enumerate() {
+            let Some(occupation) = vocabulary.occupation(id) else { continue };
+            let essential =
+                vocabulary.essential(occupation).map(|skill| (skill, if place == 0 { BONUS } else { 0 }));
+            let others =
+                vocabulary.optional(occupation).chain(vocabulary.tools(occupation)).map(|skill| (skill, 0));
+            for (skill, bonus) in essential.chain(others) {
+                typical.push((
+                    Reverse(work.cosine(&Embedding::of_concept(&skill.id, vocabulary)) + bonus),
+                    &skill.id,
+                ));
+            }
+        }
+        // ESCO's lists miss some of the skills that people claim most.
+        for skill in vocabulary.skills().iter().filter(|skill| skill.is_common()) {
+            let cosine = work.cosine(&Embedding::of_concept(&skill.id, vocabulary));
+            typical.extend((cosine >= SKILL_COSINE).then_some((Reverse(cosine + 2 * BONUS), &skill.id)));
+        }
+        typical.sort_unstable();
+        let typical =
+            typical.into_iter().take_while(|(cosine, _)| cosine.0 >= SKILL_COSINE).map(|(_, id)| id.clone());
+        let required = || self.requirements.iter().flat_map(|(any_of, _)| any_of);
+        let qualifying =
+            licence::all().iter().filter(|licence| licence.occupations.iter().any(|id| self.names(id)));
+        let each = QUERY_EXPANSION_MAX / self.requirements.len().max(1);
+        let related =
+            required().flat_map(|id| vocabulary.counting_for(id).into_iter().take(each)).map(|(id, _)| id);
+        let same = required().flat_map(|id| vocabulary.same(id)).cloned();
+        let substitutes = required()
+            .flat_map(licence::accepted_for)
+            .chain(same)
+            .chain(qualifying.map(|licence| licence.id.clone()));
+        let lists: [(Vec<SkillId>, usize); 3] = [
+            (titles::nearest(&work, OCCUPATION_COSINE).collect(), 2),
+            (typical.collect(), 3),
+            (substitutes.chain(related).collect(), 6),
+        ];
+        // Interleaved by their strides, so that every prefix has all three kinds.
+        let mut seen: BTreeSet<SkillId> = self.members().cloned().collect();
+        let mut placed = Vec::new();
+        for (ids, stride) in lists {
+            placed.extend((0..).step_by(stride).zip(ids.into_iter().filter(|id| seen.insert(id.clone()))));
+        }
+        placed.sort_by_key(|(place, _): &(usize, SkillId)| *place);
+        placed.into_iter().map(|(_, id)| id).collect()
+    }
+
+    /// How it is read, for the searcher.
+    pub(super) fn describe(&self, is_widened: bool, vocabulary: &Vocabulary) -> String {
+        let mut parts = Vec::new();
+        match self.occupations.as_slice() {
+            [] => {}
+            [(only, _)] => parts.push(format!("the occupation {}", vocabulary.label(only))),
+            several => {
+                let one = |(id, weight): &(SkillId, u32)| {
+                    format!("{} ({} %)", vocabulary.label(id), (weight + 5) / 10)
+                };
+                parts.push(format!(
+                    "the occupation {}",
+                    several.iter().map(one).collect::<Vec<_>>().join(", ")
+                ));
+            }
+        }
+        if let (Some(occupations), true) = (parts.first_mut(), is_widened) {
+            occupations.push_str(", or similar work");
+        }
+        if !self.requirements.is_empty() {
+            let one = |(any_of, _): &(Vec<SkillId>, u32)| {
+                any_of
+                    .iter()
+                    .map(|id| vocabulary.display_name(id).to_string())
+                    .collect::<Vec<_>>()
+                    .join(" or ")
+            };
+            let listed: Vec<String> = self.requirements.iter().map(one).collect();
+            parts.push(match listed.as_slice() {
+                [only] if !parts.is_empty() => format!("preferably with {only}"),
+                _ => format!(
+                    "as many as possible of these {}, the most important first: {}",
+                    listed.len(),
+                    listed.join(", ")
+                ),
+            });
+        }
+        parts.join("; ")
+    }
+}
+
+impl fmt::Display for Job {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "~{}", SkillTerm { any_of: self.encode(), min: Level::MIN, max: Level::MAX })
+    }
+}
+
+/// Scales weights to sum to `total`, rounded down.
+fn scale<T>(items: &mut [(T, u32)], total: u32) {
+    let sum: u64 = items.iter().map(|(_, weight)| u64::from((*weight).max(1))).sum();
+    for (_, weight) in items {
+        *weight = (u64::from((*weight).max(1)) * u64::from(total) / sum) as u32;
+    }
+}

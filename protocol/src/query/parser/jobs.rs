@@ -1,0 +1,247 @@
+//! Job titles in a query. Plain words that name a person at work are one title, whatever punctuation they contain.
+
+use super::{Parser, error, filter::shown};
+use crate::{
+    limits::{QUERY_NODES_MAX, TITLE_BYTES_MAX},
+    query::{
+        Expr, Job, QueryError, QueryErrorKind, SkillTerm,
+        lexer::{self, Span, Token, TokenKind},
+    },
+    skill::{Level, SkillId},
+    titles,
+    vocabulary::{Kind, Meaning, Skill, Vocabulary, licence},
+};
+
+/// The key under which a title stands among the tokens, typed or not.
+pub(super) const TITLE: &str = "title";
+/// Thousandths of the score for the skills that a title names, as in "Java Developer".
+const NAMED_SHARE: u32 = 250;
+/// Words of a skill's name within a title.
+const NAME_WORDS: usize = 4;
+
+/// Where the titles of a query are.
+pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
+    let is_lone_dash = |at: usize| source[at + 1..].chars().next().is_none_or(char::is_whitespace);
+    let is_mark = |at: usize, c: char| matches!(c, ',' | ';') || c == '-' && is_lone_dash(at);
+    let plain: String = source.char_indices().map(|(at, c)| if is_mark(at, c) { ' ' } else { c }).collect();
+    let tokens = lexer::tokens(&plain).unwrap_or_default();
+    let text = |span: Span| &source[span.at..span.end()];
+    let (mut spans, mut at) = (Vec::new(), 0);
+    while at < tokens.len().min(4 * QUERY_NODES_MAX) {
+        let mut run = &tokens[at..at + plain_length(&tokens[at..])];
+        let is_operand = at > 0 && matches!(tokens[at - 1].kind, TokenKind::Not | TokenKind::Tilde);
+        let is_after_comparison = at > 0 && matches!(tokens[at - 1].kind, TokenKind::Compare(_));
+        if run.is_empty() || is_after_comparison {
+            at += 1;
+            continue;
+        }
+        at += run.len();
+        // In `senior analyst excel>=3` the level belongs to the skill.
+        if matches!(tokens.get(at).map(|token| token.kind), Some(TokenKind::Compare(_))) {
+            let last = run[run.len() - 1].span;
+            let is_skill = |from: &usize| {
+                matches!(
+                    vocabulary.meaning(text(run[*from].span.through(last))),
+                    Some(Meaning::Skill(_) | Meaning::OneOf(_))
+                )
+            };
+            match (run.len().saturating_sub(2 * NAME_WORDS)..run.len()).find(is_skill) {
+                Some(from) => run = &run[..from],
+                None if titles::is_title(text(last)) => {}
+                None => continue,
+            }
+        }
+        if let (Some(first), Some(last), false) = (run.first(), run.last(), is_operand) {
+            spans.extend(
+                Some(first.span.through(last.span)).filter(|span| names_job(text(*span), vocabulary)),
+            );
+        }
+    }
+    spans
+}
+
+/// How many tokens are words, or words in parentheses after a word: `Care Assistant (nights)`.
+fn plain_length(tokens: &[Token<'_>]) -> usize {
+    let is_word = |token: &&Token<'_>| match token.kind {
+        TokenKind::Word(word) => !word.ends_with('*'),
+        TokenKind::Filter { key, value: "", .. } => titles::is_title(key),
+        _ => false,
+    };
+    let mut length = 0;
+    loop {
+        length += tokens[length..].iter().take_while(is_word).count();
+        let inner = tokens.iter().skip(length + 1).take_while(is_word).count();
+        let kind = |at: usize| tokens.get(at).map(|token| token.kind);
+        if length == 0
+            || (kind(length), kind(length + 1 + inner)) != (Some(TokenKind::Open), Some(TokenKind::Close))
+        {
+            return length;
+        }
+        length += inner + 2;
+    }
+}
+
+/// Whether words are a job title rather than skills or free text.
+pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
+    if text.len() > TITLE_BYTES_MAX {
+        return false;
+    }
+    match vocabulary.meaning(text) {
+        Some(Meaning::Occupation(_) | Meaning::Occupations(_)) => return titles::is_known(text),
+        Some(Meaning::Skill(skill)) => return is_rather_title(text, skill, vocabulary),
+        Some(Meaning::OneOf(skills)) => {
+            return skills.iter().all(|skill| is_rather_title(text, skill, vocabulary));
+        }
+        None => {}
+    }
+    let pieces = pieces(text, vocabulary);
+    let rest = words_of(&pieces, |skill| skill.is_none());
+    if rest.is_empty() || licence::is_credential_name(text) && !titles::ends_in_person(text) {
+        return false;
+    }
+    if titles::is_known(text) || titles::has_english_head(&rest) {
+        return true;
+    }
+    let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
+    if has_product && !titles::is_title(&rest) || !vocabulary.about(text).is_empty() {
+        return false;
+    }
+    let reading = titles::read(text, None);
+    let least = if text.contains(", ") || text.contains(" - ") {
+        300
+    } else if reading.language == "en" {
+        600
+    } else {
+        450
+    };
+    (reading.overlap >= least || titles::is_title(text)) && vocabulary.misspelled(text).is_none()
+}
+
+/// Whether the name of a skill is better known as a job: a chef is a cook before it is a program, but Docker is no docker.
+fn is_rather_title(name: &str, skill: &Skill, vocabulary: &Vocabulary) -> bool {
+    !licence::is_exact(&skill.id)
+        // Asked first, since it spares plain skill queries the title index.
+        && vocabulary.is_occupation(name)
+        && (titles::is_preferred(name) || (name.contains(' ') || skill.kind != Kind::Technology) && titles::is_known(name) && titles::ends_in_person(name))
+}
+
+/// A technology, a language or a licence.
+fn is_proper_name(skill: &Skill) -> bool {
+    skill.kind == Kind::Technology || skill.label.starts_with(char::is_uppercase)
+}
+
+/// A text cut into the longest names of skills, and other words.
+fn pieces<'v>(text: &str, vocabulary: &'v Vocabulary) -> Vec<(String, Option<&'v Skill>)> {
+    let words: Vec<&str> = text
+        .split(|c: char| c.is_whitespace() || ",;:()/".contains(c))
+        .filter(|word| word.contains(char::is_alphanumeric))
+        .collect();
+    let (mut found, mut rest) = (Vec::new(), words.as_slice());
+    while !rest.is_empty() {
+        let named = (1..=rest.len().min(NAME_WORDS)).rev().find_map(|length| {
+            let name = rest[..length].join(" ");
+            match vocabulary.meaning(&name)? {
+                Meaning::Skill(skill)
+                    if !is_rather_title(&name, skill, vocabulary) && !titles::is_noise(&name) =>
+                {
+                    Some((length, Some(skill)))
+                }
+                _ => None,
+            }
+        });
+        let (length, skill) = named.unwrap_or((1, None));
+        found.push((rest[..length].join(" "), skill));
+        rest = &rest[length..];
+    }
+    found
+}
+
+fn words_of(pieces: &[(String, Option<&Skill>)], is_kept: impl Fn(Option<&Skill>) -> bool) -> String {
+    pieces
+        .iter()
+        .filter(|(_, skill)| is_kept(*skill))
+        .map(|(words, _)| words.as_str())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// The occupations that a title means, and the skills that it names besides.
+fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
+    let pieces = pieces(title, vocabulary);
+    let is_known = titles::is_known(title);
+    // A Rust developer is no rustproofer.
+    let plain = words_of(&pieces, |skill| skill.is_none_or(|skill| !is_proper_name(skill)));
+    let reading = titles::read(if !is_known && titles::is_preferred(&plain) { &plain } else { title }, None);
+    let is_meant = |words: &str, skill: &Skill| {
+        let is_in_label = skill.label.to_lowercase().split(' ').any(|word| word.eq_ignore_ascii_case(words));
+        match is_proper_name(skill) {
+            true => {
+                is_in_label || words.contains(' ') || !words.contains(char::is_lowercase) && words.len() > 2
+            }
+            false => {
+                !is_known
+                    && reading.language == "en"
+                    && (words.contains(' ') || skill.label.eq_ignore_ascii_case(words))
+            }
+        }
+    };
+    let mut named: Vec<&Skill> = pieces
+        .iter()
+        .filter_map(|(words, skill)| {
+            skill.filter(|skill| skill.kind != Kind::Group && is_meant(words, skill))
+        })
+        .collect();
+    let share = if named.iter().any(|skill| is_proper_name(skill)) { NAMED_SHARE } else { NAMED_SHARE / 2 };
+    if let Some(Meaning::Skill(namesake)) = vocabulary.meaning(title) {
+        named.push(namesake);
+    }
+    Job::new(reading.occupations, named.into_iter().map(|skill| (vec![skill.id.clone()], 1)).collect(), share)
+}
+
+impl Parser<'_> {
+    /// People who do the work that a title names, or hold a credential of that name.
+    pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
+        let job =
+            Some(title).filter(|_| self.settings.reads_jobs).and_then(|title| job_of(title, self.vocabulary));
+        let Some(job) = job else {
+            let found = format!("`{}` is like no known job title", shown(title));
+            let hint = "a more common title, or the skills that the job needs";
+            return Err(QueryError { kind: QueryErrorKind::UnknownSkill, ..error(span, &found, &[], hint) });
+        };
+        let has_levels = matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)));
+        let mut any = vec![self.job(job, &format!("`{}`: ", shown(title)), span)?];
+        let credential = licence::credential_id(title).filter(|_| title.contains(' ') && !has_levels);
+        let credential = credential.filter(licence::is_named_credential);
+        any.extend(
+            credential
+                .map(|id| Expr::Skill(SkillTerm { any_of: vec![id], min: Level::MIN, max: Level::MAX })),
+        );
+        // Words that only resemble a title may be a label from a classification that this node lacks.
+        if !(titles::is_title(title) || has_levels || self.has_filter("issuer") || self.has_filter("tier")) {
+            any.extend(title.parse().ok().map(Expr::Text));
+        }
+        Ok(Expr::Or(any))
+    }
+
+    /// A job with its levels, less what `without:` strikes out. Under a NOT and with `match:exact` nothing similar counts.
+    pub(super) fn job(&mut self, job: Job, heading: &str, span: Span) -> Result<Expr, QueryError> {
+        let (vocabulary, struck, used) = (self.vocabulary, &self.settings.struck, &mut self.used_strikes);
+        let is_struck = |id: &SkillId| {
+            let means = |name: &str| match vocabulary.meaning(name) {
+                _ if vocabulary.label(id).eq_ignore_ascii_case(name) => true,
+                Some(Meaning::Skill(skill)) => skill.id == *id,
+                Some(Meaning::Occupation(occupation)) => occupation.id == *id,
+                _ => false,
+            };
+            let before = used.len();
+            used.extend(struck.iter().filter(|(name, _)| means(name)).map(|(_, span)| *span));
+            used.len() > before
+        };
+        let job = job
+            .without(is_struck)
+            .ok_or_else(|| error(span, "all of this job is struck out", &[], "strike out less"))?;
+        let job = if self.is_negated || self.settings.is_exact { job.narrowed() } else { job };
+        let levels = self.noted_levels(format!("{heading}{}", job.describe(self.room() > 0, vocabulary)))?;
+        Ok(job.expr(levels, self.room(), vocabulary))
+    }
+}

@@ -1,0 +1,54 @@
+//! Terms that change how the rest of a query is read, wherever they stand: `match:exact` and `without:NAME`.
+
+use super::error;
+use crate::{
+    query::{
+        QueryError,
+        lexer::{Span, Token, TokenKind},
+    },
+    vocabulary::Vocabulary,
+};
+
+pub(super) struct Settings<'a> {
+    /// Whether the vocabulary's ranking knows jobs and related skills.
+    pub reads_jobs: bool,
+    /// Whether related skills and similar occupations are left out.
+    pub is_exact: bool,
+    /// Occupations and skills to strike out of every job.
+    pub struck: Vec<(&'a str, Span)>,
+}
+
+impl<'a> Settings<'a> {
+    /// Takes these terms out of `tokens`.
+    pub fn take(tokens: &mut Vec<Token<'a>>, vocabulary: &Vocabulary) -> Result<Self, QueryError> {
+        let mut settings =
+            Settings { reads_jobs: vocabulary.ranks_jobs(), is_exact: false, struck: Vec::new() };
+        for token in std::mem::take(tokens) {
+            match token.kind {
+                TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("match") => {
+                    if !value.eq_ignore_ascii_case("exact") {
+                        return Err(error(value_span, "an unknown way to match", &["exact"], "match:exact"));
+                    }
+                    settings.is_exact = true;
+                }
+                TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("without") => {
+                    settings.struck.push((value, value_span));
+                }
+                _ => {
+                    tokens.push(token);
+                    continue;
+                }
+            }
+            if tokens.last().is_some_and(|before| matches!(before.kind, TokenKind::Not | TokenKind::Tilde)) {
+                return Err(error(
+                    token.span,
+                    "this cannot be negated or expanded",
+                    &[],
+                    "write it on its own",
+                ));
+            }
+            tokens.pop_if(|before| before.kind == TokenKind::And);
+        }
+        Ok(settings)
+    }
+}

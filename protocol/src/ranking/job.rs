@@ -1,0 +1,282 @@
+//! How well a person fits a job: by occupation, by proof of that work, by typical skills and by requirements.
+//!
+//! The search index and the explained score both call [`JobScorer`], so they agree to the point.
+//!
+//! Specification: `spec/ranking.md`, "Version 4".
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use super::{SCALE, Score, Standing, points, signals};
+use crate::{
+    linking::Embedding,
+    query::{Job, SkillTerm},
+    skill::{Level, SkillId, Tier},
+    summary::Month,
+    vocabulary::{Vocabulary, licence},
+};
+
+/// Thousandths of what the requirements leave: for the occupation, and for typical skills.
+const WORK: u64 = 800;
+const TYPICAL: u64 = 200;
+/// Thousandths that proof of the work adds, so that with the stated quarter it earns the whole of [`WORK`].
+const PROOF: u64 = WORK * (1000 - signals::BARE_WORD) / 1000;
+/// Typical skills that count. Listing more earns nothing.
+const TYPICAL_SKILLS: usize = 12;
+/// What the best three proven skills each prove of the work: one first-aid badge does not make a nurse.
+const PROOF_PARTS: [u64; 3] = [200, 400, 400];
+/// Cosines from which a claim begins to count, and counts in full.
+const TYPICAL_RAMP: (i32, i32) = (100, 500);
+const PROVEN_SKILL_RAMP: (i32, i32) = (100, 300);
+const PROVEN_OCCUPATION_RAMP: (i32, i32) = (600, 950);
+
+/// Scores people for one job term.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct JobScorer {
+    work: Embedding,
+    /// The points that the requirements leave.
+    rest: u64,
+    /// The points of each requirement.
+    requirements: Vec<u64>,
+    meeting: BTreeMap<SkillId, Vec<Meeting>>,
+    asked: Level,
+}
+
+/// How a skill meets a requirement.
+#[derive(Clone, Debug)]
+struct Meeting {
+    requirement: usize,
+    /// In thousandths.
+    factor: u64,
+    /// The skill that it counts for, and why; `None` where it is the one asked for.
+    related: Option<(SkillId, &'static str)>,
+}
+
+/// What a skill, licence or occupation means for a job, whoever claims it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Relevance {
+    embedding: Embedding,
+    cosine: i32,
+    is_occupation: bool,
+    /// An occupation, or a licence to practise one.
+    names_work: bool,
+    meetings: Vec<Meeting>,
+}
+
+/// One claim of a person.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct JobClaim<'a> {
+    relevance: &'a Relevance,
+    level: u8,
+    strength: u64,
+    is_proven: bool,
+}
+
+/// What a claim earns points for.
+#[derive(Clone, Copy)]
+enum Ground<'a> {
+    Occupation { cosine: i32 },
+    SkillsAsWork { cosine: i32 },
+    Proof,
+    Typical,
+    Requirement(&'a Meeting),
+}
+
+impl Relevance {
+    /// A claim of it. `strength` is what the signals leave of [`SCALE`] points.
+    pub fn claimed(&self, level: u8, tier: Tier, strength: u64) -> JobClaim<'_> {
+        // Only a distrusted issuer's credential is this weak.
+        let is_proven = tier > Tier::Claimed && strength > SCALE * 170 / 1000;
+        JobClaim { relevance: self, level, strength, is_proven }
+    }
+
+    /// Whether a claim of it can earn points.
+    pub(crate) fn counts(&self) -> bool {
+        self.is_occupation || self.cosine > TYPICAL_RAMP.0 || !self.meetings.is_empty()
+    }
+}
+
+impl JobScorer {
+    /// The scorer of a job term that is worth `share` points; `None` for any other term.
+    pub fn new(term: &SkillTerm, share: u64, vocabulary: &Vocabulary) -> Option<JobScorer> {
+        let job = Job::decode(&term.any_of).filter(|_| vocabulary.ranks_jobs())?;
+        let mut meeting: BTreeMap<SkillId, Vec<Meeting>> = BTreeMap::new();
+        for (requirement, (any_of, _)) in job.requirements.iter().enumerate() {
+            for asked in any_of {
+                for id in licence::accepted_for(asked).into_iter().chain(vocabulary.same(asked).cloned()) {
+                    meeting.entry(id).or_default().push(Meeting { requirement, factor: 1000, related: None });
+                }
+                for (id, relation) in vocabulary.counting_for(asked) {
+                    let related = Some((asked.clone(), relation.reason));
+                    meeting.entry(id).or_default().push(Meeting {
+                        requirement,
+                        factor: relation.factor.into(),
+                        related,
+                    });
+                }
+            }
+        }
+        let part = |thousandths: u32| share * u64::from(thousandths) / 1000;
+        Some(JobScorer {
+            work: job.work(vocabulary),
+            rest: part(1000 - job.requirements_share()),
+            requirements: job.requirements.iter().map(|(_, weight)| part(*weight)).collect(),
+            meeting,
+            asked: term.min,
+        })
+    }
+
+    /// What `id` means for this job.
+    pub fn relevance(&self, id: &SkillId, vocabulary: &Vocabulary) -> Relevance {
+        let licence = licence::get(id);
+        let implied =
+            licence.map_or(&[][..], |l| if l.occupations.is_empty() { &l.skills } else { &l.occupations });
+        let implied: Vec<Embedding> =
+            implied.iter().map(|id| Embedding::of_concept(id, vocabulary)).collect();
+        let embedding = match implied.as_slice() {
+            [] => Embedding::of_concept(id, vocabulary),
+            parts => Embedding::mixture(parts.iter().map(|part| (part, 1))),
+        };
+        Relevance {
+            cosine: self.work.cosine(&embedding),
+            embedding,
+            is_occupation: id.is_occupation(),
+            names_work: id.is_occupation()
+                || licence.is_some_and(|l| l.is_statutory && !l.occupations.is_empty()),
+            meetings: self.meeting.get(id).cloned().unwrap_or_default(),
+        }
+    }
+
+    /// The score of a person with these claims, each skill once.
+    pub fn points(&self, claims: &[JobClaim<'_>]) -> u64 {
+        self.credits(claims).iter().map(|(points, ..)| points).sum()
+    }
+
+    /// The same with its explanation.
+    pub(super) fn score<'s>(
+        &self,
+        standing: impl Iterator<Item = &'s Standing>,
+        vocabulary: &Vocabulary,
+        now: Month,
+    ) -> Score {
+        let context = |standing| signals::Context { standing, asked: self.asked, now };
+        let mut held: Vec<(&Standing, u64)> =
+            standing.map(|s| (s, signals::apply(SCALE, &context(s)))).collect();
+        // A skill that is proven without a level stands twice; the stronger entry counts.
+        held.sort_by_key(|(standing, strength)| (&standing.skill, Reverse(*strength)));
+        held.dedup_by_key(|(standing, _)| standing.skill.clone());
+        let relevances: Vec<Relevance> =
+            held.iter().map(|(s, _)| self.relevance(&s.skill, vocabulary)).collect();
+        let claims = relevances
+            .iter()
+            .zip(&held)
+            .map(|(relevance, (s, strength))| relevance.claimed(s.level.get(), s.tier, *strength));
+        let claims: Vec<JobClaim<'_>> = claims.collect();
+        let mut score = Score::default();
+        for (earned, at, ground) in self.credits(&claims).into_iter().filter(|(earned, ..)| *earned > 0) {
+            let (standing, label) = (held[at].0, vocabulary.display_name(&held[at].0.skill));
+            let context = context(standing);
+            let reasons = signals::ALL
+                .iter()
+                .filter(|signal| signal.name == "tier" || (signal.factor)(&context) != 1000);
+            let reason = |signal: &&signals::Signal| match signal.name {
+                "level" => format!("level {}", standing.level),
+                _ => (signal.reason)(&context),
+            };
+            let how = reasons.map(reason).collect::<Vec<_>>().join("; ");
+            let text = match ground {
+                Ground::Occupation { cosine } => {
+                    let stated = held.iter().filter(|(s, _)| s.skill.is_occupation());
+                    let labels: Vec<&str> = stated.map(|(s, _)| vocabulary.label(&s.skill)).collect();
+                    format!("{}: stated occupation, {} % like the job", labels.join(", "), cosine / 10)
+                }
+                Ground::SkillsAsWork { cosine } => {
+                    format!("all skills: {} % like the job, no occupation stated", cosine / 10)
+                }
+                Ground::Proof => format!("{label}: proof of this work ({how})"),
+                Ground::Typical => format!("{label}: typical of this work ({how})"),
+                Ground::Requirement(Meeting { related: None, .. }) => format!("{label}: asked for ({how})"),
+                Ground::Requirement(Meeting { related: Some((asked, reason)), .. }) => {
+                    format!("{label}: counts for {}, as {reason} ({how})", vocabulary.label(asked))
+                }
+            };
+            score.add(text, points(earned));
+        }
+        score
+    }
+
+    /// Points, the claim that earns them, and why.
+    fn credits<'c>(&self, claims: &[JobClaim<'c>]) -> Vec<(u64, usize, Ground<'c>)> {
+        let mut credits = Vec::from_iter(self.stated_work(claims));
+        let proof = self.rest * PROOF / 1000;
+        let by_skills =
+            best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| c.is_proven && !c.relevance.is_occupation);
+        let by_skills = by_skills
+            .zip(PROOF_PARTS)
+            .map(|((fit, at), part)| (proof * part / 1000 * fit / SCALE, at, Ground::Proof));
+        let by_skills: Vec<_> = by_skills.collect();
+        let by_occupation =
+            best(claims, 1, PROVEN_OCCUPATION_RAMP, |c| c.is_proven && c.relevance.names_work);
+        match by_occupation.map(|(fit, at)| (proof * fit / SCALE, at, Ground::Proof)).next() {
+            Some(credit) if credit.0 >= by_skills.iter().map(|(points, ..)| points).sum() => {
+                credits.push(credit)
+            }
+            _ => credits.extend(by_skills),
+        }
+
+        let mut met: Vec<Option<(u64, usize, Ground<'c>)>> = vec![None; self.requirements.len()];
+        for (at, claim) in claims.iter().enumerate() {
+            for meeting in &claim.relevance.meetings {
+                let earned =
+                    self.requirements[meeting.requirement] * meeting.factor / 1000 * claim.strength / SCALE;
+                if met[meeting.requirement].is_none_or(|(most, ..)| earned > most) {
+                    met[meeting.requirement] = Some((earned, at, Ground::Requirement(meeting)));
+                }
+            }
+        }
+        credits.extend(met.into_iter().flatten());
+
+        let each = self.rest * TYPICAL / 1000 / TYPICAL_SKILLS as u64;
+        let typical = best(claims, TYPICAL_SKILLS, TYPICAL_RAMP, |claim| !claim.relevance.is_occupation);
+        credits.extend(typical.map(|(fit, at)| (each * fit / SCALE, at, Ground::Typical)));
+        credits
+    }
+
+    /// The person's own word on what work they do. It is one direction, so that stating more dilutes each.
+    fn stated_work<'c>(&self, claims: &[JobClaim<'c>]) -> Option<(u64, usize, Ground<'c>)> {
+        let has_occupation = claims
+            .first()
+            .filter(|_| self.rest > 0)
+            .map(|_| claims.iter().any(|c| c.relevance.is_occupation))?;
+        let parts = claims.iter().filter(|claim| claim.relevance.is_occupation == has_occupation);
+        let weight = |claim: &JobClaim<'_>| if has_occupation { 1 << claim.level.min(5) } else { 1 };
+        let cosine = self
+            .work
+            .cosine(&Embedding::mixture(parts.map(|claim| (&claim.relevance.embedding, weight(claim)))));
+        let earned = self.rest * WORK / 1000 * signals::BARE_WORD / 1000 * u64::try_from(cosine).ok()? / 1000;
+        Some((
+            earned,
+            0,
+            if has_occupation { Ground::Occupation { cosine } } else { Ground::SkillsAsWork { cosine } },
+        ))
+    }
+}
+
+/// The `most` best of some claims with their places, by strength times how far up the ramp their cosine is.
+fn best(
+    claims: &[JobClaim<'_>],
+    most: usize,
+    (from, to): (i32, i32),
+    counts: impl Fn(&JobClaim<'_>) -> bool,
+) -> impl Iterator<Item = (u64, usize)> {
+    let fit = |claim: &JobClaim<'_>| {
+        claim.strength * (claim.relevance.cosine.min(to) - from) as u64 / (to - from) as u64
+    };
+    let counting =
+        claims.iter().enumerate().filter(|(_, claim)| claim.relevance.cosine > from && counts(claim));
+    let mut fits: Vec<(u64, usize)> = counting.map(|(at, claim)| (fit(claim), at)).collect();
+    fits.sort_unstable_by_key(|(fit, at)| (Reverse(*fit), *at));
+    fits.into_iter().take(most)
+}

@@ -1,0 +1,287 @@
+//! Search by job title and advert: how titles are read, whom they find, and in which order. Expected readings are model-labelled.
+
+#![allow(clippy::unwrap_used)]
+
+use std::sync::LazyLock;
+
+use knackmesh_protocol::{
+    consent::{Consent, Present},
+    extraction::{Genre, extract},
+    id::NodeId,
+    key::SecretKey,
+    limits::{LEASE_DEFAULT_MS, SEARCH_CELLS_MAX},
+    linking::Linker,
+    query::{Job, Parsed, parse},
+    ranking::{self, Award, Recognition, Recomputed, Score, ScoreStatement},
+    signed::Signed,
+    skill::{Level, SkillId, Tier},
+    summary::{Content, Reach, Summary, Terms},
+    time::Timestamp,
+    titles,
+    vocabulary::{Meaning, Vocabulary},
+};
+use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+
+static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
+const NURSE: &str = "nurse responsible for general care";
+
+fn now() -> Timestamp {
+    "2026-11-23T17:00:00Z".parse().unwrap()
+}
+
+fn read(query: &str) -> Parsed {
+    parse(query, &VOCABULARY, now()).unwrap_or_else(|e| panic!("{query}: {e}"))
+}
+
+fn id(name: &str) -> SkillId {
+    match VOCABULARY.meaning(name) {
+        Some(Meaning::Skill(skill)) => skill.id.clone(),
+        Some(Meaning::Occupation(occupation)) => occupation.id.clone(),
+        other => panic!("{name}: {other:?}"),
+    }
+}
+
+/// The score of somebody who claims `bare` at `level` and has `proven` at level 3 from an unlisted issuer; `None` if not found.
+fn scored(query: &str, bare: &[&str], level: u8, proven: &[&str]) -> Option<Score> {
+    let key = SecretKey::from_seed([1; 32]);
+    let claims = bare.iter().map(|name| (name, level)).chain(proven.iter().map(|name| (name, 3)));
+    let claims: Vec<_> = claims.map(|(name, level)| (id(name), Level::try_from(level).unwrap())).collect();
+    let (content, _) = Content::draft(&[], &claims, Terms::default(), &VOCABULARY, &key).unwrap();
+    let consent = Consent::give(key.public(), content, Present::Ask, now(), LEASE_DEFAULT_MS).unwrap();
+    let node = NodeId::from_bytes(vec![0; 34]).unwrap();
+    let summary = Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(node), now()).unwrap();
+    let mut standing = ranking::stated_for_anyone(&summary);
+    for claim in standing.iter_mut().filter(|claim| proven.iter().any(|name| id(name) == claim.skill)) {
+        claim.tier = Tier::Issuer;
+        claim.award = Some(Award {
+            issuer: key.did(),
+            recognition: Recognition::Unlisted,
+            awarded: "2025-11".parse().unwrap(),
+        });
+    }
+    let query = read(query).query;
+    let score = ranking::score(&query, &summary, &standing, &VOCABULARY, now());
+    assert_eq!(score.points, score.terms.iter().map(|term| term.points).sum::<i64>());
+    ranking::matches(&query, &summary, &standing, &VOCABULARY).then_some(score)
+}
+
+fn points(query: &str, bare: &[&str]) -> Option<i64> {
+    scored(query, bare, 3, &[]).map(|score| score.points)
+}
+
+fn nursing_skills() -> Vec<&'static str> {
+    let skills = VOCABULARY.essential(VOCABULARY.occupation(&id(NURSE)).unwrap());
+    let mut labels: Vec<&str> = skills.map(|skill| skill.label.as_str()).collect();
+    labels.sort_by_key(|label| (!label.contains("nurs"), !label.contains("care")));
+    labels[..28].to_vec()
+}
+
+#[test]
+fn a_title_is_read_as_its_occupation_whatever_its_punctuation_and_language() {
+    for (title, occupation) in [
+        ("Senior Financial Analyst", "financial analyst"),
+        ("Senior Financial Analyst excel>=3 region:DE", "financial analyst"),
+        ("ICU nurse", "specialist nurse"),
+        ("Manager, Investments", "investment manager"),
+        ("\"Manager, Investments\"", "investment manager"),
+        ("Director - Human Resources", "human resources manager"),
+        ("Director of Operations", "operations manager"),
+        ("Care Assistant (nights)", "home care aide"),
+        ("Senior Rust Developer", "software developer"),
+        ("chef", "chef"),
+        ("comptable", "accountant"),
+        ("Elektrikerin (m/w/d)", "electrician"),
+        ("enfermera", NURSE),
+        ("cuoco", "cook"),
+        ("lasser", "welder"),
+        ("księgowa", "accountant"),
+        ("cabeleireira", "hairdresser"),
+        ("bucătar", "cook"),
+    ] {
+        let notes = read(title).notes;
+        assert!(notes[0].contains(&format!("`: the occupation {occupation}")), "{title}: {notes:?}");
+    }
+}
+
+#[test]
+fn skills_are_not_taken_for_titles() {
+    for query in [
+        "docker",
+        "rust kubernetes",
+        "SQL Server",
+        "Adobe Illustrator",
+        "wound care",
+        "project management",
+        "RN",
+        "kubernets",
+    ] {
+        let notes = read(query).notes;
+        assert!(!notes.concat().contains("the occupation"), "{query}: {notes:?}");
+    }
+    assert!(parse("rust, java", &VOCABULARY, now()).is_err());
+}
+
+#[test]
+fn operators_keep_their_meaning_beside_a_title() {
+    assert_eq!(points("nurse AND \"wound care\"", &[NURSE]), None);
+    assert_eq!(points("nurse region:DE", &[NURSE]), None);
+    assert_eq!(points("nurse>=4", &[NURSE]), None);
+    assert!(points("nurse wound care", &[NURSE, "wound care"]) > points("nurse wound care", &[NURSE]));
+    assert!(points("nurse OR cook OR welder OR pharmacist", &["welder"]).is_some());
+    assert_eq!(points("\"wound care\" -nurse", &[NURSE, "wound care"]), None);
+    assert!(points("\"wound care\" -nurse", &["midwife", "wound care"]).is_some());
+}
+
+#[test]
+fn a_reading_can_be_struck_out() {
+    assert!(read("driver").notes[0].contains("cargo vehicle driver"));
+    assert!(!read("driver without:\"cargo vehicle driver\"").notes[0].contains("cargo vehicle driver"));
+    assert!(parse("driver without:midwife", &VOCABULARY, now()).is_err());
+}
+
+#[test]
+fn the_occupation_comes_before_its_neighbours_and_other_trades_are_not_found() {
+    let of = |claim| points("Krankenschwester", &[claim]);
+    assert!(of(NURSE) > of("nurse assistant") && of("nurse assistant").is_some());
+    assert!(of("wound care").is_some() && of("RN").is_some());
+    assert_eq!((of("welder"), of("Rust")), (None, None));
+    assert_eq!(points("nurse match:exact", &["nurse assistant"]), None);
+}
+
+#[test]
+fn three_proven_skills_beat_the_title_and_twenty_eight_bare_ones() {
+    let boaster = scored("nurse", &[&[NURSE][..], &nursing_skills()].concat(), 5, &[]).unwrap();
+    for proven in [&nursing_skills()[..3], &["wound care", "infection control", "palliative care"], &["RN"]] {
+        let nurse = scored("nurse", &[], 3, proven).unwrap();
+        assert!(nurse.points > boaster.points, "{nurse:#?} against {}", boaster.points);
+    }
+    let cook = scored("nurse", &["cook"], 3, &["first aid"]).map(|score| score.points);
+    assert!(cook < points("nurse", &[NURSE]), "one badge does not make a nurse: {cook:?}");
+}
+
+#[test]
+fn listing_more_does_not_pay() {
+    let with = |count: usize| points("nurse", &[&[NURSE][..], &nursing_skills()[..count]].concat()).unwrap();
+    assert!(with(28) * 100 <= with(12) * 103, "{} and {}", with(12), with(28));
+    assert!(points("nurse", &[NURSE, "cook", "welder", "lawyer"]) < points("nurse", &[NURSE]));
+    assert!(points("nurse", &["wound care", "Rust", "accounting"]) < points("nurse", &["wound care"]));
+}
+
+#[test]
+fn a_related_skill_is_found_below_the_exact_one_and_says_why() {
+    for (asked, held) in [
+        ("first aid", "provide first aid"),
+        ("welding", "perform tungsten inert gas welding"),
+        ("SQL", "PostgreSQL"),
+        ("use spreadsheets software", "Excel"),
+        ("food hygiene", "food safety"),
+    ] {
+        let related = scored(asked, &[held], 3, &[]).unwrap_or_else(|| panic!("{asked} finds no {held}"));
+        assert!(Some(related.points) < points(asked, &[asked]), "{asked}");
+        assert!(related.terms.iter().any(|term| term.term.contains("counts for")), "{related:?}");
+        assert_eq!(points(&format!("{asked} match:exact"), &[held]), None);
+    }
+    assert!(points("~welding", &["perform tungsten inert gas welding"]).is_some());
+    assert_eq!((points("JavaScript", &["Java"]), points("Java", &["JavaScript"])), (None, None));
+    assert!(points("rust -SQL", &["Rust", "PostgreSQL"]).is_some());
+}
+
+#[test]
+fn either_alternative_of_an_advert_meets_it_once() {
+    let advert = "Software Engineer\n\nRequirements\n- Python or Java\n- Kubernetes";
+    let job =
+        Job::of_advert(&extract(advert, Genre::Advert, &mut Linker::new(), &VOCABULARY)).unwrap().to_string();
+    let met = |bare: &[&str]| {
+        scored(&job, bare, 3, &[])
+            .unwrap()
+            .terms
+            .iter()
+            .filter(|term| term.term.contains("asked for"))
+            .count()
+    };
+    assert_eq!([met(&["Java"]), met(&["Python", "Java"]), met(&["Python", "Kubernetes"])], [1, 1, 2]);
+}
+
+#[test]
+fn a_cv_states_its_latest_occupation_first() {
+    for (lines, occupation) in [
+        (
+            &["2019 - today: Staff nurse, intensive care, Northgate Infirmary", "Waitress (2015-2018)"][..],
+            NURSE,
+        ),
+        (
+            &[
+                "Quill & Reed | Senior Financial Analyst | Jan 2017 - Present",
+                "Reported to the finance director.",
+            ],
+            "financial analyst",
+        ),
+        (&["2018 - heute: Elektrikerin, Stromwerk Falken"], "electrician"),
+        (&["2015 - aujourd'hui : Infirmière, Clinique des Saules"], NURSE),
+    ] {
+        assert_eq!(VOCABULARY.label(&titles::held(lines, None)[0].occupation), occupation);
+    }
+}
+
+/// Each line has the version, a statement and its summary, as a program that signed with that version wrote them.
+#[test]
+fn statements_of_every_version_are_recomputed() {
+    let bytes = |hex: &str| {
+        (0..hex.len())
+            .step_by(2)
+            .map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap())
+            .collect::<Vec<_>>()
+    };
+    for line in include_str!("statements.txt").lines() {
+        let cells: Vec<&str> = line.split(' ').collect();
+        let statement = Signed::<ScoreStatement>::decode(&bytes(cells[1])).unwrap();
+        let summary = Signed::<Summary>::decode(&bytes(cells[2])).unwrap();
+        assert_eq!(statement.body().weights.to_string(), cells[0]);
+        assert_eq!(
+            statement.body().recompute(&summary, &VOCABULARY),
+            Ok(Recomputed::Same),
+            "version {}",
+            cells[0]
+        );
+    }
+}
+
+const PIECES: [&str; 22] = [
+    "nurse ",
+    "Senior ",
+    "Manager",
+    ", ",
+    " - ",
+    "-",
+    "(",
+    ")",
+    " OR ",
+    " AND ",
+    "welding ",
+    ">=3 ",
+    "\"",
+    "Köchin ",
+    "~",
+    ": ",
+    "title:",
+    " match:exact ",
+    " region:DE ",
+    "<urn:knackmesh:role:job:1zz|urn:a>",
+    "<urn:knackmesh:role:job:0a0|urn:a>",
+    "é",
+];
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 200, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_text_is_refused_or_a_query_that_reads_back_the_same(pieces in prop::collection::vec(select(&PIECES[..]), 1..6)) {
+        let text = pieces.concat();
+        prop_assert!(titles::held(&[&text], None).iter().map(|held| held.weight).sum::<u32>() <= 1000);
+        if let Ok(Parsed { query, .. }) = parse(&text, &VOCABULARY, now()) {
+            prop_assert_eq!(&read(&query.to_string()).query, &query);
+            prop_assert!(query.covering_skills(|_| 1).is_none_or(|shards| shards.len() <= SEARCH_CELLS_MAX));
+            prop_assert!(points(&text, &[NURSE]) <= Some(1_000_000));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! From CVs and an unedited advert to two acceptances, each party a process with default settings.
+//!
+//! The files in `hiring/` are sample data about invented people, written with ReportLab and python-docx.
+
+use serde_json::json;
+
+use crate::harness::{Knack, text, until};
+
+fn sample(name: &str) -> String {
+    format!("{}/tests/node/hiring/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+#[test]
+fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
+    let [school, mut employer] = Knack::cast(["school", "employer"]);
+    let mut people = Knack::cast(["icu-nurse.pdf", "ward-nurse.docx", "carer.docx", "electrician.pdf"]);
+    employer.up(&[]);
+    school.award(&people[0], "wound care", 4);
+    for person in &mut people {
+        person.json(&["import", &sample(&person.name), "--claim-all"]);
+        person.up(employer.listen());
+        person.json(&["publish"]);
+    }
+    employer.knows(4);
+    let found = |args: &[&str]| -> Vec<String> {
+        employer.json(args)["results"]
+            .as_array()
+            .expect("results")
+            .iter()
+            .map(|row| text(&row["view"]))
+            .collect()
+    };
+    let views: Vec<String> = people.iter().map(Knack::view).collect();
+    assert_eq!(found(&["query", "Elektriker (m/w/d)"]), views[3..]);
+    assert_eq!(found(&["query", "--role", &sample("advert.txt")]), views[..3]);
+
+    let sent = employer.json(&[
+        "inquire",
+        "1",
+        "2",
+        "--role",
+        &sample("advert.txt"),
+        "--contact",
+        "jobs@example.org",
+    ]);
+    for (at, verified) in [json!(true), json!(null)].into_iter().enumerate() {
+        let number = until("the inquiry arrives", || people[at].json(&["inbox"])[0]["number"].as_u64());
+        let contact = format!("nurse{at}@example.org");
+        people[at].json(&["accept", &number.to_string(), "--contact", &contact]);
+        let answer = until("the acceptance arrives", || {
+            Some(employer.json(&["inquiries", &sent[at]["number"].to_string()]))
+                .filter(|seen| seen["state"] == "accepted")
+        });
+        assert_eq!(answer["letters"][0]["contact"], contact);
+        assert_eq!(answer["presented"]["verified"], verified, "{answer:#}");
+    }
+}
