@@ -185,14 +185,19 @@ impl OpenHome {
         })?;
         let chosen = self.chosen(claims, &all, &selection)?;
         let revealing = chosen.revealing_names(&verified, &self.vocabulary);
+        // Leaving a claim out must not publish another that the preview did not show.
+        let mut excess = if matches!(chosen, Chosen::Only(_)) { Vec::new() } else { selection.truncate() };
         let hidden = selection.retain(|skill| chosen.shows(skill) && !revealing.contains(skill));
         if !hidden.is_empty() {
             left_out.push(format!("{}: you chose so; `--show all` shows everything", self.labels(&hidden)));
         }
-        let excess = selection.truncate();
+        excess.extend(selection.truncate());
         let excess = (!excess.is_empty()).then(|| {
             let limit = format!("{CLAIMS_MAX} claims or {OCCUPATIONS_MAX} occupations");
-            format!("{}: over the limit of {limit}; make room with `--leave-out`", self.labels(&excess))
+            format!(
+                "{}: over the limit of {limit}; choose with `--show`, or drop claims",
+                self.labels(&excess)
+            )
         });
         let all = Some(all).filter(|_| !hidden.is_empty());
         let (content, mut openings) = selection.content(profile.terms, &self.vocabulary).map_err(|e| {

@@ -82,7 +82,12 @@ fn each_form_of_a_credential_is_kept_and_read_again() {
         let kept = home.json(&["credentials"]);
         assert_eq!((&kept[0]["format"], &kept[0]["verified"]), (&json!(name), &json!(true)), "{kept:#}");
         let preview = home.json(&["preview"]);
-        assert_eq!(preview["content"]["claims"].as_array().map(Vec::len), Some(1), "{preview:#}");
+        let claims = preview["content"]["claims"].as_array().expect("claims");
+        let claims: Vec<_> = claims.iter().map(|claim| &claim["skill"]).collect();
+        assert_eq!(
+            claims,
+            ["urn:knackmesh:onet:43232402:rust", "urn:knackmesh:credential:systems-programming"]
+        );
     }
 }
 

@@ -96,7 +96,8 @@ fn occupations_and_licences_lead_a_summary_and_survive_its_limit() {
     );
     assert!(text(&preview["left_out"][0]).starts_with("s8, s9, "), "{preview:#}");
     let headline = |args: &[&str]| text(&home.json(args)["content"]["headline"]);
-    assert!(headline(&["preview", "--leave-out", "electrician"]).starts_with("Driving licence"));
+    let reduced = headline(&["preview", "--leave-out", "electrician"]);
+    assert!(reduced.starts_with("Driving licence") && reduced.ends_with("s7"), "nothing moves up: {reduced}");
     assert!(claim(&["welder", "plumber", "cook=2", "baker"]).stderr.contains("at most 4 occupations"));
     home.json(&["profile", "--drop", "Elektrikerin", "--drop", "driving licence"]);
     assert!(headline(&["preview"]).starts_with("s0"));

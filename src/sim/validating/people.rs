@@ -42,7 +42,9 @@ use super::{
     measured::{Measured, SETTLED_MS},
 };
 use crate::{
-    control::{Exit, ImportOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder},
+    control::{
+        ClaimsOrder, Exit, ImportOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder,
+    },
     home::{Config, Home},
     network::{Lag, Trial},
     node::{Node, Running, Witness, now},
@@ -160,11 +162,14 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
             Deed::Publish { node, lease_ms } => {
                 let person = &persons[node as usize];
                 ordered.push((person.identity.view.public(), true, Instant::now()));
+                // Exactly the model's claims: a real node would add the names of its credentials.
+                let claims = person.content.iter().flat_map(|(content, _)| content.claims());
+                let show = claims.map(|claim| claim.skill().to_string()).collect();
                 let request = Request::Publish {
                     lease_ms,
                     present: Some(person.present),
                     proofs: Default::default(),
-                    claims: Default::default(),
+                    claims: ClaimsOrder { show, leave_out: Vec::new() },
                 };
                 ask(&mut doing, &nodes[node as usize], request, None);
             }
