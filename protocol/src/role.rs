@@ -236,7 +236,8 @@ impl Role {
 }
 
 fn need_term(need: &Need) -> Expr {
-    let term = SkillTerm { any_of: need.any_of().to_vec(), min: need.level(), max: Level::MAX };
+    let any_of = need.any_of().iter().flat_map(crate::vocabulary::licence::accepted_for).collect();
+    let term = SkillTerm { any_of, min: need.level(), max: Level::MAX };
     match need.tier() {
         Tier::Claimed => Expr::Skill(term),
         tier => Expr::And(vec![Expr::Skill(term), Expr::Tier(tier)]),

@@ -16,6 +16,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     team::{self, Agree, Contract, ContractDraft, Finish, Held, Join, Part, Roster, Seat, State, binding},
     text::shown,
+    vocabulary::licence,
 };
 
 use super::{OpenHome, consenting::Given, now, service::Answer};
@@ -500,6 +501,6 @@ impl OpenHome {
 fn proves(credential: &Credential, need: &knackmesh_protocol::growth::Need) -> Option<SkillId> {
     let mut attained = credential.attainments().into_iter();
     attained
-        .find(|(skill, level)| need.any_of().contains(skill) && *level >= need.level())
+        .find(|(skill, level)| licence::satisfies(skill, need.any_of()) && *level >= need.level())
         .map(|(skill, _)| skill)
 }

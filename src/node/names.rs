@@ -125,7 +125,7 @@ pub(crate) fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<Ski
             && (licence::is_credential_name(name)
                 || licence::is_proper_name(name) && vocabulary.about(name).is_empty())
     };
-    let ids = match (concept(name, vocabulary), certificate) {
+    Ok(match (concept(name, vocabulary), certificate) {
         (Ok(id), Some(certificate)) if !id.is_occupation() => vec![id, certificate],
         (_, Some(certificate)) => vec![certificate],
         (Ok(id), None) if id.is_occupation() && licence::is_proper_name(name) => vec![id, credential(name)?],
@@ -135,8 +135,7 @@ pub(crate) fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<Ski
             let hint = format!("{}; for a credential with this name, write `credential:NAME`", refusal.hint);
             return Err(Refusal::new(Exit::Usage, refusal.message, hint));
         }
-    };
-    Ok(ids.iter().flat_map(licence::accepted_for).collect())
+    })
 }
 
 fn is_misspelled_skill(name: &str, vocabulary: &Vocabulary) -> bool {

@@ -53,8 +53,9 @@ fn credentials_are_required_by_name_and_issuer() {
 
     let file = employer.file("contract.toml");
     let write = |second: &str| {
-        let seats =
-            format!("[{{ name = 'a', needs = [{SECURITY:?}] }}, {{ name = 'b', needs = [{second:?}] }}]");
+        let seats = format!(
+            "[{{ name = 'a', needs = [{SECURITY:?}, 'driving licence=5'] }}, {{ name = 'b', needs = [{second:?}] }}]"
+        );
         fs::write(&file, format!("title = 'Move'\nends = '30days'\nseats = {seats}")).expect("written");
     };
     write("Project Managment");

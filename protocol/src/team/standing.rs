@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     credential::status::Purpose, id::Id, key::PublicKey, limits::CLOCK_SKEW_MAX_MS, signed::Signed,
-    time::Timestamp,
+    time::Timestamp, vocabulary::licence,
 };
 
 /// How a contract stands.
@@ -182,8 +182,9 @@ impl Held {
         let mut worst = None;
         for need in contract.seats().get(seat).iter().flat_map(|seat| &seat.needs) {
             let proves = |proof: &&&Proof| {
-                let states =
-                    |(skill, level): &(_, _)| need.any_of().contains(skill) && *level >= need.level();
+                let states = |(skill, level): &(_, _)| {
+                    licence::satisfies(skill, need.any_of()) && *level >= need.level()
+                };
                 contract.issuers().contains(&proof.issuer)
                     && proof.from.is_none_or(|from| from <= now.plus_ms(CLOCK_SKEW_MAX_MS))
                     && proof.skills.iter().any(states)

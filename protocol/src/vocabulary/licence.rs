@@ -108,6 +108,12 @@ pub fn accepted_for(id: &SkillId) -> Vec<SkillId> {
     std::iter::once(id).chain(including.map(|entry| &entry.id)).cloned().collect()
 }
 
+/// Whether `held` is one of `required`, or a licence that includes one of them.
+pub fn satisfies(held: &SkillId, required: &[SkillId]) -> bool {
+    required.contains(held)
+        || entry(held).is_some_and(|entry| entry.broader.iter().any(|id| required.contains(id)))
+}
+
 /// The id under which a credential called `name` is claimed and required; `None` for a name without a letter or digit.
 pub fn credential_id(name: &str) -> Option<SkillId> {
     entry_named(name).map(|entry| entry.id.clone()).or_else(|| slug_id(name))
