@@ -102,7 +102,9 @@ fn queries_require_credentials_but_never_by_a_typo() {
         assert!(required(name).contains(id) && required(&format!("{name:?}")).contains(id), "{name}");
     }
     for name in ["Cloud Security Certification", "Senior Project Lead"] {
-        for text in [format!("{name:?}"), format!("credential:{name:?}")] {
+        // Without an issuer, a name that is also a job title finds people in that work too.
+        assert!(required(&format!("{name:?}")).contains(&licence::credential_id(name).unwrap()));
+        for text in [format!("{name:?} issuer:did:web:college.example"), format!("credential:{name:?}")] {
             assert_eq!(required(&text), [licence::credential_id(name).unwrap()], "{text}");
         }
     }

@@ -101,7 +101,7 @@ pub fn read_contract(
             // A sponsor endorses skills; only the issuer awards a licence.
             gains.extend(needs.iter().filter(|need| !licence::is_exact(need.skill())).cloned());
         }
-        if gains.is_empty() {
+        if gains.is_empty() && !needs.is_empty() {
             gains.push(skill("work in teams", &written, vocabulary)?);
         }
         let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: gain.level() });

@@ -157,7 +157,7 @@ fn guessed_skills_wait_until_they_are_confirmed() {
 fn what_is_no_role_is_refused_with_advice() {
     let ada = at_home(&[
         ("empty.txt", ""),
-        ("comment.json", &format!("// a draft\n{ROLE}")),
+        ("comment.json", "// a draft\n{\"must\": 1}"),
         ("bad.json", r#"{"title": "x", "must": []}"#),
         ("odd.json", r#"{"must": 1}"#),
     ]);

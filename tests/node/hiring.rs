@@ -22,6 +22,9 @@ fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
         person.json(&["publish"]);
     }
     employer.knows(4);
+    // A node loads the model for its first job query, and a debug build may answer that one late.
+    employer.query("nurse");
+    people[0].query("nurse");
     let found = |args: &[&str]| -> Vec<String> {
         employer.json(args)["results"]
             .as_array()

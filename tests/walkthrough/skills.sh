@@ -6,3 +6,5 @@ knack --home other init
 start other
 knack config set bootstrap "[\"$address\"]"
 start .knackmesh
+# A node loads the model for its first job query, and a debug build may answer that one late.
+knack --home other query --role job.txt || true

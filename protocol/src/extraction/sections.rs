@@ -172,7 +172,8 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
         && !(section == Section::Work && text.starts_with("The "))
         && words.iter().skip(1).take(6).any(|word| word.is_in(EMPLOYER_VERBS));
     let is_addressed =
-        ["candidate", "mandatory", "optional", "qualification"].iter().any(|cue| cues.has(cue));
+        ["candidate", "mandatory", "optional", "qualification"].iter().any(|cue| cues.has(cue))
+            || words.iter().any(|word| word.is_in("somebody someone"));
     let is_blurb = (has_subject || cues.has("blurb") || text.starts_with("Our ")) && !is_addressed;
     let is_offer =
         || words.iter().any(|word| word.is_in("get receive enjoy free eligible access benefit offered"));

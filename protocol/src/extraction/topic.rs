@@ -37,6 +37,8 @@ impl<'v> Topic<'v> {
         let gist = (has_model && is_english).then(|| Embedding::of_sentences(sentences.iter().copied()));
         let occupations = match genre {
             Genre::Cv if has_model => held(outline, gist.as_ref()),
+            // An opening sentence that names no person at work is not a job title.
+            Genre::Advert if outline.title.ends_with('.') && !titles::is_title(&outline.title) => Vec::new(),
             Genre::Advert if has_model => advertised(&outline.title, gist.as_ref()),
             _ => Vec::new(),
         };

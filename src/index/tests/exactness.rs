@@ -261,6 +261,9 @@ fn jobs_and_related_skills_are_ordered_as_the_ranking_orders_them() {
     let mut pool: Vec<SkillId> =
         queries.iter().flat_map(|query| query.skills().into_iter().step_by(5)).cloned().collect();
     pool.extend(std::iter::repeat_n(licence::named("RN").unwrap().id.clone(), 10));
+    for query in &queries {
+        pool.extend(std::iter::repeat_n(query.skills().pop().unwrap().clone(), 5));
+    }
     let claims = btree_map(select(pool), (level(), select(&Tier::ALL[..]), select(&MONTHS[..])), 1..30);
     let mut index = SummaryIndex::in_memory(vocabulary.clone()).unwrap();
     let (mut runner, mut held) = (TestRunner::deterministic(), BTreeMap::new());
