@@ -20,7 +20,7 @@ use crate::{
 
 /// See what you lack for a job, and what you probably have already
 ///
-/// All of it is reckoned here: nobody is asked, and nobody learns what you lack. Related skills count for less than exact ones,
+/// All of it is computed here: nobody is asked, and nobody learns what you lack. Related skills count for less than exact ones,
 /// and your occupation earns partial credit for skills typical of it. A missing required licence caps your readiness.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
