@@ -23,6 +23,7 @@ mod nearest;
 mod occupation;
 mod related;
 mod standard;
+mod supplement;
 mod table;
 mod tsv;
 pub mod usual;
@@ -271,7 +272,11 @@ impl Vocabulary {
     pub fn get(&self, id: &SkillId) -> Option<&Skill> {
         let table = self.table();
         let successor = || table.same(id).iter().find_map(|id| table.position(id));
-        table.position(id).or_else(successor).map(|at| &table.skills[at]).or_else(|| licence::entry(id))
+        table
+            .position(id)
+            .or_else(successor)
+            .map(|at| &table.skills[at])
+            .or_else(|| licence::entry(id).or_else(|| supplement::get(id)))
     }
 
     /// Every skill, by ascending id.
@@ -287,7 +292,7 @@ impl Vocabulary {
 
     /// As [`Vocabulary::resolve`], without a search for similar names: `None` for a name that is not here.
     pub fn exact(&self, name: &str) -> Option<Resolution> {
-        self.exact_skill(name).or_else(|| Some(Resolution::Unique(self.licence_named(name)?.id.clone())))
+        self.exact_skill(name).or_else(|| Some(Resolution::Unique(self.extra_named(name)?.id.clone())))
     }
 
     /// As [`Vocabulary::exact`], without licences.
@@ -305,7 +310,7 @@ impl Vocabulary {
         match self.classified(name) {
             skill @ Some(Meaning::Skill(_) | Meaning::OneOf(_)) => skill,
             title @ Some(_) if name.trim().contains([' ', '-']) => title,
-            other => self.licence_named(name).map(Meaning::Skill).or(other),
+            other => self.extra_named(name).map(Meaning::Skill).or(other),
         }
     }
 
@@ -314,10 +319,24 @@ impl Vocabulary {
         if self.occupations().is_empty() { None } else { licence::entry_named(name) }
     }
 
+    /// The skills that extend the standard taxonomy.
+    fn supplement(&self) -> &'static [Skill] {
+        if self.occupations().is_empty() { &[] } else { supplement::all() }
+    }
+
+    /// The supplementary skill or the licence of this name.
+    fn extra_named(&self, name: &str) -> Option<&'static Skill> {
+        let skill = self.supplement().iter().find(|skill| skill.label.eq_ignore_ascii_case(name.trim()));
+        skill.or_else(|| self.licence_named(name))
+    }
+
     /// The skills, then the licences.
     fn entries(&self) -> impl Iterator<Item = &Skill> {
         let has_licences = !self.occupations().is_empty();
-        self.skills().iter().chain(licence::entries().take_while(move |_| has_licences))
+        self.skills()
+            .iter()
+            .chain(self.supplement())
+            .chain(licence::entries().take_while(move |_| has_licences))
     }
 
     /// The meaning of `name` among skills and occupations.

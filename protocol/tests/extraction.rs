@@ -12,8 +12,10 @@ use knackmesh_protocol::{
     extraction::{Extraction, Genre, Merged, Proposal, extract, merge},
     limits::{CLAIMS_MAX, EXTRACTION_BYTES_MAX, SHOWN_TEXT_BYTES_MAX},
     linking::Linker,
+    query,
     skill::{Level, SkillId},
-    vocabulary::Vocabulary,
+    time::Timestamp,
+    vocabulary::{Meaning, Vocabulary},
 };
 use proptest::{prelude::*, test_runner::RngSeed};
 use serde_json::json;
@@ -230,7 +232,8 @@ fn every_phrase_belongs_to_a_skill() {
     let labels: BTreeSet<&str> = VOCABULARY.skills().iter().map(|skill| skill.label.as_str()).collect();
     let rows = include_str!("../assets/phrases.txt").lines().filter(|line| !line.starts_with('#'));
     for (label, _) in rows.filter_map(|line| line.split_once(": ")) {
-        assert!(labels.contains(label), "{label}");
+        let is_supplement = || matches!(VOCABULARY.meaning(label), Some(Meaning::Skill(skill)) if skill.label == label && skill.broader.len() == 1);
+        assert!(labels.contains(label) || is_supplement(), "{label}");
     }
 }
 
@@ -250,4 +253,50 @@ proptest! {
             prop_assert!((1..=SHOWN_TEXT_BYTES_MAX).contains(&proposal.sentence.len()));
         }
     }
+}
+
+#[test]
+fn a_query_finds_what_a_cv_says_in_the_same_words() {
+    let same = "venepuncture|phlebotomy|catheterisation|dementia care|hoists|safeguarding|EICR|Sage|Xero|RTITB|ILS|enhanced DBS|PEG feeding|cashing up|plastering|phonics|credit control|fault finding|RF scanner|care plans";
+    let pairs = same
+        .split('|')
+        .map(|words| (words, words))
+        .chain([("Wound dressings", "wound care"), ("venepuncture", "phlebotomy")]);
+    let missed = pairs.filter(|(written, asked)| {
+        let cv = read(&format!("Staff Nurse\n\nSkills\n- {written}"), Genre::Cv);
+        let query = query::parse(asked, &VOCABULARY, Timestamp::EPOCH).unwrap().query;
+        !query.skills().into_iter().any(|id| cv.skills.iter().any(|found| found.skill == *id))
+    });
+    assert_eq!(missed.collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn trade_terms_in_adverts_are_read_in_context() {
+    check(
+        Genre::Advert,
+        &[
+            ("Registered Nurse (RGN/RMN)", "!Registered Nurse licence|Registered Mental Health Nurse"),
+            (
+                "Nurse\n\nDuties\n- Administering and recording all required medication",
+                "!administer prescribed medication",
+            ),
+            ("Carer\n\nRequirements\n- This post is subject to an enhanced DBS check", "?Enhanced DBS check"),
+            ("Lorry driver\n\nRequirements\n- Valid CPC", "!Driver CPC"),
+            ("Medical coder\n\nRequirements\n- Valid CPC", ""),
+            ("Librarian\n\nRequirements\n- ILS", ""),
+            (
+                "Electrician\n\nRequirements\n- 2391 or equivalent",
+                "!City & Guilds 2391 Inspection and Testing",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn json_resume_languages_are_claimed_with_their_fluency() {
+    let resume = json!({"basics": {}, "languages": [{"language": "English", "fluency": "Native speaker"}, {"language": "Polish", "fluency": "B1"}]});
+    let skills = cv::read(&resume.to_string(), &VOCABULARY).unwrap().skills;
+    let found =
+        skills.iter().map(|one| (VOCABULARY.label(one.skill.as_ref().unwrap()), one.level.unwrap().get()));
+    assert_eq!(found.collect::<Vec<_>>(), [("English", 5), ("Polish", 3)]);
 }

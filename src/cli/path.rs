@@ -52,8 +52,10 @@ pub struct Args {
     by: Saved,
 
     /// Offers in this currency count; amounts without one are in it
-    #[arg(long, value_name = "CODE", default_value = "EUR")]
-    currency: Currency,
+    ///
+    /// [default: the currency of all offers, else EUR]
+    #[arg(long, value_name = "CODE")]
+    currency: Option<Currency>,
 
     #[command(flatten)]
     having: Having,
@@ -72,14 +74,19 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let (found, left_out) = self.found(home, &role, &vocabulary).await?;
-        let offers = in_currency(found, left_out, &self.currency, screen)?;
+        let assumed =
+            self.currency.clone().map_or_else(|| "EUR".parse::<Currency>(), Ok).map_err(|_| {
+                Refusal::new(Exit::Failed, "no default currency", "name one: --currency CODE")
+            })?;
+        let (found, left_out) = self.found(home, &role, &assumed, &vocabulary).await?;
+        let currency = self.currency.clone().or_else(|| common_currency(&found)).unwrap_or(assumed);
+        let offers = in_currency(found, left_out, &currency, screen)?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let by = match self.by {
             Saved::Cost => By::Cost,
             Saved::Days => By::Days,
         };
-        let nothing = Cost { amount: 0, currency: self.currency };
+        let nothing = Cost { amount: 0, currency };
         let report = PathReport::new(&role, &holdings, &offers, by, nothing, &vocabulary);
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
@@ -90,9 +97,10 @@ impl Args {
         &self,
         home: &Home,
         role: &Role,
+        currency: &Currency,
         vocabulary: &Vocabulary,
     ) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
-        let (mut found, mut left_out) = read_files(&self.offers, &self.currency, vocabulary)?;
+        let (mut found, mut left_out) = read_files(&self.offers, currency, vocabulary)?;
         if self.offers.is_empty() {
             let (announced, unlisted) = announced::board(home).await?.offered(role, self.any_issuer, short);
             found = announced;
@@ -104,6 +112,13 @@ impl Args {
         }
         Ok((found, left_out))
     }
+}
+
+/// The currency of all offers, if they have the same one.
+fn common_currency(offers: &[Offered]) -> Option<Currency> {
+    let mut currencies = offers.iter().map(|offered| &offered.offer.cost().currency);
+    let first = currencies.next()?;
+    currencies.all(|other| other == first).then(|| first.clone())
 }
 
 /// The offers in `files` that are in a currency; what is left out is said.

@@ -94,7 +94,7 @@ fn read(
     } else if licence::is_exact(&id) {
         Some("credential")
     } else {
-        names::resolve(name, vocabulary).is_err().then_some("skill")
+        (names::resolve(name, vocabulary).ok().as_ref() != Some(&id)).then_some("skill")
     };
     if let Some(kind) = kind {
         screen.say(&format!("`{}` is read as the {kind} {}", shown(name), vocabulary.display_name(&id)));

@@ -120,8 +120,8 @@ impl GapRow {
         let need = &line.need;
         GapRow {
             skill: need.skill().clone(),
-            label: vocabulary.label(need.skill()).to_owned(),
-            or: need.any_of()[1..].iter().map(|skill| vocabulary.label(skill).to_owned()).collect(),
+            label: vocabulary.need_name(need.skill()),
+            or: need.any_of()[1..].iter().map(|skill| vocabulary.need_name(skill)).collect(),
             level: need.level(),
             tier: need.tier(),
             state: line.state,
@@ -150,7 +150,7 @@ fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> 
             _ => "new to you".to_owned(),
         };
     };
-    let label = vocabulary.label(&held.skill);
+    let label = &*vocabulary.display_name(&held.skill);
     let (tier, asked) = (held.tier, line.need.tier());
     if !credit.can_meet() {
         let advice = match line.state {
@@ -182,7 +182,7 @@ fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> 
 
 /// A skill's label, with the reason if another skill stands in for it: `SQL (through PostgreSQL: a tool for it)`.
 pub(super) fn label_through(skill: &SkillId, credit: Credit<'_>, vocabulary: &Vocabulary) -> String {
-    let label = vocabulary.label(skill);
+    let label = &*vocabulary.display_name(skill);
     match credit.basis {
         Basis::Exact => label.to_owned(),
         _ => format!("{label} (through {}: {})", vocabulary.label(&credit.held.skill), credit.reason),
@@ -264,7 +264,7 @@ impl DemandReport {
         organisations.sort_unstable();
         organisations.dedup();
         let row = |row: Demand| DemandRow {
-            label: vocabulary.label(&row.skill).to_owned(),
+            label: vocabulary.need_name(&row.skill),
             held: holdings.iter().any(|holding| holding.skill == row.skill),
             organisations: row.organisations,
             opens: row.opens,
@@ -346,7 +346,7 @@ impl PathReport {
         let covered = Coverage::new(holdings, vocabulary).holdings();
         let found = path(&required, &covered, &courses_of(offers, vocabulary), by);
         let percent = |holdings: &[Holding]| readiness(role, holdings, vocabulary).percent();
-        let label = |skill: &SkillId| vocabulary.label(skill).to_owned();
+        let label = |skill: &SkillId| vocabulary.need_name(skill);
         let mut have = holdings.to_vec();
         let mut steps = Vec::new();
         for (place, at) in found.order.iter().enumerate() {

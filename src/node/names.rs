@@ -3,11 +3,12 @@
 //! An issuer's names must be exact. A holder's own claims may be approximate, and the reading is reported.
 
 use knackmesh_protocol::{
+    extraction::phrased,
     linking::{Confidence, Linker},
     skill::{Level, SkillId},
     text::shown,
     titles,
-    vocabulary::{Meaning, Skill, Vocabulary, licence},
+    vocabulary::{Meaning, Relation, Skill, Vocabulary, licence},
 };
 
 use crate::control::{Exit, Refusal};
@@ -78,8 +79,11 @@ pub(crate) fn concept(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Re
     })
 }
 
-/// What a holder claims by `name`: the exact concept, else a named credential, the nearest occupation or the linker's skill.
+/// What a holder claims by `name`: its everyday meaning, the exact concept, else a named credential, the nearest occupation or the linker's skill.
 pub(crate) fn claim(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> {
+    if let Some(id) = everyday(name, vocabulary) {
+        return Ok(id);
+    }
     concept(name, vocabulary).or_else(|refusal| {
         let is_title = match vocabulary.meaning(name) {
             Some(Meaning::Occupations(_)) => true,
@@ -104,6 +108,28 @@ pub(crate) fn claim(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refu
     })
 }
 
+/// What a CV means by `name`, where that may differ from the taxonomy: `chef` is no software, `Sage` no French midwife.
+fn everyday(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
+    let occupation = vocabulary.occupations().iter().find(|one| one.label.eq_ignore_ascii_case(name));
+    match (vocabulary.meaning(name), occupation) {
+        (Some(Meaning::Skill(skill)), _) if skill.label == name || licence::is_exact(&skill.id) => None,
+        (_, Some(occupation)) => Some(occupation.id.clone()),
+        (Some(Meaning::Skill(skill)), _)
+            if skill.label.eq_ignore_ascii_case(name) || skill.label.starts_with(char::is_uppercase) =>
+        {
+            None
+        }
+        (Some(Meaning::Occupation(_) | Meaning::Occupations(_)), _) => None,
+        (Some(Meaning::Skill(skill)), _) => {
+            phrased(name, vocabulary).map(|other| other.id.clone()).filter(|other| {
+                *other != skill.id
+                    && !vocabulary.counts_for(&skill.id, other).is_some_and(Relation::is_substitute)
+            })
+        }
+        _ => phrased(name, vocabulary).map(|skill| skill.id.clone()),
+    }
+}
+
 /// The id and level for a `name`, read as `id`, that came without a level. `None` for a skill, which needs one.
 pub(crate) fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
     if id.is_occupation() {
@@ -125,11 +151,14 @@ pub(crate) fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<Ski
             && (licence::is_credential_name(name)
                 || licence::is_proper_name(name) && vocabulary.about(name).is_empty())
     };
-    Ok(match (concept(name, vocabulary), certificate) {
+    // Whoever claims the same words must meet the need.
+    let (exact, claimed) = (concept(name, vocabulary), everyday(name, vocabulary));
+    let other = claimed.clone().filter(|id| exact.as_ref().is_ok_and(|exact| exact != id));
+    Ok(match (exact.or_else(|refusal| claimed.ok_or(refusal)), certificate) {
         (Ok(id), Some(certificate)) if !id.is_occupation() => vec![id, certificate],
         (_, Some(certificate)) => vec![certificate],
         (Ok(id), None) if id.is_occupation() && licence::is_proper_name(name) => vec![id, credential(name)?],
-        (Ok(id), None) => vec![id],
+        (Ok(id), None) => std::iter::once(id).chain(other).collect(),
         (Err(_), None) if is_credential() => vec![credential(name)?],
         (Err(refusal), None) => {
             let hint = format!("{}; for a credential with this name, write `credential:NAME`", refusal.hint);
@@ -147,4 +176,25 @@ fn credential(name: &str) -> Result<SkillId, Refusal> {
         let message = format!("`{}` is not a credential's name", shown(name));
         Refusal::new(Exit::Usage, message, "write a name such as `credential:Senior Project Lead`")
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn claims_are_read_as_in_a_cv() {
+        let vocabulary = Vocabulary::standard();
+        for (name, label) in [
+            ("chef", "chef"),
+            ("Sage", "Sage 50 Accounting"),
+            ("phlebotomy", "take blood samples"),
+            ("enhanced DBS", "Enhanced DBS check"),
+            ("docker", "Docker"),
+        ] {
+            assert_eq!(claim(name, &vocabulary).ok().as_ref().map(|id| vocabulary.label(id)), Some(label));
+            let accepted = requirement(name, &vocabulary).unwrap_or_default();
+            assert!(accepted.iter().any(|id| vocabulary.label(id) == label), "{name}");
+        }
+    }
 }

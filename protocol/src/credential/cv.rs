@@ -276,8 +276,18 @@ impl<'v> Reading<'v> {
                 Scale::of(std::iter::empty()),
             );
         }
+        for (n, entry) in items(document.get("languages")).iter().enumerate() {
+            let grade = entry.get("fluency").and_then(Value::as_str).and_then(extraction::language_level);
+            let level =
+                grade.map_or_else(|| Scale::of(std::iter::empty()).read(entry.get("fluency")), Stated::Level);
+            self.text(
+                entry.get("language").or(entry.get("name")).or(Some(entry)),
+                format!("languages[{n}]"),
+                &level,
+            );
+        }
         for name in document.as_object().into_iter().flat_map(Map::keys) {
-            if !["$schema", "skills", "meta"].contains(&name.as_str()) {
+            if !["$schema", "skills", "languages", "meta"].contains(&name.as_str()) {
                 self.drop(name);
             }
         }

@@ -166,6 +166,11 @@ impl Clause<'_> {
     }
 }
 
+/// The level in a statement of fluency, such as `Native speaker` or `B2`.
+pub(crate) fn language_level(text: &str) -> Option<Level> {
+    words::split(text).iter().take_while(|word| !word.is_in("no non not")).find_map(fluency)
+}
+
 /// CEFR grades and the usual words for command of a language.
 fn fluency(word: &Word<'_>) -> Option<Level> {
     let grades = [

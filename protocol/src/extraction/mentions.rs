@@ -28,6 +28,13 @@ const SCATTERED_SCORE_MIN: f64 = 7.0;
 const OTHERS: &str =
     "team department company firm agency provider vendor organisation division group industry job";
 
+/// Short names that mean a licence only in a document with one of these words, where a list item needs no other context.
+const TRADE_NAMES: [(&str, &str); 3] = [
+    ("CPC", "hgv lgv pcv lorry tachograph tacho haulage bus truck"),
+    ("ILS", "nurse clinical patient paramedic"),
+    ("2391", "electrician electrical"),
+];
+
 /// How a skill was recognised. Of two mentions of the same words the earlier source wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Source {
@@ -61,7 +68,7 @@ impl Mention {
 pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut Linker>) -> Vec<Mention> {
     let mut candidates = names::find(clause, topic.vocabulary, topic.is_english);
     if topic.has_model {
-        candidates.extend(licences(clause));
+        candidates.extend(licences(clause, topic));
         candidates.extend(phrases(clause, topic));
     }
     let has_products = candidates
@@ -172,7 +179,7 @@ fn is_abbreviation(clause: &Clause<'_>, at: usize) -> bool {
     clause.text[..word.at.start].ends_with('(') && initials.take(word.text.len()).eq(word.text.chars().rev())
 }
 
-fn licences(clause: &Clause<'_>) -> Vec<Mention> {
+fn licences(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
     let found = licence::find_in(clause.text).into_iter().filter_map(|(licence, bytes)| {
         let overlaps =
             |at: &usize| clause.words[*at].at.start < bytes.end && bytes.start < clause.words[*at].at.end;
@@ -184,7 +191,21 @@ fn licences(clause: &Clause<'_>) -> Vec<Mention> {
         };
         is_meant.then(|| Mention { skill: licence.id.clone(), words, source: Source::Licence })
     });
-    found.collect()
+    let mut found: Vec<Mention> = found.collect();
+    for (name, trade) in TRADE_NAMES {
+        let Some(at) = clause.words.iter().position(|word| word.text == name) else { continue };
+        if !topic.has_any_of(trade) {
+            found.retain(|mention| {
+                mention.words[0] != at
+                    || clause.words[mention.span().end - 1].is_in("card testing inspection support coder")
+            });
+        } else if words::is_item(&clause.words, &(at..at + 1)) && !found.iter().any(|m| m.words.contains(&at))
+        {
+            let skill = licence::named(name).map(|licence| licence.id.clone());
+            found.extend(skill.map(|skill| Mention { skill, words: vec![at], source: Source::Licence }));
+        }
+    }
+    found
 }
 
 fn phrases(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {

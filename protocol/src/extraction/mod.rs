@@ -21,8 +21,11 @@ mod words;
 
 use std::sync::{LazyLock, Mutex, PoisonError};
 
-pub use self::merging::{Merged, merge};
-pub(crate) use self::{names::listed, sections::prefix};
+pub(crate) use self::{clauses::language_level, names::listed, sections::prefix};
+pub use self::{
+    merging::{Merged, merge},
+    names::phrased,
+};
 use self::{sections::Outline, tally::Tally, topic::Topic};
 use crate::{
     limits::CLAIMS_MAX,

@@ -7,6 +7,7 @@ use std::{collections::BTreeSet, ops::Range, sync::LazyLock};
 use super::{
     clauses::Clause,
     mentions::{Mention, Source},
+    patterns::PHRASES,
     words::{self, Word},
 };
 use crate::{
@@ -61,6 +62,17 @@ pub(crate) fn listed<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<&'v S
         && !unqualified(&skill.label).eq_ignore_ascii_case(name);
     let is_loose = matches!(words::split(name).as_slice(), [word] if (is_alternative && is_common(word)) || is_activity(word, skill));
     (!is_loose).then_some(skill)
+}
+
+/// The skill that the extractor reads in `text`, if all of it is an everyday phrase: `venepuncture` is *take blood samples*.
+/// Queries and claims use it to agree with imported documents.
+pub fn phrased<'v>(text: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> {
+    if vocabulary.occupations().is_empty() || text.contains('*') {
+        return None;
+    }
+    let words = words::split(text);
+    let whole = PHRASES.find(&words).into_iter().filter(|found| found.words.len() == words.len());
+    skill(whole.min_by_key(|found| found.pattern.is_ambiguous)?.pattern.label, vocabulary)
 }
 
 /// The one skill of a name.

@@ -12,7 +12,12 @@ use super::{
     sections::Sentence,
     topic::Topic,
 };
-use crate::{limits::SHOWN_TEXT_BYTES_MAX, skill::SkillId, text::shown, vocabulary::Kind};
+use crate::{
+    limits::SHOWN_TEXT_BYTES_MAX,
+    skill::SkillId,
+    text::shown,
+    vocabulary::{Kind, licence},
+};
 
 /// Evidence beyond four plain mentions adds nothing, so repetition does not pay.
 const EVIDENCE_MAX: u32 = 12_000;
@@ -52,6 +57,9 @@ impl Tally {
                 weight: if mention.source <= Source::Phrase { 3000 } else { 2000 },
                 level: level.filter(|_| mention.source != Source::Licence),
                 importance: match (topic.genre, mention.source, clause.importance) {
+                    (Genre::Advert, Source::Licence, _) if follows_offer(clause, span.start) => {
+                        Importance::Preferred
+                    }
                     (Genre::Advert, Source::Licence, Importance::Duty) => Importance::Required,
                     (.., importance) => importance,
                 },
@@ -110,6 +118,12 @@ impl Tally {
     }
 }
 
+/// Whether the employer arranges the check at this word: `subject to an enhanced DBS check`.
+fn follows_offer(clause: &Clause<'_>, at: usize) -> bool {
+    let before = clause.words[..at].iter().rfind(|word| !word.is_in("to satisfactory"));
+    before.is_some_and(|word| word.is_in("subject undergo"))
+}
+
 /// How many of the first mentions are alternatives: `A, B or C`, `such as A and B`. At least 1.
 fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize {
     let or = if is_english { "or" } else { "oder ou o of oppure lub sau" };
@@ -123,7 +137,10 @@ fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize
         let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|word| word.is_in(or));
         let is_or = between.iter().any(|word| word.is_in(or))
             && !between.iter().any(|word| word.is_in("equivalent similar with in"));
-        let is_slashed = between.is_empty()
+        // In `Registered Nurse (RGN/RMN)` the first licence is named twice.
+        let is_slashed = between
+            .iter()
+            .all(|word| licence::entry_named(word.text).is_some_and(|same| same.id == pair[0].skill))
             && clause.words[start].follows_slash
             && pair[0].source == pair[1].source
             && pair[0].source == Source::Licence;

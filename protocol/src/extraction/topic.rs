@@ -68,6 +68,11 @@ impl<'v> Topic<'v> {
         self.is_usual(skill) || self.nearness(skill) >= CENTRAL
     }
 
+    /// Whether the document has one of these space-separated words, in any form.
+    pub fn has_any_of(&self, words: &str) -> bool {
+        words.split(' ').any(|word| self.forms.contains(word))
+    }
+
     pub fn has_words_of(&self, skill: &SkillId) -> bool {
         self.vocabulary.get(skill).is_some_and(|skill| support::has_nouns(skill, &self.forms))
     }

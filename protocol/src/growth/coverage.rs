@@ -20,6 +20,19 @@ const NEIGHBOURING: u32 = 250;
 /// The factor of an occupation that is not stated, but shown by a licence to practise it or by corroborating skills.
 pub(super) const SHOWN: u32 = 800;
 
+/// Occupations, by label, and the assisting ones whose work they include. Model-labelled.
+const INCLUDED_WORK: [(&[&str], &[&str]); 6] = [
+    (
+        &["nurse responsible for general care", "specialist nurse"],
+        &["healthcare assistant", "nurse assistant", "home care aide"],
+    ),
+    (&["chef", "head chef", "cook"], &["kitchen assistant"]),
+    (&["accountant"], &["bookkeeper", "accounting assistant"]),
+    (&["pharmacist"], &["pharmacy assistant"]),
+    (&["primary school teacher"], &["primary school teaching assistant"]),
+    (&["secondary school teacher"], &["secondary school teaching assistant"]),
+];
+
 /// How a claim bears on a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -98,6 +111,9 @@ impl<'a> Coverage<'a> {
                 }
             }
             if let Some(occupation) = vocabulary.occupation(&held.skill) {
+                for assisting in included_work(&occupation.label, vocabulary).filter(|_| !is_lesser) {
+                    add(assisting, Basis::Substitute, SHOWN, "includes that work");
+                }
                 for skill in
                     vocabulary.essential(occupation).filter(|skill| is_presumable(&skill.id, vocabulary))
                 {
@@ -143,6 +159,14 @@ impl<'a> Coverage<'a> {
             })
             .collect()
     }
+}
+
+fn included_work<'a>(label: &'a str, vocabulary: &'a Vocabulary) -> impl Iterator<Item = &'a SkillId> {
+    let rows = INCLUDED_WORK.into_iter().filter(move |(held, _)| held.contains(&label));
+    rows.flat_map(|(_, labels)| {
+        vocabulary.occupations().iter().filter(move |one| labels.contains(&one.label.as_str()))
+    })
+    .map(|one| &one.id)
 }
 
 impl Gain {

@@ -49,7 +49,9 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
     if !vocabulary.ranks_jobs() {
         return parse_with_titles(source, &[], vocabulary, now);
     }
-    parse_with_titles(source, &jobs::title_spans(source, vocabulary), vocabulary, now).or_else(|refusal| {
+    let mut spans = jobs::title_spans(source, vocabulary);
+    spans.retain(|span| !names::is_skill_phrase(&source[span.at..span.end()], vocabulary));
+    parse_with_titles(source, &spans, vocabulary, now).or_else(|refusal| {
         // A title is never refused for its punctuation: "OR Nurse", "(Senior) Buyer, Metals".
         let has_syntax = source.contains(['<', '>', '=', '~', ':', '"'])
             || source.contains(" AND")
@@ -269,7 +271,11 @@ impl<'a> Parser<'a> {
             TokenKind::Filter { key, value, .. } if key.eq_ignore_ascii_case("credential") => {
                 self.credential(value, token.span)
             }
-            TokenKind::Phrase(name) if self.settings.reads_jobs && jobs::names_job(name, self.vocabulary) => {
+            TokenKind::Phrase(name)
+                if self.settings.reads_jobs
+                    && jobs::names_job(name, self.vocabulary)
+                    && !names::is_skill_phrase(name, self.vocabulary) =>
+            {
                 // With an issuer, a quoted name that is no occupation's is a credential's.
                 match self.has_filter("issuer") && self.vocabulary.meaning(name).is_none() {
                     true => self.credential(name, token.span),

@@ -12,7 +12,7 @@ use crate::{
     skill::{Level, SkillId, Tier},
     stems::stems,
     titles,
-    vocabulary::{Occupation, Skill, Vocabulary, licence},
+    vocabulary::{Occupation, Relation, Skill, Vocabulary, licence},
 };
 
 /// The level of a skill for which an advert states none.
@@ -21,6 +21,24 @@ const USUAL_LEVEL: u8 = 3;
 const GUESS_SKILLS_MIN: usize = 5;
 /// Another reading of the title is accepted too if it has this percentage of the best one's weight.
 const READING_PERCENT: u32 = 70;
+
+/// Licences without which their occupation cannot be practised in nearly any country, each with its national equivalents.
+const REGULATED: [&str; 14] = [
+    "rn",
+    "midwife",
+    "medical-licence",
+    "pharmacist",
+    "dentist",
+    "physiotherapist",
+    "veterinarian",
+    "paramedic",
+    "hgv cdl az heavy-rigid",
+    "pcv cdl",
+    "atpl",
+    "cpl",
+    "train-driver",
+    "bar-admission solicitor",
+];
 
 /// Words of a title by which people are left out for what they are.
 const EXCLUDING: [&str; 14] = [
@@ -93,7 +111,9 @@ impl Draft {
             true => Some(found.title.as_str()),
             false => (found.skills.len() >= GUESS_SKILLS_MIN).then_some("guessed from the whole text"),
         };
-        let must = Vec::from_iter(because.and_then(|because| occupation_need(&found.occupations, because)));
+        let must = Vec::from_iter(
+            because.and_then(|because| occupation_need(&found.occupations, because, vocabulary)),
+        );
         let mut draft = Draft { title: found.title, must, nice: Vec::new() };
         found.skills.sort_by_key(|one| (!licence::is_exact(&one.skill), one.importance == Importance::Duty));
         for Proposal { skill, mut alternatives, level, importance, sentence, .. } in found.skills {
@@ -131,20 +151,41 @@ impl Draft {
         };
         let itself = drafted(occupation.id.clone(), Vec::new(), 1, &because);
         let essential = heaviest(vocabulary.essential(occupation).collect(), USUAL_LEVEL);
+        let licence = licence_need(occupation);
         Draft {
             title: occupation.label.clone(),
-            must: itself.into_iter().chain(essential).take(ROLE_NEEDS_MAX).collect(),
+            must: itself.into_iter().chain(licence).chain(essential).take(ROLE_NEEDS_MAX).collect(),
             nice: heaviest(vocabulary.optional(occupation).collect(), 2),
         }
     }
 }
 
 /// One need for all likely readings of the title, which come best first.
-fn occupation_need(readings: &[Proposal], because: &str) -> Option<Drafted> {
+fn occupation_need(readings: &[Proposal], because: &str, vocabulary: &Vocabulary) -> Option<Drafted> {
     let (best, others) = readings.split_first()?;
     let likely = others.iter().filter(|other| 100 * other.weight >= READING_PERCENT * best.weight);
+    let likely = likely.filter(|other| is_same_work(&best.skill, &other.skill, vocabulary));
     let others = likely.take(NEED_SKILLS_MAX - 1).map(|other| other.skill.clone()).collect();
     drafted(best.skill.clone(), others, 1, because)
+}
+
+/// Whether one occupation stands in for the other, or `b` needs most of the essential skills of `a`.
+fn is_same_work(a: &SkillId, b: &SkillId, vocabulary: &Vocabulary) -> bool {
+    let stands_in = |a, b| vocabulary.counts_for(a, b).is_some_and(Relation::is_substitute);
+    let [own, other] = [a, b].map(|id| {
+        let skills = vocabulary.occupation(id).into_iter().flat_map(|one| vocabulary.essential(one));
+        skills.map(|skill| &skill.id).collect::<BTreeSet<_>>()
+    });
+    stands_in(a, b) || stands_in(b, a) || 2 * own.intersection(&other).count() > own.len()
+}
+
+/// The licence to practise a regulated occupation.
+fn licence_need(occupation: &Occupation) -> Option<Drafted> {
+    REGULATED.iter().find_map(|equivalents| {
+        let mut ids = equivalents.split(' ').map(licence::uri);
+        let first = licence::get(&ids.next()?).filter(|first| first.occupations.contains(&occupation.id))?;
+        drafted(first.id.clone(), ids.collect(), 1, "a regulated occupation")
+    })
 }
 
 fn drafted(skill: SkillId, others: Vec<SkillId>, level: u8, because: &str) -> Option<Drafted> {

@@ -182,6 +182,11 @@ pub(crate) fn entry_named(name: &str) -> Option<&'static Skill> {
     mentions::whole(name).map(|at| &ROWS[at].entry)
 }
 
+/// The URI of an id in the table's first column.
+pub(crate) fn uri(id: &str) -> SkillId {
+    SkillId::known(format!("{LICENCE}{id}"))
+}
+
 fn position(id: &SkillId) -> Option<usize> {
     id.as_str().strip_prefix(LICENCE)?;
     ROWS.binary_search_by(|row| row.entry.id.cmp(id)).ok()
@@ -192,7 +197,6 @@ impl Row {
         let mut cells = line.split('\t');
         let [id, country, sort, label, names, occupations, skills, includes] =
             std::array::from_fn(|_| cells.next().unwrap_or_default());
-        let uri = |id: &str| SkillId::known(format!("{LICENCE}{id}"));
         let complete = list(names).filter(|name| !name.starts_with('*'));
         let complete: Vec<&str> = complete.map(|name| name.trim_start_matches('?')).collect();
         let mut broader: Vec<SkillId> = list(includes).map(uri).collect();

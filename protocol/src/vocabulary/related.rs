@@ -4,7 +4,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::{Vocabulary, standard, table::Table};
+use super::{Vocabulary, standard, supplement, table::Table};
 use crate::{asset, skill::SkillId};
 
 static RELATED: &[u8] = include_bytes!("../../assets/related.tsv.gz");
@@ -18,6 +18,9 @@ const RELATIONS: [Relation; 6] = [
     Relation { factor: 500, reason: "similar" },
     Relation { factor: 400, reason: "more general" },
 ];
+
+/// What a supplementary skill is to its broader one.
+const SPECIFIC: Relation = RELATIONS[1];
 
 /// How far something that is held counts for something else that is asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,13 +42,18 @@ impl Relation {
 impl Vocabulary {
     /// How `held` counts for `asked`. `None` if they are unrelated or equal.
     pub fn counts_for(&self, held: &SkillId, asked: &SkillId) -> Option<Relation> {
-        let mut found = self.related(held, |graph| &graph.by_held);
+        let mut found = self.covered_by(held);
         found.find(|(id, _)| self.aliases(asked).any(|asked| asked == *id)).map(|(_, relation)| relation)
     }
 
     /// Everything else that counts for `asked`: the highest factor first, then the most common skill.
     pub fn counting_for(&self, asked: &SkillId) -> Vec<(SkillId, Relation)> {
-        self.related(asked, |graph| &graph.by_asked).map(|(id, relation)| (id.clone(), relation)).collect()
+        let specific = self.supplement().iter().filter(|skill| skill.broader.contains(asked));
+        let all =
+            self.related(asked, |graph| &graph.by_asked).chain(specific.map(|skill| (&skill.id, SPECIFIC)));
+        let mut all: Vec<_> = all.map(|(id, relation)| (id.clone(), relation)).collect();
+        all.sort_by_key(|(_, relation)| std::cmp::Reverse(relation.factor));
+        all
     }
 
     /// Everything else that `held` counts for.
@@ -53,7 +61,8 @@ impl Vocabulary {
         &self,
         held: &SkillId,
     ) -> impl Iterator<Item = (&'static SkillId, Relation)> + use<> {
-        self.related(held, |graph| &graph.by_held)
+        let broader = supplement::get(held).into_iter().flat_map(|skill| &skill.broader);
+        self.related(held, |graph| &graph.by_held).chain(broader.map(|id| (id, SPECIFIC)))
     }
 
     fn aliases<'a>(&'a self, id: &'a SkillId) -> impl Iterator<Item = &'a SkillId> {

@@ -42,7 +42,8 @@ fn people_are_ready_for_their_own_job_and_for_no_other() {
         let coverage = Coverage::new(&holdings, &vocabulary);
         for (job, must) in &jobs {
             let gap = coverage.readiness(must, |_| 0).gap;
-            let expected = if person == *job { 60..=100 } else { 0..=25 };
+            let is_qualified = person == *job || (person == "nurse" && job == "care");
+            let expected = if is_qualified { 60..=100 } else { 0..=25 };
             println!("{person} for {job}: {} %", gap.percent());
             if !expected.contains(&gap.percent()) {
                 let held: Vec<_> = holdings.iter().map(|held| vocabulary.label(&held.skill)).collect();
@@ -79,6 +80,44 @@ fn a_draft_has_alternatives_licences_and_sentences_and_reports_what_it_leaves_ou
             draft.must.iter().any(|one| *one.need.skill() == tool),
             omissions.past_limit.contains(&tool),
             "{tool}"
+        );
+    }
+}
+
+#[test]
+fn a_requirement_is_met_by_its_equivalents_only() {
+    let (vocabulary, mut linker) = (Vocabulary::standard(), Linker::new());
+    for (title, line, held, is_met) in [
+        ("Electrician", "CSCS card", "ECS card", true),
+        ("Electrician", "NVQ Level 3 in Electrical Installation", "NVQ 3 electrical", true),
+        ("Electrician", "NVQ Level 3 in Electrical Installation", "NVQ level 3 in care", false),
+        ("Bookkeeper", "Accounting software", "Xero", true),
+        ("Electrician - Social Housing", "Rewires", "community social worker", false),
+        ("Class 2 Driver", "Cat C licence", "taxi driver", false),
+    ] {
+        let draft = Draft::from_text(&format!("{title}\n\nRequirements\n- {line}"), &mut linker, &vocabulary);
+        let holdings = [Holding { skill: id(held), level: 3.try_into().unwrap(), tier: Tier::Claimed }];
+        let coverage = Coverage::new(&holdings, &vocabulary);
+        assert_eq!(
+            draft.must.iter().any(|one| coverage.meeting(&one.need).is_some()),
+            is_met,
+            "{held}: {draft:?}"
+        );
+    }
+}
+
+#[test]
+fn a_regulated_occupation_needs_its_licence() {
+    let vocabulary = Vocabulary::standard();
+    for (title, licence) in [
+        ("registered nurse", Some("RN")),
+        ("cargo vehicle driver", Some("HGV licence")),
+        ("accountant", None),
+    ] {
+        let draft = Draft::from_occupation(vocabulary.occupation(&id(title)).unwrap(), &vocabulary);
+        assert_eq!(
+            draft.must.iter().find(|one| one.need.is_licence()).map(|one| one.need.skill().clone()),
+            licence.map(id)
         );
     }
 }

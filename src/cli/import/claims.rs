@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
     text::shown,
-    vocabulary::{Meaning, Vocabulary, licence},
+    vocabulary::{Vocabulary, licence},
 };
 use serde::Serialize;
 
@@ -16,6 +16,7 @@ use crate::{
         skills::language_note,
     },
     control::{ProfileOrder, ProfileReport},
+    node::names,
     report::Label,
 };
 
@@ -75,11 +76,8 @@ impl Claims {
         let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
         let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
             let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
-            let is_label_unique = match label.as_ref().and_then(|label| vocabulary.meaning(label)) {
-                Some(Meaning::Skill(meant)) => Some(&meant.id) == skill.as_ref(),
-                Some(Meaning::Occupation(meant)) => Some(&meant.id) == skill.as_ref(),
-                _ => false,
-            };
+            let is_label_unique =
+                label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);
             let sentence = skill.as_ref().and_then(|skill| review.sentences.get(skill)).cloned();
             Claim {
                 name,
@@ -212,7 +210,7 @@ impl Claims {
         if known.len() > count {
             data!("  {} more were found; --all shows them", known.len() - count);
         }
-        if known.iter().any(|claim| claim.level.is_none()) {
+        if known.iter().any(|claim| claim.level.is_none() && !claim.is_licence()) {
             data!(
                 "  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}",
                 Level::UNSTATED
@@ -247,9 +245,13 @@ impl Claim {
 
 /// The command that claims a skill, by its name where a shell takes that as it is, by its URI otherwise.
 pub(super) fn command(name: &str, skill: &SkillId, level: Option<Level>) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || " .+#/_-(),'".contains(c);
+    let is_plain = |c: char| c.is_alphanumeric() || " .+#/_-(),'&".contains(c);
     let name = if name.chars().all(is_plain) { name } else { skill.as_str() };
-    let level = level.map_or("LEVEL".to_owned(), |level| level.to_string());
+    let level = match level {
+        _ if licence::is_exact(skill) => String::new(),
+        Some(level) => format!("={level}"),
+        None => "=LEVEL".to_owned(),
+    };
     let quote = if name.contains('\'') && name.chars().all(is_plain) { '"' } else { '\'' };
-    format!("knack profile --claim {quote}{name}={level}{quote}")
+    format!("knack profile --claim {quote}{name}{level}{quote}")
 }

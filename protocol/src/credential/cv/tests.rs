@@ -58,9 +58,10 @@ fn of_a_json_resume_skills_and_nothing_else_are_kept() {
             ("rust", Some("urn:rust"), "skills[1].name", None),
             ("Gardening", None, "skills[3]", None),
             ("AngularJS", None, "projects[0].keywords[1]", None),
+            ("English", None, "languages[0]", None),
         ]
     );
-    assert_eq!(curriculum.dropped, ["basics", "work", "projects", "languages"]);
+    assert_eq!(curriculum.dropped, ["basics", "work", "projects"]);
     assert!(!format!("{curriculum:?}").contains("Bea"));
 }
 

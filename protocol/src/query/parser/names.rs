@@ -5,10 +5,12 @@
 
 use super::{Parser, error, filter::shown, lexer::Span, unknown};
 use crate::{
+    extraction::phrased,
     limits::QUERY_EXPANSION_MAX,
     linking::occupation_number,
     query::{Expr, Job, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
     skill::SkillId,
+    titles,
     vocabulary::{Meaning, Occupation, Skill, Vocabulary, licence},
 };
 
@@ -32,6 +34,10 @@ impl<'a> Parser<'a> {
                 self.next += more;
                 return self.meant(&name, span.through(end), &meaning);
             }
+            if let Some(skill) = self.imported_as(&name).filter(|_| !self.are_names(&name)) {
+                self.next += more;
+                return self.everyday(&name, skill);
+            }
         }
         let is_unknown = !is_operator(first) && self.vocabulary.meaning(first).is_none();
         for (name, end, more) in if is_unknown { self.runs(first) } else { Vec::new() } {
@@ -46,6 +52,25 @@ impl<'a> Parser<'a> {
             }
         }
         self.named(first, span)
+    }
+
+    /// The skill that an imported CV with these words claims.
+    fn imported_as(&self, name: &str) -> Option<&'a Skill> {
+        self.vocabulary.ranks_jobs().then(|| phrased(name, self.vocabulary))?
+    }
+
+    /// Whether each word names a product of its own.
+    fn are_names(&self, words: &str) -> bool {
+        words.split(' ').all(|word| matches!(self.vocabulary.meaning(word), Some(Meaning::Skill(skill)) if skill.label.starts_with(char::is_uppercase)))
+    }
+
+    /// The skill of an everyday phrase, and any whose label has its words.
+    fn everyday(&mut self, name: &str, skill: &Skill) -> Result<Expr, QueryError> {
+        let about = self.vocabulary.about(name);
+        if about.iter().any(|other| other.id != skill.id) {
+            return self.about(name, &about);
+        }
+        self.with_related(vec![skill.id.clone()], format!("`{}`: the skill {}", shown(name), skill.label))
     }
 
     /// A slip of the pen, which is said.
@@ -87,6 +112,9 @@ impl<'a> Parser<'a> {
         if let Some(beginning) = name.strip_suffix('*') {
             return self.beginning(beginning, span);
         }
+        if let Some(skill) = self.imported_as(name) {
+            return self.everyday(name, skill);
+        }
         let about = if is_operator(name) { Vec::new() } else { self.vocabulary.about(name) };
         if !about.is_empty() {
             return self.about(name, &about);
@@ -121,9 +149,15 @@ impl<'a> Parser<'a> {
         match meaning {
             Meaning::Skill(skill) if licence::is_exact(&skill.id) => self.holders(name, &skill.id),
             Meaning::Skill(skill) => {
-                let note = format!("`{}`: the skill {}", shown(name), skill.label);
-                self.with_related(vec![skill.id.clone()], note)
-                    .and_then(|skill| self.or_certificate(name, skill))
+                let mut note = format!("`{}`: the skill {}", shown(name), skill.label);
+                let mut any_of = vec![skill.id.clone()];
+                if let Some(other) =
+                    self.imported_as(name).filter(|other| other.id != skill.id && self.room() > 0)
+                {
+                    note = format!("{note}, or {}", other.label);
+                    any_of.push(other.id.clone());
+                }
+                self.with_related(any_of, note).and_then(|skill| self.or_certificate(name, skill))
             }
             // A table without occupations does not say what belongs together.
             Meaning::OneOf(skills) if self.vocabulary.occupations().is_empty() => {
@@ -220,6 +254,9 @@ impl<'a> Parser<'a> {
 
     /// Any of several skills, none above the others.
     fn topic(&mut self, name: &str, skills: &[&Skill], note: &str) -> Result<Expr, QueryError> {
+        let imported = self.imported_as(name);
+        let others = skills.iter().copied().filter(|skill| imported.is_none_or(|first| first.id != skill.id));
+        let skills: Vec<&Skill> = imported.into_iter().chain(others).collect();
         let labels: Vec<&str> = skills.iter().take(NAMED_MAX).map(|skill| skill.label.as_str()).collect();
         let more = match skills.len().saturating_sub(NAMED_MAX) {
             0 => String::new(),
@@ -290,6 +327,11 @@ impl<'a> Parser<'a> {
             format!("near `{}`: the skill {}, or less for one near it{such}", shown(name), skill.label);
         self.skill(any_of, note)
     }
+}
+
+/// Whether words that resemble a job title are an everyday phrase for a skill: `RF scanner`.
+pub(super) fn is_skill_phrase(text: &str, vocabulary: &Vocabulary) -> bool {
+    phrased(text, vocabulary).is_some() && !titles::is_known(text)
 }
 
 /// Whether a word would be an operator in capitals.
