@@ -89,6 +89,10 @@ fn a_title_is_read_as_its_occupation_whatever_its_punctuation_and_language() {
         ("Care Assistant (nights)", "home care aide"),
         ("Senior Rust Developer", "software developer"),
         ("chef", "chef"),
+        ("HCA", "healthcare assistant"),
+        ("Class 2 Driver", "cargo vehicle driver"),
+        ("Year 4 Class Teacher", "primary school teacher"),
+        ("Electrician - Social Housing", "electrician"),
         ("comptable", "accountant"),
         ("Elektrikerin (m/w/d)", "electrician"),
         ("enfermera", NURSE),
@@ -221,6 +225,33 @@ fn a_cv_states_its_latest_occupation_first() {
     ] {
         assert_eq!(VOCABULARY.label(&titles::held(lines, None)[0].occupation), occupation);
     }
+}
+
+#[test]
+fn a_surname_is_not_an_occupation() {
+    let stated = |lines: &[&str]| -> Vec<&str> {
+        let held = titles::held(lines, None);
+        held.iter().map(|held| VOCABULARY.occupation(&held.occupation).unwrap().label.as_str()).collect()
+    };
+    for (names, job) in [
+        (
+            &["John Baker", "AMY COOK", "Mark Carpenter", "Mason, Sarah", "Priya Plumber"][..],
+            "2019 - today: Pharmacist",
+        ),
+        (&["Katrin Müller", "Jan Koch", "Uwe Dachdecker"], "2018 - heute: Elektrikerin bei der Stadt"),
+    ] {
+        for name in names {
+            assert_eq!(stated(&[name, job]), stated(&[job]), "{name}");
+        }
+    }
+    assert_eq!(stated(&["John Baker", "Carpenter"]), ["carpenter"]);
+    assert_eq!(stated(&["Amy Cook", "2019 - today: Baker"])[0], "baker");
+}
+
+#[test]
+fn a_licence_for_another_trade_proves_nothing_of_the_work() {
+    let score = scored("lorry driver", &["cargo vehicle driver"], 3, &["Forklift licence"]).unwrap();
+    assert!(score.terms.iter().all(|term| !term.term.contains("proof of this work")), "{score:#?}");
 }
 
 /// Each line has the version, a statement and its summary, as a program that signed with that version wrote them.

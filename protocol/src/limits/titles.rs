@@ -5,8 +5,6 @@ limits! {
     TITLE_BYTES_MAX: usize = 256;
     /// Occupations that one job title is read as.
     TITLE_OCCUPATIONS_MAX: usize = 5;
-    /// Occupations that are proposed from one CV.
-    CV_OCCUPATIONS_MAX: usize = 4;
     /// Requirements of one job query.
     JOB_REQUIREMENTS_MAX: usize = 32;
 }

@@ -30,8 +30,10 @@ pub(super) const REACH_NEAR: &str = "urn:knackmesh:role:reach:near";
 
 /// Thousandths of an advert's score that go to its requirements.
 const ADVERT_REQUIREMENTS: u32 = 400;
+/// Thousandths for a skill that has the name of the job, so that `chef` also finds those who use that software.
+pub(super) const NAMESAKE_SHARE: u32 = 10;
 /// The least cosine of an occupation, and of a skill, by which somebody is a candidate.
-const OCCUPATION_COSINE: i32 = 400;
+const OCCUPATION_COSINE: i32 = 250;
 const SKILL_COSINE: i32 = 250;
 /// What an essential skill gains on that cosine.
 const BONUS: i32 = 100;
@@ -249,6 +251,9 @@ impl Job {
             };
             let listed: Vec<String> = self.requirements.iter().map(one).collect();
             parts.push(match listed.as_slice() {
+                [only] if self.requirements_share() == NAMESAKE_SHARE => {
+                    format!("after them, people with the skill {only}")
+                }
                 [only] if !parts.is_empty() => format!("preferably with {only}"),
                 _ => format!(
                     "as many as possible of these {}, the most important first: {}",

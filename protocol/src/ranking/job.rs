@@ -188,9 +188,12 @@ impl JobScorer {
             let how = reasons.map(reason).collect::<Vec<_>>().join("; ");
             let text = match ground {
                 Ground::Occupation { cosine } => {
-                    let stated = held.iter().filter(|(s, _)| s.skill.is_occupation());
-                    let labels: Vec<&str> = stated.map(|(s, _)| vocabulary.label(&s.skill)).collect();
-                    format!("{}: stated occupation, {} % like the job", labels.join(", "), cosine / 10)
+                    let stated = held.iter().zip(&relevances).filter(|(_, r)| r.is_occupation);
+                    let nearest =
+                        stated.clone().max_by_key(|(_, r)| r.cosine).map_or(standing, |(held, _)| held.0);
+                    let others = if stated.count() > 1 { " together with their others" } else { "" };
+                    let label = vocabulary.label(&nearest.skill);
+                    format!("{label}: stated occupation,{others} {} % like the job", cosine / 10)
                 }
                 Ground::SkillsAsWork { cosine } => {
                     format!("all skills: {} % like the job, no occupation stated", cosine / 10)
@@ -212,7 +215,7 @@ impl JobScorer {
         let mut credits = Vec::from_iter(self.stated_work(claims));
         let proof = self.rest * PROOF / 1000;
         let by_skills =
-            best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| c.is_proven && !c.relevance.is_occupation);
+            best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| c.is_proven && !c.relevance.names_work);
         let by_skills = by_skills
             .zip(PROOF_PARTS)
             .map(|((fit, at), part)| (proof * part / 1000 * fit / SCALE, at, Ground::Proof));

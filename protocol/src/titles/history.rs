@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::{
-    ENGLISH, PRIORS, TOPIC_ROWS, Title, best, heaviest, is_among, is_head_word,
+    CENTRED_ROWS, ENGLISH, NO_HEADS, PRIORS, TOPIC_ROWS, Title, TitleIndex, best, heaviest, is_among,
+    is_head_word,
     language::{self, words},
     without_noise,
 };
 use crate::{
-    limits::{CV_OCCUPATIONS_MAX, TITLE_BYTES_MAX},
+    limits::{OCCUPATIONS_MAX, TITLE_BYTES_MAX},
     linking::{Embedding, occupation_id},
     skill::{Level, SkillId},
     stems::normalised,
@@ -22,8 +23,24 @@ const HEAD_LINES: usize = 3;
 const UNDATED_PLACE: u32 = 3;
 /// Words of a piece of a line that may be a title.
 const TITLE_WORDS: usize = 7;
-/// Points behind the best at which a second reading of a title weighs nothing.
-const SPAN: i32 = 300;
+/// Points behind the best at which a second reading of a title weighs nothing, and the same for a preferred title.
+const SPAN: i32 = 600;
+const EXACT_SPAN: i32 = 300;
+/// The cosine from which two occupations are in one field.
+const SAME_FIELD: i32 = 400;
+/// The cosine from which a profile of one line, such as "Public Relations", states an occupation.
+const CLEAR_HEADLINE: i32 = 550;
+/// Readings of one title that count.
+const READINGS: usize = 3;
+
+/// Common surnames that are also trades, normalised.
+const SURNAMES: &str = "archer baker barber bishop brewer butcher butler carpenter carter carver chandler cook cooper dean draper \
+    dyer farmer fisher forester fowler fuller gardener glazier glover goldsmith hunter judge marshal mason merchant miller painter \
+    porter potter priest sawyer sergeant shepherd shoemaker singer skinner slater smith steward tailor tanner thatcher turner \
+    usher walker weaver backer bauer bergmann fischer fleischer forster gartner gerber jager kaufmann kellner koch maurer metzger \
+    muller richter schafer schlosser schmied schneider schreiner schuster tischler weber zimmermann barbero herrero pastor sastre \
+    zapatero berger boucher boulanger charpentier couturier marchand meunier fabbro muratore pastore bakker boer brouwer kok \
+    kuiper molenaar schipper smid timmerman visser ciesla gornik kowal krawiec rybak ferreiro cioban dulgher morar";
 
 /// Words that end a title: those of dates, and those before an employer.
 const SEPARATORS: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
@@ -51,22 +68,40 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let mut found: BTreeMap<usize, (u32, String)> = BTreeMap::new();
     // Titles beside a date or at the top are jobs. Others may be a skill, a course or somebody else's job, and count less.
     let mut places = [0, UNDATED_PLACE - 1];
+    let (mut doubtful, mut has_name) = (None, false);
     for (at, line) in lines.iter().enumerate() {
         let is_job =
             at < HEAD_LINES || lines[at - 1..lines.len().min(at + 2)].iter().any(|line| has_year(line));
         let place = &mut places[usize::from(!is_job)];
-        let Some((written, title)) = (*place < TITLES).then(|| title_in(line, language)).flatten() else {
+        let Some((written, title)) = (*place < TITLES).then(|| title_in(line, language, is_job)).flatten()
+        else {
             continue;
         };
+        let is_dated = has_year(line) || is_job && at >= HEAD_LINES;
+        if !is_dated && may_be_name(&title) {
+            // "Baker" alone is a headline only if the CV states no other job.
+            doubtful = doubtful.or(title.is_exact().then_some((written, title)));
+            has_name = true;
+            continue;
+        }
         *place += 1;
         let mut points = title.points();
         points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine / 4);
-        for (number, weight) in best(&points, 2, SPAN) {
+        let span = if title.is_exact() { EXACT_SPAN } else { SPAN };
+        for (number, weight) in plausible(best(&points, READINGS, span), &topical) {
             found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
                 100 * weight / (10_000 * place.pow(3)).isqrt();
         }
     }
-    if found.is_empty() && lines.len() >= 10 {
+    if let Some((written, title)) = doubtful.filter(|_| found.is_empty()) {
+        found.insert(title.overlaps.exact[0], (1000, written));
+    }
+    let is_clear = || {
+        matches!(lines, [only] if !only.contains(','))
+            && !has_name
+            && topical.iter().any(|cosine| *cosine >= CLEAR_HEADLINE)
+    };
+    if found.is_empty() && (lines.len() >= 10 || is_clear()) {
         let points: Vec<i32> =
             topical.iter().zip(PRIORS).map(|(cosine, prior)| 2 * cosine + i32::from(*prior)).collect();
         found.extend(
@@ -74,7 +109,7 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
         );
     }
     let parts =
-        heaviest(found.iter().map(|(number, (weight, _))| (*number, *weight)).collect(), CV_OCCUPATIONS_MAX);
+        heaviest(found.iter().map(|(number, (weight, _))| (*number, *weight)).collect(), OCCUPATIONS_MAX);
     let main = parts.first().map_or(1, |(_, weight)| (*weight).max(1));
     let held = |(place, (number, weight)): (usize, (usize, u32))| {
         let level = match 100 * weight / main {
@@ -89,13 +124,35 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     parts.into_iter().enumerate().filter_map(held).collect()
 }
 
+/// The readings that are in the field of the first, or that the whole CV supports about as well.
+fn plausible(mut readings: Vec<(usize, u32)>, topical: &[i32]) -> Vec<(usize, u32)> {
+    if let Some(&(first, _)) = readings.first() {
+        readings.retain(|(number, _)| {
+            CENTRED_ROWS[*number].cosine(&CENTRED_ROWS[first]) >= SAME_FIELD
+                || topical.get(*number).is_some_and(|cosine| 3 * cosine >= 2 * topical[first])
+        });
+    }
+    heaviest(readings, READINGS)
+}
+
+/// Whether what looks like a title may be a person's name. As an occupation it would publish their surname.
+fn may_be_name(title: &Title) -> bool {
+    if title.overlaps.is_known && title.text.contains(' ') {
+        return false;
+    }
+    let index = TitleIndex::of(title.language);
+    let is_given_name = |word: &str| word.len() <= 9 && !index.has_word(word);
+    words(&title.text).any(|word| is_among(SURNAMES, word))
+        || matches!(words(&title.text).collect::<Vec<_>>()[..], [first, _] if is_given_name(first))
+}
+
 fn has_year(line: &str) -> bool {
     let mut numbers = line.split(|c: char| !c.is_ascii_digit());
     numbers.any(|number| number.len() == 4 && (number.starts_with("19") || number.starts_with("20")))
 }
 
 /// The first short piece of a line that names a person at work and is half of a known title.
-fn title_in(line: &str, language: usize) -> Option<(String, Title)> {
+fn title_in(line: &str, language: usize, is_job: bool) -> Option<(String, Title)> {
     let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
     let candidates = pieces(line).into_iter().take(3).flat_map(|piece| {
         // "Manager, Investments" is a title as a whole; in "Staff nurse, Northgate Infirmary" the first part is.
@@ -123,7 +180,9 @@ fn title_in(line: &str, language: usize) -> Option<(String, Title)> {
                 || is_among("advisor adviser supervisor mentor", &piece.to_lowercase())
                     && line.contains(&format!("{piece}:"));
         let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
-        let is_one = title.is_exact() || title.overlaps.best >= 500 && ends_in_head(&piece, title.language);
+        let is_one = title.is_exact()
+            || title.overlaps.best >= 500 && ends_in_head(&piece, title.language)
+            || is_job && title.overlaps.is_known && has_agent_suffix(&title.text);
         // A single word is a title only if it is a known one, and no chance abbreviation.
         let is_one = is_one
             && (title.text.contains(' ')
@@ -144,6 +203,11 @@ fn ends_in_head(piece: &str, language: usize) -> bool {
             .enumerate()
             .any(|(at, word)| (language != ENGLISH || is_last(at)) && is_head_word(language, word))
     })
+}
+
+/// Whether it ends as English words for people do. "Server" and "processor" are jobs only within a known title.
+fn has_agent_suffix(text: &str) -> bool {
+    ["ist", "man", "er", "or"].iter().any(|end| text.ends_with(end)) && !is_among(NO_HEADS, text)
 }
 
 /// A line cut at dates, column gaps and separators.

@@ -17,6 +17,8 @@ pub(super) struct TitleIndex {
     postings: Vec<u64>,
     /// Hashes of the words that name a person at work, sorted.
     head_words: Vec<u32>,
+    /// Hashes of all words, sorted.
+    words: Vec<u32>,
 }
 
 struct Title {
@@ -80,13 +82,19 @@ impl TitleIndex {
             list.iter().for_each(|posting| titles[*posting as u32 as usize].weight += weight);
         }
         let least = if language == ENGLISH { 3 } else { 1 };
+        let words = counts.keys().copied().collect();
         counts.retain(|_, (heads, all)| *heads >= least && 3 * *heads > *all);
-        TitleIndex { language, titles, postings, head_words: counts.into_keys().collect() }
+        TitleIndex { language, titles, postings, head_words: counts.into_keys().collect(), words }
     }
 
     /// Whether a normalised word names a person at work.
     pub fn is_head_word(&self, word: &str) -> bool {
         self.head_words.binary_search(&hash(word.as_bytes())).is_ok()
+    }
+
+    /// Whether any title has this normalised word.
+    pub fn has_word(&self, word: &str) -> bool {
+        self.words.binary_search(&hash(word.as_bytes())).is_ok()
     }
 
     /// Compares a normalised text with every title.

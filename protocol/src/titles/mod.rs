@@ -31,7 +31,10 @@ use crate::{
 /// Points behind the best at which an occupation weighs nothing.
 const SPAN: i32 = 900;
 /// Points for being a preferred title word for word.
-const EXACT: i32 = 450;
+const EXACT: i32 = 300;
+/// The best readings that make up a title's field, and the part of its cosine with that field which an occupation gains.
+const FIELD_READINGS: usize = 10;
+const FIELD_PERCENT: i32 = 15;
 /// The overlap of a text that is a known title.
 const KNOWN: u32 = 880;
 /// How much better than English another language must overlap.
@@ -52,8 +55,9 @@ const NOISE_PAIRS: [[&str; 2]; 7] = [
 /// The same where they begin a longer title.
 const LEADING_NOISE: &str =
     "lead principal associate graduate trainee dedicated seasoned motivated qualified";
-/// Ranks of management, as the classifications would name them.
-const RANKS: [(&str, &str); 8] = [
+/// Ranks of management and classes of licence, as the classifications would name them.
+const RANKS: [(&str, &str); 9] = [
+    (" class driver ", " truck driver "),
     (" assistant vice president ", " director "),
     (" vice president ", " director "),
     (" vp ", " director "),
@@ -63,11 +67,16 @@ const RANKS: [(&str, &str); 8] = [
     (" assistant director of ", " director of "),
     (" assistant manager ", " manager "),
 ];
+/// Titles whose meaning depends on what follows them.
+const BROAD: &str = "manager director consultant engineer developer designer teacher lecturer professor researcher driver nurse \
+    mechanic therapist";
+/// Words that give a pay grade or a school year when a number follows.
+const GRADES: &str = "band grade level year tier";
 /// English words that end known titles, and mostly mean something else.
 const NO_HEADS: &str = "professional master member student graduate major expert player holder learner thinker speaker winner solver starter user server compiler router processor ii iii";
 /// English words for a person at work that too few known titles end with.
 const MORE_HEADS: &str =
-    "head vp svp avp ceo cfo cto coo cio ciso cmo founder lead nurse intern trainee apprentice chief";
+    "head vp svp avp ceo cfo cto coo cio ciso cmo founder lead nurse intern trainee apprentice chief realtor";
 
 static TOPIC_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(TOPICS));
 static CENTRED_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(CENTRED));
@@ -86,7 +95,7 @@ pub struct Reading {
 
 /// Reads a job title. `gist` is that of the English advert that it heads.
 pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
-    let title = Title::new(title, None);
+    let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
     let mut points = title.points();
     if let Some(gist) = gist {
         points.iter_mut().zip(&*TOPIC_ROWS).for_each(|(points, row)| *points += gist.cosine(row) / 4);
@@ -183,6 +192,12 @@ impl Title {
         title
     }
 
+    /// The first part of "Electrician - Social Housing", if that says by itself what the work is.
+    fn leading(text: &str) -> Option<Title> {
+        let end = [" - ", " – ", " — ", "|"].iter().filter_map(|mark| text.find(mark)).min()?;
+        Some(Title::new(&text[..end], None)).filter(|title| title.is_exact() && !is_among(BROAD, &title.text))
+    }
+
     fn is_exact(&self) -> bool {
         !self.overlaps.exact.is_empty()
     }
@@ -194,9 +209,18 @@ impl Title {
             let overlap = *overlap as i32;
             let meaning = embedding.as_ref().map_or(overlap, |title| title.cosine(&TOPIC_ROWS[number]));
             let exact = i32::from(self.overlaps.exact.contains(&number));
-            overlap + meaning + EXACT * exact + i32::from(PRIORS[number])
+            overlap + meaning + EXACT * exact + i32::from(PRIORS[number]) * 5 / 4
         };
-        self.overlaps.by_occupation.iter().enumerate().map(points).collect()
+        let mut points: Vec<i32> = self.overlaps.by_occupation.iter().enumerate().map(points).collect();
+        // Readings in one field support each other, so that a chance word does not make an analyst a street vendor.
+        let likely = best(&points, FIELD_READINGS, SPAN);
+        let field =
+            Embedding::mixture(likely.iter().map(|(number, weight)| (&CENTRED_ROWS[*number], *weight)));
+        points
+            .iter_mut()
+            .zip(&*CENTRED_ROWS)
+            .for_each(|(points, row)| *points += field.cosine(row) * FIELD_PERCENT / 100);
+        points
     }
 }
 
@@ -207,7 +231,8 @@ fn is_head_word(language: usize, word: &str) -> bool {
     if language == ENGLISH && (is_thing || is_among(NO_HEADS, word)) {
         return false;
     }
-    is_among(MORE_HEADS, word) || TitleIndex::of(language).is_head_word(word)
+    let is_practitioner = language == ENGLISH && ["ologist", "ician"].iter().any(|end| word.ends_with(end));
+    is_practitioner || is_among(MORE_HEADS, word) || TitleIndex::of(language).is_head_word(word)
 }
 
 fn is_among(list: &str, word: &str) -> bool {
@@ -220,7 +245,8 @@ fn without_noise(title: &str) -> String {
     let title = normalised(&title).replace("r&d", "research and development").replace("x-ray", "x_ray");
     let mut kept: Vec<&str> = Vec::new();
     for word in title.split(|c: char| !c.is_alphanumeric() && !"+#_".contains(c)) {
-        if kept.last().is_some_and(|last| NOISE_PAIRS.contains(&[last, word])) {
+        let is_grade = |last: &str| is_among(GRADES, last) && word.starts_with(|c: char| c.is_ascii_digit());
+        if kept.last().is_some_and(|last| NOISE_PAIRS.contains(&[last, word]) || is_grade(last)) {
             kept.pop();
         } else if word.contains(char::is_alphabetic) && !is_among(NOISE, word) {
             kept.push(word);

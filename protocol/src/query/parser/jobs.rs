@@ -5,6 +5,7 @@ use crate::{
     limits::{QUERY_NODES_MAX, TITLE_BYTES_MAX},
     query::{
         Expr, Job, QueryError, QueryErrorKind, SkillTerm,
+        job::NAMESAKE_SHARE,
         lexer::{self, Span, Token, TokenKind},
     },
     skill::{Level, SkillId},
@@ -191,9 +192,10 @@ fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
             skill.filter(|skill| skill.kind != Kind::Group && is_meant(words, skill))
         })
         .collect();
-    let share = if named.iter().any(|skill| is_proper_name(skill)) { NAMED_SHARE } else { NAMED_SHARE / 2 };
+    let mut share =
+        if named.iter().any(|skill| is_proper_name(skill)) { NAMED_SHARE } else { NAMED_SHARE / 2 };
     if let Some(Meaning::Skill(namesake)) = vocabulary.meaning(title) {
-        named.push(namesake);
+        (named, share) = (vec![namesake], NAMESAKE_SHARE);
     }
     Job::new(reading.occupations, named.into_iter().map(|skill| (vec![skill.id.clone()], 1)).collect(), share)
 }
