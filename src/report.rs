@@ -98,6 +98,17 @@ pub struct QueryReport {
     pub clock: Option<ClockRow>,
 }
 
+impl QueryReport {
+    /// The query for people to read. That of an advert is a list of URIs, so its reading stands in for it.
+    pub(crate) fn wording(&self) -> String {
+        if self.query.starts_with("~<urn:knackmesh:role:job:") {
+            self.understood.join("; ")
+        } else {
+            self.query.clone()
+        }
+    }
+}
+
 /// One candidate.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ResultRow {

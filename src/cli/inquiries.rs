@@ -116,9 +116,9 @@ fn print_one(report: &InquiryReport) {
     }
     lines(&report.text).iter().for_each(|line| data!("  {line}"));
     for letter in &report.letters {
-        let who = if letter.own { "you" } else { "they" };
+        let (who, reach) = if letter.own { ("you", "they reach you") } else { ("they", "reach them") };
         data!("{} {who} {}", instant(letter.at), letter.kind);
-        letter.contact.iter().for_each(|contact| data!("  reach them at {contact}"));
+        letter.contact.iter().for_each(|contact| data!("  {reach} at {contact}"));
         lines(&letter.text).iter().for_each(|line| data!("  {line}"));
     }
     if let Some(presented) = &report.presented {

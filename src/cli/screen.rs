@@ -5,7 +5,7 @@ use std::{fmt, io, io::Write, time::Duration};
 use anstyle::{AnsiColor, Style};
 use comfy_table::{ContentArrangement, Table, presets};
 use indicatif::{ProgressBar, ProgressStyle};
-use knackmesh_protocol::{credential::Check, skill::Tier, text::shown, time::Timestamp};
+use knackmesh_protocol::{credential::Check, skill::Tier, text::shown, time::Timestamp, vocabulary::licence};
 use serde::Serialize;
 
 use crate::{
@@ -209,7 +209,11 @@ pub fn print_checks(row: &ChecksRow) {
 /// A query's table, withheld candidates and coverage.
 pub fn print_query(report: &QueryReport) {
     if report.results.is_empty() {
-        data!("nobody found");
+        let can_ask = report.withheld.iter().any(|row| row.rank.is_some());
+        data!(
+            "{}",
+            if can_ask { "nobody found with proof yet; ask these people for it" } else { "nobody found" }
+        );
     } else {
         let mut rows = table(["#", "holder", "score", "verified", "recognised", "skills", "where"]);
         for r in &report.results {
@@ -347,6 +351,9 @@ pub fn print_why(result: &ResultRow) {
 
 fn skills(result: &ResultRow) -> String {
     let one = |c: &crate::report::ClaimRow| match (c.proven, c.own_level) {
+        (proven, _) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
+            format!("{}{}", c.label, if proven { "" } else { "?" })
+        }
         // The badge states no level, and the person none above the lowest.
         (true, true) if c.level.get() == 1 => c.label.clone(),
         (true, true) => format!("{} {}? (the level is their own word)", c.label, c.level),
@@ -357,7 +364,8 @@ fn skills(result: &ResultRow) -> String {
     // Of a long profile, show what earned the most.
     let mut claims: Vec<_> = result.claims.iter().collect();
     if claims.len() > 4 {
-        let main = claims.iter().find(|c| c.skill.is_occupation()).map(|c| &c.skill);
+        let main =
+            claims.iter().filter(|c| c.skill.is_occupation()).max_by_key(|c| c.level).map(|c| &c.skill);
         claims.sort_by_cached_key(|c| {
             let terms =
                 result.explanation.iter().filter(|term| term.term.starts_with(&format!("{}: ", c.label)));

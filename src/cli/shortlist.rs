@@ -15,7 +15,7 @@ use crate::{
     shortlist::{consent, csv, html, skills},
 };
 
-/// Keep verified people in view, as long as you undertook to keep what they showed
+/// Keep candidates in view, as long as you undertook to keep what they showed
 ///
 /// Each is taken off by itself at the end of that time, and at once when they end their consent. The list says whether what they published
 /// still stands.
@@ -33,7 +33,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Put verified people on it
+    /// Add people who were verified or accepted an inquiry
     Add {
         /// Their ranks in the last query
         #[arg(value_name = "RANK", required_unless_present = "inquiry")]

@@ -79,6 +79,11 @@ fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
     Ok(bytes)
 }
 
+/// The text of the document in a file.
+pub(crate) fn document_text(file: &Path) -> Result<String, Refusal> {
+    text_of(&read(file)?, file)
+}
+
 /// The text of a document, or the source of a JSON object.
 fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
     let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);

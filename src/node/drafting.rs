@@ -246,7 +246,7 @@ impl OpenHome {
             ));
         };
         let found = report.results.len();
-        let query = report.query;
+        let query = report.wording();
         match report.results.into_iter().find(|r| r.rank == rank) {
             Some(result) => Ok(Reply::Why { query, result: Box::new(result) }),
             None => Err(Refusal::new(

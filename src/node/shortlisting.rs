@@ -1,4 +1,4 @@
-//! The shortlist: verified people, until the end of what was undertaken towards them.
+//! The shortlist: people who were verified or accepted an inquiry, until the end of what was undertaken towards them.
 
 use knackmesh_protocol::{
     message::Envelope, signed::Signed, skill::Tier, summary::Summary, text::shown, time::Timestamp, wire,
@@ -6,7 +6,9 @@ use knackmesh_protocol::{
 
 use super::{Node, OpenHome, consenting::kept_until, now, service::Answer};
 use crate::{
-    control::{Exit, FoundRow, InquiryState, ListedRow, Refusal, Reply, ScoreFile, ShortlistOrder},
+    control::{
+        Exit, FoundRow, InquiryState, ListedRow, PresentedReport, Refusal, Reply, ScoreFile, ShortlistOrder,
+    },
     report::{QueryReport, ResultRow, SkillRow},
     store::{Listed, StoreError},
 };
@@ -88,6 +90,7 @@ impl OpenHome {
 
     fn list_found(&self, rank: usize, note: &str) -> Result<(), Refusal> {
         let (report, summary) = self.found_at(rank)?;
+        let sought = report.wording();
         let row = report.results.into_iter().find(|row| row.rank == rank && row.verified);
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
@@ -98,28 +101,44 @@ impl OpenHome {
         let until = kept_until(now(), report.retention_days.unwrap_or(RETENTION_DAYS));
         let found = found_of(&row);
         let contact = None;
-        self.list(row.holder, &summary, until, report.query, contact, note.to_owned(), &found)
+        self.list(row.holder, &summary, until, sought, contact, note.to_owned(), &found)
     }
 
     fn list_accepted(&self, number: u64, note: String) -> Result<(), Refusal> {
         let (report, thread) = self.inquiry(number)?;
-        let presented = report.presented.filter(|presented| presented.verified);
-        let (Some(presented), Some(summary), InquiryState::Accepted) =
-            (presented, thread.summary, report.row.state)
+        let acceptance = report.letters.iter().find(|letter| !letter.own && letter.kind == "accepted");
+        let (Some(acceptance), Some(summary), InquiryState::Accepted) =
+            (acceptance, thread.summary, report.row.state)
         else {
-            let message = format!("nobody has accepted inquiry {number} and proven something");
+            let message = format!("nobody has accepted inquiry {number}");
             return Err(Refusal::new(Exit::NotVerified, message, "see `knack inquiries`"));
         };
-        let found = FoundRow {
-            skills: presented.skills,
-            recognised: presented.recognised,
+        let unproven = FoundRow {
+            skills: Vec::new(),
+            recognised: false,
             score: None,
             explanation: Vec::new(),
-            checks: presented.checks,
+            checks: Vec::new(),
         };
-        let contact =
-            report.letters.into_iter().rev().find_map(|letter| letter.contact.filter(|_| !letter.own));
-        self.list(presented.holder, &summary, presented.kept_until, report.row.role, contact, note, &found)
+        let (holder, until, found) = match report.presented {
+            Some(PresentedReport {
+                verified: true, holder, kept_until, skills, recognised, checks, ..
+            }) => (holder, kept_until, FoundRow { skills, recognised, checks, ..unproven }),
+            Some(_) => {
+                let message = format!("what was presented for inquiry {number} does not verify");
+                return Err(Refusal::new(
+                    Exit::NotVerified,
+                    message,
+                    format!("see `knack inquiries {number}`"),
+                ));
+            }
+            None => (report.row.with, kept_until(acceptance.at.min(now()), report.retention_days), unproven),
+        };
+        if until <= now() {
+            let message = format!("the retention period of inquiry {number} has ended");
+            return Err(Refusal::new(Exit::NotVerified, message, "send a new inquiry"));
+        }
+        self.list(holder, &summary, until, report.row.role, acceptance.contact.clone(), note, &found)
     }
 
     #[expect(clippy::too_many_arguments, reason = "each is a column")]

@@ -56,5 +56,8 @@ fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
         });
         assert_eq!(answer["letters"][0]["contact"], contact);
         assert_eq!(answer["presented"]["verified"], verified, "{answer:#}");
+        let shortlist = employer.json(&["shortlist", "add", "--inquiry", &sent[at]["number"].to_string()]);
+        assert_eq!(shortlist[at]["contact"], contact);
+        assert_eq!(shortlist[at]["skills"] == json!([]), verified.is_null());
     }
 }

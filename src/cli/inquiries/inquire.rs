@@ -89,12 +89,10 @@ fn role(given: &str) -> Result<(String, Option<String>), Refusal> {
         Refusal::new(
             Exit::Usage,
             format!("{}: {why}", path.display()),
-            "name a job advert, or say it in a few words",
+            "shorten the advert, or give its title with --role and a link to it with --message",
         )
     };
-    let bytes = fs::read(&path).map_err(|e| refuse(e.to_string()))?;
-    let text = crate::files::document::read(&bytes).map_err(|e| refuse(e.to_string()))?.text;
-    let text = written(&text).map_err(refuse)?;
+    let text = written(&crate::growth::document_text(&path)?).map_err(refuse)?;
     let (name, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok((name.trim().to_owned(), Some(rest.trim().to_owned()).filter(|rest| !rest.is_empty())))
 }

@@ -223,7 +223,7 @@ pub(super) async fn answered(
                 None => {}
             }
         }
-        @if report.presented.as_ref().is_some_and(|presented| presented.verified) {
+        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(report.recalled.is_none(), |shown| shown.verified) {
             form.line.two method="post" action="/shortlist" {
                 div.field { label for="note" { (language.say("shortlist-note")) } input #note name="note"; }
                 button name="inquiry" value=(row.number) { (language.say("shortlist-add")) }

@@ -54,7 +54,11 @@ fn line(language: Language, row: &ListedRow, names: &Names) -> Markup {
     html! {
         div.row-head {
             h2 { (sentence(&who)) }
-            (tag("good", &language.say(if row.found.recognised { "verdict-recognised" } else { "verdict-not-all" })))
+            @if row.found.skills.is_empty() {
+                (tag("none", &language.say("verdict-not-yet")))
+            } @else {
+                (tag("good", &language.say(if row.found.recognised { "verdict-recognised" } else { "verdict-not-all" })))
+            }
         }
         p { (row.sought) }
         (skills(language, &row.found.skills))
