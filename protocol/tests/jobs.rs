@@ -228,6 +228,15 @@ fn a_cv_states_its_latest_occupation_first() {
 }
 
 #[test]
+fn an_advert_is_read_below_the_name_of_its_firm_and_an_empty_one_is_no_job() {
+    let mut linker = Linker::new();
+    let mut read = |text: &str| extract(text, Genre::Advert, &mut linker, &VOCABULARY);
+    let advert = read("Falken Mills Ltd\nLeeds\nPayroll Clerk\nYou will run the monthly payroll.");
+    assert_eq!(VOCABULARY.label(&advert.occupations[0].skill), "payroll clerk");
+    assert_eq!(Job::of_advert(&read("")), None);
+}
+
+#[test]
 fn a_surname_is_not_an_occupation() {
     let stated = |lines: &[&str]| -> Vec<&str> {
         let held = titles::held(lines, None);

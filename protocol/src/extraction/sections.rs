@@ -261,6 +261,18 @@ fn title(lines: &[Line], genre: Genre) -> String {
     let mut opening = lines.iter().take(2).map(|line| line.text.as_str());
     let first = opening.find(|text| heading(text, genre) != Some(Section::Work));
     let first = first.filter(|text| !text.ends_with(':') && heading(text, genre).is_none());
+    // Many adverts open with the employer's name or a site's menu.
+    let below = || {
+        let short = lines
+            .iter()
+            .take(6)
+            .filter(|line| !line.is_bullet && line.text.split(' ').count() <= HEADING_WORDS);
+        let mut opening = short.map(|line| line.text.as_str()).filter(|text| !text.contains([':', '.']));
+        opening.find(|text| crate::titles::ends_in_person(text) && heading(text, genre).is_none())
+    };
+    let is_untitled =
+        genre == Genre::Advert && labelled.is_none() && !first.is_some_and(crate::titles::is_title);
+    let first = is_untitled.then(below).flatten().or(first);
     let sentence = |text| layout::sentences(text, EXTRACTION_SENTENCE_BYTES_MAX).first().copied();
     let mut titles = labelled.into_iter().chain(first).filter_map(sentence);
     let title = titles.find(|title| genre != Genre::Cv && title.split(' ').count() <= TITLE_WORDS);

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{
-    CENTRED_ROWS, ENGLISH, NO_HEADS, PRIORS, TOPIC_ROWS, Title, TitleIndex, best, heaviest, is_among,
-    is_head_word,
+    CENTRED_ROWS, CLEAR_GIST, ENGLISH, NO_HEADS, PRIORS, SAME_FIELD, TOPIC_ROWS, Title, TitleIndex, best,
+    heaviest, is_among, is_head_word,
     language::{self, words},
     without_noise,
 };
@@ -26,8 +26,6 @@ const TITLE_WORDS: usize = 7;
 /// Points behind the best at which a second reading of a title weighs nothing, and the same for a preferred title.
 const SPAN: i32 = 600;
 const EXACT_SPAN: i32 = 300;
-/// The cosine from which two occupations are in one field.
-const SAME_FIELD: i32 = 400;
 /// The cosine from which a profile of one line, such as "Public Relations", states an occupation.
 const CLEAR_HEADLINE: i32 = 550;
 /// Readings of one title that count.
@@ -96,12 +94,12 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     if let Some((written, title)) = doubtful.filter(|_| found.is_empty()) {
         found.insert(title.overlaps.exact[0], (1000, written));
     }
-    let is_clear = || {
-        matches!(lines, [only] if !only.contains(','))
-            && !has_name
-            && topical.iter().any(|cosine| *cosine >= CLEAR_HEADLINE)
+    let least = match lines {
+        [only] if !only.contains(',') && !has_name => CLEAR_HEADLINE,
+        _ if lines.len() >= 10 => CLEAR_GIST,
+        _ => i32::MAX,
     };
-    if found.is_empty() && (lines.len() >= 10 || is_clear()) {
+    if found.is_empty() && topical.iter().any(|cosine| *cosine >= least) {
         let points: Vec<i32> =
             topical.iter().zip(PRIORS).map(|(cosine, prior)| 2 * cosine + i32::from(*prior)).collect();
         found.extend(

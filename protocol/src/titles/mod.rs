@@ -30,6 +30,10 @@ use crate::{
 
 /// Points behind the best at which an occupation weighs nothing.
 const SPAN: i32 = 900;
+/// The cosine from which two occupations are in one field.
+const SAME_FIELD: i32 = 400;
+/// The cosine from which the text of a document without a title is about an occupation.
+const CLEAR_GIST: i32 = 350;
 /// Points for being a preferred title word for word.
 const EXACT: i32 = 300;
 /// The best readings that make up a title's field, and the part of its cosine with that field which an occupation gains.
@@ -97,10 +101,27 @@ pub struct Reading {
 pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
     let mut points = title.points();
+    let mut is_known = title.overlaps.best > 0;
     if let Some(gist) = gist {
-        points.iter_mut().zip(&*TOPIC_ROWS).for_each(|(points, row)| *points += gist.cosine(row) / 4);
+        let topical: Vec<i32> = TOPIC_ROWS.iter().map(|row| gist.cosine(row)).collect();
+        // Under the name of a firm, or under nothing, the text decides.
+        let is_title = title.overlaps.best >= 500 || has_english_head(&title.text);
+        is_known = is_title || topical.iter().any(|cosine| *cosine >= CLEAR_GIST);
+        for (points, cosine) in points.iter_mut().zip(topical) {
+            *points = if is_title { *points + cosine / 4 } else { *points / 4 + 3 * cosine };
+        }
     }
-    let is_known = title.overlaps.best > 0 || gist.is_some();
+    // A preferred title leaves no doubt about the field.
+    if title.is_exact() {
+        let is_near = |row: &Embedding| {
+            title.overlaps.exact.iter().any(|number| CENTRED_ROWS[*number].cosine(row) >= SAME_FIELD)
+        };
+        points
+            .iter_mut()
+            .zip(&*CENTRED_ROWS)
+            .filter(|(_, row)| !is_near(row))
+            .for_each(|(points, _)| *points -= SPAN);
+    }
     let best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
     Reading {
         occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
