@@ -4,6 +4,7 @@
 //! flushed. When the disk refuses, the node stops with an error rather than confirm what it cannot keep.
 
 mod calls;
+mod consent_record;
 mod consenting;
 mod contracts;
 mod drafting;
