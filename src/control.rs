@@ -9,8 +9,10 @@ mod importing;
 mod inquiring;
 mod issuing;
 mod logging;
+pub(crate) mod method;
 mod noticing;
 mod promising;
+pub(crate) mod publication;
 mod shortlisting;
 mod showing;
 mod socket;
@@ -25,6 +27,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::socket::{PendingCall, call, stopped};
 pub use self::{
     consenting::{ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport},
     contracts::{

@@ -91,7 +91,10 @@ use knackmesh_protocol::key::{Did, NotADid};
 
 use self::screen::Screen;
 use crate::{
-    control::{self, Exit, Refusal, Reply, Request},
+    control::{
+        self, Exit, Refusal, Reply, Request,
+        method::{self, Call, Method},
+    },
     descriptors,
     home::Home,
     node::{NodeError, Opened, ShelfError},
@@ -385,17 +388,35 @@ impl Session {
             if let Some(answer) = control::ask(&self.home.socket(), request).await {
                 return answer;
             }
-            match Opened::open(&self.home) {
-                Ok(home) => self.own = Some(home),
-                // A node is starting or other commands are at work: its socket will be there, or their lock gone.
-                Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
-                    // Of many that wait, another one comes first each time.
-                    let pause = 10 + getrandom::u64().unwrap_or(0) % 90;
-                    tokio::time::sleep(Duration::from_millis(pause)).await;
-                }
-                Err(e) => return Err(e.into()),
-            }
+            self.open_or_wait(end).await?;
         }
+    }
+
+    async fn call<M: Method>(&mut self, params: &M) -> Result<M::Output, Refusal> {
+        let (call, end) = (Call::of(params)?, Instant::now() + PATIENCE);
+        loop {
+            if let Some(home) = &mut self.own {
+                return method::decode(home.call(call).await?);
+            }
+            if let Some(result) = control::call(&self.home.socket(), &call).await {
+                return method::decode(result?);
+            }
+            self.open_or_wait(end).await?;
+        }
+    }
+
+    async fn open_or_wait(&mut self, end: Instant) -> Result<(), Refusal> {
+        match Opened::open(&self.home) {
+            Ok(home) => self.own = Some(home),
+            // A node is starting or other commands are at work: its socket will be there, or their lock gone.
+            Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
+                // Of many that wait, another one comes first each time.
+                let pause = 10 + getrandom::u64().unwrap_or(0) % 90;
+                tokio::time::sleep(Duration::from_millis(pause)).await;
+            }
+            Err(e) => return Err(e.into()),
+        }
+        Ok(())
     }
 }
 

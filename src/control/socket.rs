@@ -3,13 +3,18 @@
 use std::{io, os::unix::fs::PermissionsExt, path::Path, time::Duration};
 
 use knackmesh_protocol::limits::CONTROL_BYTES_MAX;
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde_json::Value;
 use tokio::{
     io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader},
     net::{UnixListener, UnixStream},
     sync::{mpsc, oneshot},
 };
 
-use super::{Answer, Exit, Refusal, Reply, Request};
+use super::{
+    Exit, Refusal, Reply, Request,
+    method::{Call, not_understood},
+};
 use crate::home::{Home, private_dir};
 
 /// How long a node may leave a simple question unanswered before a command gives it up.
@@ -18,15 +23,39 @@ const SILENCE_MAX: Duration = Duration::from_secs(15);
 /// A request on its way to the node, and where its answer goes.
 pub type Errand = (Request, oneshot::Sender<Result<Reply, Refusal>>);
 
+/// The same for a typed method.
+pub(crate) type PendingCall = (Call, oneshot::Sender<Result<Value, Refusal>>);
+
+/// [`Answer`](super::Answer) for any type of result.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Response<T> {
+    Ok(T),
+    Err(Refusal),
+}
+
 /// A node in this process, or the address of one.
 #[derive(Clone, Debug)]
-pub struct Handle(mpsc::Sender<Errand>);
+pub struct Handle(mpsc::Sender<Errand>, mpsc::Sender<PendingCall>);
 
 impl Handle {
     /// A handle and the errands that it sends.
     pub fn new() -> (Self, mpsc::Receiver<Errand>) {
         let (sender, receiver) = mpsc::channel(64);
-        (Handle(sender), receiver)
+        (Handle(sender, mpsc::channel(1).0), receiver)
+    }
+
+    /// Opens the channel for typed methods. Clones that are made from now on use it.
+    pub(crate) fn open_calls(&mut self) -> mpsc::Receiver<PendingCall> {
+        let (sender, receiver) = mpsc::channel(64);
+        self.1 = sender;
+        receiver
+    }
+
+    pub(crate) async fn call(&self, call: Call) -> Result<Value, Refusal> {
+        let (sender, receiver) = oneshot::channel();
+        self.1.send((call, sender)).await.map_err(|_| stopped())?;
+        receiver.await.map_err(|_| stopped())?
     }
 
     /// Asks the node and waits.
@@ -35,10 +64,13 @@ impl Handle {
     /// What the node refuses, or that it has stopped.
     pub async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
         let (sender, receiver) = oneshot::channel();
-        let stopped = || Refusal::new(Exit::Failed, "the node has stopped", "start it again with `knack up`");
         self.0.send((request, sender)).await.map_err(|_| stopped())?;
         receiver.await.map_err(|_| stopped())?
     }
+}
+
+pub(crate) fn stopped() -> Refusal {
+    Refusal::new(Exit::Failed, "the node has stopped", "start it again with `knack up`")
 }
 
 /// Opens the home's socket. A stale one, left by a killed process, is replaced: the store's lock shows that no other
@@ -77,15 +109,13 @@ pub async fn serve(stream: UnixStream, node: Handle) -> io::Result<()> {
         if line.last() != Some(&b'\n') {
             return Err(io::Error::other("a command without an end, or over the bound"));
         }
-        let answer = match serde_json::from_slice::<Request>(&line) {
-            Ok(request) => node.ask(request).await.map_or_else(Answer::Err, Answer::Ok),
-            Err(e) => Answer::Err(Refusal::new(
-                Exit::Usage,
-                format!("the node does not understand the command: {e}"),
-                "use the same version of knack for the node and the command",
-            )),
+        let mut bytes = match serde_json::from_slice::<Request>(&line) {
+            Ok(request) => response(node.ask(request).await)?,
+            Err(e) => response(match serde_json::from_slice::<Call>(&line) {
+                Ok(call) => node.call(call).await,
+                Err(_) => Err(not_understood(e)),
+            })?,
         };
-        let mut bytes = serde_json::to_vec(&answer)?;
         bytes.push(b'\n');
         write.write_all(&bytes).await?;
     }
@@ -99,7 +129,16 @@ pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Refus
     ask_within(socket, request, SILENCE_MAX).await
 }
 
-async fn ask_within(socket: &Path, request: &Request, silence: Duration) -> Option<Result<Reply, Refusal>> {
+/// As [`ask`], for a typed method.
+pub(crate) async fn call(socket: &Path, call: &Call) -> Option<Result<Value, Refusal>> {
+    ask_within(socket, call, SILENCE_MAX).await
+}
+
+async fn ask_within<T: DeserializeOwned>(
+    socket: &Path,
+    request: &impl Serialize,
+    silence: Duration,
+) -> Option<Result<T, Refusal>> {
     let stream = UnixStream::connect(socket).await.ok()?;
     let answer = tokio::select! {
         answer = exchange(stream, request) => answer,
@@ -118,14 +157,22 @@ async fn ask_within(socket: &Path, request: &Request, silence: Duration) -> Opti
 async fn silent(socket: &Path, silence: Duration) {
     loop {
         tokio::time::sleep(silence).await;
-        let answered = async { exchange(UnixStream::connect(socket).await?, &Request::Status).await };
+        let answered =
+            async { exchange::<Reply>(UnixStream::connect(socket).await?, &Request::Status).await };
         if tokio::time::timeout(silence, answered).await.is_err() {
             return;
         }
     }
 }
 
-async fn exchange(stream: UnixStream, request: &Request) -> io::Result<Result<Reply, Refusal>> {
+fn response(result: Result<impl Serialize, Refusal>) -> serde_json::Result<Vec<u8>> {
+    serde_json::to_vec(&result.map_or_else(Response::Err, Response::Ok))
+}
+
+async fn exchange<T: DeserializeOwned>(
+    stream: UnixStream,
+    request: &impl Serialize,
+) -> io::Result<Result<T, Refusal>> {
     let (read, mut write) = stream.into_split();
     let mut bytes = serde_json::to_vec(request)?;
     bytes.push(b'\n');
@@ -133,8 +180,8 @@ async fn exchange(stream: UnixStream, request: &Request) -> io::Result<Result<Re
     let mut line = String::new();
     BufReader::new(read).take(CONTROL_BYTES_MAX as u64).read_line(&mut line).await?;
     match serde_json::from_str(&line)? {
-        Answer::Ok(reply) => Ok(Ok(reply)),
-        Answer::Err(refusal) => Ok(Err(refusal)),
+        Response::Ok(reply) => Ok(Ok(reply)),
+        Response::Err(refusal) => Ok(Err(refusal)),
     }
 }
 
@@ -151,7 +198,7 @@ mod tests {
         // Nobody accepts: as with a stopped process, the system takes the connection and the request.
         let stopped = UnixListener::bind(&path).unwrap();
         let brief = Duration::from_millis(20);
-        let refusal = ask_within(&path, &Request::Peers, brief).await.unwrap().unwrap_err();
+        let refusal = ask_within::<Reply>(&path, &Request::Peers, brief).await.unwrap().unwrap_err();
         assert!(refusal.message.contains("does not answer"), "{refusal:?}");
         drop(stopped);
         std::fs::remove_file(&path).unwrap();

@@ -5,7 +5,10 @@ use std::path::PathBuf;
 use knackmesh_protocol::credential::TrustList;
 
 use crate::{
-    control::{self, Exit, Handle, Refusal, Reply, Request, TrustOrder},
+    control::{
+        self, Exit, Handle, Refusal, Reply, Request, TrustOrder,
+        method::{self, Call, Method},
+    },
     node::verifying::listed,
 };
 
@@ -26,10 +29,17 @@ impl Keeper {
     pub async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
         match self {
             Keeper::Here(handle) => handle.ask(request).await,
-            Keeper::Socket(path) => control::ask(path, &request).await.unwrap_or_else(|| {
-                Err(Refusal::new(Exit::Failed, "the node has stopped", "start it again with `knack up`"))
-            }),
+            Keeper::Socket(path) => control::ask(path, &request).await.ok_or_else(control::stopped)?,
         }
+    }
+
+    /// Calls a typed method.
+    pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Refusal> {
+        let call = Call::of(params)?;
+        method::decode(match self {
+            Keeper::Here(handle) => handle.call(call).await?,
+            Keeper::Socket(path) => control::call(path, &call).await.ok_or_else(control::stopped)??,
+        })
     }
 
     /// The home's trust list, as it is now.

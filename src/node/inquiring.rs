@@ -3,16 +3,14 @@
 //! What is written is kept first and delivered by [`super::post`] when the other node can be reached.
 
 use knackmesh_protocol::{
-    credential::{Checks, Credential},
     inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
     letter::{Invitation, Letter, LetterError, Tidings},
     limits::{CLAIMS_MAX, LETTER_DELIVERY_MS, LOG_PROOFS_MAX},
-    log::Proof,
     message::{Envelope, Request as PeerRequest},
     peer::{Answering, Outcome, Wallet},
     signed::Signed,
-    skill::{SkillId, Tier},
+    skill::SkillId,
     summary::{Opening, Summary},
     text::shown,
 };
@@ -22,14 +20,12 @@ use super::{
     consenting::{Given, NO_CREDENTIAL, kept_until},
     now,
     service::Answer,
-    verifying::Logs,
 };
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow,
-        PresentedReport, Promises, Refusal, Reply, RulesReport, ShowableRow,
+        Promises, Refusal, Reply, RulesReport, ShowableRow,
     },
-    report::{ChecksRow, LogRow, SkillRow},
     store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
 };
 
@@ -220,14 +216,14 @@ impl OpenHome {
     }
 
     /// What a skill is called here or, where nobody here knows it, by its holder.
-    fn label(&self, skill: &SkillId, thread: &Thread) -> String {
+    pub(super) fn label(&self, skill: &SkillId, thread: &Thread) -> String {
         match &thread.summary {
             Some(summary) => summary.body().content().label(skill, &self.vocabulary),
             None => shown(&self.vocabulary.display_name(skill)),
         }
     }
 
-    fn thread(&self, number: u64) -> Result<Thread, Refusal> {
+    pub(super) fn thread(&self, number: u64) -> Result<Thread, Refusal> {
         self.store.inquiries.get(number)?.ok_or_else(|| {
             let message = format!("there is no inquiry {number}");
             Refusal::new(Exit::Usage, message, "see `knack inbox` and `knack inquiries`")
@@ -295,61 +291,6 @@ impl OpenHome {
             })
         };
         thread.openings.iter().filter(|_| waits).filter_map(row).collect()
-    }
-
-    /// What the holder presented, verified now.
-    fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Refusal> {
-        use knackmesh_protocol::credential::Shown;
-        let Some(summary) = &thread.summary else { return Ok(None) };
-        let Some((disclosure, at)) = self.store.inquiries.presented(number)? else { return Ok(None) };
-        let verifier = knackmesh_protocol::credential::Verifier {
-            vocabulary: Some(&self.vocabulary),
-            ..self.verifier()
-        };
-        let kept_until = kept_until(at, thread.inquiry.body().undertaking().retention_days);
-        Ok(Some(match disclosure.verify(&thread.inquiry, summary.body(), &verifier) {
-            Ok(proven) => {
-                let proofs = disclosure.log_proofs.iter().take(LOG_PROOFS_MAX);
-                let mut logs = Logs::of(proofs.filter_map(|proof| Proof::parse(proof).ok()).collect());
-                logs.learn(&self.disavowals_of(&logs.states())?);
-                let is_forked =
-                    |c: &Credential| c.log().is_some_and(|log| matches!(self.is_forked(&log), Ok(true)));
-                let row = |(c, checks): &(Credential, Checks)| ChecksRow {
-                    log: logs.find(c, now()).map(|row| LogRow { forked: is_forked(c), ..row }),
-                    ..ChecksRow::new(c, checks, Shown::Presentation)
-                };
-                let checks: Vec<ChecksRow> = proven.credentials.iter().map(row).collect();
-                let skills =
-                    proven.claims.iter().filter(|claim| proven.verified_claim(&claim.skill).is_some());
-                let skill = |claim: &knackmesh_protocol::inquiry::ProvenClaim| SkillRow {
-                    skill: claim.skill.clone(),
-                    label: self.label(&claim.skill, thread),
-                    level: claim.has_level.then_some(claim.level),
-                    evidence: proven
-                        .credentials
-                        .get(claim.credential)
-                        .is_some_and(|(c, _)| c.tier() == Tier::Evidence),
-                };
-                PresentedReport {
-                    holder: proven.holder.to_string(),
-                    verified: !checks.is_empty() && checks.iter().all(|row| row.verified),
-                    recognised: !checks.is_empty() && checks.iter().all(|row| row.recognised),
-                    skills: skills.map(skill).collect(),
-                    checks,
-                    failures: proven.failures(),
-                    kept_until,
-                }
-            }
-            Err(error) => PresentedReport {
-                holder: summary.body().view().to_string(),
-                verified: false,
-                recognised: false,
-                skills: Vec::new(),
-                checks: Vec::new(),
-                failures: vec![error.to_string()],
-                kept_until,
-            },
-        }))
     }
 
     /// Agrees, and proves the skills named or, where none is, those asked for; without a list or a credential, nothing.

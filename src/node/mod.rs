@@ -19,14 +19,17 @@ mod joining;
 mod keeping;
 mod knowledge;
 mod logging;
+mod methods;
 pub(crate) mod names;
 mod noticing;
 mod obtaining;
 mod open_home;
 mod post;
+mod presented;
 mod presenting;
 mod promising;
 mod proofs;
+mod publication;
 mod service;
 mod shelf;
 mod shortlisting;
@@ -344,10 +347,11 @@ impl Node {
         let listen = network.snapshot().await?.listen;
         self.network = Some(network.clone());
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
-        let (handle, errands) = Handle::new();
+        let (mut handle, errands) = Handle::new();
+        let calls = handle.open_calls();
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
-        let task = tokio::spawn(self.run(listener, handle.clone(), errands, events, stopped));
+        let task = tokio::spawn(self.run(listener, handle.clone(), errands, calls, events, stopped));
         Ok(Running { handle, listen, summaries, news, network: Some(network), stop, task })
     }
 
@@ -357,11 +361,12 @@ impl Node {
     /// When the control socket cannot be opened.
     pub fn start_alone(self) -> Result<Running, NodeError> {
         let listener = control::listen(&self.own.home)?;
-        let (handle, errands) = Handle::new();
+        let (mut handle, errands) = Handle::new();
+        let calls = handle.open_calls();
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
         let (silence, events) = mpsc::channel(1);
-        let node = self.run(listener, handle.clone(), errands, events, stopped);
+        let node = self.run(listener, handle.clone(), errands, calls, events, stopped);
         let task = tokio::spawn(async move {
             // There is no network to tell anything; a closed channel would say that it had stopped.
             let _silence = silence;
@@ -375,6 +380,7 @@ impl Node {
         listener: tokio::net::UnixListener,
         handle: Handle,
         mut errands: mpsc::Receiver<Errand>,
+        mut calls: mpsc::Receiver<control::PendingCall>,
         mut events: mpsc::Receiver<network::Event>,
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
@@ -418,6 +424,10 @@ impl Node {
                     if let Err(e) = self.errand(errand).await {
                         break Err(e);
                     }
+                }
+                Some((call, sender)) = calls.recv() => {
+                    let _ = sender.send(self.own.invoke(call).await);
+                    self.tell_news();
                 }
                 accepted = listener.accept(), if !is_pausing => match accepted {
                     Ok((stream, _)) => {

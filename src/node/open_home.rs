@@ -18,7 +18,7 @@ use super::{
     Node, NodeError, histories::Rumours, knowledge::Knowledge, now, service::Answer, trusting::Recognised,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request},
+    control::{Exit, Refusal, Reply, Request, method::Call},
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home},
     store::{Items, Store, StoreError},
@@ -114,14 +114,12 @@ impl OpenHome {
     /// The request.
     pub async fn answer(&mut self, request: Request) -> Result<Answer, Box<Request>> {
         let answer = self.carry_out(request).await?;
-        // A command is done as a whole, or not at all.
-        Ok(match answer.and_then(|reply| Ok(self.store.flush().map(|()| reply)?)) {
-            Err(refusal) => {
-                self.store.undo();
-                Err(refusal)
-            }
-            done => done,
-        })
+        Ok(self.commit(answer))
+    }
+
+    /// Ends the transaction of a command: it is done as a whole, or not at all.
+    pub(super) fn commit<T>(&mut self, result: Result<T, Refusal>) -> Result<T, Refusal> {
+        result.and_then(|output| Ok(self.store.flush().map(|()| output)?)).inspect_err(|_| self.store.undo())
     }
 
     async fn carry_out(&mut self, request: Request) -> Result<Answer, Box<Request>> {
@@ -211,6 +209,15 @@ impl Opened {
         match &self.state {
             State::Node(node) if !std::mem::replace(&mut self.told, true) => node.notice(),
             _ => None,
+        }
+    }
+
+    /// Carries out a typed method.
+    pub(crate) async fn call(&mut self, call: Call) -> Result<serde_json::Value, Refusal> {
+        match &mut self.state {
+            State::Home(home) => home.invoke(call).await,
+            State::Node(node) => node.own.invoke(call).await,
+            State::Closed => Err(Refusal::new(Exit::Failed, "the home is closed", "try again")),
         }
     }
 

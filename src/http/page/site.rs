@@ -142,6 +142,14 @@ impl Site {
         self.0.keeper.ask(order).await
     }
 
+    /// Calls a typed method of the node.
+    pub(super) async fn call<M: crate::control::method::Method>(
+        &self,
+        params: &M,
+    ) -> Result<M::Output, Refusal> {
+        self.0.keeper.call(params).await
+    }
+
     /// How the node is.
     pub(super) async fn status(&self) -> Result<StatusReport, Refusal> {
         match self.ask(Order::Status).await? {

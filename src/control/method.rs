@@ -1,0 +1,45 @@
+//! Typed methods on the control socket.
+//!
+//! [`Request`](super::Request) and [`Reply`](super::Reply) are public and exhaustive, so they cannot grow without breaking
+//! programs that match on them. A new operation is a type that implements [`Method`], and a line in `node/methods.rs`.
+
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde_json::Value;
+
+use super::{Exit, Refusal};
+
+/// The parameters of an operation, tied to the type of its result.
+pub(crate) trait Method: Serialize + DeserializeOwned {
+    /// Its name on the socket.
+    const NAME: &'static str;
+    type Output: Serialize + DeserializeOwned;
+}
+
+/// A method call as it travels.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Call {
+    pub method: String,
+    pub params: Value,
+}
+
+impl Call {
+    pub fn of<M: Method>(params: &M) -> Result<Call, Refusal> {
+        Ok(Call { method: M::NAME.to_owned(), params: encode(params)? })
+    }
+}
+
+pub(crate) fn encode(value: &impl Serialize) -> Result<Value, Refusal> {
+    serde_json::to_value(value).map_err(not_understood)
+}
+
+pub(crate) fn decode<T: DeserializeOwned>(value: Value) -> Result<T, Refusal> {
+    serde_json::from_value(value).map_err(not_understood)
+}
+
+pub(crate) fn not_understood(cause: impl std::fmt::Display) -> Refusal {
+    Refusal::new(
+        Exit::Usage,
+        format!("the node does not understand the command: {cause}"),
+        "use the same version of knack for the node and the command",
+    )
+}

@@ -1,0 +1,36 @@
+//! The dispatch of typed methods. Each runs in one transaction.
+
+use serde_json::Value;
+
+use super::OpenHome;
+use crate::control::{
+    self, Refusal,
+    method::{Call, Method, decode, encode, not_understood},
+};
+
+/// Pairs each method with its handler, which must return the method's output.
+macro_rules! dispatch {
+    ($call:ident, $params:ident: $($method:ty => $handler:expr,)*) => {
+        match $call.method.as_str() {
+            $(<$method>::NAME => {
+                let $params: $method = decode($call.params)?;
+                let output: <$method as Method>::Output = $handler?;
+                encode(&output)
+            })*
+            other => Err(not_understood(other)),
+        }
+    };
+}
+
+impl OpenHome {
+    pub(super) async fn invoke(&mut self, call: Call) -> Result<Value, Refusal> {
+        let result = self.dispatch(call).await;
+        self.commit(result)
+    }
+
+    async fn dispatch(&mut self, call: Call) -> Result<Value, Refusal> {
+        dispatch! { call, params:
+            control::publication::GetPublication => self.publication_state(params),
+        }
+    }
+}
