@@ -18,6 +18,7 @@ mod showing;
 mod socket;
 mod surveying;
 mod trusting;
+pub(crate) mod verification;
 
 use std::path::PathBuf;
 

@@ -1,6 +1,7 @@
 //! What commands print: plain data with stable names, made from the protocol's types. `--json` writes these as they
 //! are; the tables of the command line are made from nothing else.
 
+mod caveats;
 mod issued;
 mod logged;
 mod network;

@@ -10,9 +10,11 @@ pub fn consent(row: &ListedRow) -> String {
     format!("{word} {}", row.consent_until.to_rfc3339_seconds())
 }
 
-/// What somebody proved.
+/// What somebody proved, and any caveats.
 pub fn skills(row: &ListedRow) -> String {
-    row.found.skills.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+    let caveats =
+        row.found.checks.iter().filter_map(|row| Some(format!("{} ({})", row.credential, row.caveat()?)));
+    row.found.skills.iter().map(ToString::to_string).chain(caveats).collect::<Vec<_>>().join(", ")
 }
 
 /// The columns of a file, and a row of it.
@@ -23,6 +25,7 @@ fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
     let term = |term: &knackmesh_protocol::ranking::Term| format!("{} ({})", term.term, term.points);
     let check = |row: &crate::report::ChecksRow| {
         let verdict = if row.recognised { "verified and recognised" } else { "verified" };
+        let verdict = row.caveat().unwrap_or_else(|| verdict.to_owned());
         format!("{} by {}: {verdict}", row.credential, row.issuer)
     };
     [

@@ -438,9 +438,18 @@ pub struct Published(Vec<PublishedClaim>);
 impl Published {
     /// Of a summary that was admitted, at `verifier.now`. A proof that cannot be read proves nothing.
     pub fn of(summary: &Summary, verifier: &Verifier<'_>) -> Self {
+        Published::of_accepted(summary, verifier, |_| true)
+    }
+
+    /// The same without the proofs whose credential the verifier does not accept.
+    pub(crate) fn of_accepted(
+        summary: &Summary,
+        verifier: &Verifier<'_>,
+        is_accepted: impl Fn(&Credential) -> bool,
+    ) -> Self {
         let content = summary.content();
         let read = |text: &String| {
-            let proof = PublishedProof::parse(text).ok()?;
+            let proof = PublishedProof::parse(text).ok().filter(|proof| is_accepted(&proof.credential))?;
             Some((proof.state(verifier), proof))
         };
         let proofs: Vec<Option<(ProofState, PublishedProof)>> = content.proofs().iter().map(read).collect();

@@ -124,8 +124,17 @@ fn print_one(report: &InquiryReport) {
     if let Some(presented) = &report.presented {
         let skills = presented.skills.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         data!("presented  by {}", presented.holder);
-        data!("verified   {}, recognised {}", yes(presented.verified), yes(presented.recognised));
-        data!("proven     {}", if skills.is_empty() { "nothing" } else { &skills });
+        match presented.unrevoked_as_of() {
+            Some(at) => data!(
+                "verified   not revoked as of {}; check again: `knack inquiries {} --fetch`",
+                instant(at),
+                row.number
+            ),
+            None => data!("verified   {}, recognised {}", yes(presented.verified), yes(presented.recognised)),
+        }
+        if !skills.is_empty() || presented.unrevoked_as_of().is_none() {
+            data!("proven     {}", if skills.is_empty() { "nothing" } else { &skills });
+        }
         for row in &presented.checks {
             data!("{} (issuer {})", row.credential, short(&row.issuer));
             print_checks(row);

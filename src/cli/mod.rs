@@ -37,6 +37,7 @@ mod issue;
 mod issued;
 mod join;
 mod keys;
+mod lease;
 mod log;
 mod lookup;
 mod man;
@@ -402,6 +403,16 @@ impl Session {
                 return method::decode(result?);
             }
             self.open_or_wait(end).await?;
+        }
+    }
+
+    /// For details that a command can do without: a node that was started before an upgrade lacks the method.
+    async fn call_if_known<M: Method<Output: Default>>(&mut self, params: &M) -> Result<M::Output, Refusal> {
+        match self.call(params).await {
+            Err(refusal) if refusal.message.starts_with(&method::not_understood("").message) => {
+                Ok(M::Output::default())
+            }
+            result => result,
         }
     }
 

@@ -8,12 +8,12 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, Session, ask, mismatch,
     publish::Chosen,
     screen::{STRONG, WEAK},
 };
 use crate::{
-    control::{ProofsOrder, Reply, Request},
+    control::{ProofsOrder, Reply, Request, publication::GetPublication},
     home::Home,
     report::PreviewReport,
     taxonomies,
@@ -47,6 +47,9 @@ impl Args {
         let request = Request::Preview { present: self.present, proofs, claims: self.claims.into() };
         let Reply::Preview(preview) = ask(home, request).await? else { return Err(mismatch()) };
         screen.show(&preview, || print(&preview, &taxonomies::vocabulary(home)));
+        if Session::new(home).call_if_known(&GetPublication).await?.differs_from(&preview.content) {
+            screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

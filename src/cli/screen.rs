@@ -175,7 +175,9 @@ pub fn print_checks(row: &ChecksRow) {
     }
     let style = if row.verified { GOOD } else { BAD };
     let because = |code: &str| row.reasons.iter().any(|reason| reason.code == code);
+    let stale = row.unrevoked_as_of().and_then(|_| row.caveat());
     let verdict = match (row.verified, row.recognised) {
+        (true, _) if row.log_objection().is_some() => "verified; not recognised, because of its issuer's log",
         (true, true) => "verified and recognised",
         (true, false) if because("issuer-out-of-scope") => {
             "verified; its issuer is on your trust list, but not for all that it states"
@@ -184,7 +186,7 @@ pub fn print_checks(row: &ChecksRow) {
         (true, false) => "verified; its issuer is not on your trust list",
         (false, _) => "not verified",
     };
-    data!("  {style}{verdict}{style:#}");
+    data!("  {style}{verdict}{style:#}{}", stale.map(|caveat| format!(": {caveat}")).unwrap_or_default());
     if let Some(log) = &row.log {
         let style = if log.state == LogFound::Logged && !log.late { GOOD } else { BAD };
         data!("  {style}{log}{style:#}");
@@ -228,6 +230,13 @@ pub fn print_query(report: &QueryReport) {
             ]);
         }
         data!("{rows}");
+        for result in &report.results {
+            for row in &result.checks {
+                row.caveat()
+                    .iter()
+                    .for_each(|caveat| data!("{BAD}#{}{BAD:#} {}: {caveat}", result.rank, row.credential));
+            }
+        }
         data!("{WEAK}skills marked ? are the holder's word, not proven{WEAK:#}");
         if let Some(row) = report.results.iter().find(|row| row.can_be_asked) {
             data!(

@@ -5,12 +5,16 @@ use std::process::ExitCode;
 use knackmesh_protocol::message::Replica;
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, Session, lease, mismatch,
     screen::{self, counted},
 };
 use crate::{
-    control::{Reply, Request},
+    control::{
+        Reply, Request,
+        publication::{FullStatus, GetPublication},
+    },
     home::Home,
+    taxonomies,
 };
 
 /// Show the state of this home's node
@@ -22,8 +26,10 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Status(status) = ask(home, Request::Status).await? else { return Err(mismatch()) };
-        screen.show(&status, || {
+        let mut session = Session::new(home);
+        let Reply::Status(status) = session.ask(&Request::Status).await? else { return Err(mismatch()) };
+        let publication = session.call_if_known(&GetPublication).await?;
+        screen.show(&FullStatus { node: &status, publication: &publication }, || {
             let until = status
                 .published_until
                 .map_or("not published".to_owned(), |t| format!("published until {}", screen::instant(t)));
@@ -43,6 +49,19 @@ impl Args {
             let cells = counted(status.index.cells, "cell");
             data!("index      {} summaries; {kept}, {cells} placed on it", status.index.summaries);
             data!("holder     {} credentials, {until}", status.credentials);
+            if let Some(content) = &publication.published {
+                let vocabulary = taxonomies::vocabulary(home);
+                let labels: Vec<String> = content.claims().iter().map(|claim| content.label(claim.skill(), &vocabulary)).collect();
+                data!("published  {}", labels.join(", "));
+                match (status.peers, publication.shared) {
+                    (0, false) => data!("visible    not yet: you are not connected"),
+                    (0, true) => data!("visible    only on nodes that have a copy: you are not connected"),
+                    _ => {}
+                }
+            }
+            if let Some(notice) = lease::notice(&publication) {
+                data!("lease      {notice}");
+            }
             if let Some(until) = status.published_elsewhere_until {
                 let until = screen::instant(until);
                 data!("elsewhere  another copy of this home, or this one before it was restored, published until {until}");

@@ -1,5 +1,7 @@
 //! `knack trust`.
 
+mod witnesses;
+
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
@@ -137,6 +139,7 @@ Examples:
         #[arg(long)]
         offline: bool,
     },
+    Witnesses(witnesses::Args),
 }
 
 impl Args {
@@ -150,6 +153,7 @@ impl Args {
             Action::Remove { .. } => {
                 return Err(Refusal::new(Exit::Usage, "nobody is named", "see `knack trust remove --help`"));
             }
+            Action::Witnesses(args) => return args.run(home, screen).await,
             Action::List => TrustOrder::List,
             Action::Export { out, name, format, expires } => {
                 let order = TrustOrder::Export { name, format, valid_for_ms: expires };

@@ -245,6 +245,7 @@ impl Args {
                 archive = chosen => restoring = Some(archive),
                 () = company(network, !config.bootstrap.is_empty(), screen) => {}
                 () = tell(news, self.notify.as_deref(), screen) => {}
+                () = super::lease::announce(home, screen) => {}
                 () = fitting::tell(home, screen) => {}
             }
             if let Some(page) = page.take() {

@@ -22,7 +22,7 @@ use super::{
     trust::{scope, whose},
 };
 use crate::{
-    control::{Exit, LogOrder, LogReply, Refusal, Reply, Request},
+    control::{Exit, LogOrder, LogReply, Refusal, Reply, Request, verification::Witnesses},
     files::Found,
     home::Home,
     node::{
@@ -78,7 +78,8 @@ pub struct Args {
     #[arg(long, value_name = "DOMAIN|DID", value_parser = origin)]
     organisation: Option<Origin>,
 
-    /// Whose cosignatures count for when a credential was logged: a policy, as C2SP tlog-policy has it
+    /// Whose cosignatures count for when a credential was logged: a policy, as C2SP tlog-policy has it [default: that of
+    /// `knack trust witnesses`]
     #[arg(long, value_name = "POLICY")]
     cosigners: Option<PathBuf>,
 
@@ -95,7 +96,7 @@ pub struct Args {
     logged: Vec<Wanted>,
 }
 
-fn logged(text: &str) -> Result<Wanted, String> {
+pub(super) fn logged(text: &str) -> Result<Wanted, String> {
     match text {
         "all" => Ok(Wanted::All),
         did => super::sound_did(did).map(|did| Wanted::Of(vec![did])),
@@ -132,6 +133,11 @@ impl Args {
         let status_lists = self.status_list.iter().map(named).collect::<Result<Vec<_>, Refusal>>()?;
         let nothing = Known::new();
         let mut logs = self.logs()?;
+        if let Some(home) = home.filter(|_| self.cosigners.is_none())
+            && let Some(stored) = super::Session::new(home).call_if_known(&Witnesses::Get).await?
+        {
+            logs = Logs { proofs: logs.proofs, disavowals: logs.disavowals, ..stored.logs()? };
+        }
         if let Some(home) = home.filter(|_| !logs.proofs.is_empty())
             && let Reply::Log(LogReply::Disavowals(known)) =
                 ask(home, Request::Log(LogOrder::Disavowals(logs.states()))).await?

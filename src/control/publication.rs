@@ -1,10 +1,13 @@
 //! What this home has published, as opposed to its draft.
 
-use knackmesh_protocol::{summary::Content, time::Timestamp};
+use knackmesh_protocol::{
+    summary::{Claim, Content},
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 use super::method::Method;
-use crate::report::rfc3339;
+use crate::report::{StatusReport, rfc3339};
 
 /// Asks for the [`PublicationState`].
 #[derive(Serialize, Deserialize)]
@@ -19,9 +22,34 @@ impl Method for GetPublication {
 pub(crate) struct PublicationState {
     /// What others can read now.
     pub published: Option<Content>,
-    /// Whether the lease is in its last quarter.
-    pub lease_ends_soon: bool,
+    /// Whether other nodes may hold a copy: this node was connected while it was published.
+    pub shared: bool,
+    /// When the lease ends, once it is in its last quarter.
+    #[serde(with = "rfc3339::optional")]
+    pub lease_ending: Option<Timestamp>,
     /// When the last lease ran out, unless it was renewed or withdrawn.
     #[serde(with = "rfc3339::optional")]
     pub lease_ended: Option<Timestamp>,
+}
+
+impl PublicationState {
+    /// Whether something is published, and it is not this draft. Proofs are attached only when publishing.
+    pub fn differs_from(&self, draft: &Content) -> bool {
+        let stated = |claim: &Claim| {
+            (claim.skill().clone(), claim.level(), claim.tier(), claim.backing().map(|b| b.issuer.clone()))
+        };
+        self.published.as_ref().is_some_and(|published| {
+            published.terms() != draft.terms()
+                || published.claims().iter().map(stated).ne(draft.claims().iter().map(stated))
+        })
+    }
+}
+
+/// What `knack status` and the API report.
+#[derive(Serialize)]
+pub(crate) struct FullStatus<'a> {
+    #[serde(flatten)]
+    pub node: &'a StatusReport,
+    #[serde(flatten)]
+    pub publication: &'a PublicationState,
 }

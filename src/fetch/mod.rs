@@ -232,7 +232,12 @@ impl Fetcher {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
         let (shared, at) = (self.shared.clone(), uri.clone());
-        let kept = blocking(move || Ok(shared.kept(&at, kind))).await?;
+        // Offline, the future is ready at once and needs no runtime.
+        let kept = if shared.offline {
+            shared.kept(&at, kind)
+        } else {
+            blocking(move || Ok(shared.kept(&at, kind))).await?
+        };
         let fresh = |entry: &Entry| now().since_ms(entry.fetched) <= freshness.max_age_ms;
         let kept = match kept {
             Some(entry) if freshness.max_age_ms > 0 && fresh(&entry) => {

@@ -94,6 +94,7 @@ impl OpenHome {
     ) -> Result<(Draft, Present), Refusal> {
         let (draft, chosen) = self.draft(proofs, claims).await?;
         let present = self.policy(present)?;
+        self.note_unshared()?;
         self.store.set("present", &present)?;
         self.store.set("chosen_claims", &chosen)?;
         self.use_up(&draft.attached.copies)?;

@@ -261,7 +261,7 @@ impl OpenHome {
     }
 
     /// Reads what is kept of the web, and asks nobody.
-    fn offline(&self) -> Result<Fetcher, Refusal> {
+    pub(super) fn offline(&self) -> Result<Fetcher, Refusal> {
         self.fetcher(|settings| FetchConfig { offline: true, ..FetchConfig::from(settings) })
     }
 

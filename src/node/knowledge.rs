@@ -3,9 +3,15 @@
 //! What is known of the home's own credentials stays. What was obtained for searches is of credentials that strangers chose, so
 //! it lasts no longer than the searches do, and takes no room from the rest; a later search finds it among what was fetched.
 
-use knackmesh_protocol::{credential::Known, time::Timestamp};
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, PoisonError},
+};
+
+use knackmesh_protocol::{credential::Known, id::Id, key::PublicKey, time::Timestamp};
 
 use super::verifying::DOCUMENT_AGE_MAX_MS;
+use crate::report::{LogRow, QueryReport};
 
 /// Documents and status lists, those of strangers apart.
 #[derive(Debug, Default)]
@@ -13,6 +19,8 @@ pub(super) struct Knowledge {
     own: Known,
     /// All of it, while a search runs.
     searching: Option<Known>,
+    /// What issuers' logs say of the credentials shown in running searches, by pseudonym and credential.
+    findings: Mutex<BTreeMap<(String, String), LogRow>>,
 }
 
 impl Knowledge {
@@ -52,6 +60,24 @@ impl Knowledge {
     /// Forgets what is about the credentials of others.
     pub fn end_searches(&mut self) {
         self.searching = None;
+        self.findings = Mutex::default();
+    }
+
+    /// Keeps a finding for the report of a search.
+    pub fn note_finding(&self, view: &PublicKey, credential: Id, row: LogRow) {
+        let mut findings = self.findings.lock().unwrap_or_else(PoisonError::into_inner);
+        findings.entry((view.to_string(), credential.to_string())).or_insert(row);
+    }
+
+    /// Adds the findings to that report.
+    pub fn with_findings(&self, mut report: QueryReport) -> QueryReport {
+        let findings = self.findings.lock().unwrap_or_else(PoisonError::into_inner);
+        for result in &mut report.results {
+            for row in &mut result.checks {
+                row.log = findings.get(&(result.view.clone(), row.id.clone())).cloned();
+            }
+        }
+        report
     }
 }
 

@@ -31,6 +31,8 @@ impl OpenHome {
     async fn dispatch(&mut self, call: Call) -> Result<Value, Refusal> {
         dispatch! { call, params:
             control::publication::GetPublication => self.publication_state(params),
+            control::verification::GetPresented => self.presented_texts(params.inquiry),
+            control::verification::Witnesses => self.witnesses(params),
         }
     }
 }

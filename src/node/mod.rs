@@ -40,6 +40,7 @@ mod trusting;
 pub mod verifying;
 mod watching;
 mod witness;
+mod witness_policy;
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -486,6 +487,7 @@ impl Node {
         if let Err(error) = self.keep_own() {
             warn!(%error, "what was done here is not kept yet; this is tried again");
         }
+        self.note_shared();
         let held = self.peer.summaries();
         self.summaries.send_if_modified(|count| std::mem::replace(count, held) != held);
         if self.commit_at.is_none() && self.shelf.is_uncommitted() {

@@ -7,8 +7,10 @@ use std::{collections::BTreeSet, sync::Arc};
 use knackmesh_protocol::{
     credential::Credential,
     id::{Id, NodeId},
-    peer::{Change, Identity, Memory, Wallet},
+    key::PublicKey,
+    peer::{Change, Identity, Memory, Objection, Wallet},
     team::{self, Exchange},
+    time::Timestamp,
     vocabulary::Vocabulary,
 };
 
@@ -18,7 +20,7 @@ use super::{
     Node, NodeError, histories::Rumours, knowledge::Knowledge, now, service::Answer, trusting::Recognised,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request, method::Call},
+    control::{Exit, Refusal, Reply, Request, method::Call, verification::Witnesses},
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home},
     store::{Items, Store, StoreError},
@@ -43,6 +45,8 @@ pub(super) struct OpenHome {
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
     pub has_posted: bool,
+    /// The end of the last publication that this process had while it was connected.
+    pub shared_until: Option<Timestamp>,
     /// Contracts of which the other members are to be told something.
     pub untold: BTreeSet<Id>,
 }
@@ -76,6 +80,7 @@ impl OpenHome {
             knowledge: Knowledge::default(),
             rumours: Rumours::default(),
             has_posted: false,
+            shared_until: None,
             untold: BTreeSet::new(),
         })
     }
@@ -252,5 +257,25 @@ impl Wallet for OpenHome {
 
     fn team(&self, exchange: &Exchange) -> Option<team::Answer> {
         self.answer_member(exchange)
+    }
+
+    fn log_proof(&self, credential: &Id) -> Option<String> {
+        self.store.log.proof(credential).ok().flatten()
+    }
+
+    fn wants_log_proofs(&self) -> bool {
+        matches!(self.witnesses(Witnesses::Get), Ok(Some(_)))
+    }
+
+    fn objection(
+        &self,
+        view: &PublicKey,
+        credential: &Credential,
+        log_proofs: &[String],
+    ) -> Option<Objection> {
+        if let Ok(Some(row)) = self.log_row(credential, log_proofs) {
+            self.knowledge.note_finding(view, credential.id(), row);
+        }
+        self.log_objection(credential, log_proofs)
     }
 }

@@ -1,42 +1,61 @@
 //! The verification of what a holder presented in answer to an inquiry.
 
 use knackmesh_protocol::{
-    credential::{Checks, Credential},
-    limits::LOG_PROOFS_MAX,
-    log::Proof,
+    credential::{Checks, Credential, Known, Shown, Verifier, presentation},
+    inquiry::Disclosure,
     skill::Tier,
 };
 
-use super::{OpenHome, consenting::kept_until, now, verifying::Logs};
+use super::{
+    OpenHome,
+    consenting::kept_until,
+    now,
+    verifying::{Asker, gather, needs_of},
+};
 use crate::{
     control::{PresentedReport, Refusal},
-    report::{ChecksRow, LogRow, SkillRow},
+    report::{ChecksRow, SkillRow},
     store::Thread,
 };
 
+/// A presentation that cannot be read has none; its verification says why.
+fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
+    presentation::credentials(&disclosure.presentation).unwrap_or_default()
+}
+
 impl OpenHome {
+    pub(super) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Refusal> {
+        let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
+        Ok(shown.iter().flatten().map(|credential| credential.text().to_owned()).collect())
+    }
+
+    /// The cached status lists and keys of the credentials shown, which may be newer than those that the holder sent.
+    fn cached_for(&self, disclosure: &Disclosure) -> Result<Known, Refusal> {
+        let (shown, verifier) = (credentials(disclosure), Verifier::new(now(), &self.trust.list));
+        let (needs, mut known) = (needs_of(&shown), self.knowledge.own().clone());
+        if !needs(&verifier).is_empty() {
+            let asker = Asker::new(&self.offline()?, &|_| {});
+            known.learn(futures::executor::block_on(gather(&needs, &verifier, &asker)));
+        }
+        Ok(known)
+    }
+
     /// What the holder presented, verified now.
     pub(super) fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Refusal> {
-        use knackmesh_protocol::credential::Shown;
         let Some(summary) = &thread.summary else { return Ok(None) };
         let Some((disclosure, at)) = self.store.inquiries.presented(number)? else { return Ok(None) };
-        let verifier = knackmesh_protocol::credential::Verifier {
-            vocabulary: Some(&self.vocabulary),
-            ..self.verifier()
-        };
+        let known = self.cached_for(&disclosure)?;
+        let verifier = Verifier { known: &known, vocabulary: Some(&self.vocabulary), ..self.verifier() };
         let kept_until = kept_until(at, thread.inquiry.body().undertaking().retention_days);
         Ok(Some(match disclosure.verify(&thread.inquiry, summary.body(), &verifier) {
-            Ok(proven) => {
-                let proofs = disclosure.log_proofs.iter().take(LOG_PROOFS_MAX);
-                let mut logs = Logs::of(proofs.filter_map(|proof| Proof::parse(proof).ok()).collect());
-                logs.learn(&self.disavowals_of(&logs.states())?);
-                let is_forked =
-                    |c: &Credential| c.log().is_some_and(|log| matches!(self.is_forked(&log), Ok(true)));
-                let row = |(c, checks): &(Credential, Checks)| ChecksRow {
-                    log: logs.find(c, now()).map(|row| LogRow { forked: is_forked(c), ..row }),
-                    ..ChecksRow::new(c, checks, Shown::Presentation)
+            Ok(mut proven) => {
+                proven.object(|shown| self.log_objection(shown, &disclosure.log_proofs));
+                let row = |(c, checks): &(Credential, Checks)| {
+                    let log = self.log_row(c, &disclosure.log_proofs)?;
+                    Ok(ChecksRow { log, ..ChecksRow::new(c, checks, Shown::Presentation) })
                 };
-                let checks: Vec<ChecksRow> = proven.credentials.iter().map(row).collect();
+                let checks: Vec<ChecksRow> =
+                    proven.credentials.iter().map(row).collect::<Result<_, Refusal>>()?;
                 let skills =
                     proven.claims.iter().filter(|claim| proven.verified_claim(&claim.skill).is_some());
                 let skill = |claim: &knackmesh_protocol::inquiry::ProvenClaim| SkillRow {

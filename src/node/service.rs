@@ -208,6 +208,7 @@ impl Node {
                             clock: self.wrong_clock(),
                             ..QueryReport::new(&text, understood, &outcome, &self.own.vocabulary)
                         };
+                        let report = self.own.knowledge.with_findings(report);
                         let kept = serde_json::to_string(&report).unwrap_or_default();
                         self.own.remember_found(&outcome);
                         self.own.remember_query(&kept);

@@ -10,7 +10,7 @@ use crate::{
         Exit, FoundRow, InquiryState, ListedRow, PresentedReport, Refusal, Reply, ScoreFile, ShortlistOrder,
     },
     report::{QueryReport, ResultRow, SkillRow},
-    store::{Listed, StoreError},
+    store::{Listed, StoreError, Thread},
 };
 
 /// For how long a query's results are kept where it did not say so.
@@ -24,18 +24,20 @@ impl Node {
             self.own.store.undo();
             return Err(refusal);
         }
+        let threads = self.own.store.inquiries.all(true)?;
         let row = |(number, listed): (u64, Listed)| {
+            let asked = threads.iter().filter(|(_, thread)| thread.inquiry.body().view() == listed.view);
+            let found = self.own.reverified(&listed, asked)?;
             let stands = listed.published_until > now() && !self.peer.has_withdrawn(&listed.view);
-            row_of(number, listed, stands)
+            Ok(row_of(number, listed, found, stands))
         };
         let rows = self.own.store.shortlist.all(now())?.into_iter().map(row);
-        Ok(Reply::Shortlist(rows.collect::<Result<_, _>>()?))
+        Ok(Reply::Shortlist(rows.collect::<Result<_, Refusal>>()?))
     }
 }
 
-fn row_of(number: u64, listed: Listed, consent: bool) -> Result<ListedRow, StoreError> {
-    let found: FoundRow = serde_json::from_str(&listed.found).map_err(|_| StoreError::Entry("shortlist"))?;
-    Ok(ListedRow {
+fn row_of(number: u64, listed: Listed, found: FoundRow, consent: bool) -> ListedRow {
+    ListedRow {
         number,
         holder: listed.holder,
         sought: shown(&listed.sought),
@@ -46,10 +48,43 @@ fn row_of(number: u64, listed: Listed, consent: bool) -> Result<ListedRow, Store
         kept_until: listed.until,
         consent,
         consent_until: listed.published_until,
-    })
+    }
 }
 
 impl OpenHome {
+    /// An entry as it verifies today. One from a search has no stored presentation: only the witness policy is applied again.
+    fn reverified<'t>(
+        &self,
+        listed: &Listed,
+        asked: impl Iterator<Item = &'t (u64, Thread)>,
+    ) -> Result<FoundRow, Refusal> {
+        let mut found: FoundRow =
+            serde_json::from_str(&listed.found).map_err(|_| StoreError::Entry("shortlist"))?;
+        for (number, thread) in asked.filter(|_| !found.checks.is_empty()) {
+            if let Some(PresentedReport { skills, recognised, checks, .. }) =
+                self.presented(*number, thread)?
+                && found.checks.iter().all(|old| checks.iter().any(|new| new.id == old.id))
+            {
+                return Ok(FoundRow {
+                    skills,
+                    recognised,
+                    checks,
+                    explanation: found.explanation.clone(),
+                    ..found
+                });
+            }
+        }
+        for row in &mut found.checks {
+            let was_verified = row.verified;
+            self.apply_policy(row)?;
+            found.recognised &= row.log_objection().is_none();
+            if was_verified && !row.verified {
+                found.skills.clear();
+            }
+        }
+        Ok(found)
+    }
+
     fn shortlist(&self, order: ShortlistOrder) -> Result<(), Refusal> {
         if !self.store.is_read_only() {
             self.store.shortlist.tidy(now())?;
@@ -91,7 +126,7 @@ impl OpenHome {
     fn list_found(&self, rank: usize, note: &str) -> Result<(), Refusal> {
         let (report, summary) = self.found_at(rank)?;
         let sought = report.wording();
-        let row = report.results.into_iter().find(|row| row.rank == rank && row.verified);
+        let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
             let hint =
@@ -121,9 +156,11 @@ impl OpenHome {
             checks: Vec::new(),
         };
         let (holder, until, found) = match report.presented {
-            Some(PresentedReport {
-                verified: true, holder, kept_until, skills, recognised, checks, ..
-            }) => (holder, kept_until, FoundRow { skills, recognised, checks, ..unproven }),
+            Some(PresentedReport { holder, kept_until, skills, recognised, checks, .. })
+                if checks.iter().any(|row| !row.has_failed()) =>
+            {
+                (holder, kept_until, FoundRow { skills, recognised, checks, ..unproven })
+            }
             Some(_) => {
                 let message = format!("what was presented for inquiry {number} does not verify");
                 return Err(Refusal::new(
@@ -167,6 +204,12 @@ impl OpenHome {
         })?;
         Ok(Reply::Score(ScoreFile { statement: row.statement, summary: wire::hex(&summary.encode()) }))
     }
+}
+
+/// Whether anything is proven, if only as of an old status list.
+fn has_proof(row: &ResultRow) -> bool {
+    row.claims.iter().any(|claim| claim.proven)
+        || row.checks.iter().any(|row| row.unrevoked_as_of().is_some())
 }
 
 fn found_of(row: &ResultRow) -> FoundRow {

@@ -121,7 +121,7 @@ impl fmt::Display for LogRow {
                 let entry = entry.unwrap_or_default();
                 write!(
                     f,
-                    "entry {entry} of {log}; since when, only cosigners can say: name yours with --cosigners"
+                    "entry {entry} of {log}; since when, only cosigners can say: name yours with --cosigners or `knack trust witnesses`"
                 )
             }
             (LogFound::TooFew, ..) => {

@@ -87,6 +87,12 @@ fn a_home_that_is_not_there_or_damaged_is_named_with_what_to_do() {
 
     fs::write(home.home().join("config.toml"), "listen = 3\nlissten = []\n").expect("written");
     check(&home, &["up"], 1, "config.toml");
+    let service = include_str!("../../docs/packaging/knackmesh.service");
+    let final_codes = service.lines().find_map(|line| line.strip_prefix("RestartPreventExitStatus="));
+    assert!(
+        final_codes.is_some_and(|codes| codes.split(' ').any(|code| code == "1")),
+        "systemd would retry for ever"
+    );
     fs::write(home.home().join("keys/view"), "not a key").expect("written");
     check(&home, &["status"], 1, "backup");
 }

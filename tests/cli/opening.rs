@@ -28,6 +28,8 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
     assert!(host.starts_with("127.0.0.1:"), "{host}");
 
     assert!(answer(host, "GET /").starts_with("HTTP/1.1 401"));
+    let tokenless = answer(host, "POST /api/v1/query\nContent-Length: 0");
+    assert!(tokenless.starts_with("HTTP/1.1 401") && tokenless.contains(r#"{"error":"#), "{tokenless}");
     let first = answer(host, &format!("GET /{path}"));
     assert!(first.starts_with("HTTP/1.1 200"), "{first}");
     let cookie = first.lines().find_map(|line| line.strip_prefix("set-cookie: ")).expect("a cookie");

@@ -4,6 +4,7 @@
 
 pub mod https;
 pub mod site;
+pub mod visitor;
 
 use std::{
     fs,

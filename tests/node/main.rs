@@ -22,5 +22,7 @@ mod surveys;
 mod tampering;
 mod teams;
 mod vc_api;
+mod verdicts;
+mod visibility;
 mod webhook;
 mod wire;

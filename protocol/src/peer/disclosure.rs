@@ -71,8 +71,12 @@ impl Peer {
             known: lent.known,
             vocabulary: lent.vocabulary,
         };
-        let (disclosure, credentials) =
+        let (mut disclosure, credentials) =
             answering.answer(now, inquiry, asked.skills(), &publication.openings)?;
+        // Every release that sends invitations reads the field.
+        if asked.invitation().is_some() || disclosure.link.body().nonce.wants_log_proofs() {
+            disclosure.log_proofs = credentials.iter().filter_map(|id| lent.wallet.log_proof(id)).collect();
+        }
         self.outputs.push(Output::Persist(Change::Disclosed {
             seeker: asked.seeker(),
             purpose: asked.undertaking().purpose.clone(),

@@ -1,5 +1,6 @@
 //! What a node lends its peer for the duration of one call: whatever is local and quick.
 
+use super::Objection;
 use crate::{
     credential::{Credential, Known, TrustList, Verifier},
     id::Id,
@@ -63,6 +64,26 @@ pub trait Wallet {
 
     /// What there is of a team's contract that the asking node lacks; `None` where the contract is not held.
     fn team(&self, _exchange: &Exchange) -> Option<Answer> {
+        None
+    }
+
+    /// The inclusion proof that is kept with one of its credentials.
+    fn log_proof(&self, _credential: &Id) -> Option<String> {
+        None
+    }
+
+    /// Whether its owner has a witness policy, so that searches ask for inclusion proofs.
+    fn wants_log_proofs(&self) -> bool {
+        false
+    }
+
+    /// What its owner holds against a credential that `view` showed in a search, given the inclusion proofs that came with it.
+    fn objection(
+        &self,
+        _view: &PublicKey,
+        _credential: &Credential,
+        _log_proofs: &[String],
+    ) -> Option<Objection> {
         None
     }
 }

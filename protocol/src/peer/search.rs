@@ -467,7 +467,7 @@ impl Peer {
                     &lead.summary,
                     skills,
                     search.specification.undertaking.clone(),
-                    Nonce(self.random()),
+                    Nonce::for_search(self.random(), lent.wallet.wants_log_proofs()),
                     now,
                     search.deadline,
                 );
@@ -526,7 +526,8 @@ impl Peer {
             Ok(Response::Disclosed(disclosure)) => {
                 let verifier = lent.verifier(now);
                 match disclosure.verify(inquiry, lead.summary.body(), &verifier) {
-                    Ok(proven) => {
+                    Ok(mut proven) => {
+                        proven.object(|shown| lent.wallet.objection(&view, shown, &disclosure.log_proofs));
                         search.coverage.presented += 1;
                         if search.awaits(id, &view, &disclosure.needs(&verifier), &mut self.outputs) {
                             search.waiting += 1;
@@ -573,7 +574,8 @@ impl Peer {
             let (Some(disclosure), Some(inquiry)) = (lead.lacking.take(), &lead.inquiry) else {
                 continue;
             };
-            if let Ok(proven) = disclosure.verify(inquiry, lead.summary.body(), &verifier) {
+            if let Ok(mut proven) = disclosure.verify(inquiry, lead.summary.body(), &verifier) {
+                proven.object(|shown| lent.wallet.objection(&view, shown, &disclosure.log_proofs));
                 lead.proof = Proof::Presented(Box::new(proven));
             }
             if search.awaits(id, &view, &disclosure.needs(&verifier), &mut self.outputs) {
@@ -607,8 +609,10 @@ impl Peer {
                 Proof::Presented(proven) => Some(proven.as_ref()),
                 _ => None,
             };
-            let published = Published::of(summary, &lent.verifier(now));
+            let is_accepted = |shown: &_| lent.wallet.objection(&view, shown, &[]).is_none();
+            let published = Published::of_accepted(summary, &lent.verifier(now), is_accepted);
             let mut standing = ranking::standing(summary, proven, &published, lent.trust);
+            proven.iter().for_each(|proven| proven.demote_doubted(&mut standing));
             // Who decides on each inquiry could not be asked yet; whoever could and proved nothing has nothing to name.
             let decides = summary.present() != Present::Anyone;
             if decides && lent.vocabulary.weights() > ranking::WEIGHTS_VERSION {

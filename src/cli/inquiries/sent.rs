@@ -2,21 +2,33 @@
 
 use super::{list, one};
 use crate::{
-    cli::{Outcome, Screen},
+    cli::{Outcome, Screen, Session, source},
+    control::verification::GetPresented,
     home::Home,
+    node::verifying::{Asker, Question, recheck},
 };
 
 /// See what became of your inquiries
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack inquiries\n  knack inquiries 2")]
+#[command(after_help = "Examples:\n  knack inquiries\n  knack inquiries 2 --fetch")]
 pub struct Args {
     /// Show this one, with the presentation and all that was written
     #[arg(value_name = "N")]
     number: Option<u64>,
+
+    /// Recheck its credentials: fetch their status lists and keys. The issuers' servers learn that somebody verifies
+    #[arg(long, requires = "number")]
+    fetch: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if let Some(inquiry) = self.number.filter(|_| self.fetch) {
+            let texts = Session::new(home).call(&GetPresented { inquiry }).await?;
+            let tell = |question: &Question<'_>| source::announce(question, screen);
+            let asker = Asker::new(&source::fetcher(Some(home), false)?, &tell);
+            recheck(&texts, &asker).await.iter().for_each(|problem| screen.say(problem));
+        }
         match self.number {
             Some(number) => one(home, screen, number).await,
             None => list(home, screen, true).await,

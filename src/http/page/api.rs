@@ -23,6 +23,7 @@ use crate::{
     control::{
         ClaimsOrder, ConsentOrder, ConsentReply, Exit, ProfileOrder, ProofsOrder, QueryOrder, Refusal, Reply,
         Request as Order, ShortlistOrder, TrustOrder,
+        publication::{FullStatus, GetPublication},
     },
     home::Home,
     http::keeper::mismatch,
@@ -85,6 +86,20 @@ pub(super) fn is_of_script(path: &str, headers: &HeaderMap) -> bool {
         && !headers.contains_key(header::ORIGIN)
 }
 
+/// Whether a script calls the API without a token.
+pub(super) fn lacks_token(path: &str, headers: &HeaderMap) -> bool {
+    path.starts_with(ROOT)
+        && [header::AUTHORIZATION, header::ORIGIN, header::COOKIE]
+            .iter()
+            .all(|name| !headers.contains_key(name))
+}
+
+pub(super) fn unauthorized() -> Response {
+    let refusal =
+        refused(StatusCode::UNAUTHORIZED, "no token of this home", "make one with `knack token new`");
+    ([(header::WWW_AUTHENTICATE, "Bearer")], refusal).into_response()
+}
+
 /// What whoever asks may do. A browser that was let in is its owner's.
 pub(super) fn permissions(home: &Home, headers: &HeaderMap, is_owner: bool) -> Vec<May> {
     if is_owner {
@@ -105,7 +120,7 @@ pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Respon
         (false, _) => May::Publish,
     };
     if may.is_empty() {
-        return refused(StatusCode::UNAUTHORIZED, "no token of this home", "make one with `knack token new`");
+        return unauthorized();
     }
     if path == "openapi.json" {
         return ([(header::CONTENT_TYPE, "application/json")], include_str!("assets/openapi.json"))
@@ -174,7 +189,9 @@ async fn read(site: &Site, path: &str, asked: &Sent) -> Result<Option<Value>, Re
         _ => return Ok(None),
     };
     match site.ask(order).await? {
-        Reply::Status(report) => value(report),
+        Reply::Status(node) => {
+            value(FullStatus { node: &node, publication: &site.call(&GetPublication).await? })
+        }
         Reply::Peers(rows) => value(rows),
         Reply::Profile(report) => value(report),
         Reply::Trust(report) => value(report.entries),

@@ -1,7 +1,7 @@
 //! What the owner asks people whom a search found, and what they answer.
 
 use knackmesh_protocol::{
-    credential::Credential,
+    credential::{Check, Credential},
     limits::{CONTACT_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX, PURPOSE_BYTES_MAX},
 };
 use maud::{Markup, html};
@@ -19,10 +19,14 @@ use super::{
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReport, InquiryState, InviteOrder, PresentedReport, Refusal, Reply,
-        Request,
+        Request, verification::GetPresented,
     },
+    fetch::{FetchConfig, Fetcher},
     http::keeper::mismatch,
-    node::now,
+    node::{
+        now,
+        verifying::{Asker, recheck},
+    },
     report::ResultRow,
 };
 
@@ -217,13 +221,13 @@ pub(super) async fn answered(
                 _ => {}
             }
             @match &report.presented {
-                Some(presented) => { (shown(language, presented, &names)) }
+                Some(presented) => { (shown(language, row.number, presented, &names)) }
                 None if report.recalled.is_some() => { p.note { (language.say("answer-recalled")) } }
                 None if row.state == InquiryState::Accepted => { p.note { (language.say("answer-bare")) } }
                 None => {}
             }
         }
-        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(report.recalled.is_none(), |shown| shown.verified) {
+        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(report.recalled.is_none(), |shown| shown.checks.iter().any(|row| !row.has_failed())) {
             form.line.two method="post" action="/shortlist" {
                 div.field { label for="note" { (language.say("shortlist-note")) } input #note name="note"; }
                 button name="inquiry" value=(row.number) { (language.say("shortlist-add")) }
@@ -244,24 +248,46 @@ pub(super) async fn answered(
     })
 }
 
+/// Asks the issuers of what was presented for its status today.
+pub(super) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
+    let Ok(inquiry) = sent.get("inquiry").parse() else { return Ok(Answer::Nothing) };
+    let texts = site.call(&GetPresented { inquiry }).await?;
+    let fetcher = Fetcher::new(&FetchConfig::from(&site.home().config()?.fetch), Some(site.home().cache()))
+        .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), e.hint()))?;
+    match recheck(&texts, &Asker::new(&fetcher, &|_| {})).await.as_slice() {
+        [] => Ok(Answer::Go(format!("/inbox/{inquiry}"))),
+        problems => Err(Refusal::new(Exit::Network, problems.join("; "), "try again later")),
+    }
+}
+
 /// What they proved, as it verifies now.
-fn shown(language: Language, presented: &PresentedReport, names: &Names) -> Markup {
+fn shown(language: Language, inquiry: u64, presented: &PresentedReport, names: &Names) -> Markup {
     let verdict = match (presented.verified, presented.recognised) {
         (true, true) => tag("good", &language.say("verdict-recognised")),
         (true, false) => tag("good", &language.say("verdict-not-all")),
-        (false, _) => tag("bad", &language.say("verdict-unverified")),
+        (false, _) => match presented.unrevoked_as_of() {
+            Some(at) => tag("care", &parts::as_of(language, at)),
+            None => tag("bad", &language.say("verdict-unverified")),
+        },
     };
     let until = dates::day(language, presented.kept_until);
     html! {
         section.panel aria-labelledby="proven" {
             div.row-head { h2 #proven { (language.say("answer-shown")) } (verdict) }
             (skills(language, &presented.skills))
+            (parts::caveats(language, &presented.checks))
             @for checks in &presented.checks {
                 h3 { (checks.credential) ", " (names.of(language, &checks.issuer)) }
                 (parts::checks(language, checks, false, None))
                 (recognising::offer(language, checks))
             }
             @if !presented.failures.is_empty() { ul lang="en" { @for failure in &presented.failures { li { (failure) } } } }
+            @if presented.checks.iter().any(|row| row.unrevoked != Check::NotApplicable || row.untampered == Check::NotChecked) {
+                form.actions method="post" action="/recheck" {
+                    button name="inquiry" value=(inquiry) { (language.say("recheck")) }
+                    span.soft { (language.say("recheck-why")) }
+                }
+            }
             p.hint { (language.with("answer-until", [("day", until.into())])) }
             details { summary { (language.say("specialists")) } p.raw { (presented.holder) } }
         }

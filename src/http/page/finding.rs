@@ -300,6 +300,7 @@ fn one(language: Language, row: &ResultRow, names: &Names) -> Markup {
                     }
                 }
             }
+            (parts::caveats(language, &row.checks))
             p.soft.small { (parts::place(language, &row.terms)) }
         }
         div.side {

@@ -71,6 +71,7 @@ pub(super) fn framed(language: Language, state: Option<&StatusReport>, screen: &
             (brand(until.is_some()))
             @match (state, until) {
                 (None, _) => {}
+                (Some(state), Some(_)) if state.peers == 0 => { a.sign.on href="/" { (language.say("sign-unconnected")) } }
                 (_, Some(until)) => {
                     @let (day, time) = dates::short(language, until);
                     a.sign.on href="/" { span { (language.with("sign-visible", [("day", day.into())])) span.time { " " (time) } } }

@@ -17,7 +17,7 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{ClaimsOrder, Exit, ProofsOrder, Refusal, Reply, Request},
+    control::{ClaimsOrder, Exit, ProofsOrder, Refusal, Reply, Request, publication::GetPublication},
     http::keeper::mismatch,
     node::now,
     report::PreviewReport,
@@ -66,13 +66,17 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
         Err(refusal) if refusal.exit == Exit::NoConsent => preview(site, present, everything()).await,
         found => found,
     };
+    let (names, status) = (Names::read(site).await?, site.status().await?);
+    let publication = site.call(&GetPublication).await?;
+    let live = html! { @if let Some(content) = &publication.published { (published(site, language, content, &names)) } };
     let preview = match found {
         Ok(preview) => preview,
         Err(refusal) if refusal.exit == Exit::NoConsent => {
             let body = html! {
                 div.head { h1 { (title) } }
+                (live)
                 div.empty {
-                    h2 { (language.say("see-nothing")) }
+                    h2 { (language.say(if publication.published.is_some() { "see-draft-empty" } else { "see-nothing" })) }
                     p { (language.say("see-nothing-why")) }
                     a.button.main-action href="/badges/add" { (language.say("badges-add")) }
                     a href="/badges#word" { (language.say("see-word")) }
@@ -83,16 +87,17 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
         Err(refusal) => return Err(refusal),
     };
     let all = preview.all.as_ref().unwrap_or(&preview.content);
-    let (names, status) = (Names::read(site).await?, site.status().await?);
+    let is_outdated = publication.differs_from(&preview.content);
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("see-all")) } }
+        div.head { h1 { (title) } p { (language.say(if publication.published.is_some() { "see-all" } else { "see-unpublished" })) } }
+        @if is_outdated { (live) }
         @if is_changed {
             div.note.care role="alert" { strong { (language.say("see-changed")) } p { (language.say("see-changed-why")) } }
         }
         form.flow method="post" action="/others-see" {
             input type="hidden" name="seen" value=(digest(all));
             div.split {
-                (shown(site, language, &preview, &names))
+                (shown(site, language, &preview, &names, if is_outdated { "see-draft" } else { "see-shown" }))
                 (stays(language, &preview))
             }
             div.split.even {
@@ -136,9 +141,22 @@ fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> M
     }
 }
 
-/// All that could be shown, with ticks at what will be.
-fn shown(site: &Site, language: Language, preview: &PreviewReport, names: &Names) -> Markup {
-    let content = preview.all.as_ref().unwrap_or(&preview.content);
+/// What others read now, where that is not the draft.
+fn published(site: &Site, language: Language, content: &Content, names: &Names) -> Markup {
+    html! {
+        section.shown aria-labelledby="published" {
+            h2 #published { (language.say("see-published")) }
+            div.flow {
+                p { (language.say("see-published-why")) }
+                ul.keep { @for claim in content.claims() { li { (line(site, language, content, claim, names)) } } }
+                (terms(language, content))
+                form method="post" action="/hide" { button { (language.say("hide")) } }
+            }
+        }
+    }
+}
+
+fn terms(language: Language, content: &Content) -> Markup {
     let terms = content.terms();
     let listed = |items: Vec<String>| items.join(", ");
     let facts = [
@@ -151,8 +169,20 @@ fn shown(site: &Site, language: Language, preview: &PreviewReport, names: &Names
         ("term-available", listed(terms.available.iter().map(ToString::to_string).collect())),
     ];
     html! {
+        dl.facts {
+            @for (name, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
+                div { dt { (language.say(name)) } dd { (value) } }
+            }
+        }
+    }
+}
+
+/// All that could be shown, with ticks at what will be.
+fn shown(site: &Site, language: Language, preview: &PreviewReport, names: &Names, heading: &str) -> Markup {
+    let content = preview.all.as_ref().unwrap_or(&preview.content);
+    html! {
         section.shown aria-labelledby="shown" {
-            h2 #shown { (language.say("see-shown")) }
+            h2 #shown { (language.say(heading)) }
             div.flow {
                 div {
                     h3 { (language.with("person", [("code", person(&preview.view).into())])) }
@@ -169,11 +199,7 @@ fn shown(site: &Site, language: Language, preview: &PreviewReport, names: &Names
                         }
                     }
                 }
-                dl.facts {
-                    @for (name, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
-                        div { dt { (language.say(name)) } dd { (value) } }
-                    }
-                }
+                (terms(language, content))
                 p.hint { a href="/badges#terms" { (language.say("see-terms")) } }
             }
         }

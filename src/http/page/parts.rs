@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{credential::Check, skill::Level, summary::Terms, text::shown, time::Timestamp};
+use knackmesh_protocol::{
+    credential::Check, peer::Objection, skill::Level, summary::Terms, text::shown, time::Timestamp,
+};
 use maud::{Markup, html};
 
 use super::{dates, recognising, site::Site, words::Language};
@@ -100,6 +102,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
         match row.trusted_issuer {
             Check::Pass => ("good", "check-recognised"),
             Check::Fail => ("bad", "check-distrusted"),
+            _ if because("trusted_issuer", Objection::DOUBT) => ("care", "check-log-doubt"),
             _ if because("trusted_issuer", "issuer-out-of-scope") => ("none", "check-out-of-scope"),
             _ => ("none", "check-unrecognised"),
         },
@@ -128,6 +131,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
         },
         match row.fresh {
             Check::Pass => ("good", "check-fresh"),
+            Check::Fail if because("fresh", Objection::REJECTION) => ("bad", "check-log-rejection"),
             Check::Stale | Check::Fail => ("care", "check-old-news"),
             Check::NotChecked => ("none", "check-no-news"),
             Check::NotApplicable => ("none", "check-no-news-due"),
@@ -141,6 +145,25 @@ pub(super) fn checks(language: Language, row: &ChecksRow, is_own: bool, until: O
         ul.checks.wide {
             @for (kind, name) in said(row, is_own, until) {
                 li class=(kind) { (icon(kind)) b { (language.say(name)) } span { (language.say(&format!("{name}-why"))) } }
+            }
+        }
+    }
+}
+
+pub(super) fn as_of(language: Language, at: Timestamp) -> String {
+    language.with("verdict-as-of", [("day", dates::day(language, at).into())])
+}
+
+/// A warning for each credential that has a caveat.
+pub(super) fn caveats(language: Language, rows: &[ChecksRow]) -> Markup {
+    html! {
+        @for (row, caveat) in rows.iter().filter_map(|row| Some((row, row.caveat()?))) {
+            p.note.care {
+                b { (row.credential) ": " }
+                @match row.unrevoked_as_of().filter(|_| row.log_objection().is_none()) {
+                    Some(at) => { (as_of(language, at)) }
+                    None => { span lang="en" { (caveat) } }
+                }
             }
         }
     }

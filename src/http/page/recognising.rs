@@ -59,7 +59,7 @@ pub(super) fn show(language: Language, report: &TrustReport) -> Markup {
 /// Asks whether an issuer is recognised on whom nothing is said yet.
 pub(super) fn offer(language: Language, checks: &ChecksRow) -> Markup {
     html! {
-        @if checks.trusted_issuer == Check::NotChecked && checks.issuer.starts_with("did:") {
+        @if checks.trusted_issuer == Check::NotChecked && checks.log_objection().is_none() && checks.issuer.starts_with("did:") {
             (question(language, &language.say("trust-offer"), &checks.issuer, &checks.credential))
         }
     }

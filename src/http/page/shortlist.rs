@@ -56,12 +56,15 @@ fn line(language: Language, row: &ListedRow, names: &Names) -> Markup {
             h2 { (sentence(&who)) }
             @if row.found.skills.is_empty() {
                 (tag("none", &language.say("verdict-not-yet")))
+            } @else if row.found.checks.iter().any(|checks| !checks.verified) {
+                (tag("none", &language.say("verdict-partly")))
             } @else {
                 (tag("good", &language.say(if row.found.recognised { "verdict-recognised" } else { "verdict-not-all" })))
             }
         }
         p { (row.sought) }
         (skills(language, &row.found.skills))
+        (super::parts::caveats(language, &row.found.checks))
         @if let Some(contact) = &row.contact { p { b { (language.say("letter-contact")) } " " (contact) } }
         @if !row.note.is_empty() { p { (row.note) } }
         p.hint {

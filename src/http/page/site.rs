@@ -235,6 +235,7 @@ async fn sealed(request: Request, next: Next) -> Response {
         || api::is_of_script(request.uri().path(), request.headers());
     let mut response = match ours && is_welcome {
         true => next.run(request).await,
+        false if ours && api::lacks_token(request.uri().path(), request.headers()) => api::unauthorized(),
         false => (StatusCode::FORBIDDEN, "This request did not come from the page itself.\n").into_response(),
     };
     seal(response.headers_mut());
@@ -365,6 +366,7 @@ async fn route(site: &Site, language: Language, path: &str, request: Request) ->
         "/inbox" => inbox::act(site, &sent).await,
         "/rules" => answering::change_rules(site, &sent).await,
         "/ask" => asking::send(site, &sent).await,
+        "/recheck" => asking::check_again(site, &sent).await,
         "/find" => finding::find(site, language, &sent),
         "/recognise" => recognising::change(site, &sent).await,
         "/join" => joining::join(site, &sent).await,

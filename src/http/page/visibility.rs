@@ -11,7 +11,7 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{DeletionRow, Refusal, Reply, Request},
+    control::{DeletionRow, Refusal, Reply, Request, publication::GetPublication},
     http::keeper::mismatch,
     node::now,
     report::StatusReport,
@@ -32,16 +32,26 @@ pub(super) struct Hiding {
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let status = site.status().await?;
+    let publication = site.call(&GetPublication).await?;
     let hiding = match status.published_until {
         Some(_) => None,
         None => hidden_since(site).await?,
     };
     let (title, window) = match status.published_until {
+        Some(until) if status.peers == 0 => unconnected(language, until, publication.shared),
         Some(until) => visible(language, until),
         None => hidden(language, hiding),
     };
     let body = html! {
         (window)
+        @for (name, end) in [("lease-ending", publication.lease_ending), ("lease-ended", publication.lease_ended)] {
+            @if let Some(end) = end {
+                div.note.care {
+                    strong { (language.with(name, [("at", dates::moment(language, end).into())])) }
+                    p { a href="/others-see" { (language.say("lease-renew")) } }
+                }
+            }
+        }
         @if let (None, Some(until)) = (status.published_until, status.published_elsewhere_until) {
             div.note.care {
                 strong { (language.with("elsewhere", [("until", dates::moment(language, until).into())])) }
@@ -79,6 +89,27 @@ fn visible(language: Language, until: Timestamp) -> (String, Markup) {
             form.actions method="post" action="/hide" {
                 button.switch { (language.say("hide")) }
                 a href="/others-see" { (language.say("visible-more")) }
+            }
+        }
+    };
+    (title, window)
+}
+
+/// Published, with no other node to pass it on.
+fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String, Markup) {
+    let (title, why) =
+        if is_shared { ("offline", "offline-why") } else { ("unconnected", "unconnected-why") };
+    let title = language.say(title);
+    let window = html! {
+        section.window aria-labelledby="state" {
+            div.flow {
+                h1 #state { (title) }
+                p { (language.with(why, [("until", dates::moment(language, until).into())])) }
+            }
+            (panes(language, Some(until)))
+            form.actions method="post" action="/hide" {
+                button.switch { (language.say("hide")) }
+                a href="/settings" { (language.say("unconnected-join")) }
             }
         }
     };

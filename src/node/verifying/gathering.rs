@@ -10,7 +10,7 @@ use std::{
 
 use futures::future::join_all;
 use knackmesh_protocol::{
-    credential::{Credential, Known, Need, Verifier, status::StatusList},
+    credential::{Credential, Known, Need, TrustList, Verifier, status::StatusList},
     did::{Document, Documents, KeyPage, web},
     key::Did,
     limits::{STATUS_LISTS_MAX, VERIFICATION_ROUNDS_MAX},
@@ -137,6 +137,19 @@ pub async fn gather(
         gathering.read_lists(verifier, asker);
     }
     gathering.known
+}
+
+/// Fetches the status lists and keys of credentials into the cache, whatever the age of its copies. Returns what went wrong.
+pub(crate) async fn recheck(texts: &[String], asker: &Asker<'_>) -> Vec<String> {
+    let credentials: Vec<Credential> = texts.iter().filter_map(|text| Credential::parse(text).ok()).collect();
+    let nobody = TrustList::default();
+    gather(
+        &needs_of(&credentials),
+        &Verifier { status_age_max_ms: 0, ..Verifier::new(now(), &nobody) },
+        asker,
+    )
+    .await;
+    asker.fetched().into_iter().filter_map(|row| Some(row.problem?.reason)).collect()
 }
 
 /// What `credentials` need, for [`gather`].

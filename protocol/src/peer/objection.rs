@@ -1,0 +1,79 @@
+//! What a verifier's witness policy holds against a credential, and how that changes what the credential proves.
+//!
+//! Specification: `spec/log.md`, "Witness policies in searches".
+
+use crate::{
+    credential::{Check, CheckName, Credential, Reason, Recognition},
+    inquiry::{Nonce, Proven},
+    ranking::Standing,
+};
+
+/// How a nonce begins when its seeker wants inclusion proofs. Released nodes refuse a new field, and ignore this.
+const WANTS_LOG_PROOFS: &[u8; 8] = b"tlog/v1\0";
+
+/// A finding in the issuer's transparency log that counts against a credential.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Objection {
+    /// The credential verifies and is not recognised: it was backdated, say.
+    Doubt(String),
+    /// The credential proves nothing.
+    Rejection(String),
+}
+
+impl Objection {
+    /// The code of a doubt among the reasons of `trusted_issuer`.
+    pub const DOUBT: &str = "log-doubt";
+    /// The code of a rejection among the reasons of `fresh`.
+    pub const REJECTION: &str = "log-rejection";
+}
+
+impl Proven {
+    /// Applies the objection that `judge` has to each credential.
+    pub fn object(&mut self, judge: impl Fn(&Credential) -> Option<Objection>) {
+        for (credential, checks) in &mut self.credentials {
+            let (name, code, text) = match judge(credential) {
+                Some(Objection::Doubt(text)) if checks.trusted_issuer != Check::Fail => {
+                    checks.trusted_issuer = Check::NotChecked;
+                    (CheckName::TrustedIssuer, Objection::DOUBT, text)
+                }
+                Some(Objection::Rejection(text)) => {
+                    checks.fresh = Check::Fail;
+                    (CheckName::Fresh, Objection::REJECTION, text)
+                }
+                _ => continue,
+            };
+            checks.reasons.insert(name, Reason { code: code.into(), text });
+        }
+    }
+
+    /// Ranks the claims of doubted credentials as those of an unlisted issuer.
+    pub(super) fn demote_doubted(&self, standing: &mut [Standing]) {
+        for claim in &self.claims {
+            let reason = self
+                .credentials
+                .get(claim.credential)
+                .and_then(|(_, checks)| checks.reason(CheckName::TrustedIssuer));
+            if reason.is_some_and(|reason| reason.code == Objection::DOUBT) {
+                let awards =
+                    standing.iter_mut().filter(|s| s.skill == claim.skill).filter_map(|s| s.award.as_mut());
+                for award in awards.filter(|award| award.recognition == Recognition::Listed) {
+                    award.recognition = Recognition::Unlisted;
+                }
+            }
+        }
+    }
+}
+
+impl Nonce {
+    pub(super) fn for_search(mut random: [u8; 32], wants_log_proofs: bool) -> Nonce {
+        if wants_log_proofs {
+            random[..WANTS_LOG_PROOFS.len()].copy_from_slice(WANTS_LOG_PROOFS);
+        }
+        Nonce(random)
+    }
+
+    pub(super) fn wants_log_proofs(&self) -> bool {
+        self.0.starts_with(WANTS_LOG_PROOFS)
+    }
+}

@@ -1,0 +1,47 @@
+//! The web UI of a running node, read as HTML.
+
+use std::{
+    io::{Read, Write},
+    net::TcpStream,
+};
+
+use super::{Knack, text};
+
+/// A signed-in browser.
+pub struct Visitor {
+    host: String,
+    cookie: String,
+}
+
+impl Visitor {
+    pub fn of(home: &Knack) -> Self {
+        let link = text(&home.json(&["open", "--print"])["url"]);
+        let (host, path) = link.trim_start_matches("http://").split_once('/').expect("a URL");
+        let visitor = Visitor { host: host.to_owned(), cookie: String::new() };
+        let first = visitor.get(&format!("/{path}"));
+        let cookie = first.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
+        Visitor { cookie: cookie.expect("a cookie").to_owned(), ..visitor }
+    }
+
+    pub fn get(&self, path: &str) -> String {
+        self.send("GET", path, "")
+    }
+
+    pub fn post(&self, path: &str, form: &str) -> String {
+        self.send("POST", path, form)
+    }
+
+    fn send(&self, method: &str, path: &str, form: &str) -> String {
+        let (Visitor { host, cookie }, length) = (self, form.len());
+        let mut stream = TcpStream::connect(host).expect("the web UI listens");
+        write!(
+            stream,
+            "{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\nConnection: close\r\n\
+             Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {length}\r\n\r\n{form}"
+        )
+        .expect("sent");
+        let mut response = String::new();
+        stream.read_to_string(&mut response).expect("a response");
+        response
+    }
+}

@@ -1,0 +1,54 @@
+//! What a professional is told about being found is what an employer finds.
+
+use serde_json::json;
+
+use crate::harness::{Knack, until, visitor::Visitor};
+
+#[test]
+fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_draft() {
+    let [mut nurse, mut employer] = Knack::cast(["nurse", "employer"]);
+    nurse.up(&[]);
+    let browser = Visitor::of(&nurse);
+    nurse.json(&["profile", "--claim", "wound care=4", "--claim", "palliative care=4"]);
+    assert!(browser.get("/others-see").contains("Nothing is published"));
+    nurse.json(&["publish"]);
+    let home = browser.get("/");
+    assert!(
+        home.contains("Not visible yet: you are not connected") && !home.contains("Visible until"),
+        "{home}"
+    );
+    assert!(nurse.run(&["status"]).ok().stdout.contains("not yet: you are not connected"));
+
+    employer.up(nurse.listen());
+    employer.knows(1);
+    until("she is told that she can be found", || {
+        browser.get("/").contains("You can be found").then_some(())
+    });
+    assert!(!browser.get("/others-see").contains("Draft"));
+    for dropped in ["palliative care", "wound care"] {
+        nurse.json(&["profile", "--drop", dropped]);
+        assert_eq!(employer.finds(dropped), [nurse.view()]);
+        let page = browser.get("/others-see");
+        assert!(page.contains("Published now") && page.contains(dropped), "{page}");
+        assert!(nurse.run(&["status"]).ok().stdout.contains(dropped));
+    }
+
+    employer.stop();
+    nurse.stop();
+    assert!(nurse.run(&["status"]).ok().stdout.contains("only on nodes that have a copy"));
+}
+
+#[test]
+fn the_end_of_a_lease_is_announced_before_and_after() {
+    let mut nurse = Knack::new("nurse");
+    nurse.up(&[]);
+    nurse.json(&["profile", "--claim", "wound care=4"]);
+    nurse.json(&["publish", "--for", "24s"]);
+    until("the warning", || nurse.talk().contains("your lease ends soon").then_some(()));
+    until("the end", || nurse.talk().contains("your lease ended").then_some(()));
+    assert!(nurse.run(&["status"]).ok().stdout.contains("your lease ended"));
+    assert!(Visitor::of(&nurse).get("/").contains("Your profile has expired"));
+    nurse.json(&["publish"]);
+    let status = nurse.status();
+    assert_eq!([&status["lease_ending"], &status["lease_ended"]], [&json!(null); 2]);
+}
