@@ -272,7 +272,9 @@ impl Examination<'_> {
     async fn sources(&self, credentials: &[Credential], known: &Known, asker: &Asker<'_>) -> SourcesReport {
         let issuers: BTreeSet<&Did> = credentials.iter().filter_map(Credential::issuer_did).collect();
         let mut organisations: Vec<OrganisationRow> = Vec::new();
-        for did in issuers.into_iter().take(ISSUERS_ASKED_MAX) {
+        // A required organisation must vouch for every issuer.
+        let most = if self.organisation.is_some() { issuers.len() } else { ISSUERS_ASKED_MAX };
+        for did in issuers.into_iter().take(most) {
             let origins = match self.organisation {
                 Some(origin) => vec![origin.clone()],
                 None => organisation::origins_of(did, &known.documents),

@@ -15,6 +15,7 @@ mod notices;
 mod obtaining;
 mod people;
 mod presentation;
+mod privacy;
 mod proofs;
 mod silence;
 mod statuses;

@@ -125,3 +125,17 @@ fn a_stored_witness_policy_flags_a_backdated_diploma_everywhere() {
     employer.json(&["trust", "witnesses", "--clear"]);
     assert_eq!(found("kubernetes")["recognised"], true);
 }
+
+#[test]
+fn a_required_organisation_is_checked_for_every_issuer() {
+    let (site, holder) = (Site::new(), Knack::new("holder"));
+    site.trusted_by(&holder);
+    for skill in ["rust", "kubernetes", "nomad", "python", "docker"] {
+        Knack::new("school").award(&holder, skill, 3);
+    }
+    let present = ["present", "--challenge", "1", "--domain", "shop.example"];
+    let file = holder.file("shown.json");
+    fs::write(&file, holder.run(&present).ok().stdout).expect("written");
+    let outcome = holder.run(&["verify", &file, "--organisation", site.did().as_str(), "--json"]);
+    assert_eq!((outcome.code, outcome.json()["organisations"].as_array().map(Vec::len)), (Some(3), Some(5)));
+}

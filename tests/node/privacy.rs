@@ -1,0 +1,54 @@
+//! Promises of `docs/privacy.md` that no test of a feature covers. `docs/testing.md` says where the others are.
+
+use knackmesh_protocol::limits::{LEASE_MAX_MS, SEARCH_PEERS_MAX, SUMMARIES_MAX};
+use serde_json::json;
+
+use crate::harness::{Knack, until};
+
+#[test]
+fn the_figures_on_the_page_are_the_limits() {
+    let page = include_str!("../../docs/privacy.md");
+    for promise in [
+        format!("{} days at most", LEASE_MAX_MS / 86_400_000),
+        format!("for {},000 of them", SUMMARIES_MAX / 1000),
+        format!("up to {SEARCH_PEERS_MAX} connected nodes"),
+    ] {
+        assert!(page.contains(&promise), "{promise}");
+    }
+}
+
+#[test]
+fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organisation_gets_more() {
+    let [school, mut employer, mut holder] = Knack::cast(["school", "employer", "holder"]);
+    school.award(&holder, "rust", 4);
+    holder.json(&["trust", "add", &school.did()]);
+    employer.up(&[]);
+    holder.up(employer.listen());
+    let (preview, did) = (holder.json(&["preview"]), holder.did());
+    let first = holder.json(&["publish"]);
+    employer.knows(1);
+    holder.json(&["withdraw"]);
+    employer.knows(0);
+    holder.json(&["publish", "--present", "verified_org", "--hide-from", "example.com"]);
+    employer.knows(1);
+    let record = until("the record is in the DHT", || {
+        Some(employer.json(&["lookup", &holder.view()])).filter(|found| found["record"] == "summary")
+    });
+    assert_eq!(record["content"], preview["content"]);
+    let found = employer.json(&["query", "rust", "--contact", "jobs@example.com"]);
+    assert_eq!(found["results"][0]["view"], first["view"], "a hidden domain still sees the profile");
+    assert!(!format!("{found}{record}").contains(&did));
+
+    let inquire = ["inquire", "1", "--role", "Developer", "--contact", "jobs@example.org"];
+    employer.json(&inquire);
+    until("the inquiry arrives", || holder.json(&["inbox"]).get(0).map(drop));
+    assert_eq!(holder.json(&["seen-by"]), json!([]));
+    employer.json(&[&inquire[..], &["--as", &school.issue(&employer, "rust", 1)]].concat());
+    until("the presentation arrives", || (employer.json(&["inquiries", "2"])["presented"]["holder"] == did).then_some(()));
+    assert_eq!(employer.json(&["inquiries", "1"])["presented"], json!(null));
+
+    for row in holder.json(&["consent", "list"]).as_array().expect("records") {
+        let record = holder.json(&["consent", "show", &row["number"].to_string()])["record"].to_string();
+        assert_eq!(record.contains(&did), row["to"] != "network", "{record}");
+    }
+}
