@@ -239,6 +239,12 @@ fn print(report: &MapReport) {
     if more > 0 {
         data!("{WEAK}{more} more rows, groups of skills among them: --json, or --csv FILE{WEAK:#}");
     }
+    if report.rows.len() == knackmesh_protocol::limits::MAP_ROWS_MAX {
+        data!(
+            "the map is full at {} rows: any skills that fewer people have were left out",
+            report.rows.len()
+        );
+    }
     data!(
         "{WEAK}numbers are rounded down to multiples of {}; what is not here may be nobody, or fewer{WEAK:#}",
         report.k

@@ -44,7 +44,9 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
     until("the inquiry arrives", || holder.json(&["inbox"]).get(0).map(drop));
     assert_eq!(holder.json(&["seen-by"]), json!([]));
     employer.json(&[&inquire[..], &["--as", &school.issue(&employer, "rust", 1)]].concat());
-    until("the presentation arrives", || (employer.json(&["inquiries", "2"])["presented"]["holder"] == did).then_some(()));
+    until("the presentation arrives", || {
+        (employer.json(&["inquiries", "2"])["presented"]["holder"] == did).then_some(())
+    });
     assert_eq!(employer.json(&["inquiries", "1"])["presented"], json!(null));
 
     for row in holder.json(&["consent", "list"]).as_array().expect("records") {

@@ -11,7 +11,8 @@ fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_
     let browser = Visitor::of(&nurse);
     nurse.json(&["profile", "--claim", "wound care=4", "--claim", "palliative care=4"]);
     assert!(browser.get("/others-see").contains("Nothing is published"));
-    nurse.json(&["publish"]);
+    nurse.json(&["publish", "--present", "anyone"]);
+    assert!(browser.get("/others-see").contains(r#"value="anyone" checked"#));
     let home = browser.get("/");
     assert!(
         home.contains("Not visible yet: you are not connected") && !home.contains("Visible until"),

@@ -44,8 +44,12 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     draw(site, language, asked, false).await
 }
 
-async fn preview(site: &Site, present: Present, claims: ClaimsOrder) -> Result<PreviewReport, Refusal> {
-    let order = Request::Preview { present: Some(present), proofs: ProofsOrder::default(), claims };
+async fn preview(
+    site: &Site,
+    present: Option<Present>,
+    claims: ClaimsOrder,
+) -> Result<PreviewReport, Refusal> {
+    let order = Request::Preview { present, proofs: ProofsOrder::default(), claims };
     match site.ask(order).await? {
         Reply::Preview(preview) => Ok(*preview),
         _ => Err(mismatch()),
@@ -59,7 +63,7 @@ fn digest(content: &Content) -> String {
 
 async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -> Outcome {
     let title = language.say("menu-others-see");
-    let present = asked.get("present").parse().unwrap_or_default();
+    let present = asked.get("present").parse().ok();
     // What was ticked, or what the last publication showed; everything where nothing of that is left.
     let claims = ClaimsOrder { show: asked.all("show").map(str::to_owned).collect(), leave_out: Vec::new() };
     let found = match preview(site, present, claims).await {
@@ -87,6 +91,7 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
         Err(refusal) => return Err(refusal),
     };
     let all = preview.all.as_ref().unwrap_or(&preview.content);
+    let is_renewal = status.published_until.is_none() || publication.lease_ending.is_some();
     let is_outdated = publication.differs_from(&preview.content);
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if publication.published.is_some() { "see-all" } else { "see-unpublished" })) } }
@@ -105,11 +110,11 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
                     legend { (language.say("see-long")) }
                     div.choices {
                         @if let Some(until) = status.published_until {
-                            (choice("for", "same", true, &language.say("see-same"), &dates::moment(language, until)))
+                            (choice("for", "same", !is_renewal, &language.say("see-same"), &dates::moment(language, until)))
                         }
                         @for days in DAYS {
                             @let until = dates::moment(language, now().plus_ms(days * DAY_MS));
-                            (choice("for", &days.to_string(), days == 1 && status.published_until.is_none(), &language.with("days", [("days", days.into())]), &until))
+                            (choice("for", &days.to_string(), days == 1 && is_renewal, &language.with("days", [("days", days.into())]), &until))
                         }
                     }
                 }
@@ -118,7 +123,7 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
                     div.choices {
                         @for policy in Present::ALL {
                             @let name = format!("present-{}", policy.name().replace('_', "-"));
-                            (choice("present", policy.name(), policy == present, &language.say(&name), &language.say(&format!("{name}-why"))))
+                            (choice("present", policy.name(), policy == preview.present, &language.say(&name), &language.say(&format!("{name}-why"))))
                         }
                     }
                 }
@@ -260,7 +265,7 @@ pub(super) async fn publish(site: &Site, language: Language, sent: &Sent) -> Out
         Refusal::new(Exit::Usage, "the form is incomplete", "choose for how long, and who gets your badges")
     };
     let present: Present = sent.get("present").parse().map_err(|_| unclear())?;
-    let all = preview(site, present, everything()).await?;
+    let all = preview(site, Some(present), everything()).await?;
     if digest(&all.content) != sent.get("seen") {
         return draw(site, language, sent, true).await;
     }
