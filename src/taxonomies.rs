@@ -3,13 +3,14 @@
 //! Each version is a file, `taxonomies/NAME/VERSION.tsv` in the home: it is there whole or not at all. Earlier versions stay, so that
 //! ids which a later one dropped go on having names.
 
+mod source;
+
 use std::{
-    fs, io,
+    fs,
     path::{Path, PathBuf},
 };
 
 use knackmesh_protocol::{
-    limits::TAXONOMY_BYTES_MAX,
     skill::SkillId,
     time::Timestamp,
     vocabulary::{
@@ -19,9 +20,6 @@ use knackmesh_protocol::{
 };
 
 use crate::home::{Home, private_dir, write_new};
-
-/// What the files of a classification are called, by their endings.
-const ENDINGS: [&str; 8] = ["csv", "tsv", "txt", "ttl", "json", "jsonld", "n3", "nt"];
 
 /// An imported classification in one of its versions.
 #[derive(Clone, Debug)]
@@ -86,9 +84,23 @@ pub fn import(
     version: Option<&str>,
     now: Timestamp,
 ) -> Result<(Imported, Option<Changes>), TaxonomyError> {
-    let files = read(source)?;
+    import_with_notes(home, source, name, version, now, &mut Vec::new())
+}
+
+/// Like [`import`], and adds to `notes` what was skipped or assumed.
+pub(crate) fn import_with_notes(
+    home: &Home,
+    source: &Path,
+    name: Option<&str>,
+    version: Option<&str>,
+    now: Timestamp,
+    notes: &mut Vec<String>,
+) -> Result<(Imported, Option<Changes>), TaxonomyError> {
+    let files = source::read(source, notes)?;
     let sources: Vec<SourceFile<'_>> = files.iter().map(|(name, text)| SourceFile { name, text }).collect();
-    let taxonomy = Taxonomy::read(&sources).map_err(|e| refuse(e.to_string(), e.hint))?;
+    let (taxonomy, skipped) =
+        Taxonomy::read_with_notes(&sources).map_err(|e| refuse(e.to_string(), e.hint))?;
+    notes.extend(skipped);
     let name = part(name.map_or_else(|| usual_name(source, &files), str::to_owned).as_str())
         .ok_or_else(|| refuse("the name has neither letters nor digits", "name it: --name company"))?;
     let version = version.map(str::to_owned).or_else(|| version_in(source));
@@ -178,52 +190,6 @@ impl Changes {
             renamed: after.skills.iter().filter(is_renamed).count(),
             gone: before.skills.keys().filter(|id| !known(after, id)).count(),
             replaced: after.replaced.keys().filter(|id| !before.replaced.contains_key(id)).count(),
-        }
-    }
-}
-
-/// The texts of a file, or of the files of a folder, by name.
-fn read(source: &Path) -> Result<Vec<(String, String)>, TaxonomyError> {
-    let unreadable = |path: &Path, e: &io::Error| {
-        refuse(format!("{} could not be read: {e}", path.display()), "name a file, or the folder of a pack")
-    };
-    let mut paths = vec![source.to_owned()];
-    if source.is_dir() {
-        let entries = fs::read_dir(source).map_err(|e| unreadable(source, &e))?;
-        let is_table = |path: &PathBuf| {
-            let ending = path.extension().and_then(|e| e.to_str()).unwrap_or_default().to_lowercase();
-            ENDINGS.contains(&ending.as_str())
-        };
-        paths = entries.flatten().map(|entry| entry.path()).filter(is_table).collect();
-        paths.sort();
-    }
-    let (mut found, mut left) = (Vec::new(), TAXONOMY_BYTES_MAX as u64);
-    for path in paths {
-        let size = fs::metadata(&path).map_err(|e| unreadable(&path, &e))?.len();
-        left = left.checked_sub(size).ok_or_else(|| {
-            let most = TAXONOMY_BYTES_MAX / 1024 / 1024;
-            refuse(format!("{} has more than {most} MiB", source.display()), "leave out what holds no skills")
-        })?;
-        let bytes = fs::read(&path).map_err(|e| unreadable(&path, &e))?;
-        let name = path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned();
-        let text = text_of(bytes).map_err(|(reason, hint)| refuse(format!("{name}: {reason}"), hint))?;
-        found.push((name, text));
-    }
-    Ok(found)
-}
-
-/// The text of a file: UTF-8, or UTF-16 with its mark, as spreadsheets save it.
-fn text_of(bytes: Vec<u8>) -> Result<String, (&'static str, &'static str)> {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let units = bytes.chunks_exact(2).skip(1).map(|pair| unit([pair[0], pair[1]]));
-        String::from_utf16(&units.collect::<Vec<_>>()).map_err(|_| ("broken UTF-16", "save it as UTF-8"))
-    };
-    match bytes.as_slice() {
-        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes),
-        [b'P', b'K', 3, 4, ..] => Err(("a zip archive", "unpack it, and name the folder")),
-        _ => {
-            String::from_utf8(bytes).map_err(|_| ("no UTF-8 text", "save it as UTF-8: `CSV UTF-8` in Excel"))
         }
     }
 }

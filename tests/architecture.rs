@@ -98,7 +98,7 @@ const OWNED: [(&str, &str); 22] = [
     ("tantivy", "index"),
     ("libp2p", "network"),
     ("rustix", "descriptors"),
-    ("calamine", "batch"),
+    ("ssfmt", "files"),
     ("chardetng", "files"),
     ("lopdf", "files"),
     ("html5gum", "files"),

@@ -14,16 +14,18 @@ macro_rules! limits {
 }
 
 mod logs;
+mod tables;
 mod teams;
 mod titles;
 
 pub use logs::*;
+pub use tables::*;
 pub use teams::*;
 pub use titles::*;
 
 /// Name and value of every bound.
 pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
-    TABLE.iter().chain(logs::TABLE).chain(teams::TABLE).chain(titles::TABLE).copied()
+    TABLE.iter().chain(logs::TABLE).chain(tables::TABLE).chain(teams::TABLE).chain(titles::TABLE).copied()
 }
 
 limits! {

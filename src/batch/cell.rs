@@ -199,7 +199,7 @@ pub(super) fn level(text: &str) -> Result<Level, String> {
 }
 
 /// What keeps a cell from being written into a credential.
-pub(super) fn flaw(text: &str) -> Option<String> {
+pub(crate) fn flaw(text: &str) -> Option<String> {
     if is_error(text) {
         return Some(format!("`{}` is a spreadsheet's error and no content", shown(text)));
     }

@@ -4,13 +4,14 @@
 //! a person gets an achievement of a batch once, whatever a spreadsheet made of the table and in whatever order the rows stand.
 
 mod cell;
-mod grid;
+pub(crate) mod number;
 mod row;
 mod table;
 mod template;
 
 use serde::Serialize;
 
+pub(crate) use self::cell::flaw;
 pub use self::{
     row::{Batch, Row, is_same_achievement, valid_for_ms},
     table::Table,

@@ -66,7 +66,7 @@ impl Batch {
     /// A table and its template, with the rows that are good as far as can be told without the node, and the faults of the others, at
     /// most [`CSV_FAULTS_MAX`].
     pub fn new(
-        table: Table,
+        mut table: Table,
         template: Template,
         by_email: bool,
         now: Timestamp,
@@ -78,6 +78,9 @@ impl Batch {
                 Ok(at) => drop(columns.insert(name.to_owned(), (at, table.order(at)))),
                 Err(why) => faults.push(Fault::of_line(table.head(), table.lacks(name, why))),
             }
+        }
+        if by_email && table.column(EMAIL) == Err(Missing::Repeated) {
+            faults.push(Fault::of_line(table.head(), table.lacks(EMAIL, Missing::Repeated)));
         }
         let (did, email) = (table.column(DID), table.column(EMAIL).ok());
         match (did, email) {
@@ -92,6 +95,7 @@ impl Batch {
                 faults.push(Fault::of_line(table.head(), format!("{}: {ask}{hint}", table.lacks(DID, why))));
             }
         }
+        table.note_totals();
         let (did, name) = (did.ok(), table.column(NAME).ok());
         let batch = Batch { table, template, now, columns, did, email, name, by_email };
         if !faults.is_empty() {
@@ -236,7 +240,12 @@ impl Batch {
             faults.extend(of(level, message));
         }
         let read = |pattern: &Option<Pattern>, read: &ReadDate<'_>| {
-            let text = optional(pattern);
+            let date =
+                |name: &str| self.columns.get(name).map_or("", |(column, _)| self.table.date(at, *column));
+            let text = pattern
+                .as_ref()
+                .map(|pattern| pattern.fill(date).trim().to_owned())
+                .filter(|text| !text.is_empty());
             text.zip(pattern.as_ref()).map(|(text, pattern)| read(&text, order_of(pattern))).transpose()
         };
         let begins = read(awarded, &|text, order| awarded_at(text, order, self.now));
@@ -318,8 +327,8 @@ impl Batch {
     /// same skills, their names tell them apart (`by_name`).
     fn award(&self, at: usize, order: &IssueOrder, by_name: bool) -> Id {
         let meaning = |name: &str| {
-            let order = self.columns.get(name).and_then(|(_, order)| *order);
-            cell::meaning(self.used(at, name), order)
+            let stored = |(column, order): &(usize, _)| cell::meaning(self.table.stored(at, *column), *order);
+            self.columns.get(name).map(stored).unwrap_or_default()
         };
         let of_row: Vec<String> = self.template.achievement.columns().map(meaning).collect();
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();

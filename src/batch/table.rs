@@ -1,14 +1,19 @@
 //! A table of people: rows below a row that names the columns, whatever stands above and beside.
 
 use encoding_rs::Encoding;
-use knackmesh_protocol::{limits::CSV_ROWS_MAX, text::shown};
+use knackmesh_protocol::{
+    limits::{CSV_BYTES_MAX, CSV_ROWS_MAX},
+    text::shown,
+    time::Timestamp,
+};
 
 use super::{
     Fault,
     cell::{self, Order},
-    grid::{self, ABOVE_MAX, Grid},
+    number,
     template::{DID, EMAIL},
 };
+use crate::files::table::{ABOVE_MAX, Fits, Grid, TableError};
 
 /// How people call the columns that are known by name, in letters and digits alone.
 const USUAL: [(&str, &[&str]); 2] = [
@@ -62,16 +67,30 @@ impl Table {
             let needed = [DID, EMAIL].iter().chain(wanted.iter().filter(|name| **name != DID));
             needed.filter(|name| position(row, name).is_ok()).count()
         };
-        let grid = Grid::read(bytes, named, &fits)?;
-        let fit = |at: &usize| fits(&grid.cells(*at));
-        // The first of the best.
-        let head = (0..grid.len().min(ABOVE_MAX)).rev().max_by_key(fit).unwrap_or_default();
+        Self::read_by(bytes, named, &fits)
+    }
+
+    /// Reads a table whose row of headings `fits` recognises.
+    pub(crate) fn read_by(
+        bytes: &[u8],
+        named: Option<&'static Encoding>,
+        fits: Fits<'_>,
+    ) -> Result<Self, Fault> {
+        if bytes.len() > CSV_BYTES_MAX {
+            return Err(Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20)));
+        }
+        let refuse = |e: TableError| Fault::of_all(e.to_string());
+        let mut grid = Grid::read(bytes, named, fits, CSV_ROWS_MAX + ABOVE_MAX).map_err(refuse)?;
+        let head = grid.find_head(fits);
         if head + 1 >= grid.len() {
-            let message = "a line with the names of the columns and at least one row are expected";
-            return Err(Fault::of_line(grid.line(head), message));
+            grid.notes.insert(
+                0,
+                "a line with the names of the columns and at least one row are expected".to_owned(),
+            );
+            return Err(Fault::of_line(grid.line(head), grid.notes.join("; ")));
         }
         if grid.len() - head - 1 > CSV_ROWS_MAX {
-            return Err(grid::too_many());
+            return Err(refuse(TableError::TooManyRows));
         }
         let columns = grid.cells(head).into_iter().map(str::to_owned).collect();
         Ok(Table { grid, head, columns })
@@ -109,29 +128,82 @@ impl Table {
         Some(self.rows().map(|row| self.cell(row, column)).collect())
     }
 
+    /// The line of each row, in the order of [`Table::texts`].
+    pub(crate) fn lines(&self) -> Vec<u64> {
+        self.rows().map(|row| self.line(row)).collect()
+    }
+
+    /// The lines with cells past the last heading, as an unquoted separator leaves them.
+    pub(crate) fn overflowing(&self) -> Vec<u64> {
+        self.rows().filter(|row| self.beyond(*row).is_some()).map(|row| self.line(row)).collect()
+    }
+
+    /// The cells of a column as instants; a day without a time is its start in UTC.
+    pub(crate) fn days(&self, name: &str) -> Option<Vec<Result<Timestamp, String>>> {
+        let column = self.column(name).ok()?;
+        let order = self.order(column);
+        let read = |text: &str| {
+            let refuse = || format!("`{}` is no date: write 2026-06-30", shown(text));
+            let (day, instant) = cell::instant(text, order).ok_or_else(refuse)??;
+            instant.or_else(|| day.start()).ok_or_else(refuse)
+        };
+        Some(self.rows().map(|row| read(self.date(row, column))).collect())
+    }
+
+    /// The cells of a column as the numbers that they show: `87.5%` is 87.5.
+    pub(crate) fn numbers(&self, name: &str) -> Option<Vec<Result<f64, String>>> {
+        let column = self.column(name).ok()?;
+        let mark = number::decimal_mark(self.rows().map(|row| self.cell(row, column)));
+        let read = |row| number::read(self.cell(row, column), self.stored_mark(row, column).or(mark));
+        Some(self.rows().map(read).collect())
+    }
+
+    /// The decimal mark of a workbook's cell such as `1,250`, as its stored number shows.
+    pub(crate) fn stored_mark(&self, row: usize, column: usize) -> Option<char> {
+        let is_small = self.grid.value(row, column)?.parse::<f64>().ok()?.abs() < 999.5;
+        Some(if self.cell(row, column).contains(',') == is_small { ',' } else { '.' })
+    }
+
+    /// What a workbook stores behind a cell, or else its text.
+    pub(super) fn stored(&self, row: usize, column: usize) -> &str {
+        self.grid.value(row, column).unwrap_or_else(|| self.cell(row, column))
+    }
+
+    /// The ISO date that a workbook stores behind a cell, or else its text.
+    pub(super) fn date(&self, row: usize, column: usize) -> &str {
+        let date = self.grid.value(row, column).filter(|value| value.parse::<f64>().is_err());
+        date.unwrap_or_else(|| self.cell(row, column))
+    }
+
+    /// Adds the rows of totals to the notes.
+    pub(crate) fn note_totals(&mut self) {
+        let totals: Vec<usize> = self.rows().filter(|row| self.is_total(*row)).collect();
+        self.grid.note_skipped("as totals", totals);
+    }
+
     /// The rows of people, by number.
-    pub(super) fn rows(&self) -> std::ops::Range<usize> {
+    pub(crate) fn rows(&self) -> std::ops::Range<usize> {
         self.head + 1..self.grid.len()
     }
 
     /// The line of a row.
-    pub(super) fn line(&self, row: usize) -> u64 {
+    pub(crate) fn line(&self, row: usize) -> u64 {
         self.grid.line(row)
     }
 
     /// A cell of a row; empty where there is none.
-    pub(super) fn cell(&self, row: usize, column: usize) -> &str {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
         self.grid.cell(row, column)
     }
 
     /// Cells of a row that are in no column.
-    pub(super) fn beyond(&self, row: usize) -> Option<&str> {
+    pub(crate) fn beyond(&self, row: usize) -> Option<&str> {
         let cells = self.grid.cells(row);
         cells.get(self.columns.len()..)?.iter().find(|cell| !cell.is_empty()).copied()
     }
 
     /// Whether a row sums up others: it holds nothing but numbers, and perhaps says that it is a total.
-    pub(super) fn is_total(&self, row: usize) -> bool {
+    pub(crate) fn is_total(&self, row: usize) -> bool {
         const WORDS: [&str; 14] = [
             "total",
             "totals",
@@ -148,7 +220,8 @@ impl Table {
             "durchschnitt",
             "合計",
         ];
-        let is_number = |cell: &str| cell.chars().all(|c| c.is_ascii_digit() || ".,%-+ ".contains(c));
+        let is_number =
+            |cell: &str| cell.chars().all(|c| c.is_ascii_digit() || ".,%-+ :€£$¥\u{a0}".contains(c));
         let is_word = |cell: &str| WORDS.contains(&cell.trim_end_matches(':').to_lowercase().as_str());
         let cells = self.grid.cells(row);
         cells.iter().all(|cell| is_number(cell) || is_word(cell))
@@ -156,7 +229,7 @@ impl Table {
 
     /// The order in which the dates of a column are written, where it shows.
     pub(super) fn order(&self, column: usize) -> Option<Order> {
-        cell::order(self.rows().map(|row| self.cell(row, column)))
+        cell::order(self.rows().map(|row| self.date(row, column)))
     }
 
     /// Why a column that is needed is not there, and which one is meant for it, perhaps.
@@ -182,11 +255,20 @@ fn position(columns: &[&str], name: &str) -> Result<usize, Missing> {
     };
     let plain = plain(name);
     let usual = USUAL.iter().find(|(known, _)| *known == name).map(|(_, usual)| *usual).unwrap_or_default();
-    let readings: [&dyn Fn(&str) -> bool; 3] =
-        [&|column| column == name, &|column| !plain.is_empty() && self::plain(column) == plain, &|column| {
-            usual.contains(&self::plain(column).as_str())
-        }];
+    let readings: [&dyn Fn(&str) -> bool; 4] = [
+        &|column| column == name,
+        &|column| !plain.is_empty() && self::plain(column) == plain,
+        &|column| usual.contains(&self::plain(column).as_str()),
+        &|column| name == EMAIL && is_qualified_email(&self::plain(column)),
+    ];
     readings.into_iter().map(of).find(|found| *found != Err(Missing::Absent)).unwrap_or(Err(Missing::Absent))
+}
+
+/// Whether a heading such as `Work email` names the person's own address, unlike `Manager email`.
+fn is_qualified_email(plain: &str) -> bool {
+    const OWN: [&str; 8] =
+        ["work", "business", "personal", "primary", "student", "employee", "learner", "participant"];
+    plain.trim_end_matches("address").strip_suffix("email").is_some_and(|whose| OWN.contains(&whose))
 }
 
 /// Letters and digits alone, in lower case.

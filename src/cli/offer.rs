@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
-    growth::OfferFile,
+    growth::{OfferDrafts, Stated},
     home::Home,
     taxonomies,
 };
@@ -29,7 +29,7 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Read courses from a table or a page of a school
+    /// Read courses from a table, a school's page or a course description
     ///
     /// Where a course names no skills, they are guessed from its description. Nobody's path counts them until you confirm them: with
     /// --confirm, or by taking `guessed` away in the file.
@@ -42,13 +42,13 @@ A table has a line for each course:
   title,gains,needs,cost,days,provider
   SQL in a week,SQL=3; data quality assessment,,390 EUR,5,City college")]
     New {
-        /// A table, a page with courses in it (schema.org), or what this command wrote; - reads standard input
+        /// A table, a page with courses in it (schema.org), a document, or what this command wrote; - reads standard input
         #[arg(long, value_name = "FILE")]
         from: PathBuf,
 
-        /// The currency of amounts that name none
-        #[arg(long, value_name = "CODE", default_value = "EUR")]
-        currency: Currency,
+        /// The currency of amounts that name none, or only a sign such as $ [default: EUR]
+        #[arg(long, value_name = "CODE")]
+        currency: Option<Currency>,
 
         /// The skills that were guessed are right
         #[arg(long)]
@@ -72,9 +72,9 @@ A table has a line for each course:
         /// The page on which people register, where an offer names none
         #[arg(long, value_name = "URL")]
         register: Option<String>,
-        /// The currency of amounts that name none
-        #[arg(long, value_name = "CODE", default_value = "EUR")]
-        currency: Currency,
+        /// The currency of amounts that name none, or only a sign such as $ [default: EUR]
+        #[arg(long, value_name = "CODE")]
+        currency: Option<Currency>,
         /// For how long, at most 7d
         #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
         lease: u64,
@@ -102,10 +102,10 @@ impl Args {
             Action::List { own } => return announced::list(home, false, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, false, screen).await,
             Action::Publish { offers, register, currency, lease } => {
-                let (file, mut left_out) = OfferFile::read(&offers, &currency, &vocabulary)?;
-                let (found, refused) = file.announced(register.as_deref(), &vocabulary);
-                left_out.extend(refused);
-                left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
+                let mut drafts = OfferDrafts::read_complete(&offers, currency.as_ref(), &vocabulary)?;
+                let (found, refused) = drafts.file().announced(register.as_deref(), &vocabulary);
+                drafts.left_out.extend(refused);
+                say_skipped(&drafts, screen);
                 if found.is_empty() {
                     let hint = "`knack offer new --from FILE` shows what is read from a file";
                     return Err(Refusal::new(Exit::Usage, "no offer can be announced", hint));
@@ -114,14 +114,14 @@ impl Args {
             }
             Action::New { from, currency, confirm, out } => (from, currency, confirm, out),
         };
-        let (mut file, mut left_out) = OfferFile::read(&from, &currency, &vocabulary)?;
+        let mut file = OfferDrafts::read(&from, currency.as_ref(), &vocabulary)?;
         if confirm {
             file.confirm();
         }
-        left_out.extend(file.faults(&vocabulary));
-        for line in &left_out {
-            screen.say(&format!("left out: {line}"));
-        }
+        file.left_out.extend(file.file().faults(&vocabulary));
+        say_skipped(&file, screen);
+        // The saved file holds only what is read from it again.
+        let skipped = (std::mem::take(&mut file.left_out), std::mem::take(&mut file.notes));
         if let Some(out) = &out {
             let mut text = serde_json::to_string_pretty(&file)
                 .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))?;
@@ -129,7 +129,14 @@ impl Args {
             let write = if *out == from { write_whole } else { write_new };
             write(out, text.as_bytes())?;
         }
+        (file.left_out, file.notes) = skipped;
         screen.show(&file, || print(&file));
+        if !file.incomplete.is_empty() {
+            let courses = counted(file.incomplete.len(), "course");
+            screen.say(&format!(
+                "to complete {courses}, fill in `cost` and `days` under `incomplete` in the file of --out"
+            ));
+        }
         let guessed = file.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
         if guessed > 0 {
             let offers = counted(guessed, "offer");
@@ -144,23 +151,36 @@ impl Args {
     }
 }
 
-fn print(file: &OfferFile) {
+fn say_skipped(drafts: &OfferDrafts, screen: &Screen) {
+    drafts.notes.iter().for_each(|note| screen.say(note));
+    drafts.left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
+}
+
+fn print(file: &OfferDrafts) {
     let mut rows = table(["offer", "leads to", "asks for", "cost", "days"]);
-    for offer in &file.offers {
-        let gains = offer.gains.iter().map(|gain| {
+    let stated = |value: &Option<Stated>| value.as_ref().map_or("?".to_owned(), |value| shown(&value.text()));
+    let offers = file
+        .offers
+        .iter()
+        .map(|o| (shown(&o.title), &o.gains, &o.needs, o.cost.to_string(), o.days.to_string()));
+    let drafts = file.incomplete.iter().map(|d| {
+        (format!("{} (incomplete)", shown(&d.title)), &d.gains, &d.needs, stated(&d.cost), stated(&d.days))
+    });
+    for (title, gains, needs, cost, days) in offers.chain(drafts) {
+        let gains = gains.iter().map(|gain| {
             let name = gain.label.as_deref().unwrap_or(&gain.skill);
             format!("{} {}{}", shown(name), gain.level, if gain.guessed { "?" } else { "" })
         });
-        let needs = offer.needs.iter().map(|need| {
+        let needs = needs.iter().map(|need| {
             let name = need.label.as_deref().unwrap_or(&need.skill);
             format!("{} {}", shown(name), need.level)
         });
         rows.add_row([
-            shown(&offer.title),
+            title,
             gains.collect::<Vec<_>>().join(", "),
             needs.collect::<Vec<_>>().join(", "),
-            offer.cost.to_string(),
-            offer.days.to_string(),
+            cost,
+            days,
         ]);
     }
     data!("{rows}");

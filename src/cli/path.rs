@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
-    growth::{OfferFile, Offered, PathReport},
+    growth::{OfferDrafts, Offered, PathReport, currency_or_default},
     home::Home,
     taxonomies,
 };
@@ -74,13 +74,8 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let assumed =
-            self.currency.clone().map_or_else(|| "EUR".parse::<Currency>(), Ok).map_err(|_| {
-                Refusal::new(Exit::Failed, "no default currency", "name one: --currency CODE")
-            })?;
-        let (found, left_out) = self.found(home, &role, &assumed, &vocabulary).await?;
-        let currency = self.currency.clone().or_else(|| common_currency(&found)).unwrap_or(assumed);
-        let offers = in_currency(found, left_out, &currency, screen)?;
+        let (found, left_out) = self.found(home, &role, &vocabulary, screen).await?;
+        let (offers, currency) = in_currency(found, left_out, self.currency.as_ref(), screen)?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let by = match self.by {
             Saved::Cost => By::Cost,
@@ -97,10 +92,10 @@ impl Args {
         &self,
         home: &Home,
         role: &Role,
-        currency: &Currency,
         vocabulary: &Vocabulary,
+        screen: &Screen,
     ) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
-        let (mut found, mut left_out) = read_files(&self.offers, currency, vocabulary)?;
+        let (mut found, mut left_out) = read_files(&self.offers, self.currency.as_ref(), vocabulary, screen)?;
         if self.offers.is_empty() {
             let (announced, unlisted) = announced::board(home).await?.offered(role, self.any_issuer, short);
             found = announced;
@@ -124,25 +119,27 @@ fn common_currency(offers: &[Offered]) -> Option<Currency> {
 /// The offers in `files` that are in a currency; what is left out is said.
 pub(super) fn offered(
     files: &[PathBuf],
-    currency: &Currency,
+    currency: Option<&Currency>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<Vec<Offered>, Refusal> {
-    let (found, left_out) = read_files(files, currency, vocabulary)?;
+) -> Result<(Vec<Offered>, Currency), Refusal> {
+    let (found, left_out) = read_files(files, currency, vocabulary, screen)?;
     in_currency(found, left_out, currency, screen)
 }
 
 /// The offers in `files`; and what was left out, and why.
 fn read_files(
     files: &[PathBuf],
-    currency: &Currency,
+    currency: Option<&Currency>,
     vocabulary: &Vocabulary,
+    screen: &Screen,
 ) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
     let (mut found, mut left_out) = (Vec::new(), Vec::new());
     for file in files {
-        let (file, unread) = OfferFile::read(file, currency, vocabulary)?;
-        let (offers, refused) = file.offers(vocabulary);
-        left_out.extend(unread.into_iter().chain(refused));
+        let drafts = OfferDrafts::read_complete(file, currency, vocabulary)?;
+        drafts.notes.iter().for_each(|note| screen.say(&format!("{}: {note}", file.display())));
+        let (offers, refused) = drafts.file().offers(vocabulary);
+        left_out.extend(drafts.left_out.into_iter().chain(refused));
         found.extend(offers);
     }
     Ok((found, left_out))
@@ -152,10 +149,11 @@ fn read_files(
 fn in_currency(
     found: Vec<Offered>,
     mut left_out: Vec<String>,
-    currency: &Currency,
+    currency: Option<&Currency>,
     screen: &Screen,
-) -> Result<Vec<Offered>, Refusal> {
-    let is_counted = |offered: &Offered| offered.offer.cost().currency == *currency;
+) -> Result<(Vec<Offered>, Currency), Refusal> {
+    let currency = currency_or_default(currency.or(common_currency(&found).as_ref()))?;
+    let is_counted = |offered: &Offered| offered.offer.cost().currency == currency;
     let (offers, others): (Vec<Offered>, Vec<Offered>) = found.into_iter().partition(is_counted);
     left_out.extend(others.iter().map(|Offered { offer, .. }| {
         let (title, cost) = (shown(offer.title()), offer.cost());
@@ -168,7 +166,7 @@ fn in_currency(
         let hint = "name a file with offers: --offers FILE; `knack offer new --from FILE` shows what is read from it";
         return Err(Refusal::new(Exit::Usage, "no offer counts", hint));
     }
-    Ok(offers)
+    Ok((offers, currency))
 }
 
 fn print(report: &PathReport) {

@@ -140,6 +140,8 @@ struct ImportReport {
     taxonomy: TaxonomyRow,
     /// Against the version before it; null for the first.
     changes: Option<ChangesRow>,
+    /// What was skipped or assumed.
+    notes: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -227,10 +229,12 @@ fn list(home: &Home, screen: &Screen) -> Outcome {
 }
 
 fn import(home: &Home, path: &Path, name: Option<&str>, version: Option<&str>, screen: &Screen) -> Outcome {
-    let (imported, changes) = taxonomies::import(home, path, name, version, now())?;
+    let mut notes = Vec::new();
+    let (imported, changes) = taxonomies::import_with_notes(home, path, name, version, now(), &mut notes)?;
+    notes.iter().for_each(|note| screen.say(note));
     let changes =
         changes.map(|Changes { new, renamed, gone, replaced }| ChangesRow { new, renamed, gone, replaced });
-    let report = ImportReport { taxonomy: TaxonomyRow::new(&imported), changes };
+    let report = ImportReport { taxonomy: TaxonomyRow::new(&imported), changes, notes };
     screen.show(&report, || {
         let row = &report.taxonomy;
         let counts = format!("{} and {}", counted(row.skills, "skill"), counted(row.occupations, "occupation"));

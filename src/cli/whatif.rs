@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     control::Refusal,
-    growth::{Planned, WhatIfReport, read_map},
+    growth::{Planned, WhatIfReport, currency_or_default, read_map},
     home::Home,
     taxonomies,
 };
@@ -55,9 +55,9 @@ pub struct Args {
     #[arg(long, value_name = "FILE", requires = "want")]
     offers: Vec<PathBuf>,
 
-    /// Offers in this currency count; amounts without one are in it
-    #[arg(long, value_name = "CODE", default_value = "EUR")]
-    currency: Currency,
+    /// Offers in this currency count; amounts without one are in it [default: that of all offers, else EUR]
+    #[arg(long, value_name = "CODE")]
+    currency: Option<Currency>,
 
     /// Write a drawing of the skills that most people have (SVG)
     #[arg(long, value_name = "FILE")]
@@ -83,11 +83,11 @@ impl Args {
             Ok((role.title().to_owned(), role.must().to_vec(), *people))
         });
         let planned = planned.collect::<Result<Vec<Planned>, Refusal>>()?;
-        let offers = match self.offers.is_empty() {
-            true => Vec::new(),
-            false => offered(&self.offers, &self.currency, &vocabulary, screen)?,
+        let (offers, currency) = match self.offers.is_empty() {
+            true => (Vec::new(), currency_or_default(self.currency.as_ref())?),
+            false => offered(&self.offers, self.currency.as_ref(), &vocabulary, screen)?,
         };
-        let nothing = Cost { amount: 0, currency: self.currency };
+        let nothing = Cost { amount: 0, currency };
         let maps = [first.body(), second.body()];
         let report = WhatIfReport::new(maps, self.level, &planned, &offers, nothing, &vocabulary);
         for (file, text) in [(&self.plot, report.svg()), (&self.csv, report.csv())] {

@@ -8,6 +8,7 @@ mod bundle;
 pub mod document;
 pub mod encoding;
 pub mod pieces;
+pub(crate) mod table;
 
 pub use self::archive::pack;
 use self::document::{Document, DocumentError, Format, pdf};

@@ -2,7 +2,10 @@
 //!
 //! Nothing is expanded and nothing fetched: search engines read these by their plain names, and so does this.
 
+use knackmesh_protocol::{limits::CATALOGUE_VALUES_MAX, text::shown, time::Timestamp};
 use serde_json::Value;
+
+use super::money;
 
 /// A course as far as it matters here, in its own words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -16,66 +19,108 @@ pub(super) struct Course {
     /// What is asked for beforehand: names or URIs.
     pub needs: Vec<String>,
     pub price: Option<String>,
+    /// The decimal mark of the price, where the source fixes it.
+    pub decimal_mark: Option<char>,
     pub duration: Option<String>,
     pub url: Option<String>,
+    /// Why its row cannot be read.
+    pub fault: Option<String>,
 }
 
-/// How deep courses may lie in lists.
-const DEPTH_MAX: usize = 8;
-
-/// Every course in a text: JSON-LD, or a page that has some in it. Nothing where there is none.
-pub(super) fn read(text: &str) -> Vec<Course> {
+/// Every course in a text: JSON-LD, or a page that has some in it. Unreadable scripts of a page are noted.
+pub(super) fn read(text: &str, notes: &mut Vec<String>) -> Result<Vec<Course>, String> {
     let mut found = Vec::new();
     if text.trim_start().starts_with(['{', '[']) {
-        collect(&serde_json::from_str(text).unwrap_or_default(), DEPTH_MAX, &mut found);
-        return found;
+        collect(&parse(text)?, &mut found, notes);
+        return Ok(found);
     }
     for part in text.split("application/ld+json").skip(1) {
         let inside = part.split_once('>').and_then(|(_, rest)| rest.split_once("</script"));
-        let document = inside.and_then(|(json, _)| serde_json::from_str(json).ok());
-        collect(&document.unwrap_or_default(), DEPTH_MAX, &mut found);
+        match inside.map(|(json, _)| parse(json)) {
+            Some(Ok(document)) => collect(&document, &mut found, notes),
+            Some(Err(why)) => notes.push(format!("a JSON-LD script was skipped: {why}")),
+            None => notes.push("a JSON-LD script was skipped: it has no end".to_owned()),
+        }
     }
-    found
+    Ok(found)
 }
 
-fn collect(value: &Value, depth: usize, found: &mut Vec<Course>) {
-    let Some(depth) = depth.checked_sub(1) else { return };
-    if let Value::Array(values) = value {
-        values.iter().for_each(|value| collect(value, depth, found));
-        return;
+fn parse(json: &str) -> Result<Value, String> {
+    if json.matches([',', '[', '{']).count() > CATALOGUE_VALUES_MAX {
+        return Err(format!("more than {CATALOGUE_VALUES_MAX} JSON values; split the catalogue"));
     }
-    let is_course = |name: &Value| {
-        let name = name.as_str().unwrap_or_default();
-        name.rsplit(['/', ':']).next() == Some("Course")
+    serde_json::from_str(json).map_err(|e| format!("invalid JSON: {e}"))
+}
+
+/// The JSON parser bounds the depth.
+fn collect(value: &Value, found: &mut Vec<Course>, notes: &mut Vec<String>) {
+    let is_course =
+        |name: &Value| name.as_str().and_then(|name| name.rsplit(['/', ':']).next()) == Some("Course");
+    match value {
+        _ if all(value.get("@type")).into_iter().any(is_course) => found.push(course(value, notes)),
+        Value::Array(values) => values.iter().for_each(|value| collect(value, found, notes)),
+        Value::Object(members) => members.values().for_each(|value| collect(value, found, notes)),
+        _ => {}
+    }
+}
+
+/// The price of an `Offer`. A recurring one keeps its period, so that it is not taken for the total.
+fn price(offer: &Value) -> Option<String> {
+    let places = || std::iter::once(offer).chain(all(offer.get("priceSpecification")));
+    let member = |name: &str| places().find_map(|place| text(place.get(name)?));
+    let category = |wanted: &str| member("category").filter(|category| category.eq_ignore_ascii_case(wanted));
+    let amount = member("price").or_else(|| category("free"))?;
+    let period = category("subscription")
+        .or_else(|| ["unitText", "unitCode", "billingDuration"].into_iter().find_map(member));
+    Some(
+        [Some(amount), member("priceCurrency"), period.map(|period| format!("({period})"))]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(" "),
+    )
+}
+
+/// The days that a `Schedule` or a `CourseInstance` spans. A schedule's `duration` is that of one lesson.
+fn span_days(schedule: &Value) -> Option<u64> {
+    let member = |name: &str| text(schedule.get(name)?);
+    let repeated = || {
+        let period = match member("repeatFrequency")?.to_lowercase().as_str() {
+            "daily" => 1,
+            "weekly" => 7,
+            "monthly" => 30,
+            "yearly" => 365,
+            other => money::days(other)?,
+        };
+        member("repeatCount")?.parse::<u64>().ok()?.checked_mul(period.into())
     };
-    if all(value.get("@type")).iter().any(|name| is_course(name)) {
-        found.push(course(value));
-        return;
-    }
-    for inside in ["@graph", "itemListElement", "item", "mainEntity"] {
-        value.get(inside).into_iter().for_each(|value| collect(value, depth, found));
-    }
+    let day = |name| Timestamp::nearest(&format!("{}T00:00:00Z", member(name)?.get(..10)?));
+    let dated = day("startDate").zip(day("endDate")).filter(|(start, end)| start <= end);
+    repeated().or(dated.map(|(start, end)| end.since_ms(start) / 86_400_000 + 1))
 }
 
-fn course(value: &Value) -> Course {
-    let instances = all(value.get("hasCourseInstance"));
-    let offers =
-        || all(value.get("offers")).into_iter().chain(instances.iter().flat_map(|i| all(i.get("offers"))));
-    let price = offers().find_map(|offer| {
-        let price = text(offer.get("price")?)?;
-        Some(format!("{price} {}", offer.get("priceCurrency").and_then(text).unwrap_or_default()))
-    });
+fn course(value: &Value, notes: &mut Vec<String>) -> Course {
+    let title = value.get("name").and_then(text).unwrap_or_default();
+    let places = || std::iter::once(value).chain(all(value.get("hasCourseInstance")));
+    let mut prices = places().flat_map(|place| all(place.get("offers"))).filter_map(price);
+    let price = prices.next().or_else(|| (value["isAccessibleForFree"] == true).then(|| "0".to_owned()));
+    if let Some(first) = price.as_ref().filter(|first| prices.any(|other| other != **first)) {
+        notes.push(format!("{}: of several prices, the first was read: {}", shown(&title), shown(first)));
+    }
     let durations = ["timeRequired", "duration", "courseWorkload"];
-    let places = || std::iter::once(value).chain(instances.iter().copied());
+    let mut schedules = places().flat_map(|place| all(place.get("courseSchedule"))).chain(places());
     let duration = durations.iter().find_map(|name| places().find_map(|place| text(place.get(name)?)));
+    let duration = duration.or_else(|| schedules.find_map(span_days).map(|days| days.to_string()));
     let names = |name: &str| all(value.get(name)).into_iter().filter_map(named).collect();
     Course {
-        title: value.get("name").and_then(text).unwrap_or_default(),
+        title,
         provider: all(value.get("provider")).into_iter().find_map(|one| text(one.get("name").unwrap_or(one))),
         teaches: names("teaches"),
         description: value.get("description").and_then(text).unwrap_or_default(),
         needs: names("coursePrerequisites"),
         price,
+        decimal_mark: Some('.'),
+        fault: None,
         duration,
         url: value.get("url").and_then(text),
     }
@@ -109,6 +154,10 @@ fn named(value: &Value) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn read(text: &str) -> Vec<Course> {
+        super::read(text, &mut Vec::new()).unwrap_or_default()
+    }
 
     const COURSE: &str = r#"{"@context": "https://schema.org", "@type": "Course", "name": "SQL in a week",
         "provider": {"@type": "Organization", "name": "City college"},
@@ -153,7 +202,7 @@ mod tests {
 
     #[test]
     fn what_has_no_course_has_none_and_depth_ends() {
-        let deep = format!("{}{COURSE}{}", "[".repeat(40), "]".repeat(40));
+        let deep = format!("{}{COURSE}{}", "[".repeat(200), "]".repeat(200));
         for text in ["", "{}", "[1, null]", "<script type='application/ld+json'>{", "title,days", &deep] {
             assert!(read(text).is_empty(), "{text}");
         }

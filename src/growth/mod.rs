@@ -5,12 +5,14 @@
 
 mod adverts;
 mod announced;
+mod catalogue;
 mod contracts;
 mod courses;
 mod evidence;
 mod maps;
 mod minting;
 mod money;
+mod offer_drafts;
 mod offers;
 mod report;
 mod roles;
@@ -26,6 +28,7 @@ use knackmesh_protocol::{
 };
 
 pub(crate) use self::adverts::JobQuery;
+pub(crate) use self::offer_drafts::{OfferDrafts, Stated, currency_or_default};
 pub(crate) use self::roles::{Noted, occupation, read_noted, titled_role};
 pub use self::{
     adverts::people_for,
@@ -89,7 +92,7 @@ fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
     let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
     let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
     if document.format == Format::Json && document.text.trim_start().starts_with('[') {
-        let syntax = serde_json::from_str::<serde_json::Value>(&document.text).err();
+        let syntax = serde_json::from_str::<serde::de::IgnoredAny>(&document.text).err();
         let why = syntax.map_or("it is a JSON list".to_owned(), |e| format!("invalid JSON: {e}"));
         return Err(refuse(&why, "save one role or job advert in a file of its own"));
     }

@@ -1,100 +1,220 @@
 //! Amounts and lengths of time as people write them in tables and on pages.
 
 use knackmesh_protocol::role::{Cost, Currency};
+use unicode_normalization::UnicodeNormalization;
 
-/// Signs that mean one currency wherever they stand.
-const SIGNS: [(&str, &str); 3] = [("€", "EUR"), ("£", "GBP"), ("zł", "PLN")];
+use crate::batch::number;
+
+/// Currency codes of ISO 4217.
+const CODES: &str = "AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BRL BSD BTN BWP \
+    BYN BZD CAD CDF CHF CLP CNY COP CRC CUP CVE CZK DJF DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS GIP GMD \
+    GNF GTQ GYD HKD HNL HTG HUF IDR ILS INR IQD IRR ISK JMD JOD JPY KES KGS KHR KMF KPW KRW KWD KYD KZT LAK LBP \
+    LKR LRD LSL LYD MAD MDL MGA MKD MMK MNT MOP MRU MUR MVR MWK MXN MYR MZN NAD NGN NIO NOK NPR NZD OMR PAB PEN \
+    PGK PHP PKR PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SVC SYP SZL THB TJS \
+    TMT TND TOP TRY TTD TWD TZS UAH UGX USD UYU UZS VED VES VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW ZWG";
+
+/// Signs and words in lower case, and the currencies that they can mean.
+const SIGNS: &[(&str, &str)] = &[
+    ("€ euro euros", "EUR"),
+    ("£ pounds", "GBP"),
+    ("$ dollar dollars", "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP UYU"),
+    ("us$", "USD"),
+    ("ca$ c$", "CAD"),
+    ("au$ a$", "AUD"),
+    ("nz$", "NZD"),
+    ("hk$", "HKD"),
+    ("s$", "SGD"),
+    ("nt$", "TWD"),
+    ("mx$", "MXN"),
+    ("r$", "BRL"),
+    ("¥", "JPY CNY"),
+    ("円 yen jp¥", "JPY"),
+    ("rmb yuan cn¥", "CNY"),
+    ("元", "CNY TWD"),
+    ("₹", "INR"),
+    ("rs rupees", "INR PKR LKR NPR"),
+    ("kr", "SEK NOK DKK ISK"),
+    ("fr sfr", "CHF"),
+    ("zł", "PLN"),
+    ("kč", "CZK"),
+    ("ft", "HUF"),
+    ("lei", "RON MDL"),
+    ("₩ 원", "KRW"),
+    ("₺ tl", "TRY"),
+    ("₽ руб", "RUB"),
+    ("₴ грн", "UAH"),
+    ("₪", "ILS"),
+    ("₦", "NGN"),
+    ("₱", "PHP"),
+    ("₫", "VND"),
+    ("฿", "THB"),
+    ("rp", "IDR"),
+    ("rm", "MYR"),
+    ("r", "ZAR"),
+];
 /// Words for nothing.
-const FREE: [&str; 5] = ["free", "free of charge", "kostenlos", "gratis", "gratuit"];
+const FREE: [&str; 6] = ["free of charge", "free", "kostenlos", "kostenfrei", "gratis", "gratuit"];
+const TAXES: &str = "vat tax taxes gst mwst ust tva iva net netto ht";
+/// Words that leave an amount the price of one place. Any other word may change its meaning, as `month` does.
+const NEUTRAL: &str = "per pro person participant delegate learner student course pp each total in ttc brutto \
+    plus inc incl including included inkl ex exc excl excluding zzgl";
 
-/// An amount such as `1290`, `1,290.00 EUR`, `€ 1.290,-` or `free`; where it names no currency it is in `usual`.
-pub(super) fn cost(text: &str, usual: &Currency) -> Option<Cost> {
-    let text = text.trim();
-    if FREE.contains(&text.to_lowercase().as_str()) {
-        return Some(Cost { amount: 0, currency: usual.clone() });
-    }
-    let sign = SIGNS.into_iter().find(|(sign, _)| text.contains(sign)).map(|(_, code)| code);
-    let code = text.split(|c: char| !c.is_ascii_alphabetic()).find(|word| word.len() == 3);
-    let currency: Currency = match sign.or(code) {
-        Some(code) => code.to_uppercase().parse().ok()?,
-        None => usual.clone(),
-    };
-    let is_of_number = |c: char| c.is_ascii_digit() || matches!(c, '.' | ',' | '\'');
-    let rest = text.trim_start_matches(|c: char| !is_of_number(c));
-    let number: String = rest.chars().take_while(|c| is_of_number(*c) || c.is_whitespace()).collect();
-    let after = &rest[number.len()..];
-    if after.contains(|c: char| c.is_ascii_digit()) || text[..text.len() - rest.len()].contains('-') {
-        return None;
-    }
-    let number: String = number.chars().filter(|c| !c.is_whitespace() && *c != '\'').collect();
-    let number = number.trim_end_matches([',', '.']);
-    // What stands behind the last sign are cents, unless it is three digits long.
-    let (whole, part) = match number.rfind([',', '.']) {
-        Some(at) if number.len() - at - 1 != 3 => (&number[..at], &number[at + 1..]),
-        _ => (number, ""),
-    };
-    let digits = currency.digits() as usize;
-    if part.len() > digits || part.contains([',', '.']) {
-        return None;
-    }
-    let whole: String = whole.chars().filter(char::is_ascii_digit).collect();
-    if whole.is_empty() {
-        return None;
-    }
-    let amount = format!("{whole}{part:0<digits$}").parse().ok()?;
-    Some(Cost { amount, currency })
+const DAY_HOURS: f64 = 8.0;
+/// Units of time, in hours of work.
+const UNITS: [(&str, f64); 6] = [
+    ("min mins minute minutes minuten", 1.0 / 60.0),
+    ("h hr hrs hour hours std stunde stunden heure heures hora horas", 1.0),
+    ("d day days tag tage tagen jour jours día días", DAY_HOURS),
+    ("w wk wks week weeks woche wochen semaine semaines semana semanas", 7.0 * DAY_HOURS),
+    ("month months monat monate monaten mois mes meses", 30.0 * DAY_HOURS),
+    ("y yr yrs year years jahr jahre jahren an ans", 365.0 * DAY_HOURS),
+];
+const NUMERALS: &str = "one two three four five six seven eight nine ten eleven twelve";
+
+/// A price, and what the reader should be told about it.
+pub(super) struct Price {
+    pub cost: Cost,
+    pub is_currency_assumed: bool,
+    pub mentions_tax: bool,
 }
 
-/// Days, from `10`, `10 days`, `2 weeks`, `40 hours`, or a duration as `P10D` and `PT40H` (ISO 8601). A day has eight hours, a
-/// month thirty days; what is shorter takes a day.
+/// Reads `1290`, `1,290.00 EUR`, `€ 1.290,-`, `1.5k` or `free`. `usual` stands in for a missing currency and decides
+/// a sign such as `$`. `mark` is the decimal mark, if the source fixes it. The error continues a quote of the text.
+pub(super) fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, String> {
+    const NO_PRICE: &str = "is no price";
+    let text = text.trim().nfkc().collect::<String>().to_lowercase();
+    let text =
+        FREE.iter().find_map(|word| text.strip_prefix(word)).map_or(text.clone(), |rest| format!("0{rest}"));
+    let (before, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit()).ok_or(NO_PRICE)?);
+    let after = rest.trim_start_matches(|c: char| c.is_ascii_digit() || ".,'’ ".contains(c));
+    let written = rest[..rest.len() - after.len()].trim_end_matches([',', '.', ' ']);
+    let (after, scale) = match after.strip_prefix('k').filter(|rest| !rest.starts_with(char::is_alphabetic)) {
+        Some(rest) => (rest, 3),
+        None => (after.trim_start_matches(['-', '–']), 0),
+    };
+    let terms: Vec<&str> = terms(before)
+        .chain(terms(after))
+        .filter(|term| is_known(term) || !term.eq_ignore_ascii_case(usual.as_str()))
+        .collect();
+    let mentions_tax = terms.iter().any(|term| has(TAXES, term));
+    // Accountants write a negative amount in brackets.
+    let is_odd = before.contains('(')
+        || before.strip_suffix(['.', ',']).is_some_and(|rest| !rest.ends_with(char::is_alphabetic));
+    if is_odd || !terms.iter().all(|term| is_known(term)) || (after.contains('+') && !mentions_tax) {
+        return Err(format!("{NO_PRICE}; write the total as one amount, such as 450 EUR"));
+    }
+    let named = currency(&terms, usual)?;
+    let currency = named.clone().unwrap_or_else(|| usual.clone());
+    let places = currency.digits() as usize + scale;
+    // Three digits behind a mark are a group, except in currencies that have three decimals.
+    let readings = ['.', ','].into_iter().filter_map(|each| Some((each, number::digits(written, each)?)));
+    let mark = mark.or((places >= 3).then_some('.'));
+    let (_, (whole, fraction)) =
+        readings.min_by_key(|(each, (_, fraction))| (Some(*each) != mark, fraction.len())).ok_or(NO_PRICE)?;
+    let fraction =
+        Some(fraction.trim_end_matches('0')).filter(|digits| digits.len() <= places).ok_or(NO_PRICE)?;
+    let amount = format!("{whole}{fraction:0<places$}").parse().map_err(|_| NO_PRICE)?;
+    Ok(Price {
+        cost: Cost { amount, currency },
+        is_currency_assumed: named.is_none() && amount > 0,
+        mentions_tax,
+    })
+}
+
+/// The one currency that all terms allow; `None` if they name none.
+fn currency(terms: &[&str], usual: &Currency) -> Result<Option<Currency>, String> {
+    let lists: Vec<&str> = terms.iter().filter_map(|term| currencies(term)).collect();
+    let Some(first) = lists.first() else { return Ok(None) };
+    let common: Vec<&str> =
+        first.split(' ').filter(|code| lists.iter().all(|list| has(list, code))).collect();
+    match common.as_slice() {
+        [] => Err("names two currencies".to_owned()),
+        [code] => Ok(code.parse().ok()),
+        codes if codes.contains(&usual.as_str()) => Ok(Some(usual.clone())),
+        [a, b, ..] => {
+            Err(format!("fits several currencies, such as {a} and {b}; write the code, or use --currency"))
+        }
+    }
+}
+
+fn currencies(term: &str) -> Option<&'static str> {
+    let by_sign = SIGNS.iter().find(|(signs, _)| has(signs, term)).map(|(_, codes)| *codes);
+    by_sign.or_else(|| CODES.split(' ').find(|code| code.eq_ignore_ascii_case(term)))
+}
+
+fn terms(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| c.is_whitespace() || ".,/()+".contains(c)).filter(|term| !term.is_empty())
+}
+
+fn is_known(term: &str) -> bool {
+    currencies(term).is_some() || has(TAXES, term) || has(NEUTRAL, term)
+}
+
+fn has(list: &str, word: &str) -> bool {
+    list.split(' ').any(|known| known == word)
+}
+
+/// Whether lower-case text may stand beside an amount: `£`, `per person`.
+pub(super) fn is_price_term(text: &str) -> bool {
+    terms(text).all(is_known)
+}
+
+pub(super) fn is_time_unit(word: &str) -> bool {
+    unit_hours(word).is_some()
+}
+
+fn unit_hours(word: &str) -> Option<f64> {
+    UNITS.iter().find(|(names, _)| has(names, word)).map(|(_, hours)| *hours)
+}
+
+/// Days, from `10`, `1.5 days`, `two weeks`, `6 hrs`, `37:30`, or `P10D` and `PT40H` (ISO 8601). A day has eight hours, a
+/// month thirty days; a part of a day counts as one.
 pub(super) fn days(text: &str) -> Option<u32> {
     let text = text.trim().to_lowercase();
-    if let Some(duration) = text.strip_prefix('p') {
-        return whole_days(iso(duration)?);
-    }
-    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
-    let number: u64 = text[..digits].parse().ok()?;
-    let hours = match text[digits..].trim().trim_end_matches('s') {
-        "" | "d" | "day" | "tag" | "tage" | "jour" => 8,
-        "h" | "hour" | "stunde" | "stunden" | "heure" => 1,
-        "w" | "week" | "woche" | "wochen" | "semaine" => 7 * 8,
-        "month" | "monat" | "monate" | "moi" => 30 * 8,
-        "y" | "year" | "jahr" | "jahre" | "an" => 365 * 8,
-        _ => return None,
+    let hours = match text.strip_prefix('p') {
+        Some(duration) => iso(duration)?,
+        None if text.contains(':') => {
+            let parts = text.splitn(3, ':').zip([1.0, 60.0, 3600.0]);
+            parts
+                .map(|(part, per_hour)| Some(f64::from(part.parse::<u32>().ok()?) / per_hour))
+                .sum::<Option<f64>>()?
+        }
+        None => spelled(&text)?,
     };
-    whole_days(number.checked_mul(hours)?)
+    let days = ((hours * 3600.0).round() / (DAY_HOURS * 3600.0)).ceil().max(1.0);
+    (hours >= 0.0 && days <= f64::from(u32::MAX)).then_some(days as u32)
+}
+
+/// Hours of work in a number with a unit; without a unit it counts days.
+fn spelled(text: &str) -> Option<f64> {
+    let rest = text.trim_start_matches(|c: char| c.is_ascii_digit() || ".,".contains(c));
+    let (count, unit) = match (&text[..text.len() - rest.len()], text.split_once([' ', '-'])) {
+        ("", Some(("half", unit))) => (0.5, unit.trim_start_matches("a ")),
+        ("", Some((word, unit))) => ((NUMERALS.split(' ').position(|known| known == word)? + 1) as f64, unit),
+        (digits, _) => (number::read(digits, None).ok()?, rest),
+    };
+    let unit = unit.trim().trim_matches(['-', '.']);
+    Some(count * if unit.is_empty() { DAY_HOURS } else { unit_hours(unit)? })
 }
 
 /// Hours of work in a duration without its `p`.
-fn iso(duration: &str) -> Option<u64> {
-    let (mut hours, mut number, mut is_time, mut is_any) = (0_u64, String::new(), false, false);
-    for c in duration.chars() {
-        if c.is_ascii_digit() {
-            number.push(c);
-            continue;
-        }
-        if c == 't' {
+fn iso(duration: &str) -> Option<f64> {
+    let (mut hours, mut is_time) = (None, false);
+    for part in duration.split_inclusive(|c: char| c.is_ascii_alphabetic()) {
+        if part == "t" {
             is_time = true;
             continue;
         }
-        let each = match (c, is_time) {
-            ('y', false) => 365 * 8,
-            ('m', false) => 30 * 8,
-            ('w', false) => 7 * 8,
-            ('d', false) => 8,
-            ('h', true) => 1,
-            ('m' | 's', true) => 0,
-            _ => return None,
+        let (count, unit) = part.split_at_checked(part.len() - 1)?;
+        let each = match (unit, is_time) {
+            ("m", false) => unit_hours("month")?,
+            ("m", true) => unit_hours("minute")?,
+            ("s", true) => 1.0 / 3600.0,
+            _ => unit_hours(unit)?,
         };
-        hours = hours.checked_add(number.parse::<u64>().ok()?.checked_mul(each)?)?;
-        number.clear();
-        is_any = true;
+        *hours.get_or_insert(0.0) += count.replace(',', ".").parse::<f64>().ok()? * each;
     }
-    (is_any && number.is_empty()).then_some(hours)
-}
-
-fn whole_days(hours: u64) -> Option<u32> {
-    u32::try_from(hours.div_ceil(8).max(1)).ok()
+    hours
 }
 
 #[cfg(test)]
@@ -102,6 +222,10 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
+
+    fn cost(text: &str, usual: &Currency) -> Option<Cost> {
+        price(text, usual, None).ok().map(|price| price.cost)
+    }
 
     #[test]
     fn money_is_read_as_people_write_it() {

@@ -87,7 +87,7 @@ fn what_cannot_be_read_leaves_nothing_and_says_what_to_do() {
     let (dir, home) = home();
     for (bytes, said) in [
         (&b"PK\x03\x04..."[..], "a zip archive"),
-        (b"skill\nSchwei\xdfen\n", "no UTF-8"),
+        (b"\x00\x01\xff\x02", "known encoding"),
         (b"skill,uri\nA,urn:a\nB,nowhere\n", "line 3"),
         (b"", "no skills"),
     ] {

@@ -81,12 +81,14 @@ fn listed(
 
 /// What was read from a school's files, before it is announced.
 pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (file, mut left_out) = site.work(move |site| growing::courses(site, &sent)).await??;
+    let drafts = site.work(move |site| growing::courses(site, &sent)).await??;
+    let (file, mut left_out) = (drafts.file(), drafts.left_out);
     left_out.extend(file.faults(site.vocabulary()));
     let title = language.say("announce-new-courses");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-draft")) } }
         (growing::left_out(language, &left_out))
+        (growing::notes(language, &drafts.notes))
         // Sent in parts, a form with too many ticks is refused and not cut short.
         form.shown method="post" action="/announce/courses" enctype="multipart/form-data" {
             h2 { (language.say("announce-shown")) }

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request},
-    growth::{DemandReport, GapReport, GapRow, Noted, OfferFile, PathReport, read_noted, titled_role},
+    growth::{DemandReport, GapReport, GapRow, Noted, OfferDrafts, PathReport, read_noted, titled_role},
     http::keeper::mismatch,
 };
 
@@ -162,27 +162,29 @@ pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
 }
 
 /// The courses in the files of a form; and what was left out, and why.
-pub(super) fn courses(site: &Site, sent: &Sent) -> Result<(OfferFile, Vec<String>)> {
-    let (mut all, mut left_out) = (OfferFile::default(), Vec::new());
-    let euro = "EUR".parse().map_err(|_| mismatch())?;
+pub(super) fn courses(site: &Site, sent: &Sent) -> Result<OfferDrafts> {
+    let mut all = OfferDrafts::default();
     for courses in sent.files.iter().filter(|file| file.field == "courses") {
         let table = file(&courses.bytes, &courses.name)?;
-        let read = OfferFile::read(table.path(), &euro, site.vocabulary());
-        let (read, unread) = read.map_err(|refusal| named(refusal, &table, &courses.name))?;
+        let read = OfferDrafts::read_complete(table.path(), None, site.vocabulary());
+        let read = read.map_err(|refusal| named(refusal, &table, &courses.name))?;
         all.offers.extend(read.offers);
-        left_out.extend(unread);
+        all.left_out.extend(read.left_out);
+        all.notes.extend(read.notes);
     }
-    Ok((all, left_out))
+    Ok(all)
 }
 
 fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
     let vocabulary = site.vocabulary();
     let read = roles(site, sent)?;
-    let notes = read.iter().flat_map(|(_, noted)| noted.notes.clone()).collect();
+    let mut notes: Vec<String> = read.iter().flat_map(|(_, noted)| noted.notes.clone()).collect();
     let roles = read.into_iter().map(|(by, noted)| Ok((by, noted.role.role(vocabulary)?)));
     let roles: Vec<(String, Role)> = roles.collect::<Result<_>>()?;
     let (_, first) = roles.first().ok_or_else(mismatch)?;
-    let (courses, mut left_out) = courses(site, sent)?;
+    let drafts = courses(site, sent)?;
+    let (courses, mut left_out) = (drafts.file(), drafts.left_out);
+    notes.extend(drafts.notes);
     let (mut offers, refused) = courses.offers(vocabulary);
     left_out.extend(refused);
     // Costs are compared in one currency: that of the first.

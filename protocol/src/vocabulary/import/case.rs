@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::{Format, ImportError, SourceFile, Taxonomy, id, label, name, refuse};
+use super::{Format, Import, ImportError, SourceFile, id, label, name, refuse};
 
 pub(super) static FORMAT: Format = Format {
     name: "a CASE package (JSON)",
@@ -42,29 +42,28 @@ struct Node {
     uri: String,
 }
 
-fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportError> {
+fn read(file: &SourceFile<'_>, import: &mut Import) -> Result<(), ImportError> {
     let package: Package = super::json(file)?;
     for (at, item) in package.items.iter().enumerate() {
         let uri = id(file, 0, &item.uri)?;
         // A full statement can be a paragraph; the short one is made to be shown.
         let short = item.abbreviated_statement.as_deref().and_then(name);
         let statement = name(&item.full_statement);
-        let Some(title) = short.clone().or_else(|| statement.clone()) else {
-            label(file, 0, "")
-                .map_err(|e| refuse(file, 0, format!("item {}: {}", at + 1, e.reason), &e.hint))?;
-            continue;
-        };
+        let title =
+            label(file, 0, &short.unwrap_or_default()).or_else(|_| label(file, 0, &item.full_statement));
+        let title = title.map_err(|e| refuse(file, 0, format!("item {}: {}", at + 1, e.reason), &e.hint))?;
         let further = statement.filter(|statement| *statement != title);
-        taxonomy.add(uri, &title, further, Vec::new());
+        import.add(uri, &title, further, Vec::new());
     }
     for association in package.associations.iter().filter(|a| a.association_type == "isChildOf") {
         let (Ok(child), Ok(parent)) = (association.origin.uri.parse(), association.destination.uri.parse())
         else {
+            import.skip("associations without a valid URI", &association.origin.uri);
             continue;
         };
         // The framework itself is a parent, too, and no skill.
-        if taxonomy.skills.contains_key(&child) && taxonomy.skills.contains_key(&parent) {
-            taxonomy.add(child, "", Vec::new(), vec![parent]);
+        if import.taxonomy.skills.contains_key(&child) && import.taxonomy.skills.contains_key(&parent) {
+            import.add(child, "", Vec::new(), vec![parent]);
         }
     }
     Ok(())

@@ -1,25 +1,39 @@
 //! Tables with a header: RFC 4180, where a cell in quotation marks may hold commas and lines.
 
 use super::{ImportError, SourceFile, refuse};
+use crate::limits::TABLE_RECORD_BYTES_MAX;
 
 /// A table: its columns by name, and its rows with the lines at which they begin.
-pub(super) struct Csv {
+pub(super) struct Csv<'a> {
     header: Vec<String>,
-    pub rows: Vec<(usize, Vec<String>)>,
+    body: Records<'a>,
 }
 
-impl Csv {
-    /// Reads a whole file.
-    pub fn read(file: &SourceFile<'_>, separator: char) -> Result<Csv, ImportError> {
-        let mut rows = records(file, separator)?.into_iter();
-        let header = rows.next().map(|(_, cells)| cells).unwrap_or_default();
-        let columns = header.len();
-        let rows: Vec<_> = rows.filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty())).collect();
-        if let Some((line, cells)) = rows.iter().find(|(_, cells)| cells.len() > columns) {
-            let reason = format!("{} cells under {columns} columns", cells.len());
-            return Err(refuse(file, *line, reason, "put text that holds the separator in quotation marks"));
+impl<'a> Csv<'a> {
+    /// Checks a whole file. Rows are not kept in memory.
+    pub fn read(file: &SourceFile<'a>) -> Result<Self, ImportError> {
+        let first = first_line(file);
+        let separator = [',', ';', '\t'].into_iter().max_by_key(|c| first.matches(*c).count()).unwrap_or(',');
+        let chars = file.text.trim_start_matches('\u{feff}').chars().peekable();
+        let mut body = Records { file: *file, chars, separator, line: 1 };
+        let header = body.next().transpose()?.map(|(_, cells)| cells).unwrap_or_default();
+        for row in body.clone() {
+            let (line, cells) = row?;
+            if cells.len() > header.len() {
+                let reason = format!("{} cells under {} columns", cells.len(), header.len());
+                return Err(refuse(
+                    file,
+                    line,
+                    reason,
+                    "put text that holds the separator in quotation marks",
+                ));
+            }
         }
-        Ok(Csv { header, rows })
+        Ok(Csv { header, body })
+    }
+
+    pub fn rows(&self) -> impl Iterator<Item = (usize, Vec<String>)> {
+        self.body.clone().flatten()
     }
 
     /// Where a column is.
@@ -42,43 +56,58 @@ pub(super) fn cell(cells: &[String], column: impl Into<Option<usize>>) -> &str {
 
 /// The first line of a file, without a byte-order mark.
 pub(super) fn first_line<'a>(file: &SourceFile<'a>) -> &'a str {
-    file.text.trim_start_matches('\u{feff}').lines().next().unwrap_or_default()
+    file.text.trim_start_matches('\u{feff}').lines().find(|line| !line.is_empty()).unwrap_or_default()
 }
 
-fn records(file: &SourceFile<'_>, separator: char) -> Result<Vec<(usize, Vec<String>)>, ImportError> {
-    let mut chars = file.text.trim_start_matches('\u{feff}').chars().peekable();
-    let (mut rows, mut cells, mut cell) = (Vec::new(), Vec::new(), String::new());
-    let (mut line, mut begun, mut quoted) = (1, 1, None);
-    while let Some(c) = chars.next() {
-        line += usize::from(c == '\n');
-        match c {
-            '"' if quoted.is_some() => {
-                if chars.next_if_eq(&'"').is_some() {
-                    cell.push('"');
-                } else {
-                    quoted = None;
-                }
+/// The rows with content.
+#[derive(Clone)]
+struct Records<'a> {
+    file: SourceFile<'a>,
+    chars: std::iter::Peekable<std::str::Chars<'a>>,
+    separator: char,
+    line: usize,
+}
+
+impl Iterator for Records<'_> {
+    type Item = Result<(usize, Vec<String>), ImportError>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        loop {
+            self.chars.peek()?;
+            let line = self.line;
+            match self.record() {
+                Ok(cells) if cells.iter().all(String::is_empty) => {}
+                other => return Some(other.map(|cells| (line, cells))),
             }
-            // A tab-separated file quotes nothing.
-            '"' if cell.is_empty() && separator != '\t' => quoted = Some(line),
-            c if quoted.is_some() => cell.push(c),
-            c if c == separator => cells.push(std::mem::take(&mut cell)),
-            '\r' => {}
-            '\n' => {
-                cells.push(std::mem::take(&mut cell));
-                rows.push((begun, std::mem::take(&mut cells)));
-                begun = line;
-            }
-            c => cell.push(c),
         }
     }
-    if let Some(opened) = quoted {
-        let reason = "a quotation mark that is never closed".to_owned();
-        return Err(refuse(file, opened, reason, "the file may be cut off: get it again"));
-    }
-    if !cell.is_empty() || !cells.is_empty() {
+}
+
+impl Records<'_> {
+    fn record(&mut self) -> Result<Vec<String>, ImportError> {
+        let (mut cells, mut cell, mut quoted) = (Vec::new(), String::new(), None);
+        while let Some(c) = self.chars.next() {
+            self.line += usize::from(c == '\n');
+            match c {
+                _ if cells.len() > TABLE_RECORD_BYTES_MAX => return Err(super::too_large(&self.file)),
+                '"' if quoted.is_some() => match self.chars.next_if_eq(&'"') {
+                    Some(quote) => cell.push(quote),
+                    None => quoted = None,
+                },
+                // A tab-separated file quotes nothing.
+                '"' if cell.is_empty() && self.separator != '\t' => quoted = Some(self.line),
+                c if quoted.is_some() => cell.push(c),
+                c if c == self.separator => cells.push(std::mem::take(&mut cell)),
+                '\r' => {}
+                '\n' => break,
+                c => cell.push(c),
+            }
+        }
+        if let Some(opened) = quoted {
+            let reason = "a quotation mark that is never closed".to_owned();
+            return Err(refuse(&self.file, opened, reason, "the file may be cut off: get it again"));
+        }
         cells.push(cell);
-        rows.push((begun, cells));
+        Ok(cells)
     }
-    Ok(rows)
 }

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::{Format, ImportError, SourceFile, Taxonomy, label};
+use super::{Format, Import, ImportError, SourceFile, label};
 use crate::skill::SkillId;
 
 pub(super) static FORMAT: Format = Format {
@@ -15,10 +15,8 @@ pub(super) static FORMAT: Format = Format {
 };
 
 #[derive(Deserialize)]
-#[serde(untagged)]
-enum Answer {
-    Data { data: Vec<Entry> },
-    List(Vec<Entry>),
+struct Answer {
+    data: Vec<Entry>,
 }
 
 #[derive(Deserialize)]
@@ -27,8 +25,9 @@ struct Entry {
     name: String,
 }
 
-fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportError> {
-    let (Answer::Data { data } | Answer::List(data)) = super::json(file)?;
+fn read(file: &SourceFile<'_>, import: &mut Import) -> Result<(), ImportError> {
+    let is_list = file.text.trim_start().starts_with('[');
+    let data = if is_list { super::json(file)? } else { super::json::<Answer>(file)?.data };
     for entry in data {
         let title = label(file, 0, &entry.name)?;
         let id = entry.id.trim();
@@ -36,7 +35,7 @@ fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportErro
             Ok(uri) => uri,
             Err(_) => super::id(file, 0, &format!("https://lightcast.io/open-skills/skills/{id}"))?,
         };
-        taxonomy.add(uri, &title, Vec::new(), Vec::new());
+        import.add(uri, &title, Vec::new(), Vec::new());
     }
     Ok(())
 }

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use super::Names;
 use crate::{
     limits::{
-        VOCABULARY_ALTERNATIVES_MAX, VOCABULARY_BROADER_MAX, VOCABULARY_LABEL_BYTES_MAX,
+        TAXONOMY_ITEMS_MAX, VOCABULARY_ALTERNATIVES_MAX, VOCABULARY_BROADER_MAX, VOCABULARY_LABEL_BYTES_MAX,
         VOCABULARY_SKILLS_MAX,
     },
     skill::SkillId,
@@ -90,7 +90,7 @@ pub struct OccupationEntry {
 struct Format {
     name: &'static str,
     is_one: fn(&SourceFile<'_>) -> bool,
-    read: fn(&SourceFile<'_>, &mut Taxonomy) -> Result<(), ImportError>,
+    read: fn(&SourceFile<'_>, &mut Import) -> Result<(), ImportError>,
 }
 
 static FORMATS: [&Format; 7] = [
@@ -115,21 +115,34 @@ impl Taxonomy {
     /// # Errors
     /// [`ImportError`] names the first file and line that cannot be read, and what to do.
     pub fn read(files: &[SourceFile<'_>]) -> Result<Taxonomy, ImportError> {
-        let mut taxonomy = Taxonomy::default();
+        Self::read_with_notes(files).map(|(taxonomy, _)| taxonomy)
+    }
+
+    /// Like [`Taxonomy::read`], and names the files, labels and links that were left out.
+    ///
+    /// # Errors
+    /// As [`Taxonomy::read`].
+    pub fn read_with_notes(files: &[SourceFile<'_>]) -> Result<(Taxonomy, Vec<String>), ImportError> {
+        let (mut import, mut notes) = (Import::default(), Vec::new());
         for file in files {
-            let Some(format) = FORMATS.iter().find(|format| (format.is_one)(file)) else { continue };
+            let Some(format) = FORMATS.iter().find(|format| (format.is_one)(file)) else {
+                notes.push(format!("{}: skipped, as it is in no known format", file.name));
+                continue;
+            };
+            let taxonomy = &mut import.taxonomy;
             if !taxonomy.format.is_empty() && taxonomy.format != format.name {
                 let reason =
                     format!("this is {}, and what was read before it {}", format.name, taxonomy.format);
                 return Err(refuse(file, 0, reason, "import one classification at a time"));
             }
             format.name.clone_into(&mut taxonomy.format);
-            (format.read)(file, &mut taxonomy)?;
-            if taxonomy.skills.len() > VOCABULARY_SKILLS_MAX {
-                let reason = format!("more than {VOCABULARY_SKILLS_MAX} skills");
-                return Err(refuse(file, 0, reason, "leave out what nobody of yours needs"));
+            let read = (format.read)(file, &mut import);
+            import.check(file).and(read)?;
+            for (what, (count, first)) in std::mem::take(&mut import.skipped) {
+                notes.push(format!("{}: {what} were left out: {count}, first at `{first}`", file.name));
             }
         }
+        let taxonomy = import.taxonomy;
         if taxonomy.skills.is_empty() && taxonomy.occupations.is_empty() {
             let names = files.iter().map(|file| file.name).collect::<Vec<_>>().join(", ");
             let known = formats().collect::<Vec<_>>().join("; ");
@@ -141,7 +154,7 @@ impl Taxonomy {
                 &format!("these formats are read: {known}"),
             ));
         }
-        Ok(taxonomy)
+        Ok((taxonomy, notes))
     }
 
     /// The form in which it is kept: a line for each thing, cells separated by tabs.
@@ -200,6 +213,44 @@ impl Taxonomy {
         }
         taxonomy
     }
+}
+
+/// A taxonomy while it is read.
+#[derive(Default)]
+struct Import {
+    taxonomy: Taxonomy,
+    /// Names and links so far.
+    items: usize,
+    /// For each kind of thing that was left out, the count and the first place.
+    skipped: BTreeMap<&'static str, (usize, String)>,
+}
+
+impl Import {
+    fn skip(&mut self, what: &'static str, place: &str) {
+        self.skipped.entry(what).or_insert_with(|| (0, crate::text::shown(place))).0 += 1;
+    }
+
+    /// Past a limit nothing more is added, and [`Import::check`] refuses the file.
+    fn is_full(&self) -> bool {
+        self.taxonomy.skills.len().max(self.taxonomy.occupations.len()) > VOCABULARY_SKILLS_MAX
+            || self.items > TAXONOMY_ITEMS_MAX
+    }
+
+    fn check(&self, file: &SourceFile<'_>) -> Result<(), ImportError> {
+        if self.is_full() { Err(too_large(file)) } else { Ok(()) }
+    }
+
+    /// Adds the new ones of `names` to `kept`, within the limits.
+    fn add_names(&mut self, id: &SkillId, kept: &mut Vec<String>, names: impl IntoIterator<Item = String>) {
+        for name in names {
+            if name.len() > VOCABULARY_LABEL_BYTES_MAX || kept.len() >= VOCABULARY_ALTERNATIVES_MAX {
+                self.skip("names past the limits of length and number", id.as_str());
+            } else if !kept.contains(&name) {
+                self.items += 1;
+                kept.push(name);
+            }
+        }
+    }
 
     /// Adds a skill, or names and broader skills to one that an earlier file had.
     fn add(
@@ -209,26 +260,36 @@ impl Taxonomy {
         names: impl IntoIterator<Item = String>,
         broader: Vec<SkillId>,
     ) {
-        let entry = self.skills.entry(id).or_default();
+        if self.is_full() {
+            return;
+        }
+        let mut entry = self.taxonomy.skills.remove(&id).unwrap_or_default();
         if entry.label.is_empty() {
             entry.label = label.to_owned();
         }
-        for name in names {
-            if !entry.names.contains(&name) {
-                entry.names.push(name);
+        self.add_names(&id, &mut entry.names, names);
+        for parent in broader {
+            if entry.broader.len() < VOCABULARY_BROADER_MAX {
+                self.items += 1;
+                entry.broader.push(parent);
+            } else {
+                self.skip("broader skills past the limit", id.as_str());
             }
         }
-        entry.names.truncate(VOCABULARY_ALTERNATIVES_MAX);
-        entry.broader.extend(broader);
-        entry.broader.truncate(VOCABULARY_BROADER_MAX);
+        self.taxonomy.skills.insert(id, entry);
     }
 }
 
-/// A name as it is kept: one line without what separates names, of a bounded length. `None` when nothing is left.
+fn too_large(file: &SourceFile<'_>) -> ImportError {
+    let reason = format!("more than {VOCABULARY_SKILLS_MAX} skills, or {TAXONOMY_ITEMS_MAX} names and links");
+    refuse(file, 0, reason, "leave out what nobody of yours needs")
+}
+
+/// A name as it is kept: one line without what separates names. `None` when nothing is left.
 fn name(text: &str) -> Option<String> {
-    let text = text.replace('|', "/").split_whitespace().collect::<Vec<_>>().join(" ");
-    let clean: String = text.chars().filter(|c| !c.is_control()).collect();
-    (!clean.is_empty() && clean.len() <= VOCABULARY_LABEL_BYTES_MAX).then_some(clean)
+    let words = text.split_whitespace().flat_map(|word| std::iter::once(' ').chain(word.chars())).skip(1);
+    let clean: String = words.filter(|c| !c.is_control()).map(|c| if c == '|' { '/' } else { c }).collect();
+    (!clean.is_empty()).then_some(clean)
 }
 
 fn refuse(file: &SourceFile<'_>, line: usize, reason: String, hint: &str) -> ImportError {
@@ -244,7 +305,7 @@ fn id(file: &SourceFile<'_>, line: usize, text: &str) -> Result<SkillId, ImportE
 
 /// The label in a cell, or the refusal that names the line.
 fn label(file: &SourceFile<'_>, line: usize, text: &str) -> Result<String, ImportError> {
-    name(text).ok_or_else(|| {
+    name(text).filter(|name| name.len() <= VOCABULARY_LABEL_BYTES_MAX).ok_or_else(|| {
         let reason = format!("the label is empty or over {VOCABULARY_LABEL_BYTES_MAX} bytes");
         refuse(file, line, reason, "give the skill a short name")
     })
@@ -252,6 +313,9 @@ fn label(file: &SourceFile<'_>, line: usize, text: &str) -> Result<String, Impor
 
 /// A file of JSON, or the refusal that names the line.
 fn json<T: serde::de::DeserializeOwned>(file: &SourceFile<'_>) -> Result<T, ImportError> {
+    if file.text.matches(['{', '[']).count() > TAXONOMY_ITEMS_MAX {
+        return Err(too_large(file));
+    }
     serde_json::from_str(file.text.trim_start_matches('\u{feff}')).map_err(|e| {
         refuse(file, e.line(), e.to_string(), "the file may be cut off, or of another version: get it again")
     })

@@ -1,7 +1,7 @@
 //! Rich skill descriptors, as the Open Skills Management Tool exports them.
 
 use super::{
-    Format, ImportError, SourceFile, Taxonomy,
+    Format, Import, ImportError, SourceFile,
     csv::{Csv, cell, first_line},
     id, label, name,
 };
@@ -12,14 +12,14 @@ pub(super) static FORMAT: Format = Format {
     read,
 };
 
-fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportError> {
-    let table = Csv::read(file, ',')?;
+fn read(file: &SourceFile<'_>, import: &mut Import) -> Result<(), ImportError> {
+    let table = Csv::read(file)?;
     let (uri, title) = (table.needed(file, "Canonical URL")?, table.needed(file, "RSD Name")?);
     let keywords = table.column("Keywords");
-    for (line, cells) in &table.rows {
-        let title = label(file, *line, cell(cells, title))?;
-        let further = cell(cells, keywords).split(';').filter_map(name).collect::<Vec<_>>();
-        taxonomy.add(id(file, *line, cell(cells, uri))?, &title, further, Vec::new());
+    for (line, cells) in table.rows() {
+        let title = label(file, line, cell(&cells, title))?;
+        let further = cell(&cells, keywords).split(';').filter_map(name).collect::<Vec<_>>();
+        import.add(id(file, line, cell(&cells, uri))?, &title, further, Vec::new());
     }
     Ok(())
 }

@@ -5,8 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{Format, ImportError, SourceFile, Taxonomy, name, refuse};
-use crate::{limits::VOCABULARY_SKILLS_MAX, skill::SkillId};
+use super::{Format, Import, ImportError, SourceFile, name, refuse};
+use crate::{
+    limits::{TAXONOMY_ITEMS_MAX, VOCABULARY_LABEL_BYTES_MAX, VOCABULARY_SKILLS_MAX},
+    skill::SkillId,
+};
 
 pub(super) static FORMAT: Format = Format {
     name: "SKOS in Turtle (.ttl)",
@@ -41,7 +44,7 @@ struct Concept {
     broader: Vec<SkillId>,
 }
 
-fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportError> {
+fn read(file: &SourceFile<'_>, import: &mut Import) -> Result<(), ImportError> {
     let mut concepts: BTreeMap<SkillId, Concept> = BTreeMap::new();
     let mut reader = Reader {
         file,
@@ -49,17 +52,37 @@ fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportErro
         prefixes: BTreeMap::new(),
         base: String::new(),
     };
+    let mut items = 0;
     reader.statements(&mut |subject, predicate, object| {
-        let Ok(subject) = subject.parse::<SkillId>() else { return };
+        if concepts.len() > VOCABULARY_SKILLS_MAX || items > TAXONOMY_ITEMS_MAX {
+            return;
+        }
+        let Ok(subject) = subject.parse::<SkillId>() else {
+            if predicate.strip_prefix(SKOS) == Some("prefLabel") {
+                import.skip("labels of concepts without a valid URI", subject);
+            }
+            return;
+        };
         let Some(property) = predicate.strip_prefix(SKOS) else {
             if let (REPLACED_BY, Term::Iri(new)) = (predicate, object)
                 && let Ok(new) = new.parse()
             {
-                taxonomy.replaced.insert(subject, new);
+                import.taxonomy.replaced.insert(subject, new);
+                items += 1;
             }
             return;
         };
         match (property, object) {
+            ("prefLabel", Term::Text { text, .. })
+                if name(text).is_some_and(|name| name.len() > VOCABULARY_LABEL_BYTES_MAX) =>
+            {
+                import.skip("labels past the limit of length", subject.as_str());
+            }
+            ("broader" | "broaderTransitive" | "narrower", Term::Iri(other))
+                if other.parse::<SkillId>().is_err() =>
+            {
+                import.skip("links without a valid URI", subject.as_str());
+            }
             ("prefLabel", Term::Text { text, language }) => {
                 let label = name(text).map(|text| (language.clone(), text));
                 concepts.entry(subject).or_default().labels.extend(label);
@@ -75,24 +98,28 @@ fn read(file: &SourceFile<'_>, taxonomy: &mut Taxonomy) -> Result<(), ImportErro
                     concepts.entry(narrower).or_default().broader.push(subject);
                 }
             }
-            _ => {}
+            _ => return,
         }
+        items += 1;
     })?;
-    if concepts.len() > VOCABULARY_SKILLS_MAX {
-        let reason = format!("more than {VOCABULARY_SKILLS_MAX} concepts");
-        return Err(refuse(file, 0, reason, "leave out what nobody of yours needs"));
+    if concepts.len() > VOCABULARY_SKILLS_MAX || items > TAXONOMY_ITEMS_MAX {
+        return Err(super::too_large(file));
     }
     for (id, mut concept) in concepts {
         let is_english = |(language, _): &(String, String)| language.is_empty() || language.starts_with("en");
         let at = concept.labels.iter().position(is_english).unwrap_or(0);
-        if concept.labels.is_empty() || taxonomy.replaced.contains_key(&id) {
+        if concept.labels.is_empty() {
+            import.skip("concepts without a preferred label", id.as_str());
+            continue;
+        }
+        if import.taxonomy.replaced.contains_key(&id) {
             continue;
         }
         let (_, label) = concept.labels.remove(at);
         let further = concept.labels.into_iter().map(|(_, text)| text).chain(concept.names);
         concept.broader.sort();
         concept.broader.dedup();
-        taxonomy.add(id, &label, further.collect::<Vec<_>>(), concept.broader);
+        import.add(id, &label, further.collect::<Vec<_>>(), concept.broader);
     }
     Ok(())
 }

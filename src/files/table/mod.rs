@@ -1,28 +1,65 @@
-//! The cells of a file, as they stand there: CSV in any encoding and with any separator, or the sheet of a workbook.
+//! The one table reader: CSV in any encoding and with any separator, or a sheet of a workbook as it is displayed.
 //!
-//! A table of people has 50,000 rows, so all cells share one text.
+//! Whatever is left out or assumed is named in [`Grid::notes`]. Reasons: `docs/decisions/tables.md`.
 
-use std::io::Cursor;
+mod number_format;
+mod ods;
+mod package;
+mod record;
+mod row_set;
+mod workbook;
+mod xls;
+mod xlsb;
+mod xlsx;
 
-use calamine::{Data, ExcelDateTime, Reader, Sheets, Xlsx, open_workbook_auto_from_rs};
+use std::io::Read;
+
 use encoding_rs::Encoding;
-use knackmesh_protocol::limits::{CSV_BYTES_MAX, CSV_COLUMNS_MAX, CSV_ROWS_MAX};
+use knackmesh_protocol::limits::{CSV_ROWS_MAX, TABLE_MEMORY_BYTES_MAX, TABLE_RECORD_BYTES_MAX};
 
-use super::Fault;
-use crate::files::encoding;
+pub(crate) use self::row_set::RowSet;
+use super::encoding;
+
+/// Says how many of the wanted columns a row names.
+pub(crate) type Fits<'f> = &'f dyn Fn(&[&str]) -> usize;
+
+/// Why a file gives no table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum TableError {
+    #[error("it is neither a text in a known encoding nor a workbook; save it as CSV UTF-8")]
+    NotText,
+    #[error("a workbook that is damaged or protected; save it anew, or as CSV UTF-8")]
+    Damaged,
+    #[error("the workbook has no visible cells; hidden sheets and rows are not read")]
+    NothingVisible,
+    #[error(
+        "the table or one of its rows is too large to read; copy the cells that you need into a new file"
+    )]
+    TooLarge,
+    #[error("more than {CSV_ROWS_MAX} rows; split the table: one --out folder takes both parts")]
+    TooManyRows,
+    #[error("line {0} has a quotation mark that is never closed")]
+    OpenQuote(u64),
+}
+
+/// Whether a file starts like a workbook: as a zip archive or a compound file.
+pub(crate) fn is_workbook(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0")
+}
 
 /// Rows that may stand above the names of the columns.
-pub(super) const ABOVE_MAX: usize = 20;
+pub(crate) const ABOVE_MAX: usize = 20;
 
 /// What may separate cells; of equals the first.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// Rows of cells. Rows without content are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Grid {
-    text: String,
-    /// Where each cell ends in the text.
-    ends: Vec<usize>,
+pub(crate) struct Grid {
+    texts: Strings,
+    /// The stored numbers and dates of a workbook, and the index of each one's cell.
+    values: Strings,
+    valued: Vec<usize>,
     rows: Vec<Place>,
     /// What must be said of how it was read.
     pub notes: Vec<String>,
@@ -43,17 +80,13 @@ impl Grid {
     pub fn read(
         bytes: &[u8],
         named: Option<&'static Encoding>,
-        fits: &dyn Fn(&[&str]) -> usize,
-    ) -> Result<Self, Fault> {
-        if bytes.len() > CSV_BYTES_MAX {
-            return Err(Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20)));
+        fits: Fits<'_>,
+        rows_max: usize,
+    ) -> Result<Self, TableError> {
+        if is_workbook(bytes) {
+            return workbook::read(bytes, fits, rows_max);
         }
-        if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-            return Self::of_workbook(bytes, fits);
-        }
-        let decoded = encoding::decode(bytes, named).map_err(|_| {
-            Fault::of_all("it is neither a text in a known encoding nor a workbook; save it as CSV UTF-8")
-        })?;
+        let decoded = encoding::decode(bytes, named).map_err(|_| TableError::NotText)?;
         let mut text = decoded.text.as_str();
         let mut lines_before = 0;
         let mut separators = SEPARATORS.to_vec();
@@ -73,12 +106,11 @@ impl Grid {
         };
         let best = separators.iter().rev().max_by_key(|separator| head(**separator)).copied().unwrap_or(b',');
         let mut grid = Grid::default();
-        grid.fill(text, best, lines_before, usize::MAX)?;
+        grid.fill(text, best, lines_before, rows_max)?;
         if let Some(code_page) = decoded.guessed {
-            let sample = grid.text.split(char::is_control).find(|text| !text.is_ascii()).unwrap_or_default();
-            let sample: String = grid.sample().unwrap_or_else(|| sample.chars().take(40).collect());
+            let sample = grid.sample().unwrap_or_default();
             grid.notes.push(format!(
-                "the table is not in Unicode and was read as {code_page}, so that it says `{sample}`; --encoding names another code page"
+                "the table is not in Unicode and was read as {code_page}, so that it says `{sample}`; if that is wrong, save it as CSV UTF-8 (`issue batch` also takes --encoding)"
             ));
         }
         Ok(grid)
@@ -90,109 +122,89 @@ impl Grid {
         cells.into_iter().find(|cell| !cell.is_ascii()).map(|cell| cell.chars().take(40).collect())
     }
 
-    fn fill(&mut self, text: &str, separator: u8, lines_before: u64, most: usize) -> Result<(), Fault> {
+    fn fill(
+        &mut self,
+        text: &str,
+        separator: u8,
+        lines_before: u64,
+        rows_max: usize,
+    ) -> Result<(), TableError> {
+        // The csv crate lets an open quotation mark swallow all later rows. It then swallows this last row, too.
+        const END: &str = "\n\0end";
         let mut reader = csv::ReaderBuilder::new()
             .has_headers(false)
             .flexible(true)
             .delimiter(separator)
-            .from_reader(text.as_bytes());
+            .from_reader(text.trim_end_matches('\u{1a}').as_bytes().chain(END.as_bytes()).take(0));
         let mut record = csv::StringRecord::new();
         let mut lines = Lines { bytes: text.as_bytes(), at: 0, line: lines_before + 1 };
         let mut within = 0;
         loop {
-            match reader.read_record(&mut record) {
-                Ok(true) if self.len() < most => {}
-                Ok(_) => return Ok(()),
-                Err(e) => return Err(Fault::of_all(format!("not CSV: {e}"))),
+            reader.get_mut().set_limit(TABLE_RECORD_BYTES_MAX as u64);
+            let has_row = reader.read_record(&mut record);
+            if reader.get_ref().limit() == 0 || self.bytes() > TABLE_MEMORY_BYTES_MAX {
+                return Err(TableError::TooLarge);
+            }
+            if !has_row.map_err(|_| TableError::NotText)? {
+                return Ok(());
             }
             let line = lines.at(record.position().map_or(0, csv::Position::byte));
-            self.push(line, line - within, record.iter())?;
-            within += record.iter().map(|cell| cell.matches('\n').count() as u64).sum::<u64>();
+            if record.as_slice().ends_with(END) {
+                return Err(TableError::OpenQuote(line));
+            }
+            if record.as_slice() != END.trim_start() {
+                self.push(line, line - within, record.iter().map(|text| (text, None)));
+            }
+            if self.len() > rows_max {
+                return Err(TableError::TooManyRows);
+            }
+            within += record.as_slice().matches('\n').count() as u64;
         }
     }
 
-    fn of_workbook(bytes: &[u8], fits: &dyn Fn(&[&str]) -> usize) -> Result<Self, Fault> {
-        let refuse =
-            || Fault::of_all("a workbook that is damaged or protected; save it anew, or as CSV UTF-8");
-        let mut book = open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| refuse())?;
-        let names = book.sheet_names();
-        let mut best: Option<(usize, Grid, &String)> = None;
-        for name in &names {
-            let grid = match &mut book {
-                Sheets::Xlsx(book) => Self::of_sheet(book, name)?,
-                other => {
-                    let range = other.worksheet_range(name).map_err(|_| refuse())?;
-                    let (top, left) = range.start().unwrap_or_default();
-                    let cells = range.used_cells();
-                    Self::of_cells(cells.map(|(row, column, cell)| {
-                        ((top + row as u32, left + column as u32), text_of(cell))
-                    }))?
-                }
-            };
-            let rows = 0..grid.len().min(ABOVE_MAX);
-            let fit = rows.map(|at| fits(&grid.cells(at))).max().unwrap_or_default();
-            if best.as_ref().is_none_or(|(other, before, _)| fit > *other || before.len() == 0) {
-                best = Some((fit, grid, name));
+    /// Adds a row of texts with their stored values, unless it is empty.
+    fn push<'c>(
+        &mut self,
+        line: u64,
+        row: u64,
+        cells: impl Iterator<Item = (&'c str, Option<&'c str>)> + Clone,
+    ) {
+        if cells.clone().all(|(text, _)| trimmed(text).is_empty()) {
+            return;
+        }
+        self.rows.push(Place { line, row, first: self.texts.ends.len() });
+        for (text, value) in cells {
+            if let Some(value) = value {
+                self.valued.push(self.texts.ends.len());
+                self.values.push(value);
             }
+            self.texts.push(trimmed(text));
         }
-        let (_, mut grid, name) = best.ok_or_else(refuse)?;
-        if names.len() > 1 {
-            grid.notes.push(format!("of the workbook's {} sheets, `{name}` was read", names.len()));
-        }
-        Ok(grid)
     }
 
-    /// A sheet, cell by cell: one far away from the others would make a range of billions.
-    fn of_sheet(book: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<Self, Fault> {
-        let refuse = || Fault::of_all(format!("the sheet `{name}` is damaged; save the workbook anew"));
-        let mut reader = book.worksheet_cells_reader(name).map_err(|_| refuse())?;
-        let cells = std::iter::from_fn(|| match reader.next_cell() {
-            Ok(cell) => {
-                cell.map(|cell| Ok((cell.get_position(), text_of(&Data::from(cell.get_value().clone())))))
-            }
-            Err(_) => Some(Err(refuse())),
-        });
-        let mut failed = None;
-        let cells = cells.map_while(|cell| cell.map_err(|fault| failed = Some(fault)).ok());
-        let grid = Self::of_cells(cells);
-        failed.map_or(grid, Err)
+    fn bytes(&self) -> usize {
+        let indices = self.texts.ends.len() + 2 * self.valued.len();
+        self.texts.text.len()
+            + self.values.text.len()
+            + indices * size_of::<usize>()
+            + size_of_val(self.rows.as_slice())
     }
 
-    /// Cells by row and column, in that order.
-    fn of_cells(cells: impl Iterator<Item = ((u32, u32), String)>) -> Result<Self, Fault> {
-        let mut grid = Grid::default();
-        let (mut row, mut current): (u32, Vec<String>) = (0, Vec::new());
-        for ((at, column), text) in cells {
-            if at != row {
-                grid.push(u64::from(row) + 1, u64::from(row) + 1, current.iter().map(String::as_str))?;
-                current.clear();
-                row = at;
-            }
-            // What is further to the right is no column of the table.
-            if (column as usize) < 2 * CSV_COLUMNS_MAX && !text.is_empty() {
-                current.resize(current.len().max(column as usize + 1), String::new());
-                current[column as usize] = text;
-            }
-        }
-        grid.push(u64::from(row) + 1, u64::from(row) + 1, current.iter().map(String::as_str))?;
-        Ok(grid)
+    /// The row of headings: the first of those that fit best. The rows above it are noted as skipped.
+    pub fn find_head(&mut self, fits: Fits<'_>) -> usize {
+        let head =
+            (0..self.len().min(ABOVE_MAX)).rev().max_by_key(|at| fits(&self.cells(*at))).unwrap_or_default();
+        self.note_skipped("above the headings", 0..head);
+        head
     }
 
-    fn push<'c>(&mut self, line: u64, row: u64, cells: impl Iterator<Item = &'c str>) -> Result<(), Fault> {
-        let (first, start) = (self.ends.len(), self.text.len());
-        for cell in cells {
-            self.text.push_str(trimmed(cell));
-            self.ends.push(self.text.len());
+    /// Notes that these rows were skipped, and why.
+    pub fn note_skipped(&mut self, why: &str, rows: impl IntoIterator<Item = usize>) {
+        let mut skipped = RowSet::default();
+        rows.into_iter().filter_map(|at| self.rows.get(at)).for_each(|place| skipped.add(place.row, 1));
+        if skipped.count() > 0 {
+            self.notes.push(format!("skipped {why}: {skipped}"));
         }
-        if self.text.len() == start {
-            self.ends.truncate(first);
-            return Ok(());
-        }
-        if self.rows.len() > CSV_ROWS_MAX + ABOVE_MAX {
-            return Err(too_many());
-        }
-        self.rows.push(Place { line, row, first });
-        Ok(())
     }
 
     /// How many rows there are.
@@ -213,29 +225,42 @@ impl Grid {
 
     /// The cells of a row.
     pub fn cells(&self, at: usize) -> Vec<&str> {
-        let Some(place) = self.rows.get(at) else { return Vec::new() };
-        let end = self.rows.get(at + 1).map_or(self.ends.len(), |next| next.first);
-        (place.first..end).map(|cell| self.cell_at(cell)).collect()
+        self.span(at).filter_map(|cell| self.texts.get(cell)).collect()
     }
 
     /// One of them, empty where the row ends before it.
     pub fn cell(&self, at: usize, column: usize) -> &str {
-        let end = self.rows.get(at + 1).map_or(self.ends.len(), |next| next.first);
-        let cell = self.rows.get(at).map(|place| place.first + column).filter(|cell| *cell < end);
-        cell.map_or("", |cell| self.cell_at(cell))
+        self.span(at).nth(column).and_then(|cell| self.texts.get(cell)).unwrap_or_default()
     }
 
-    fn cell_at(&self, cell: usize) -> &str {
-        let start = cell.checked_sub(1).map_or(0, |before| self.ends[before]);
-        &self.text[start..self.ends[cell]]
+    /// The number or ISO 8601 date that a workbook stores behind a cell's text.
+    pub fn value(&self, at: usize, column: usize) -> Option<&str> {
+        self.values.get(self.valued.binary_search(&self.span(at).nth(column)?).ok()?)
+    }
+
+    fn span(&self, at: usize) -> std::ops::Range<usize> {
+        let first = |at: usize| self.rows.get(at).map_or(self.texts.ends.len(), |place| place.first);
+        first(at)..first(at + 1)
     }
 }
 
-/// The refusal of a table with more than [`CSV_ROWS_MAX`] rows.
-pub(super) fn too_many() -> Fault {
-    Fault::of_all(format!(
-        "more than {CSV_ROWS_MAX} rows; split the table: one --out folder takes both parts"
-    ))
+/// Many strings in one allocation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Strings {
+    text: String,
+    ends: Vec<usize>,
+}
+
+impl Strings {
+    fn push(&mut self, text: &str) {
+        self.text.push_str(text);
+        self.ends.push(self.text.len());
+    }
+
+    fn get(&self, index: usize) -> Option<&str> {
+        let end = *self.ends.get(index)?;
+        self.text.get(index.checked_sub(1).map_or(0, |before| self.ends[before])..end)
+    }
 }
 
 /// A cell without what is not seen around it. Spreadsheets write `="007"` where a text must not become a number.
@@ -246,30 +271,6 @@ fn trimmed(cell: &str) -> &str {
     };
     let cell = cell.trim_matches(is_unseen);
     cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).unwrap_or(cell)
-}
-
-fn text_of(cell: &Data) -> String {
-    match cell {
-        Data::Float(number) => plain(*number),
-        Data::DateTime(date) => date_of(date),
-        Data::DateTimeIso(text) => text.trim_end_matches("T00:00:00").to_owned(),
-        Data::Empty => String::new(),
-        other => other.to_string(),
-    }
-}
-
-/// A number with the 15 digits that spreadsheets show.
-fn plain(number: f64) -> String {
-    format!("{number:.14e}").parse::<f64>().unwrap_or(number).to_string()
-}
-
-fn date_of(date: &ExcelDateTime) -> String {
-    if date.is_duration() {
-        return plain(date.as_f64());
-    }
-    let (year, month, day, hour, minute, second, _) = date.to_ymd_hms_milli();
-    let day = format!("{year:04}-{month:02}-{day:02}");
-    if (hour, minute, second) == (0, 0, 0) { day } else { format!("{day} {hour:02}:{minute:02}:{second:02}") }
 }
 
 /// Counts lines, as an editor does.
@@ -287,7 +288,8 @@ impl Lines<'_> {
             if self.at >= start && !matches!(byte, b'\r' | b'\n') {
                 break;
             }
-            self.line += u64::from(*byte == b'\n');
+            self.line +=
+                u64::from(*byte == b'\n' || (*byte == b'\r' && self.bytes.get(self.at + 1) != Some(&b'\n')));
             self.at += 1;
         }
         self.line
@@ -298,7 +300,7 @@ impl Lines<'_> {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use std::io::Write;
+    use std::io::{Cursor, Write};
 
     use proptest::prelude::*;
     use zip::{ZipWriter, write::SimpleFileOptions};
@@ -310,7 +312,7 @@ mod tests {
     }
 
     fn rows(bytes: &[u8]) -> Vec<Vec<String>> {
-        let grid = Grid::read(bytes, None, &fits).unwrap();
+        let grid = Grid::read(bytes, None, &fits, CSV_ROWS_MAX).unwrap();
         (0..grid.len()).map(|at| grid.cells(at).into_iter().map(str::to_owned).collect()).collect()
     }
 
@@ -332,7 +334,7 @@ mod tests {
         let windows =
             encoding::named("windows-1252").unwrap().encode("did;name\na;Müller, Jörg").0.into_owned();
         assert_eq!(rows(&windows), expected);
-        let grid = Grid::read(&windows, None, &fits).unwrap();
+        let grid = Grid::read(&windows, None, &fits, CSV_ROWS_MAX).unwrap();
         assert!(
             grid.notes[0].contains("windows-1252") && grid.notes[0].contains("Müller"),
             "{:?}",
@@ -344,7 +346,7 @@ mod tests {
 
     #[test]
     fn lines_are_those_of_an_editor_and_rows_those_of_a_spreadsheet() {
-        let grid = Grid::read(b"sep=,\ndid\na\n\n\"b\nb\"\nc", None, &fits).unwrap();
+        let grid = Grid::read(b"sep=,\ndid\na\n\n\"b\nb\"\nc", None, &fits, CSV_ROWS_MAX).unwrap();
         let lines: Vec<_> = (0..grid.len()).map(|at| (grid.line(at), grid.row_at(grid.line(at)))).collect();
         assert_eq!(lines, [(2, None), (3, None), (5, None), (7, Some(6))]);
     }
@@ -405,15 +407,24 @@ mod tests {
             rows(&book),
             [vec!["Course of 2026"], vec!["did", "name"], vec!["a", "4", "0.3", "2026-06-30", "#N/A"]]
         );
-        assert_eq!(Grid::read(&book, None, &fits).unwrap().line(2), 4);
-        assert!(Grid::read(&book[..200], None, &fits).unwrap_err().message.contains("workbook"));
+        assert_eq!(Grid::read(&book, None, &fits, CSV_ROWS_MAX).unwrap().line(2), 4);
+        assert!(
+            Grid::read(&book[..200], None, &fits, CSV_ROWS_MAX).unwrap_err().to_string().contains("workbook")
+        );
     }
 
     #[test]
     fn what_is_too_large_is_refused() {
         let tall = format!("did\n{}", "a\n".repeat(CSV_ROWS_MAX + ABOVE_MAX + 1));
-        assert!(Grid::read(tall.as_bytes(), None, &fits).unwrap_err().message.contains("split"));
-        assert!(Grid::read(&vec![b'a'; CSV_BYTES_MAX + 1], None, &fits).unwrap_err().message.contains("MiB"));
+        assert!(
+            Grid::read(tall.as_bytes(), None, &fits, CSV_ROWS_MAX).unwrap_err().to_string().contains("split")
+        );
+        assert!(
+            Grid::read(&vec![b'a'; TABLE_RECORD_BYTES_MAX + 1], None, &fits, CSV_ROWS_MAX)
+                .unwrap_err()
+                .to_string()
+                .contains("too large")
+        );
     }
 
     proptest! {
@@ -431,12 +442,12 @@ mod tests {
 
         #[test]
         fn any_bytes_are_a_table_or_none(bytes in prop::collection::vec(any::<u8>(), 0..80), at in 0..1200_usize) {
-            let _ = Grid::read(&bytes, None, &fits);
+            let _ = Grid::read(&bytes, None, &fits, CSV_ROWS_MAX);
             let mut book = workbook("<row r=\"1\"><c r=\"A1\"><v>1</v></c></row>");
             if let Some(byte) = book.get_mut(at) {
                 *byte ^= 0x55;
             }
-            let _ = Grid::read(&book, None, &fits);
+            let _ = Grid::read(&book, None, &fits, CSV_ROWS_MAX);
         }
     }
 }
