@@ -69,6 +69,13 @@ impl Args {
             .filter(|row| row.opens > 0)
             .min_by_key(|row| std::cmp::Reverse(row.doors()))
             .cloned();
+        if report.skills.len() > self.top {
+            screen.say(&format!(
+                "the first {} of {} skills; --top N lists more",
+                self.top,
+                report.skills.len()
+            ));
+        }
         report.skills.truncate(self.top);
         screen.show(&report, || {
             let mut rows = table(["skill", "asked for by", "opens", "you have it"]);

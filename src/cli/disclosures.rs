@@ -4,6 +4,8 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::text::shown;
 
+use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
+
 use super::{
     Outcome, Screen, ask, mismatch,
     screen::{instant, short, table},
@@ -27,8 +29,15 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let reply = ask(home, Request::Disclosures { newest: self.newest }).await?;
-        let Reply::Disclosures(rows) = reply else { return Err(mismatch()) };
+        let reply = ask(home, Request::Disclosures { newest: self.newest.saturating_add(1) }).await?;
+        let Reply::Disclosures(mut rows) = reply else { return Err(mismatch()) };
+        if rows.len() > self.newest || rows.len() == DISCLOSED_ROWS_MAX {
+            rows.truncate(self.newest);
+            screen.say(&format!(
+                "only the newest {} are listed; --newest N lists up to {DISCLOSED_ROWS_MAX}",
+                rows.len()
+            ));
+        }
         screen.show(&rows, || {
             if rows.is_empty() {
                 screen.say("nothing was shown to anybody");

@@ -275,11 +275,15 @@ async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
 /// The one credential in a file.
 fn credential(file: &str) -> Result<Credential, Refusal> {
     let Found { mut parts, .. } = source::open_file(file.as_ref())?;
-    let part = parts.pop().filter(|_| parts.is_empty());
-    let text = part.and_then(|part| part.opened.ok()).map(|opened| opened.text).unwrap_or_default();
-    Credential::parse(&text).map_err(|e| {
-        Refusal::new(Exit::Usage, format!("{file}: {e}"), "name a file with one credential that you issued")
-    })
+    let refuse = |why: String| {
+        Refusal::new(Exit::Usage, format!("{file}: {why}"), "name a file with one credential that you issued")
+    };
+    let part = parts
+        .pop()
+        .filter(|_| parts.is_empty())
+        .ok_or_else(|| refuse("it holds several documents".to_owned()))?;
+    let opened = part.opened.map_err(|e| refuse(e.to_string()))?;
+    Credential::parse(&opened.text).map_err(|e| refuse(e.to_string()))
 }
 
 async fn proofs(session: &mut Session, files: &[String], screen: &Screen) -> Outcome {

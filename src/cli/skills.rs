@@ -111,6 +111,9 @@ impl Args {
                 return Err(too_long(&format!("line {number}")));
             }
             let line = String::from_utf8_lossy(&line);
+            if line.contains(char::REPLACEMENT_CHARACTER) {
+                screen.say(&format!("line {number} is not valid UTF-8: some of its letters were not read"));
+            }
             let line = line.trim_end_matches(['\n', '\r']);
             let report = LinkedReport::of_line(line, self.top.unwrap_or(LINE_TOP), &mut linker, vocabulary);
             if screen.json {

@@ -130,9 +130,9 @@ pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Respon
         let message = format!("this token may not {}", needed.name());
         return refused(StatusCode::FORBIDDEN, &message, "make another with `knack token new`");
     }
-    let asked = Sent::of(request.uri().query().unwrap_or_default().as_bytes());
+    let query = request.uri().query().unwrap_or_default().to_owned();
     let outcome = match reads {
-        true => read(site, &path, &asked).await,
+        true => read(site, &path, &query).await,
         false if request.method() == Method::POST => act(site, &path, request).await,
         false => Ok(None),
     };
@@ -165,25 +165,27 @@ fn value(of: impl Serialize) -> Result<Option<Value>, Refusal> {
         .map_err(|e| Refusal::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))
 }
 
-async fn read(site: &Site, path: &str, asked: &Sent) -> Result<Option<Value>, Refusal> {
+async fn read(site: &Site, path: &str, query: &str) -> Result<Option<Value>, Refusal> {
+    let asked = Sent::of(query.as_bytes())?;
     if let Some(order) = inquiring::read(path) {
         return inquiring::answer(site, order).await;
     }
-    let from = asked.get("from").parse().unwrap_or(0);
+    let from: usize = asked.parsed("from")?.unwrap_or(0);
+    let end = from.saturating_add(AT_ONCE);
     let order = match path {
         "status" => Order::Status,
         "peers" => Order::Peers,
         "profile" => Order::Profile(ProfileOrder::default()),
         "trust" => Order::Trust(TrustOrder::List),
-        "disclosures" => Order::Disclosures { newest: AT_ONCE },
-        "consent" => Order::Consent(ConsentOrder::List { most: AT_ONCE, shown: false }),
-        "seen-by" => Order::Consent(ConsentOrder::List { most: AT_ONCE, shown: true }),
+        "disclosures" => Order::Disclosures { newest: end },
+        "consent" => Order::Consent(ConsentOrder::List { most: end, shown: false }),
+        "seen-by" => Order::Consent(ConsentOrder::List { most: end, shown: true }),
         "deletions" => Order::Consent(ConsentOrder::Deletions),
         "shortlist" => Order::Shortlist(ShortlistOrder::List),
         "issued" => Order::Issued { from: from as u64 },
         "credentials" => Order::Credentials { names: Vec::new(), skip: from, most: Some(AT_ONCE) },
         "preview" => {
-            let present = asked.get("present").parse().ok();
+            let present = asked.parsed("present")?;
             Order::Preview { present, proofs: ProofsOrder::default(), claims: ClaimsOrder::default() }
         }
         _ => return Ok(None),
@@ -195,8 +197,8 @@ async fn read(site: &Site, path: &str, asked: &Sent) -> Result<Option<Value>, Re
         Reply::Peers(rows) => value(rows),
         Reply::Profile(report) => value(report),
         Reply::Trust(report) => value(report.entries),
-        Reply::Disclosures(rows) => value(rows),
-        Reply::Consent(ConsentReply::Rows(rows)) => value(rows),
+        Reply::Disclosures(rows) => value(rows.get(from..).unwrap_or_default()),
+        Reply::Consent(ConsentReply::Rows(rows)) => value(rows.get(from..).unwrap_or_default()),
         Reply::Consent(ConsentReply::Deletions(report)) => value(report),
         Reply::Shortlist(rows) => value(rows),
         Reply::IssuedList(page) => value(page),

@@ -431,9 +431,9 @@ mod tests {
     fn what_is_typed_stays_a_name_in_the_query() {
         let wanted = Wanted::of(&Sent::of(
             b"skill=wound+care&level=3&skill=&level=2&skill=%22+OR+x%22%3E%3D1&level=0&region=DE+OR+x&language=de",
-        ));
+        ).expect("a form"));
         assert_eq!(wanted.query(), "\"wound care\">=3 \"OR x >=1\" region:DEORx lang:de");
-        let fewer = Wanted::of(&Sent::of(b"skill=a&level=1&skill=b&level=9&drop=0"));
+        let fewer = Wanted::of(&Sent::of(b"skill=a&level=1&skill=b&level=9&drop=0").expect("a form"));
         assert_eq!(fewer.query(), "\"b\">=5");
     }
 }

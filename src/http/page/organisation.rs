@@ -66,7 +66,7 @@ fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Refu
             let mut planned = Vec::<Planned>::new();
             if !sent.get("role").is_empty() {
                 let role = usual_role(sent.get("role"), vocabulary)?.role(vocabulary)?;
-                let people = sent.get("people").parse().unwrap_or(1);
+                let people = sent.parsed("people")?.unwrap_or(1);
                 planned.push((role.title().to_owned(), role.must().to_vec(), people));
             }
             let level = Level::try_from(3).unwrap_or(Level::MIN);
@@ -86,6 +86,7 @@ fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Refu
 }
 
 fn mapped(language: Language, report: &MapReport) -> Markup {
+    let all = report.rows.iter().filter(|row| !row.group).count();
     html! {
         section.panel {
             h2 { (report.organisation.as_str()) }
@@ -98,6 +99,7 @@ fn mapped(language: Language, report: &MapReport) -> Markup {
                     }
                 }
             }
+            @if all > ROWS { p.soft { (language.with("organisation-listed", [("listed", ROWS.into()), ("all", all.into())])) } }
             p.soft { (language.with("organisation-rounded", [("k", report.k.into())])) }
         }
     }

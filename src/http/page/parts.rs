@@ -185,6 +185,15 @@ pub(super) fn verdict(language: Language, row: &ChecksRow, until: Option<Timesta
     }
 }
 
+/// What a reader left out or assumed; nothing when there are no notes.
+pub(super) fn notes(heading: &str, notes: &[String]) -> Markup {
+    html! {
+        @if !notes.is_empty() {
+            div.note { strong { (heading) } ul lang="en" { @for note in notes { li { (note) } } } }
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,7 +5,10 @@ use axum::{
     extract::{FromRequest, Multipart, Request},
     http::header,
 };
-use knackmesh_protocol::limits::{PAGE_BODY_BYTES_MAX, PAGE_FIELDS_MAX};
+use knackmesh_protocol::{
+    limits::{PAGE_BODY_BYTES_MAX, PAGE_FIELDS_MAX},
+    text::shown,
+};
 
 use crate::control::{Exit, Refusal};
 
@@ -28,9 +31,13 @@ pub(super) struct Sent {
 
 impl Sent {
     /// Reads fields as they stand in an address or in the body of a form.
-    pub(super) fn of(text: &[u8]) -> Self {
-        let fields = form_urlencoded::parse(text).take(PAGE_FIELDS_MAX);
-        Sent { fields: fields.map(|(name, value)| (name.into(), value.into())).collect(), files: Vec::new() }
+    pub(super) fn of(text: &[u8]) -> Result<Self, Refusal> {
+        let fields: Vec<_> = form_urlencoded::parse(text).into_owned().take(PAGE_FIELDS_MAX + 1).collect();
+        if fields.len() > PAGE_FIELDS_MAX {
+            let message = format!("the form has more than {PAGE_FIELDS_MAX} fields, so nothing was done");
+            return Err(Refusal::new(Exit::Usage, message, "choose fewer items at once"));
+        }
+        Ok(Sent { fields, files: Vec::new() })
     }
 
     /// Reads the body of a request.
@@ -38,7 +45,7 @@ impl Sent {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
         if !kind.unwrap_or_default().starts_with("multipart/form-data") {
             let body = Bytes::from_request(request, &()).await.map_err(|_| too_much())?;
-            return Ok(Sent::of(&body));
+            return Sent::of(&body);
         }
         let mut parts = Multipart::from_request(request, &()).await.map_err(|_| too_much())?;
         let mut sent = Sent::default();
@@ -61,8 +68,25 @@ impl Sent {
 
     /// The first field of a name, without spaces around it; empty when there is none.
     pub(super) fn get(&self, name: &str) -> &str {
-        let found = self.fields.iter().find(|(found, _)| found == name);
-        found.map_or("", |(_, value)| value.trim())
+        self.verbatim(name).trim()
+    }
+
+    /// The first field of a name, as it was typed.
+    pub(super) fn verbatim(&self, name: &str) -> &str {
+        self.fields.iter().find(|(found, _)| found == name).map_or("", |(_, value)| value)
+    }
+
+    /// The value of an optional field. One that is filled in must be valid.
+    pub(super) fn parsed<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, Refusal> {
+        let text = self.get(name);
+        let invalid = |_| {
+            Refusal::new(
+                Exit::Usage,
+                format!("`{}` is not valid for `{name}`", shown(text)),
+                "correct it, or leave it out",
+            )
+        };
+        (!text.is_empty()).then(|| text.parse().map_err(invalid)).transpose()
     }
 
     /// Every field of a name.
@@ -86,9 +110,10 @@ mod tests {
 
     #[test]
     fn fields_are_read_as_browsers_write_them() {
-        let sent = Sent::of("skill=wound+care&skill=%C3%84rztin&level=&=x&lone".as_bytes());
+        let sent = Sent::of("skill=wound+care&skill=%C3%84rztin&level=&=x&lone".as_bytes()).expect("a form");
         assert_eq!(sent.all("skill").collect::<Vec<_>>(), ["wound care", "Ärztin"]);
         assert_eq!((sent.get("level"), sent.get("lone"), sent.get("none")), ("", "", ""));
-        assert_eq!(Sent::of(&b"a&".repeat(100_000)).all("a").count(), PAGE_FIELDS_MAX);
+        assert!(Sent::of(&b"a&".repeat(PAGE_FIELDS_MAX)).is_ok());
+        assert!(Sent::of(&b"a&".repeat(PAGE_FIELDS_MAX + 1)).is_err());
     }
 }

@@ -318,7 +318,7 @@ async fn carry_out(site: &Site, language: Language, path: String, request: Reque
 
 async fn route(site: &Site, language: Language, path: &str, request: Request) -> Outcome {
     if [Method::GET, Method::HEAD].contains(request.method()) {
-        let asked = Sent::of(request.uri().query().unwrap_or_default().as_bytes());
+        let asked = Sent::of(request.uri().query().unwrap_or_default().as_bytes())?;
         if ["/find", "/badges", "/award", "/grow", "/announce"].contains(&path) {
             // Somebody is about to type a name, and reading all of them takes a while.
             let site = site.clone();

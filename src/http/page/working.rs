@@ -103,14 +103,19 @@ mod tests {
 
     #[test]
     fn what_is_left_empty_is_not_stated_and_what_is_wrong_is_refused() {
-        assert_eq!(terms(&Sent::of(b"region=&languages=&available=")).unwrap(), Terms::default());
-        let full =
-            terms(&Sent::of(b"region=DE-HH&languages=de,+en&mode=remote&mode=onsite&available=2027-02-01"))
-                .unwrap();
+        assert_eq!(
+            terms(&Sent::of(b"region=&languages=&available=").expect("a form")).unwrap(),
+            Terms::default()
+        );
+        let full = terms(
+            &Sent::of(b"region=DE-HH&languages=de,+en&mode=remote&mode=onsite&available=2027-02-01")
+                .expect("a form"),
+        )
+        .unwrap();
         assert_eq!((full.languages.len(), full.modes.len()), (2, 2));
         assert_eq!(full.region.unwrap().to_string(), "DE-HH");
         for wrong in ["region=Hamburg", "languages=german!", "mode=never", "available=soon"] {
-            assert!(terms(&Sent::of(wrong.as_bytes())).is_err(), "{wrong}");
+            assert!(terms(&Sent::of(wrong.as_bytes()).expect("a form")).is_err(), "{wrong}");
         }
     }
 }
