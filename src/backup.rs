@@ -2,14 +2,19 @@
 //! as 24 words (BIP-39). The only place that knows age and bip39.
 
 use std::{
+    collections::BTreeSet,
     fs::File,
-    io::{self, BufReader, BufWriter, Write},
+    io::{self, BufRead, BufReader, BufWriter, Read, Write},
     path::Path,
 };
 
-use age::{Decryptor, Encryptor, secrecy::SecretString};
+use age::{DecryptError, Decryptor, Encryptor, secrecy::SecretString};
 use bip39::Mnemonic;
-use knackmesh_protocol::key::SecretKey;
+use knackmesh_protocol::{
+    key::SecretKey,
+    limits::{BACKUP_WORK_FACTOR, BACKUP_WORK_FACTOR_MAX},
+};
+use unicode_normalization::UnicodeNormalization;
 
 /// Why a backup cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -18,7 +23,7 @@ pub enum BackupError {
     #[error(transparent)]
     Io(#[from] io::Error),
     /// It was encrypted with another passphrase.
-    #[error("the passphrase is another one")]
+    #[error("wrong passphrase")]
     Passphrase,
     /// It is no file of age's with a passphrase.
     #[error("it is no backup of a home: {0}")]
@@ -31,13 +36,19 @@ pub enum BackupError {
 /// The fewest characters of a passphrase: whoever finds the file has all the time that guessing takes.
 pub const PASSPHRASE_CHARACTERS_MIN: usize = 8;
 
-/// Encrypts the file `plain` into `sealed`.
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// Encrypts the file `plain` into `sealed`. The passphrase is trimmed and normalised to NFC.
 ///
 /// # Errors
 /// When the file system refuses.
 pub fn seal(plain: &Path, sealed: &mut File, passphrase: String) -> Result<(), BackupError> {
     let mut from = BufReader::new(File::open(plain)?);
-    let encryptor = Encryptor::with_user_passphrase(SecretString::from(passphrase));
+    let mut recipient = age::scrypt::Recipient::new(SecretString::from(normalised(&passphrase)));
+    recipient.set_work_factor(BACKUP_WORK_FACTOR);
+    check_cost(BACKUP_WORK_FACTOR)?;
+    let encryptor = Encryptor::with_recipients(std::iter::once(&recipient as &dyn age::Recipient))
+        .map_err(io::Error::other)?;
     let mut to = encryptor.wrap_output(BufWriter::new(sealed))?;
     io::copy(&mut from, &mut to)?;
     to.finish()?.flush()?;
@@ -49,21 +60,73 @@ pub fn seal(plain: &Path, sealed: &mut File, passphrase: String) -> Result<(), B
 /// # Errors
 /// When it is another kind of file, or the passphrase is another.
 pub fn open(sealed: &Path, plain: &mut File, passphrase: String) -> Result<(), BackupError> {
-    let decryptor = Decryptor::new_buffered(BufReader::new(File::open(sealed)?))
-        .map_err(|e| BackupError::Foreign(e.to_string()))?;
+    // Each attempt reads the header, which is some 200 bytes, and a pipe cannot be rewound.
+    let (mut file, mut head) = (BufReader::new(File::open(sealed)?), Vec::new());
+    file.by_ref().take(4096).read_to_end(&mut head)?;
+    let identities = spellings(&passphrase).into_iter().map(|phrase| {
+        let mut identity = age::scrypt::Identity::new(SecretString::from(phrase));
+        identity.set_max_work_factor(BACKUP_WORK_FACTOR_MAX);
+        identity
+    });
+    // age reveals the work factor only by refusing it.
+    let mut probe = age::scrypt::Identity::new(SecretString::from(String::new()));
+    probe.set_max_work_factor(0);
+    if let Err(DecryptError::ExcessiveWork { required, .. }) =
+        decryptor(&head[..])?.decrypt(std::iter::once(&probe as &dyn age::Identity))
+    {
+        check_cost(required)?;
+    }
+    for identity in identities {
+        match decryptor(head.as_slice().chain(&mut file))?
+            .decrypt(std::iter::once(&identity as &dyn age::Identity))
+        {
+            Ok(mut from) => return Ok(io::copy(&mut from, plain).map(drop)?),
+            Err(DecryptError::DecryptionFailed | DecryptError::NoMatchingKeys) => {}
+            Err(e) => return Err(BackupError::Foreign(e.to_string())),
+        }
+    }
+    Err(BackupError::Passphrase)
+}
+
+fn decryptor<R: BufRead>(sealed: R) -> Result<Decryptor<R>, BackupError> {
+    let decryptor = Decryptor::new_buffered(sealed).map_err(|e| BackupError::Foreign(e.to_string()))?;
     if !decryptor.is_scrypt() {
         return Err(BackupError::Foreign("it is encrypted for a key, not with a passphrase".to_owned()));
     }
-    let identity = age::scrypt::Identity::new(SecretString::from(passphrase));
-    let mut from =
-        decryptor.decrypt(std::iter::once(&identity as &dyn age::Identity)).map_err(|e| match e {
-            age::DecryptError::DecryptionFailed | age::DecryptError::NoMatchingKeys => {
-                BackupError::Passphrase
-            }
-            e => BackupError::Foreign(e.to_string()),
-        })?;
-    io::copy(&mut from, plain)?;
+    Ok(decryptor)
+}
+
+/// Refuses a work factor above the ceiling, or one whose memory is not to be had: scrypt would abort the process.
+fn check_cost(work_factor: u8) -> Result<(), BackupError> {
+    if work_factor > BACKUP_WORK_FACTOR_MAX {
+        return Err(BackupError::Foreign(format!(
+            "its scrypt work factor is {work_factor}, and the limit is {BACKUP_WORK_FACTOR_MAX}"
+        )));
+    }
+    let bytes = 1024_u64 << work_factor;
+    let mut memory = Vec::<u8>::new();
+    if !usize::try_from(bytes).is_ok_and(|bytes| memory.try_reserve_exact(bytes).is_ok()) {
+        let message = format!("deriving its key needs {} MiB of free memory", bytes >> 20);
+        return Err(io::Error::new(io::ErrorKind::OutOfMemory, message).into());
+    }
+    std::hint::black_box(memory);
     Ok(())
+}
+
+/// A passphrase without what editors, forms and keyboards add or vary.
+pub(crate) fn normalised(passphrase: &str) -> String {
+    passphrase.trim_start_matches(BYTE_ORDER_MARK).trim().nfc().collect()
+}
+
+/// The spellings that a backup may be sealed with, the likeliest first. Earlier releases did not normalise.
+fn spellings(passphrase: &str) -> Vec<String> {
+    let bare = passphrase.trim_start_matches(BYTE_ORDER_MARK);
+    let forms = [bare.trim(), bare]
+        .map(|text| [text.nfc().collect(), text.to_owned(), text.nfd().collect()])
+        .concat();
+    let marked = forms.iter().map(|form| format!("{BYTE_ORDER_MARK}{form}"));
+    let mut seen = BTreeSet::new();
+    forms.iter().cloned().chain(marked).filter(|form| seen.insert(form.clone())).collect()
 }
 
 /// The root key as words, from which alone it can be made again.
@@ -77,8 +140,20 @@ pub fn words(root: &SecretKey) -> String {
 /// # Errors
 /// When a word is none of the list, or the last does not fit the others.
 pub fn root(words: &str) -> Result<SecretKey, BackupError> {
-    let words = words.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>().join(" ");
-    let words = Mnemonic::parse_normalized(&words).map_err(|e| BackupError::Words(e.to_string()))?;
+    let words = words
+        .trim_start_matches(BYTE_ORDER_MARK)
+        .split_whitespace()
+        .map(str::to_lowercase)
+        .collect::<Vec<_>>()
+        .join(" ");
+    let words = Mnemonic::parse_normalized(&words).map_err(|e| {
+        BackupError::Words(match e {
+            bip39::Error::UnknownWord(index) => format!("word {} is not in the word list", index + 1),
+            bip39::Error::BadWordCount(count) => format!("{count} words were given"),
+            bip39::Error::InvalidChecksum => "a word is wrong or out of order".to_owned(),
+            e => e.to_string(),
+        })
+    })?;
     let seed = words.to_entropy().try_into();
     let seed: [u8; 32] = seed.map_err(|_| BackupError::Words("there are 24 of them".to_owned()))?;
     Ok(SecretKey::from_seed(seed))

@@ -13,11 +13,13 @@ macro_rules! limits {
     };
 }
 
+mod backups;
 mod logs;
 mod tables;
 mod teams;
 mod titles;
 
+pub use backups::*;
 pub use logs::*;
 pub use tables::*;
 pub use teams::*;
@@ -25,7 +27,7 @@ pub use titles::*;
 
 /// Name and value of every bound.
 pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
-    TABLE.iter().chain(logs::TABLE).chain(tables::TABLE).chain(teams::TABLE).chain(titles::TABLE).copied()
+    TABLE.iter().chain(backups::TABLE).chain(logs::TABLE).chain(tables::TABLE).chain(teams::TABLE).chain(titles::TABLE).copied()
 }
 
 limits! {

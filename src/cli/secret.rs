@@ -12,6 +12,7 @@ use crate::{
     backup::{self, PASSPHRASE_CHARACTERS_MIN as CHARACTERS_MIN},
     control::{Exit, Refusal},
     descriptors,
+    files::encoding,
 };
 
 /// The variable that has the passphrase, for scripts.
@@ -20,16 +21,7 @@ pub(super) const VARIABLE: &str = "KNACK_PASSPHRASE";
 /// The passphrase in `file`, in the environment, or as it is typed: twice, where it is `new`.
 pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Refusal> {
     let phrase = match (file, std::env::var(VARIABLE)) {
-        (Some(file), _) => {
-            let text = fs::read_to_string(file).map_err(|e| {
-                Refusal::new(
-                    Exit::Usage,
-                    format!("{}: {e}", file.display()),
-                    "name a file with the passphrase",
-                )
-            })?;
-            text.lines().next().unwrap_or_default().to_owned()
-        }
+        (Some(file), _) => first_line(file)?,
         (None, Ok(phrase)) if !phrase.is_empty() => phrase,
         _ => {
             let phrase = typed("passphrase: ")?;
@@ -39,11 +31,24 @@ pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Refus
             phrase
         }
     };
-    if new && phrase.chars().count() < CHARACTERS_MIN {
+    if new && backup::normalised(&phrase).chars().count() < CHARACTERS_MIN {
         let message = format!("a passphrase has at least {CHARACTERS_MIN} characters");
         return Err(Refusal::new(Exit::Usage, message, "take five or six words that do not belong together"));
     }
     Ok(phrase)
+}
+
+fn first_line(file: &Path) -> Result<String, Refusal> {
+    let refuse = |why: &str| {
+        Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), "name a file with the passphrase")
+    };
+    let text = String::from_utf8(fs::read(file).map_err(|e| refuse(&e.to_string()))?).or_else(|other| {
+        // A guessed code page could seal the backup with letters that nobody typed.
+        let decoded =
+            encoding::decode(other.as_bytes(), None).ok().filter(|decoded| decoded.guessed.is_none());
+        decoded.map(|decoded| decoded.text).ok_or_else(|| refuse("not UTF-8 or UTF-16 text"))
+    })?;
+    Ok(text.lines().next().unwrap_or_default().to_owned())
 }
 
 /// A line from the terminal, unseen.

@@ -109,7 +109,7 @@ pub(super) async fn backup(site: &Site, sent: &Sent) -> Outcome {
     if phrase != sent.get("again") {
         return Err(wrong("the two passphrases differ"));
     }
-    if phrase.chars().count() < backup::PASSPHRASE_CHARACTERS_MIN {
+    if backup::normalised(&phrase).chars().count() < backup::PASSPHRASE_CHARACTERS_MIN {
         return Err(wrong("the passphrase is too short"));
     }
     let Reply::Archived { path, .. } = site.ask(Request::Archive).await? else { return Err(mismatch()) };

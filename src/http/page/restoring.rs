@@ -65,7 +65,7 @@ pub(super) async fn restore(site: &Site, language: Language, sent: Sent) -> Outc
     }
     let plain = site
         .work(move |site| match sent.files.first() {
-            Some(file) => open(site.home(), &file.bytes, sent.get("phrase").to_owned()),
+            Some(file) => open(site.home(), &file.bytes, sent.verbatim("phrase").to_owned()),
             None => Err(Refusal::new(Exit::Usage, "no file was chosen", "go back, and choose your backup")),
         })
         .await??;

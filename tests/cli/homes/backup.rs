@@ -101,3 +101,37 @@ fn of_24_words_the_same_did_is_made() {
     assert_eq!(wrong.code, Some(2), "{wrong:?}");
     assert_eq!(make(&words).ok().json()["did"], ada.did());
 }
+
+#[test]
+fn a_backup_has_a_fixed_cost_and_a_normalised_passphrase() {
+    let ada = Knack::new("ada");
+    let [file, phrase, new] = ["knack.age", "phrase", "new"].map(|name| ada.file(name));
+    let utf16: Vec<u8> =
+        "\u{feff}gru\u{308}ne Wiesen \r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    fs::write(&phrase, utf16).expect("written");
+    ada.json(&["backup", &file, "--passphrase-file", &phrase]);
+    assert_eq!(restore(Path::new(&new), &file, "grüne Wiesen").ok().json()["did"], ada.did());
+
+    let mut sealed = fs::read(&file).expect("written");
+    let at = sealed[..64].windows(4).position(|bytes| bytes == b" 18\n").expect("work factor 18");
+    sealed[at + 1] = b'2';
+    fs::write(&file, sealed).expect("written");
+    let refused = restore(Path::new(&ada.file("other")), &file, "grüne Wiesen");
+    assert!(refused.stdout.contains("work factor is 28"), "{refused:?}");
+}
+
+/// Release e268c98 sealed this sample home at work factor 19, with a byte-order mark and a decomposed letter in the passphrase.
+#[test]
+fn a_backup_of_an_earlier_release_opens_with_the_plain_passphrase() {
+    let new = Knack::new("new");
+    restore(new.home(), &format!("{}/backup.age", super::FORMER), "grüne stille Wiesen").ok();
+    assert_eq!(new.did(), "did:key:z6Mkvh1CovQsNLqatPAJVAB8nxRT7GCf3hFJ4omsUBHavrAZ");
+}
+
+#[test]
+fn a_misspelt_recovery_word_is_counted_from_one() {
+    let mut words = ["abandon"; 24];
+    words[4] = "abandonn";
+    let error = knackmesh::backup::root(&words.join(" ")).map(drop).expect_err("misspelt");
+    assert!(error.to_string().contains("word 5 "), "{error}");
+}
