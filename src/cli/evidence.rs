@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     control::{Exit, Refusal},
-    growth::{EvidenceReport, read_policy, scan},
+    growth::{EvidenceReport, Scan, read_policy},
     home::Home,
     taxonomies,
 };
@@ -57,8 +57,9 @@ impl Args {
         match self.action {
             Action::Scan { dir, author, policy } => {
                 let policy = read_policy(policy.as_deref())?;
-                let report = scan(&dir, author.as_deref(), &policy, &taxonomies::vocabulary(home))?;
-                screen.show(&report, || print(&report));
+                let scan = Scan::of(&dir, author.as_deref(), &policy, &taxonomies::vocabulary(home))?;
+                screen.show(&scan, || print(&scan.report));
+                scan.notes.iter().for_each(|note| screen.say(note));
             }
             Action::Policy => {
                 let policy = Policy::default();

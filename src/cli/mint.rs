@@ -12,7 +12,7 @@ use super::{
     writing::{folder, write_new},
 };
 use crate::{
-    growth::{Minting, read_policy, scan},
+    growth::{Minting, Scan, read_policy},
     home::Home,
     taxonomies,
 };
@@ -63,8 +63,9 @@ struct Minted {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (policy, vocabulary) = (read_policy(self.policy.as_deref())?, taxonomies::vocabulary(home));
-        let report = scan(&self.dir, self.author.as_deref(), &policy, &vocabulary)?;
-        let minting = Minting::new(report, &self.dir, self.to, &self.skill)?;
+        let scan = Scan::of(&self.dir, self.author.as_deref(), &policy, &vocabulary)?;
+        scan.notes.iter().for_each(|note| screen.say(note));
+        let minting = Minting::new(scan.report, &self.dir, self.to, &self.skill)?;
         folder(&self.out)?;
         let mut minted = Vec::new();
         for one in minting.sign(Session::new(home)).await? {

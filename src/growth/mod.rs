@@ -29,6 +29,7 @@ use knackmesh_protocol::{
 
 pub(crate) use self::adverts::JobQuery;
 pub(crate) use self::offer_drafts::{OfferDrafts, Stated, currency_or_default};
+pub(crate) use self::evidence::Scan;
 pub(crate) use self::roles::{Noted, occupation, read_noted, titled_role};
 pub use self::{
     adverts::people_for,
@@ -57,7 +58,7 @@ pub trait Answering {
 }
 
 /// The node answered another kind of question: our own mistake.
-fn mismatch() -> Refusal {
+pub(crate) fn mismatch() -> Refusal {
     let hint = "use the same version of knack for the node and the command";
     Refusal::new(Exit::Failed, "the node's answer does not fit the question", hint)
 }

@@ -60,7 +60,7 @@ impl LinkedReport {
         LinkedReport::of_proposals(&found[..top.min(found.len())], vocabulary)
     }
 
-    fn of_proposals(proposals: &[Proposal], vocabulary: &Vocabulary) -> Self {
+    pub(crate) fn of_proposals(proposals: &[Proposal], vocabulary: &Vocabulary) -> Self {
         let mut report = LinkedReport::default();
         for proposal in proposals {
             for uri in std::iter::once(&proposal.skill).chain(&proposal.alternatives).cloned() {

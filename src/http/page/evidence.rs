@@ -16,7 +16,7 @@ use super::{
 use crate::{
     control::{Exit, Refusal},
     files::pack,
-    growth::{EvidenceReport, EvidenceRow, Minting, NAMED_IN, policy_in, scan},
+    growth::{EvidenceRow, Minting, NAMED_IN, Scan, policy_in},
 };
 
 const PLACE: &str = "/evidence";
@@ -25,7 +25,7 @@ const PLACE: &str = "/evidence";
 struct Counted {
     sent: Sent,
     policy: Policy,
-    report: EvidenceReport,
+    scan: Scan,
 }
 
 pub(super) fn show(language: Language, sent: &Sent, found: &Markup) -> Outcome {
@@ -59,7 +59,7 @@ pub(super) fn show(language: Language, sent: &Sent, found: &Markup) -> Outcome {
 
 pub(super) async fn count(site: &Site, language: Language, sent: Sent) -> Outcome {
     site.work(move |site| match read(site, &sent) {
-        Ok((policy, report)) => Counted { sent, policy, report }.show(language, None),
+        Ok((policy, scan)) => Counted { sent, policy, scan }.show(language, None),
         Err(refusal) => show(language, &sent, &frame::fault(language, &refusal)),
     })
     .await?
@@ -69,8 +69,8 @@ pub(super) async fn count(site: &Site, language: Language, sent: Sent) -> Outcom
 pub(super) async fn sign(site: &Site, language: Language, sent: Sent) -> Outcome {
     let own = site.status().await?.did;
     let work = site.work(move |site| {
-        let (policy, report) = read(site, &sent)?;
-        let counted = Counted { sent, policy, report };
+        let (policy, scan) = read(site, &sent)?;
+        let counted = Counted { sent, policy, scan };
         Ok::<_, Refusal>((counted.minting(&own), counted))
     });
     let minted = match work.await?? {
@@ -82,7 +82,7 @@ pub(super) async fn sign(site: &Site, language: Language, sent: Sent) -> Outcome
     Ok(Answer::File("application/zip", "evidence.zip".to_owned(), packed))
 }
 
-fn read(site: &Site, sent: &Sent) -> Result<(Policy, EvidenceReport), Refusal> {
+fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Refusal> {
     let folder = Path::new(sent.get("folder"));
     // Where the node was started means nothing to whoever is at the browser.
     if !folder.is_absolute() {
@@ -92,8 +92,8 @@ fn read(site: &Site, sent: &Sent) -> Result<(Policy, EvidenceReport), Refusal> {
         "" => Policy::default(),
         text => policy_in(text, "the policy")?,
     };
-    let report = scan(folder, Some(sent.get("author")), &policy, site.vocabulary())?;
-    Ok((policy, report))
+    let scan = Scan::of(folder, Some(sent.get("author")), &policy, site.vocabulary())?;
+    Ok((policy, scan))
 }
 
 impl Counted {
@@ -113,17 +113,18 @@ impl Counted {
         if sent.get("seen") != self.digest() {
             return refuse("the folder changed since you looked", "read the counts once more");
         }
-        Minting::new(self.report.clone(), Path::new(sent.get("folder")), to, &skills)
+        Minting::new(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)
     }
 
     fn digest(&self) -> String {
-        blake3::hash(&serde_json::to_vec(&self.report).unwrap_or_default()).to_string()
+        blake3::hash(&serde_json::to_vec(&self.scan.report).unwrap_or_default()).to_string()
     }
 
     fn show(&self, language: Language, fault: Option<&Refusal>) -> Outcome {
-        let rows = &self.report.rows;
+        let rows = &self.scan.report.rows;
         let found = html! {
             @if let Some(refusal) = fault { (frame::fault(language, refusal)) }
+            (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
             @if rows.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
@@ -146,7 +147,7 @@ impl Counted {
 
     fn row(&self, language: Language, row: &EvidenceRow) -> Markup {
         let is_ticked = self.sent.all("skill").any(|skill| skill == row.skill.as_str());
-        let counts = if self.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
+        let counts = if self.scan.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
         html! {
             label.choice {
                 input type="checkbox" name="skill" value=(row.skill) checked[is_ticked] disabled[row.level.is_none()];
@@ -170,7 +171,7 @@ impl Counted {
                 label for="to" { (language.say("evidence-to")) }
                 input #to name="to" value=(self.sent.get("to")) required autocomplete="off" aria-describedby="to-hint";
                 span.hint #to-hint {
-                    @if self.report.commit.is_some() { (language.with("evidence-named", [("file", NAMED_IN.into())])) " " }
+                    @if self.scan.report.commit.is_some() { (language.with("evidence-named", [("file", NAMED_IN.into())])) " " }
                     (language.say("evidence-to-hint"))
                 }
             }
