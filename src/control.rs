@@ -5,6 +5,7 @@
 
 mod consenting;
 mod contracts;
+pub(crate) mod exports;
 mod importing;
 mod inquiring;
 mod issuing;

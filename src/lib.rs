@@ -25,6 +25,7 @@ pub mod node;
 
 pub mod growth;
 
+mod awards;
 pub mod diagnosis;
 pub mod metrics;
 pub mod shortlist;

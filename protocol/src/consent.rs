@@ -4,7 +4,7 @@
 //! can only be made from one, so no byte about a person is published that the person did not see and agree to.
 //! The record stays on the holder's machine; the summary carries its id.
 //!
-//! Specification: `spec/consent.md`. Vocabulary after ISO/IEC 27560 (consent records).
+//! Specification: `spec/consent.md`.
 
 use std::{fmt, str::FromStr};
 

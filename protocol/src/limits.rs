@@ -27,7 +27,14 @@ pub use titles::*;
 
 /// Name and value of every bound.
 pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
-    TABLE.iter().chain(backups::TABLE).chain(logs::TABLE).chain(tables::TABLE).chain(teams::TABLE).chain(titles::TABLE).copied()
+    TABLE
+        .iter()
+        .chain(backups::TABLE)
+        .chain(logs::TABLE)
+        .chain(tables::TABLE)
+        .chain(teams::TABLE)
+        .chain(titles::TABLE)
+        .copied()
 }
 
 limits! {

@@ -1,17 +1,19 @@
 //! `knack consent` and `knack seen-by`.
 
+pub(super) mod verification;
+
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
 use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, Session, ask, mismatch,
     screen::{instant, short, table},
     writing::{Written, write_new},
 };
 use crate::{
-    control::{ConsentOrder, ConsentReply, ConsentRow, Refusal, Reply, Request},
+    control::{ConsentOrder, ConsentReply, ConsentRow, Refusal, Reply, Request, exports::ConsentRecords},
     home::Home,
     store::NETWORK,
 };
@@ -19,13 +21,14 @@ use crate::{
 /// See what you consented to, and take the signed records along
 ///
 /// Every publication and every presentation has an entry here, made before anything leaves: to whom, for what, what is shown and until when.
-/// Records are signed JSON-LD after ISO/IEC TS 27560, in the terms of the W3C's Data Privacy Vocabulary.
+/// Records are signed JSON-LD in the terms of the W3C's Data Privacy Vocabulary.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack consent list
   knack consent show 3
-  knack consent export 3 --out consent.json")]
+  knack consent export 3 --out consent.json
+  knack consent verify consent.json")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -55,6 +58,12 @@ enum Action {
         #[arg(long, value_name = "FILE", default_value = "consent.json")]
         out: PathBuf,
     },
+    /// Check that each exported record is unchanged and signed by its data subject
+    Verify {
+        /// What `knack consent export` wrote
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+    },
 }
 
 /// List who has seen credentials of yours, and until when they may keep them
@@ -75,10 +84,32 @@ pub(super) async fn order(home: &Home, order: ConsentOrder) -> Result<ConsentRep
     }
 }
 
-async fn rows(home: &Home, most: usize, shown: bool) -> Result<Vec<ConsentRow>, Refusal> {
-    match order(home, ConsentOrder::List { most, shown }).await? {
-        ConsentReply::Rows(rows) => Ok(rows),
-        _ => Err(mismatch()),
+async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<Vec<ConsentRow>, Refusal> {
+    let ConsentReply::Rows(mut rows) =
+        order(home, ConsentOrder::List { most: most.saturating_add(1), shown }).await?
+    else {
+        return Err(mismatch());
+    };
+    if rows.len() > most || rows.len() == DISCLOSED_ROWS_MAX {
+        rows.truncate(most);
+        screen.say(&format!(
+            "only the newest {} are listed: see --newest N, and `knack consent export`",
+            rows.len()
+        ));
+    }
+    Ok(rows)
+}
+
+async fn records(home: &Home) -> Result<Vec<serde_json::Value>, Refusal> {
+    let (mut session, mut records) = (Session::new(home), Vec::new());
+    loop {
+        let page = session.call(&ConsentRecords { skip: records.len() }).await?;
+        if page.is_empty() {
+            return Ok(records);
+        }
+        for text in page {
+            records.push(serde_json::from_str(&text).map_err(|_| mismatch())?);
+        }
     }
 }
 
@@ -121,7 +152,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         match self.action {
             Action::List { newest } => {
-                let rows = rows(home, newest, false).await?;
+                let rows = rows(home, newest, false, screen).await?;
                 screen.show(&rows, || match rows.is_empty() {
                     true => screen.say("you have consented to nothing yet"),
                     false => print(&rows),
@@ -143,20 +174,11 @@ impl Args {
                     }
                 });
             }
+            Action::Verify { file } => return verification::run(&file, screen),
             Action::Export { number, out } => {
-                let numbers = match number {
-                    Some(number) => vec![number],
-                    None => {
-                        rows(home, DISCLOSED_ROWS_MAX, false).await?.iter().map(|row| row.number).collect()
-                    }
-                };
-                let mut records = Vec::new();
-                for number in numbers {
-                    records.extend(one(home, number).await?.record);
-                }
-                let all = match (number, records.as_slice()) {
-                    (Some(_), [one]) => one.clone(),
-                    _ => serde_json::Value::Array(records),
+                let all = match number {
+                    Some(number) => one(home, number).await?.record.ok_or_else(mismatch)?,
+                    None => records(home).await?.into(),
                 };
                 write_new(&out, format!("{all:#}\n").as_bytes())?;
                 let written = Written { file: out.display().to_string() };
@@ -169,7 +191,7 @@ impl Args {
 
 impl SeenBy {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let rows = rows(home, self.newest, true).await?;
+        let rows = rows(home, self.newest, true, screen).await?;
         screen.show(&rows, || match rows.is_empty() {
             true => screen.say("nobody has seen a credential of yours"),
             false => print(&rows),

@@ -1,6 +1,5 @@
 //! `knack issue`.
 
-mod awards;
 mod batch;
 mod copies;
 mod folder;

@@ -6,11 +6,12 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use knackmesh_protocol::text::shown;
 
 use super::{
-    Outcome, Screen, Session, mismatch,
+    Outcome, Screen, Session,
     screen::{counted, instant, short, table},
 };
 use crate::{
-    control::{Refusal, Registered, Reply, Request},
+    awards::register,
+    control::Registered,
     home::Home,
     report::{IssuedRow, Standing},
 };
@@ -44,7 +45,7 @@ fn standings() -> impl TypedValueParser<Value = Standing> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let mut session = Session::new(home);
-        let mut rows = all(&mut session).await?;
+        let mut rows = register::issued(&mut session).await?;
         let all = rows.len();
         rows.retain(|row| self.has(row));
         screen.show(&rows, || {
@@ -89,19 +90,6 @@ impl Args {
             && self.batch.as_ref().is_none_or(|batch| row.registered.batch.as_ref() == Some(batch))
             && self.text.as_ref().is_none_or(is_text)
     }
-}
-
-/// All that the home has issued.
-pub(super) async fn all(session: &mut Session) -> Result<Vec<IssuedRow>, Refusal> {
-    let mut rows = Vec::new();
-    let mut next = Some(0);
-    while let Some(from) = next {
-        let reply = session.ask(&Request::Issued { from }).await?;
-        let Reply::IssuedList(page) = reply else { return Err(mismatch()) };
-        rows.extend(page.rows);
-        next = page.next;
-    }
-    Ok(rows)
 }
 
 /// Whom it is about, as the issuer knows them.

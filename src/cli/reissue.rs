@@ -18,19 +18,23 @@ use serde_json::{Value, json};
 use super::{
     Outcome, Screen, Session,
     issue::{PUBLISH, ROOM_BYTES, Written, printed},
-    issued, mismatch, own,
+    mismatch, own,
     screen::short,
     sound_did, source,
     writing::{Reserved, vacant},
 };
 use crate::{
+    awards::{
+        SkipReason,
+        register::{Register, require_current_status},
+    },
     control::{Exit, Refusal, Registered, Reply, Request, SignOrder, StatusOrder},
     home::Home,
     node::{
         id_of, now, random_id, signer,
         verifying::{Asker, Award, Question, listed},
     },
-    report::Standing,
+    report::{IssuedRow, Standing},
 };
 
 /// Issue a badge anew, to a DID
@@ -66,6 +70,10 @@ pub struct Args {
     /// Give it a status, so that it can be revoked and suspended
     #[arg(long)]
     status: bool,
+
+    /// Issue it although you revoked the badge that you issued for it before
+    #[arg(long)]
+    award_revoked: bool,
 
     /// The file to write, which must not be there yet; stdout when absent
     #[arg(long, value_name = "FILE")]
@@ -105,6 +113,19 @@ impl Args {
             return self.renew(home, screen, credential, &award).await;
         }
         let warnings: Vec<&'static str> = self.check(&award)?.into_iter().collect();
+        let mut session = Session::new(home);
+        let register = Register::read(&mut session).await?;
+        let own = match &opened.form {
+            Form::Credential(credential) if own::has_signed(home, credential)? => {
+                register.get(&id_of(credential))
+            }
+            _ => None,
+        };
+        let by_address = || Registered { email: self.email.clone(), ..Registered::default() };
+        let registered = own.map_or_else(by_address, |row| row.registered.clone());
+        if let Some(earlier) = register.latest(Some(&self.to), &registered, award.original.name()) {
+            self.check_standing(&mut session, earlier).await?;
+        }
         warnings.iter().for_each(|warning| screen.say(warning));
         let mut document = award.original.document(&self.to, &random_id()?, now);
         document.insert("issuer".into(), issuer(home)?);
@@ -112,12 +133,12 @@ impl Args {
             document,
             format: Format::Jcs,
             algorithm: None,
-            status: self.status,
+            status: self.status || own.is_some_and(|row| row.standing != Standing::NoStatus),
             status_url: None,
-            registered: Registered::default(),
+            registered,
         };
         let original_issuer = award.original.issuer().to_owned();
-        self.sign(&mut Session::new(home), screen, order, |written| Reissued {
+        self.sign(&mut session, screen, order, |written| Reissued {
             written,
             original_issuer,
             replaced: None,
@@ -140,13 +161,11 @@ impl Args {
             return refuse("the badge is not as you signed it", "name the file that you issued");
         }
         let (id, mut session) = (id_of(credential), Session::new(home));
-        let rows = issued::all(&mut session).await?;
-        let Some(row) = rows.into_iter().find(|row| row.id == id) else {
+        let register = Register::read(&mut session).await?;
+        let Some(row) = register.get(&id) else {
             return refuse("this home's register lacks the badge", "issue a new one with `knack issue`");
         };
-        if row.standing == Standing::Revoked {
-            return refuse("the badge was revoked", "issue a new one with `knack issue`");
-        }
+        self.check_standing(&mut session, row).await?;
         let mut document = award.original.document(&self.to, &random_id()?, now());
         // It is the same award, and not evidence for another.
         document.shift_remove("evidence");
@@ -163,7 +182,7 @@ impl Args {
             algorithm: None,
             status: self.status || had_status,
             status_url: None,
-            registered: row.registered,
+            registered: row.registered.clone(),
         };
         let original_issuer = award.original.issuer().to_owned();
         let replaced = Some(id.clone());
@@ -184,6 +203,15 @@ impl Args {
             screen.say("the old badge has no status and stays valid: ask its holder to delete it");
         }
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// Refuses to undo the revocation or suspension of an earlier badge.
+    async fn check_standing(&self, session: &mut Session, earlier: &IssuedRow) -> Result<(), Refusal> {
+        match SkipReason::of(earlier, self.award_revoked).map(SkipReason::explain) {
+            Some((why, advice)) => Err(Refusal::new(Exit::Refused, format!("{why}: {}", earlier.id), advice)),
+            None if earlier.standing == Standing::NoStatus => Ok(()),
+            None => require_current_status(session).await,
+        }
     }
 
     /// Signs the new badge, and prints it or writes it to its file.

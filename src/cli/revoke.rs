@@ -68,7 +68,7 @@ pub(super) async fn change(
 ) -> Outcome {
     let mut session = Session::new(home);
     let names_one = which.names_one();
-    let ids = which.ids(&mut session).await?;
+    let ids = which.ids(&mut session, screen).await?;
     let is_one = names_one && ids.len() == 1;
     let mut all = Vec::new();
     for id in ids {

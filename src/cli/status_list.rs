@@ -1,6 +1,7 @@
 //! `knack status-list`.
 
 use std::{
+    cmp::Reverse,
     path::{Path, PathBuf},
     process::ExitCode,
 };
@@ -21,7 +22,9 @@ use super::{
     writing::{folder, write_whole},
 };
 use crate::{
-    control::{Exit, LogOrder, PublishedList, Refusal, Reply, Request, StatusListRow},
+    control::{
+        Exit, LogOrder, PublishedList, Refusal, Reply, Request, StatusListRow, exports::ExportedLists,
+    },
     fetch::{FetchError, Kind},
     home::Home,
     node::verifying::{Asker, Question},
@@ -51,13 +54,22 @@ Examples:
         /// The folder to write into
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
-        /// Where the lists are published now, for a home that was restored: what was revoked since the backup is taken over
-        #[arg(long, value_name = "DIR|URL")]
-        from: Option<String>,
+        #[command(flatten)]
+        published: Published,
         /// How they are signed
         #[arg(long, value_name = "FORMAT", default_value_t = Format::Jcs, value_parser = formats(&LISTS))]
         format: Format,
     },
+}
+
+#[derive(Debug, clap::Args)]
+struct Published {
+    /// Where the lists are published now, for a home that was restored: what was revoked since the backup is taken over; may be repeated
+    #[arg(long, value_name = "DIR|URL")]
+    from: Vec<String>,
+    /// Export lists whose published copy is not found: whatever only that copy revokes becomes valid again
+    #[arg(long)]
+    allow_missing: bool,
 }
 
 #[derive(Serialize)]
@@ -72,10 +84,10 @@ struct Row {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Action::Export { out, from, format } = self.action;
+        let Action::Export { out, published, format } = self.action;
         let mut session = Session::new(home);
         let bar = screen.progress("signing status lists");
-        let lists = lists(&mut session, &out, from.as_deref(), format, home, screen).await;
+        let lists = lists(&mut session, &out, &published, format, home, screen).await;
         bar.finish_and_clear();
         let lists = lists?;
         if !lists.is_empty() {
@@ -94,6 +106,9 @@ impl Args {
             let (name, url, purpose) = (list.name, list.url, list.purpose);
             rows.push(Row { name, url, file, purpose, credentials: list.credentials, set: list.set });
         }
+        session
+            .call_if_known(&ExportedLists { add: rows.iter().map(|row| row.url.clone()).collect() })
+            .await?;
         screen.show(&rows, || {
             if rows.is_empty() {
                 screen.say("there is no status list: `knack issue --status` begins one");
@@ -118,33 +133,62 @@ impl Args {
 async fn lists(
     session: &mut Session,
     out: &Path,
-    from: Option<&str>,
+    Published { from, allow_missing }: &Published,
     format: Format,
     home: &Home,
     screen: &Screen,
 ) -> Result<Vec<StatusListRow>, Refusal> {
-    let lists = signed(session, format, Vec::new()).await?;
-    let mut published = Vec::new();
+    let mut lists = signed(session, format, Vec::new()).await?;
+    let exported = session.call_if_known(&ExportedLists::default()).await?;
+    let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
     for list in &lists {
-        let found = match (found(&out.join(&list.name))?, from) {
-            (Some(text), _) => Some(Some(text)),
-            (None, Some(from)) => Some(published_at(from, &list.name, home, screen).await?),
-            (None, None) => None,
+        let mut copies = Vec::new();
+        for place in from {
+            copies.extend(published_at(place, &list.name, home, screen).await?);
+        }
+        let is_absent = !from.is_empty() && copies.is_empty();
+        copies.extend(found(&out.join(&list.name))?);
+        // A backup cannot know what was exported after it, and `out` may be as old as the backup.
+        let is_missing = match list.outdated {
+            true => is_absent || copies.is_empty(),
+            false => is_absent && copies.is_empty() && exported.contains(&list.url),
         };
-        published.extend(found.map(|text| PublishedList { url: list.url.clone(), text }));
+        if is_missing {
+            missing.push(list.url.as_str());
+            rounds[0].extend(copies.is_empty().then(|| PublishedList { url: list.url.clone(), text: None }));
+        }
+        // The newest copy decides on suspensions. Revocations count from every copy.
+        copies.sort_by_cached_key(|text| {
+            Reverse(Credential::parse(text).ok().and_then(|copy| copy.valid_from()))
+        });
+        for (round, text) in rounds.iter_mut().zip(copies) {
+            round.push(PublishedList { url: list.url.clone(), text: Some(text) });
+        }
     }
-    let lists = if published.is_empty() { lists } else { signed(session, format, published).await? };
-    match lists.iter().find(|list| list.outdated) {
-        None => Ok(lists),
-        Some(list) => Err(Refusal::new(
-            Exit::Refused,
-            format!(
-                "this home was restored from a backup, and {} may have been published with more revocations since",
-                list.url
-            ),
-            "say where the lists are published: add --from DIR|URL; what is not there counts as never published",
-        )),
+    if !missing.is_empty() && !allow_missing {
+        return Err(not_found(&missing, from));
     }
+    for url in missing {
+        screen.say(&format!("{url} was not found: it is exported with the revocations that this home knows"));
+    }
+    for published in rounds.into_iter().filter(|round| !round.is_empty()) {
+        lists = signed(session, format, published).await?;
+    }
+    Ok(lists)
+}
+
+fn not_found(urls: &[&str], from: &[String]) -> Refusal {
+    let urls = urls.join(", ");
+    let message = match from {
+        [] => format!(
+            "this home was restored from a backup, and these lists may have gained revocations since: {urls}"
+        ),
+        _ => {
+            format!("{} lacks lists that may hold revocations unknown to this home: {urls}", from.join(", "))
+        }
+    };
+    let hint = "name the folder that holds the lists themselves with --from DIR|URL; if they were never published, add --allow-missing";
+    Refusal::new(Exit::Refused, message, hint)
 }
 
 async fn signed(

@@ -123,7 +123,9 @@ impl Args {
         let tell = |question: &crate::node::verifying::Question<'_>| source::announce(question, screen);
         let asker = Asker::new(&source::fetcher(home, self.offline)?, &tell);
         let now = now();
-        let Found { parts, passed_over } = source::open_all(&self.file, &asker).await?;
+        let Found { parts, passed_over } = source::open_all(&self.file, &asker)
+            .await
+            .map_err(|refusal| super::consent::verification::redirect(&self.file, refusal))?;
         let rows = match &self.trust {
             Some(path) => trust_list(&source::read(path)?, now, &asker).await?,
             None => source::trust_of(home).await?,

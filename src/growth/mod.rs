@@ -28,8 +28,8 @@ use knackmesh_protocol::{
 };
 
 pub(crate) use self::adverts::JobQuery;
-pub(crate) use self::offer_drafts::{OfferDrafts, Stated, currency_or_default};
 pub(crate) use self::evidence::Scan;
+pub(crate) use self::offer_drafts::{OfferDrafts, Stated, currency_or_default};
 pub(crate) use self::roles::{Noted, occupation, read_noted, titled_role};
 pub use self::{
     adverts::people_for,

@@ -9,8 +9,18 @@ use knackmesh_protocol::{
 };
 use serde_json::{Map, Value, json};
 
-use super::consenting::WORKFORCE;
-use crate::store::{Act, Consent, NETWORK};
+use super::{OpenHome, consenting::WORKFORCE};
+use crate::store::{Act, Consent, NETWORK, StoreError};
+
+/// Records in one reply on the control socket.
+const PAGE: usize = 256;
+
+impl OpenHome {
+    pub(super) fn consent_records(&self, skip: usize) -> Result<Vec<String>, StoreError> {
+        let newest = self.store.consents.newest(None, skip.saturating_add(PAGE))?;
+        Ok(newest.into_iter().skip(skip).map(|(_, consent)| consent.record).collect())
+    }
+}
 
 /// The signed record of an entry, as JSON-LD.
 pub(super) fn record(consent: &Consent, subject: &SecretKey) -> String {

@@ -2,7 +2,7 @@
 //!
 //! A status is durable before it is confirmed. It is published by whoever serves or exports the lists.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::{
@@ -18,6 +18,7 @@ use knackmesh_protocol::{
         STATUS_REASON_BYTES_MAX,
     },
     text::shown,
+    time::Timestamp,
 };
 use serde_json::Value;
 
@@ -119,6 +120,16 @@ impl OpenHome {
         Ok(Reply::StatusLists(rows.collect::<Result<_, _>>()?))
     }
 
+    pub(super) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Refusal> {
+        const SETTING: &str = "status_exported";
+        let mut urls: BTreeSet<String> = self.store.setting(SETTING)?.unwrap_or_default();
+        if add.iter().any(|url| !urls.contains(url)) {
+            urls.extend(add);
+            self.store.set(SETTING, &urls)?;
+        }
+        Ok(urls)
+    }
+
     fn status_lists(&self) -> Result<Vec<(u32, Page, Purpose)>, Refusal> {
         let pages = self.store.issued.pages()?.into_iter();
         Ok(pages.flat_map(|(number, page)| PURPOSES.map(|purpose| (number, page.clone(), purpose))).collect())
@@ -174,7 +185,7 @@ impl OpenHome {
             let Some(list) = published.iter().find(|list| list.url == url) else { continue };
             *read.entry(number).or_default() += 1;
             let Some(text) = &list.text else { continue };
-            let bits = self.own_list(text, &url, &page)?;
+            let (bits, signed) = self.own_list(text, &url, &page)?;
             let issued = &self.store.issued;
             let known = issued.marked(&purpose, number)?;
             let is_older = outdated.contains(&number);
@@ -194,8 +205,11 @@ impl OpenHome {
             for index in known.into_iter().filter(|index| is_older && bits.get(*index) == Some(0)) {
                 let place = Place { page: number, index };
                 let mark = issued.mark(&purpose, place)?;
-                // What was suspended in the backup and reinstated since; not what was suspended after the home was restored.
-                let is_before = mark.zip(restored).is_some_and(|(mark, restored)| mark.at < restored.at);
+                // What was suspended in the backup and reinstated since; not what was suspended after the list was signed
+                // or the home restored.
+                let is_before = mark
+                    .zip(restored)
+                    .is_some_and(|(mark, restored)| mark.at < restored.at && Some(mark.at) < signed);
                 if is_before && purpose != Purpose::Revocation {
                     issued.set_mark(&purpose, place, None)?;
                 }
@@ -212,8 +226,13 @@ impl OpenHome {
         Ok(())
     }
 
-    /// The bits of a list that this home signed.
-    fn own_list(&self, text: &str, url: &str, page: &Page) -> Result<Bitstring, Refusal> {
+    /// The bits of a list that this home signed, and when it did.
+    fn own_list(
+        &self,
+        text: &str,
+        url: &str,
+        page: &Page,
+    ) -> Result<(Bitstring, Option<Timestamp>), Refusal> {
         let refuse = |why: &str| {
             let hint = "set another `status_url` under [issuer] in config.toml, and export to its folder; that list stays as it is";
             Refusal::new(
@@ -244,7 +263,7 @@ impl OpenHome {
         let encoded =
             credential.document().get("credentialSubject").and_then(|subject| subject.get("encodedList"));
         let encoded = encoded.and_then(Value::as_str).ok_or_else(|| refuse("it has no list"))?;
-        Bitstring::decode(encoded, 1).map_err(|e| refuse(&e.to_string()))
+        Ok((Bitstring::decode(encoded, 1).map_err(|e| refuse(&e.to_string()))?, credential.valid_from()))
     }
 
     fn row(&self, record: IssuedRecord) -> Result<IssuedRow, Refusal> {

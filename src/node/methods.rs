@@ -30,6 +30,8 @@ impl OpenHome {
 
     async fn dispatch(&mut self, call: Call) -> Result<Value, Refusal> {
         dispatch! { call, params:
+            control::exports::ConsentRecords => self.consent_records(params.skip),
+            control::exports::ExportedLists => self.exported_lists(params.add),
             control::publication::GetPublication => self.publication_state(params),
             control::verification::GetPresented => self.presented_texts(params.inquiry),
             control::verification::Witnesses => self.witnesses(params),

@@ -144,7 +144,7 @@ fn a_table_that_was_saved_again_is_the_same_table() {
 }
 
 #[test]
-fn a_badge_is_replaced_only_on_demand_and_a_revoked_one_is_awarded_anew() {
+fn a_badge_is_replaced_or_awarded_again_only_on_demand() {
     let school = school();
     let first = issue(&school, "people.csv", clean().as_bytes(), &[]);
     let mended = TEMPLATE.replace("{name}, {score} points", "{name} passed with {score} points");
@@ -154,7 +154,7 @@ fn a_badge_is_replaced_only_on_demand_and_a_revoked_one_is_awarded_anew() {
 
     let revoked = school.json(&["revoke", "person1@example.org", "--reason", "a mistake"]);
     assert_eq!((&revoked["id"], &revoked["standing"]), (&first["credentials"][1]["id"], &json!("revoked")));
-    let anew = issue(&school, "people.csv", clean().as_bytes(), &[]);
+    let anew = issue(&school, "people.csv", clean().as_bytes(), &["--award-revoked"]);
     assert_eq!((&anew["issued"], &anew["issued_before"]), (&json!(1), &json!(2)), "{anew:#}");
 
     let all = issue(&school, "people.csv", clean().as_bytes(), &["--reissue"]);

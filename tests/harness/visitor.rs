@@ -24,20 +24,29 @@ impl Visitor {
     }
 
     pub fn get(&self, path: &str) -> String {
-        self.send("GET", path, "")
+        self.send("GET", path, "text/plain", "")
     }
 
     pub fn post(&self, path: &str, form: &str) -> String {
-        self.send("POST", path, form)
+        self.send("POST", path, "application/x-www-form-urlencoded", form)
     }
 
-    fn send(&self, method: &str, path: &str, form: &str) -> String {
+    /// Posts fields, and a text file in the field that is named with it.
+    pub fn upload(&self, path: &str, fields: &[(&str, &str)], (field, file): (&str, &str)) -> String {
+        let head = "--part\r\nContent-Disposition: form-data; name=";
+        let fields: Vec<_> =
+            fields.iter().map(|(name, value)| format!("{head}\"{name}\"\r\n\r\n{value}\r\n")).collect();
+        let file = format!("{head}\"{field}\"; filename=\"upload\"\r\n\r\n{file}\r\n--part--\r\n");
+        self.send("POST", path, "multipart/form-data; boundary=part", &(fields.concat() + &file))
+    }
+
+    fn send(&self, method: &str, path: &str, kind: &str, form: &str) -> String {
         let (Visitor { host, cookie }, length) = (self, form.len());
         let mut stream = TcpStream::connect(host).expect("the web UI listens");
         write!(
             stream,
             "{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\nConnection: close\r\n\
-             Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {length}\r\n\r\n{form}"
+             Content-Type: {kind}\r\nContent-Length: {length}\r\n\r\n{form}"
         )
         .expect("sent");
         let mut response = String::new();

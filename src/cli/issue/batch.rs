@@ -23,11 +23,11 @@ use super::{
         screen::{short, table},
     },
     PUBLISH, absolute,
-    awards::{Award, Awards, ask_some},
     folder::{Folder, MANIFEST, Name},
     printed,
 };
 use crate::{
+    awards::{Award, Awards, Repeat, Skipped, ask_some},
     batch::{Batch, Fault, Row, Table, Template},
     control::{Exit, IssueOrder, Refusal},
     files::encoding,
@@ -39,7 +39,7 @@ use crate::{
 ///
 /// Every row is checked first, and unless all are good nothing is issued. Whoever holds a badge of the batch gets no second one, however
 /// often the command is run, whatever a spreadsheet made of the table, and into whatever folder. A folder can take several tables: what
-/// is in it stays, and issued.csv lists it all.
+/// is in it stays, and issued.csv lists it all. People whose badge is revoked or suspended are skipped and named.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 The table has at most 50,000 people. It names its columns above them: `did` is whom a credential is about, \
@@ -75,6 +75,10 @@ pub struct Args {
     #[arg(long, conflicts_with = "resume")]
     reissue: bool,
 
+    /// Award a new badge to people whose badge of this batch was revoked
+    #[arg(long)]
+    award_revoked: bool,
+
     /// Issue to the address of whoever has no DID: the badge names a hash of it, and its holder can prove it only to you
     #[arg(long)]
     by_email: bool,
@@ -105,6 +109,10 @@ struct Report {
     /// Those that were revoked, since new ones replace them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     replaced: Vec<String>,
+    /// People who get no badge because of an earlier one.
+    skipped: Vec<Skipped>,
+    /// How the table was read, and what was left out of it.
+    notes: Vec<String>,
     manifest: Option<String>,
     credentials: Vec<Line>,
 }
@@ -138,12 +146,20 @@ impl Args {
             Ok(table) => table,
             Err(fault) => return Ok(self.faulty(&[fault], None, screen)),
         };
-        table.notes().iter().for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
         let content = template.content();
         let identity = template.identity();
         let (batch, rows, mut faults) = Batch::new(table, template, self.by_email, now());
+        batch
+            .table()
+            .notes()
+            .iter()
+            .for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
         let mut session = Session::new(home);
-        let (awards, found) = Awards::look(&mut session, &batch, &rows, self.reissue, screen).await?;
+        let repeat = Repeat { reissue: self.reissue, award_revoked: self.award_revoked };
+        let bar = screen.counter("checking", rows.len());
+        let (mut awards, found) =
+            Awards::look(&mut session, &batch, &rows, repeat, |rows| bar.inc(rows)).await?;
+        bar.finish_and_clear();
         faults.extend(found);
         if !faults.is_empty() {
             faults.sort();
@@ -151,28 +167,31 @@ impl Args {
             return Ok(self.faulty(&faults, Some(batch.table()), screen));
         }
         let mut folder = Folder::look(&out, (&content, &identity), &bytes, self.resume)?;
+        awards.skip_unregistered(&batch, |id| !self.award_revoked && folder.has(id));
+        self.name_skipped(&awards.skipped, screen);
         let extension = extension(batch.template().format());
-        let mut name = |(row, award): (&Row, &Award)| {
+        let mut name = |(row, award): &(Row, Award)| {
             folder.name(&award.id, &award.person, row.line, &row.stem, extension)
         };
-        let names: Vec<Name> = rows.iter().zip(&awards.0).map(&mut name).collect();
-        let mut report = report(&out, &batch, &rows, &awards, &names, self.dry_run);
+        let names: Vec<Name> = awards.granted.iter().map(&mut name).collect();
+        let mut report = report(&out, &batch, &awards, &names, self.dry_run);
+        report.skipped = std::mem::take(&mut awards.skipped);
         if self.dry_run {
-            let first = awards.first_new(&mut session, &batch, &rows).await?;
+            let first = awards.first_new(&mut session, &batch).await?;
             screen.show(&report, || preview(&report, first.as_ref(), screen));
             evaded(&names, screen);
             return Ok(ExitCode::SUCCESS);
         }
         folder.begin()?;
-        let bar = screen.counter("issuing", rows.len());
-        let all: Vec<(&Row, (&Award, &Name))> = rows.iter().zip(awards.0.iter().zip(&names)).collect();
+        let bar = screen.counter("issuing", names.len());
+        let all: Vec<_> = awards.granted.iter().zip(&names).collect();
         for some in all.chunks(ISSUE_AT_ONCE_MAX) {
-            let order = |(row, (award, name)): &(&Row, (&Award, &Name))| IssueOrder {
+            let order = |((row, award), name): &(&(Row, Award), &Name)| IssueOrder {
                 file: Some(absolute(&out.join(&name.file))),
                 ..award.order(&batch, row)
             };
             let orders = some.iter().map(order).collect();
-            for ((_, (_, name)), one) in some.iter().zip(ask_some(&mut session, orders, false).await?) {
+            for ((_, name), one) in some.iter().zip(ask_some(&mut session, orders, false).await?) {
                 folder.write(&name.file, &(printed(&one?.text)? + "\n"))?;
             }
             bar.inc(some.len() as u64);
@@ -184,6 +203,13 @@ impl Args {
         screen.show(&report, || tell(&report, &out, kept, batch.template().has_status(), screen));
         evaded(&names, screen);
         Ok(ExitCode::SUCCESS)
+    }
+
+    fn name_skipped(&self, skipped: &[Skipped], screen: &Screen) {
+        for Skipped { line, person, reason, .. } in skipped {
+            let (why, advice) = reason.explain();
+            screen.say(&format!("{}:{line}: skipped {person}: {why}; {advice}", self.people.display()));
+        }
     }
 
     fn template(&self) -> Result<Template, Refusal> {
@@ -264,8 +290,8 @@ fn evaded(names: &[Name], screen: &Screen) {
     }
 }
 
-fn report(out: &Path, batch: &Batch, rows: &[Row], awards: &Awards, names: &[Name], dry_run: bool) -> Report {
-    let line = |((row, award), name): ((&Row, &Award), &Name)| {
+fn report(out: &Path, batch: &Batch, awards: &Awards, names: &[Name], dry_run: bool) -> Report {
+    let line = |((row, award), name): (&(Row, Award), &Name)| {
         let order = batch.order(row, 0, false)?;
         Some(Line {
             line: row.line,
@@ -278,7 +304,7 @@ fn report(out: &Path, batch: &Batch, rows: &[Row], awards: &Awards, names: &[Nam
             issued_before: award.is_held,
         })
     };
-    let credentials: Vec<Line> = rows.iter().zip(&awards.0).zip(names).filter_map(line).collect();
+    let credentials: Vec<Line> = awards.granted.iter().zip(names).filter_map(line).collect();
     let issued_before = credentials.iter().filter(|line| line.issued_before).count();
     let new = credentials.len() - issued_before;
     let (issued, would_issue) = if dry_run { (0, Some(new)) } else { (new, None) };
@@ -290,6 +316,8 @@ fn report(out: &Path, batch: &Batch, rows: &[Row], awards: &Awards, names: &[Nam
         would_issue,
         issued_before,
         replaced: Vec::new(),
+        skipped: Vec::new(),
+        notes: batch.table().notes().to_vec(),
         manifest: None,
         credentials,
     }

@@ -163,6 +163,11 @@ impl Folder {
         Name { file, is_evaded }
     }
 
+    /// Whether an earlier run wrote this credential.
+    pub fn has(&self, id: &str) -> bool {
+        self.names.contains_key(id)
+    }
+
     /// Begins the batch, or goes on with it.
     pub fn begin(&mut self) -> Result<(), Refusal> {
         // What is in it is about people.

@@ -4,8 +4,9 @@ use std::{fs, path::Path};
 
 use knackmesh_protocol::{credential::import::Form, limits::CSV_BYTES_MAX, text::shown};
 
-use super::super::{Session, issued};
+use super::super::{Screen, Session};
 use crate::{
+    awards::register,
     batch::Table,
     control::{Exit, Refusal},
     files,
@@ -47,18 +48,18 @@ impl Which {
     ///
     /// # Errors
     /// [`Refusal`] when one of them is none of this home's, or it is not clear which is meant.
-    pub async fn ids(self, session: &mut Session) -> Result<Vec<String>, Refusal> {
+    pub async fn ids(self, session: &mut Session, screen: &Screen) -> Result<Vec<String>, Refusal> {
         let mut named = Vec::new();
         for text in &self.credentials {
             match fs::metadata(text).is_ok_and(|file| file.is_file()) {
-                true => named.extend(of_file(Path::new(text))?),
+                true => named.extend(of_file(Path::new(text), screen)?),
                 false => named.push(of_text(text)),
             }
         }
         if let ([Named::Id(id)], None) = (named.as_slice(), &self.batch) {
             return Ok(vec![id.clone()]);
         }
-        let mut rows = issued::all(session).await?;
+        let mut rows = register::issued(session).await?;
         if let Some(batch) = &self.batch {
             rows.retain(|row| row.registered.batch.as_ref() == Some(batch));
             if rows.is_empty() {
@@ -82,7 +83,7 @@ fn of_text(text: &str) -> Named {
 }
 
 /// The credentials in a file, or those that a table names.
-fn of_file(path: &Path) -> Result<Vec<Named>, Refusal> {
+fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Refusal> {
     let refuse = |message: String| {
         let message = format!("{}: {message}", path.display());
         Refusal::new(Exit::Failed, message, "name the credential by its id, which `knack issued` lists")
@@ -90,17 +91,43 @@ fn of_file(path: &Path) -> Result<Vec<Named>, Refusal> {
     let bytes = fs::read(path).map_err(|e| refuse(e.to_string()))?;
     if is_table(path) && bytes.len() <= CSV_BYTES_MAX {
         let table = Table::read(&bytes, &["id"], None).map_err(|fault| refuse(fault.message))?;
-        let column = ["id", "did", "email"].into_iter().find_map(|name| table.texts(name));
-        let column = column.ok_or_else(|| refuse("it has no column `id`, `did` or `email`".to_owned()))?;
-        return Ok(column.into_iter().filter(|text| !text.is_empty()).map(of_text).collect());
+        table.notes().iter().for_each(|note| screen.say(&format!("{}: {note}", path.display())));
+        return of_table(&table, |line| {
+            screen.say(&format!("{}:{line}: skipped: the row names nobody", path.display()))
+        })
+        .map_err(|why| refuse(why.to_owned()));
     }
     let found = files::open(&bytes).map_err(|e| refuse(format!("not a credential that knack reads: {e}")))?;
-    let ids = found.parts.iter().filter_map(|part| match &part.opened.as_ref().ok()?.form {
-        Form::Credential(credential) => Some(Named::Id(id_of(credential))),
-        _ => None,
-    });
-    let ids: Vec<Named> = ids.collect();
+    for name in &found.passed_over {
+        screen.say(&format!("{}: skipped {}: not a credential", path.display(), shown(name)));
+    }
+    let mut ids = Vec::new();
+    for part in &found.parts {
+        let place = part.place.as_deref().map_or_else(|| "it".to_owned(), shown);
+        match part.opened.as_ref().map(|opened| &opened.form) {
+            Ok(Form::Credential(credential)) => ids.push(Named::Id(id_of(credential))),
+            Ok(_) => return Err(refuse(format!("{place} holds no credential that knack issues"))),
+            Err(e) => return Err(refuse(format!("{place} cannot be read, so nothing was changed: {e}"))),
+        }
+    }
     if ids.is_empty() { Err(refuse("it holds no credential that knack issues".to_owned())) } else { Ok(ids) }
+}
+
+/// What each row names by its id, or else its DID, or else its address.
+fn of_table(table: &Table, skip: impl Fn(u64)) -> Result<Vec<Named>, &'static str> {
+    let columns: Vec<_> = ["id", "did", "email"].into_iter().filter_map(|name| table.texts(name)).collect();
+    if columns.is_empty() {
+        return Err("it has no column `id`, `did` or `email`");
+    }
+    let mut named = Vec::new();
+    for (row, line) in table.lines().into_iter().enumerate() {
+        match columns.iter().map(|column| column[row]).find(|cell| !cell.is_empty()) {
+            Some(cell) => named.push(of_text(cell)),
+            None => skip(line),
+        }
+    }
+    // An empty selection would stand for every credential.
+    if named.is_empty() { Err("no row names anybody") } else { Ok(named) }
 }
 
 /// Those of `rows` that are named, or all when nobody is.

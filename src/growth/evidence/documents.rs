@@ -158,9 +158,13 @@ impl Reader<'_> {
         let (skills, measures) = (table.texts("skill")?, table.texts("measure")?);
         let cells = table.numbers("value")?.into_iter().zip(table.days("day")?);
         table.notes().iter().for_each(|note| self.note(path, note));
+        let overflowing = table.overflowing();
         for (row, (line, (value, day))) in table.lines().into_iter().zip(cells).enumerate() {
             let skill = skill_named(skills[row], self.vocabulary).map_err(|refusal| shown(&refusal.message));
             match (skill, value, day) {
+                _ if overflowing.binary_search(&line).is_ok() => {
+                    self.note(path, format!("line {line}: skipped: it has more cells than headings"))
+                }
                 (Ok(skill), Ok(value), Ok(day)) if self.policy.counts(measures[row], value) => {
                     self.count(skill, day.unix_ms() / 1000)
                 }

@@ -15,10 +15,10 @@ use super::{
     words::Language,
 };
 use crate::{
-    batch::{Batch, Fault, Row, Table, Template},
-    control::{Exit, IssueOrder, Issued, Refusal, Reply, Request},
+    awards::{Awards, Repeat, SkipReason, Skipped, ask_some},
+    batch::{Batch, Fault, Table, Template},
+    control::{Exit, IssueOrder, Refusal},
     files::pack,
-    http::keeper::mismatch,
     node::now,
 };
 
@@ -31,6 +31,9 @@ struct Prepared {
     number: u64,
     /// What the node is asked for, with the name of the file, and whether it was awarded before.
     orders: Vec<(IssueOrder, String, bool)>,
+    skipped: Vec<Skipped>,
+    /// How the table was read.
+    notes: Vec<String>,
     /// The badges in one file, once they are signed.
     signed: Mutex<Option<Arc<Vec<u8>>>>,
 }
@@ -45,10 +48,10 @@ impl Tables {
         tables.iter().find(|table| table.number == number).cloned()
     }
 
-    fn add(&self, orders: Vec<(IssueOrder, String, bool)>) -> u64 {
+    fn add(&self, orders: Vec<(IssueOrder, String, bool)>, skipped: Vec<Skipped>, notes: Vec<String>) -> u64 {
         let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let number = tables.back().map_or(1, |last| last.number + 1);
-        tables.push_back(Arc::new(Prepared { number, orders, signed: Mutex::new(None) }));
+        tables.push_back(Arc::new(Prepared { number, orders, skipped, notes, signed: Mutex::new(None) }));
         while tables.len() > PAGE_BATCHES_MAX {
             tables.pop_front();
         }
@@ -124,6 +127,7 @@ pub(super) fn show(site: &Site, language: Language) -> Outcome {
                     }
                     @if has_status {
                         label { input type="checkbox" name="cancel" value="1" checked; " " (language.say("award-cancel")) }
+                        label { input type="checkbox" name="award-revoked" value="1"; " " (language.say("award-revoked")) }
                     } @else { p.hint { (language.say("award-no-cancel")) } }
                 }
             }
@@ -144,7 +148,7 @@ pub(super) fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// Checks a table, and issues nothing.
-pub(super) async fn check(site: &Site, language: Language, sent: Sent) -> Outcome {
+pub(super) async fn check(mut site: &Site, language: Language, sent: Sent) -> Outcome {
     let template = template(&sent, site.has_status_lists()?)?;
     let Some(file) = sent.files.first() else {
         return Err(Refusal::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
@@ -160,38 +164,16 @@ pub(super) async fn check(site: &Site, language: Language, sent: Sent) -> Outcom
         Ok(good) => good,
         Err(faults) => return faulty(language, &faults),
     };
-    let (mut orders, mut faults) = (Vec::new(), Vec::new());
-    for some in rows.chunks(ISSUE_AT_ONCE_MAX) {
-        let asked: Vec<(&Row, IssueOrder)> =
-            some.iter().filter_map(|row| Some((row, batch.order(row, 0, false)?))).collect();
-        let dry = ask(site, asked.iter().map(|(_, order)| order.clone()).collect(), true).await?;
-        for ((row, order), outcome) in asked.into_iter().zip(dry) {
-            match outcome {
-                Ok(issued) if issued.revoked => {
-                    let message = "this person's badge was cancelled: name another round to award it anew";
-                    faults.push(batch.fault(row, message));
-                }
-                Ok(issued) => orders.push((order, format!("{}-{}.json", row.line, row.stem), issued.before)),
-                Err(refusal) => faults.push(batch.fault(row, &refusal.message)),
-            }
-        }
-    }
+    let repeat = Repeat { reissue: false, award_revoked: !sent.get("award-revoked").is_empty() };
+    let (awards, faults) = Awards::look(&mut site, &batch, &rows, repeat, drop).await?;
     if !faults.is_empty() {
         return faulty(language, &faults);
     }
-    Ok(Answer::Go(format!("/award/{}", site.tables().add(orders))))
-}
-
-async fn ask(
-    site: &Site,
-    orders: Vec<IssueOrder>,
-    dry: bool,
-) -> Result<Vec<Result<Issued, Refusal>>, Refusal> {
-    let asked = orders.len();
-    match site.ask(Request::IssueMany { orders, dry }).await? {
-        Reply::IssuedMany(all) if all.len() == asked => Ok(all),
-        _ => Err(mismatch()),
-    }
+    let orders = awards.granted.iter().map(|(row, award)| {
+        (award.order(&batch, row), format!("{}-{}.json", row.line, row.stem), award.is_held)
+    });
+    let number = site.tables().add(orders.collect(), awards.skipped, batch.table().notes().to_vec());
+    Ok(Answer::Go(format!("/award/{number}")))
 }
 
 fn faulty(language: Language, faults: &[Fault]) -> Outcome {
@@ -218,7 +200,6 @@ fn faulty(language: Language, faults: &[Fault]) -> Outcome {
 /// A table that was found good: all of it, before and after it is signed.
 pub(super) async fn look(site: &Site, language: Language, number: u64) -> Outcome {
     let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
-    let Some((first, ..)) = table.orders.first() else { return Ok(Answer::Nothing) };
     let before = table.orders.iter().filter(|(.., before)| *before).count();
     let badges = table.orders.len() - before;
     let is_signed = table.signed.lock().unwrap_or_else(PoisonError::into_inner).is_some();
@@ -243,10 +224,12 @@ pub(super) async fn look(site: &Site, language: Language, number: u64) -> Outcom
             }
         } @else {
             div.head { h1 { (title) } p { (language.say("award-ready-why")) } }
-            (reads(language, first, &by))
+            @if let Some((first, ..)) = table.orders.first() { (reads(language, first, &by)) }
         }
+        (parts::notes(&language.say("award-notes"), &table.notes))
+        (skipped(language, &table.skipped))
         (people(language, &table))
-        @if !is_signed {
+        @if !is_signed && !table.orders.is_empty() {
             form method="post" action="/award/sign" {
                 p.actions {
                     button.main-action name="number" value=(number) { (language.with("award-sign", [("badges", badges.into())])) }
@@ -282,6 +265,24 @@ fn reads(language: Language, order: &IssueOrder, by: &str) -> Markup {
                 }
             }
             section.stays { h2 { (language.say("stays")) } p { (language.say("award-stays")) } }
+        }
+    }
+}
+
+fn skipped(language: Language, skipped: &[Skipped]) -> Markup {
+    html! {
+        @if !skipped.is_empty() {
+            div.note {
+                strong { (language.say("award-skipped")) }
+                ul {
+                    @for one in skipped {
+                        li {
+                            (language.with("award-row", [("row", one.line.into())])) ": " (one.person) ": "
+                            (language.say(if one.reason == SkipReason::Suspended { "award-is-suspended" } else { "award-was-revoked" }))
+                        }
+                    }
+                }
+            }
         }
     }
 }
@@ -324,14 +325,19 @@ fn who(order: &IssueOrder) -> String {
 }
 
 /// Signs all badges of a table. Whoever has one of it already gets the same again, so that what was interrupted can be begun anew.
-pub(super) async fn sign(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn sign(mut site: &Site, sent: &Sent) -> Outcome {
     let number = sent.get("number").parse().unwrap_or_default();
     let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
     let mut badges = Vec::new();
     for some in table.orders.chunks(ISSUE_AT_ONCE_MAX) {
         let orders = some.iter().map(|(order, ..)| order.clone()).collect();
-        for ((_, name, _), issued) in some.iter().zip(ask(site, orders, false).await?) {
-            badges.push((name.clone(), issued?.text));
+        for ((order, name, _), issued) in some.iter().zip(ask_some(&mut site, orders, false).await?) {
+            let issued = issued?;
+            if issued.revoked {
+                let message = format!("the badge of {} was revoked after the table was checked", who(order));
+                return Err(Refusal::new(Exit::Refused, message, "check the table again"));
+            }
+            badges.push((name.clone(), issued.text));
         }
     }
     let packed = site.work(move |_| pack(&badges)).await?;

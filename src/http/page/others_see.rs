@@ -63,7 +63,7 @@ fn digest(content: &Content) -> String {
 
 async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -> Outcome {
     let title = language.say("menu-others-see");
-    let present = asked.get("present").parse().ok();
+    let present = asked.parsed("present")?;
     // What was ticked, or what the last publication showed; everything where nothing of that is left.
     let claims = ClaimsOrder { show: asked.all("show").map(str::to_owned).collect(), leave_out: Vec::new() };
     let found = match preview(site, present, claims).await {

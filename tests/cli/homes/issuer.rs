@@ -84,6 +84,8 @@ fn an_issuer_restored_from_a_backup_reads_what_it_published_before_it_exports() 
     let out = school.file("status");
     let [kept, revoked] = ["a.json", "b.json"].map(|name| issue(&school, name));
     export(&school, &out);
+    let stale = school.file("stale");
+    export(&school, &stale);
     let file = school.file("knack.age");
     finish(school.command(&["backup", &file]).env("KNACK_PASSPHRASE", "seven quiet rivers")).ok();
     school.json(&["revoke", &revoked]);
@@ -101,6 +103,12 @@ fn an_issuer_restored_from_a_backup_reads_what_it_published_before_it_exports() 
     let refused = new.run(&["status-list", "export", "--out", &elsewhere]);
     assert_eq!(refused.code, Some(5), "{refused:?}");
     assert!(refused.stderr.contains("--from"), "{refused:?}");
+    let parent = new.run(&["status-list", "export", "--out", &elsewhere, "--from", &school.file("")]);
+    assert!(parent.code == Some(5) && parent.stderr.contains(&lists_of(&kept)[0]), "{parent:?}");
+    assert!(!Path::new(&elsewhere).exists());
+    assert_eq!(new.run(&["reissue", &revoked, "--to", &new.did(), "--offline"]).code, Some(5));
+    // Old copies in the output folder do not hide the published ones.
+    copy(Path::new(&stale), Path::new(&elsewhere));
     new.json(&["status-list", "export", "--out", &elsewhere, "--from", &out]);
     let found = [&kept, &revoked, &later].map(|file| unrevoked(&new, file, &elsewhere));
     assert_eq!(found, ["PASS", "FAIL", "PASS"]);
@@ -156,4 +164,30 @@ fn a_second_home_adds_its_keys_to_the_document_of_their_did() {
     }
     homes[0].run(&["did", "web", "school.example", "--out", &out, "--replace"]).ok();
     assert_eq!(read().methods().count(), 2);
+}
+
+#[test]
+fn a_list_that_was_exported_must_be_found_unless_that_is_waived() {
+    let school = school("school");
+    issue(&school, "a.json");
+    let export = |out: &str, more: &[&str]| {
+        school.run(
+            &[&["status-list", "export", "--out", &school.file(out), "--from", &school.file("")], more]
+                .concat(),
+        )
+    };
+    export("first", &[]).ok();
+    assert_eq!(export("second", &[]).code, Some(5));
+    assert!(export("second", &["--allow-missing"]).ok().stderr.contains("was not found"));
+}
+
+#[test]
+fn a_published_list_does_not_lift_a_later_suspension() {
+    let school = school("school");
+    let (badge, out) = (issue(&school, "a.json"), school.file("status"));
+    export(&school, &out);
+    school.json(&["suspend", &badge]);
+    let new = super::backup::restored(&super::backup::backup(&school));
+    export(&new, &out);
+    assert_eq!(new.json(&["issued"])[0]["standing"], "suspended");
 }
