@@ -133,6 +133,15 @@ pub(crate) fn items(value: Option<&Value>) -> &[Value] {
     }
 }
 
+/// The members of a set, in which JSON-LD ignores nested arrays and `null`.
+pub(crate) fn flattened(value: &Value) -> Vec<&Value> {
+    match value {
+        Value::Null => Vec::new(),
+        Value::Array(items) => items.iter().flat_map(flattened).collect(),
+        item => vec![item],
+    }
+}
+
 fn write_value(value: &Value, out: &mut String) {
     match value {
         Value::Null => out.push_str("null"),

@@ -15,12 +15,14 @@ macro_rules! limits {
 
 mod backups;
 mod logs;
+mod readers;
 mod tables;
 mod teams;
 mod titles;
 
 pub use backups::*;
 pub use logs::*;
+pub use readers::*;
 pub use tables::*;
 pub use teams::*;
 pub use titles::*;
@@ -33,6 +35,7 @@ pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
         .chain(logs::TABLE)
         .chain(tables::TABLE)
         .chain(teams::TABLE)
+        .chain(readers::TABLE)
         .chain(titles::TABLE)
         .copied()
 }

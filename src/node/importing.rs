@@ -330,7 +330,7 @@ fn check_authentic(checks: &Checks, can_be_asked: bool, name: &str) -> Result<()
 
 /// Refuses what is a credential by its form, and says nothing of any person.
 fn check_kind(credential: &Credential, name: &str) -> Result<(), Refusal> {
-    let types = credential.document().get("type");
+    let types = credential.statements().get("type");
     let is = |kind: &str| match types {
         Some(Value::Array(types)) => types.iter().any(|t| t == kind),
         types => types.is_some_and(|t| t == kind),

@@ -5,16 +5,45 @@
 
 use serde_json::{Map, Value};
 
-use super::{Check, Credential, data_integrity::Binding};
-use crate::{did::Documents, json::items, limits::ENDORSEMENTS_MAX};
+use super::{Check, Credential, data_integrity::Binding, skills};
+use crate::{
+    did::Documents,
+    json::{flattened, items},
+    limits::{ALIGNMENTS_MAX, ENDORSEMENTS_MAX},
+};
 
 /// Code and words of what was left aside.
 pub(super) type Aside = (&'static str, String);
 
 /// What `credential`, whose signature is its issuer's, holds that was not checked, or does not hold.
-pub(super) fn of(credential: &Credential, documents: &Documents) -> Option<Aside> {
+pub(super) fn of(credential: &Credential, documents: &Documents) -> impl Iterator<Item = Aside> {
+    [unchecked(credential, documents), custom_terms(credential), unread_alignments(credential)]
+        .into_iter()
+        .flatten()
+}
+
+/// A holder can rename or exchange the terms of a document's own context, so the report says what was signed.
+fn custom_terms(credential: &Credential) -> Option<Aside> {
+    const LISTED: usize = 16;
+    let custom = &credential.frame.as_ref()?.custom;
+    let mut listed: Vec<String> = custom.iter().take(LISTED).cloned().collect();
+    listed.extend((custom.len() > LISTED).then(|| format!("and {} more", custom.len() - LISTED)));
+    let text =
+        format!("the names of its custom terms are not signed; the issuer signed {}", listed.join(", "));
+    (!custom.is_empty()).then_some(("custom-terms", text))
+}
+
+fn unread_alignments(credential: &Credential) -> Option<Aside> {
+    let count = skills::alignments(credential.subject_object()?).count();
+    (count > ALIGNMENTS_MAX)
+        .then(|| ("alignments-unread", format!("only {ALIGNMENTS_MAX} of its {count} alignments are read")))
+}
+
+fn unchecked(credential: &Credential, documents: &Documents) -> Option<Aside> {
     let mut endorsements = Vec::new();
     collect(credential.document(), &mut endorsements);
+    endorsements.sort_by_key(|&endorsement| super::url_of(endorsement));
+    endorsements.dedup();
     let mut unchecked = endorsements.len().saturating_sub(ENDORSEMENTS_MAX);
     for endorsement in endorsements.into_iter().take(ENDORSEMENTS_MAX) {
         let parsed = match endorsement {
@@ -43,18 +72,18 @@ pub(super) fn of(credential: &Credential, documents: &Documents) -> Option<Aside
             format!("{unchecked} of the endorsements in it could not be checked, and count for nothing");
         return Some(("endorsement-unchecked", text));
     }
-    let has_schema = !items(credential.document().get("credentialSchema")).is_empty();
+    let has_schema = !items(credential.statements().get("credentialSchema")).is_empty();
     has_schema.then(|| ("schema-unchecked", "whether it follows its schema was not checked".to_owned()))
 }
 
 /// The endorsements of the credential itself, of its issuer and of its achievement, wherever they stand.
 fn collect<'d>(object: &'d Map<String, Value>, found: &mut Vec<&'d Value>) {
-    for (key, value) in object.iter().filter(|(key, _)| *key != "proof") {
+    for (key, value) in object.iter().filter(|(key, _)| !["proof", "@context"].contains(&key.as_str())) {
         if ["endorsement", "endorsementJwt"].contains(&key.as_str()) {
-            found.extend(items(Some(value)));
+            found.extend(flattened(value));
             continue;
         }
-        items(Some(value)).iter().filter_map(Value::as_object).for_each(|object| collect(object, found));
+        flattened(value).into_iter().filter_map(Value::as_object).for_each(|object| collect(object, found));
     }
 }
 

@@ -95,7 +95,7 @@ impl LearnerRecord {
         if !Self::is_meant(credential) {
             return Err(ClrError::OtherType);
         }
-        let subjects = || items(credential.get("credentialSubject")).iter();
+        let subjects = || credential.get("credentialSubject").into_iter().flat_map(json::flattened);
         let held: Vec<&Value> = subjects().flat_map(|s| items(s.get("verifiableCredential"))).collect();
         let readable = held.iter().filter_map(|value| HeldCredential::read(value));
         let credentials: Vec<_> = readable.take(CLR_CREDENTIALS_MAX).collect();

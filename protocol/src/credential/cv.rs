@@ -192,6 +192,9 @@ pub fn review(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<R
 }
 
 fn xml(text: &str) -> Option<roxmltree::Document<'_>> {
+    if !super::xml::is_within_limits(text) {
+        return None;
+    }
     let options =
         roxmltree::ParsingOptions { nodes_limit: CV_NODES_MAX, ..roxmltree::ParsingOptions::default() };
     roxmltree::Document::parse_with_options(text, options).ok()

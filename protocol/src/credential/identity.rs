@@ -26,7 +26,7 @@ pub enum Recipience {
 
 /// The addresses that a credential names as its subject's, at most [`ALIGNMENTS_MAX`].
 pub fn recipients(credential: &Credential) -> Vec<Recipient> {
-    let subject = items(credential.document().get("credentialSubject")).first();
+    let subject = items(credential.statements().get("credentialSubject")).first();
     let mail = subject.and_then(|subject| subject.get("id")?.as_str()?.strip_prefix("mailto:"));
     let mail = mail.map(|address| Recipient {
         kind: RecipientKind::Email,

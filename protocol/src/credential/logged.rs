@@ -24,9 +24,9 @@ impl Credential {
     /// The log that it names as its issuer's, if it names one that can be read.
     pub fn log(&self) -> Option<VerifierKey> {
         let named = match self.securing() {
-            Securing::SdJwt(vc) if !vc.is_of_data_model() => self.document().get(CLAIM)?.as_str(),
+            Securing::SdJwt(vc) if !vc.is_of_data_model() => self.statements().get(CLAIM)?.as_str(),
             _ => {
-                let mut terms = items(self.document().get("termsOfUse")).iter();
+                let mut terms = items(self.statements().get("termsOfUse")).iter();
                 terms.find_map(|terms| url_of(terms)?.strip_prefix(URN))
             }
         };

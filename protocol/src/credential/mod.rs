@@ -37,6 +37,7 @@ pub mod trust;
 pub mod trust_document;
 pub mod vcdm;
 pub mod verifier;
+pub mod xml;
 
 mod aside;
 mod inflate;
@@ -44,6 +45,7 @@ mod jwt;
 mod related_resource;
 mod sd_jwt;
 mod skills;
+mod statements;
 mod url;
 mod verify;
 
@@ -73,6 +75,7 @@ use crate::{
     json::{self, JsonError, items},
     key::Did,
     limits::CREDENTIAL_BYTES_MAX,
+    rdf::Frame,
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
@@ -85,6 +88,8 @@ pub struct Credential {
     text: String,
     /// Empty for an SD-JWT, which has its claims itself.
     document: Map<String, Value>,
+    /// The signed statements, if the issuer's proof is over RDF.
+    frame: Option<Box<Frame>>,
     securing: Securing,
     id: Id,
     kind: Kind,
@@ -242,11 +247,9 @@ impl Credential {
         let Value::Object(document) = value else { return Err(CredentialError::NotAnObject) };
         let structure = vcdm::check_credential(&document)?;
         let issuer = document.get("issuer").and_then(url_of).ok_or(CredentialError::Issuer)?.to_owned();
-        let subject = match items(document.get("credentialSubject")) {
-            [Value::Object(subject)] => subject.get("id").and_then(did_of),
-            _ => None,
-        };
-        Ok(Credential {
+        let subject = subject_of(&document);
+        Credential {
+            frame: None,
             kind: Kind::of(&document),
             version: structure.version,
             issuer_did: issuer.parse().ok(),
@@ -258,7 +261,8 @@ impl Credential {
             id,
             issuer,
             subject,
-        })
+        }
+        .framed()
     }
 
     /// The text as it came.
@@ -266,7 +270,7 @@ impl Credential {
         &self.text
     }
 
-    /// The JSON object that the text stands for.
+    /// The JSON object that the text stands for, as it is written. To read what is signed, use [`Credential::statements`].
     pub fn document(&self) -> &Map<String, Value> {
         match &self.securing {
             Securing::SdJwt(vc) => vc.sd_jwt().claims(),
@@ -307,8 +311,8 @@ impl Credential {
 
     /// What the issuer calls itself, fit to be shown. Anyone may call itself anything.
     pub fn issuer_name(&self) -> Option<String> {
-        let of_issuer = self.document().get("issuer").and_then(|issuer| issuer.get("name"));
-        of_issuer.or_else(|| self.document().get("issuer_name")).and_then(name_of)
+        let of_issuer = self.statements().get("issuer").and_then(|issuer| issuer.get("name"));
+        of_issuer.or_else(|| self.statements().get("issuer_name")).and_then(name_of)
     }
 
     /// Whom it is about; `None` when that is not one DID, and holding it cannot be proven.
@@ -319,7 +323,7 @@ impl Credential {
     /// What it is called, fit to be shown: its own name, or its achievement's.
     pub fn name(&self) -> Option<String> {
         let achievement = self.subject_object().and_then(|subject| subject.get("achievement"));
-        let named = [self.document().get("name"), achievement.and_then(|a| a.get("name"))];
+        let named = [self.statements().get("name"), achievement.and_then(|a| a.get("name"))];
         named.into_iter().flatten().find_map(name_of)
     }
 
@@ -345,10 +349,10 @@ impl Credential {
     /// Where the issuer says it can be found to be revoked: one entry, or a list.
     pub fn status(&self) -> Option<&Value> {
         let of_token = || match self.securing {
-            Securing::SdJwt(_) => self.document().get("status"),
+            Securing::SdJwt(_) => self.statements().get("status"),
             Securing::DataIntegrity | Securing::Jwt(_) => None,
         };
-        self.document().get("credentialStatus").filter(|status| !status.is_null()).or_else(of_token)
+        self.statements().get("credentialStatus").filter(|status| !status.is_null()).or_else(of_token)
     }
 
     /// The credential with what it takes to show `skills`, where its form allows to withhold the rest; unchanged otherwise.
@@ -360,7 +364,7 @@ impl Credential {
     /// [`evidence::LEVEL_MAX`], whatever its attestor wrote.
     pub fn skills(&self) -> Vec<Achieved> {
         let mut skills = self.subject_object().map(skills::achieved).unwrap_or_default();
-        if vcdm::has_type(self.document(), EVIDENCE_TYPE) {
+        if vcdm::has_type(self.statements(), EVIDENCE_TYPE) {
             let most = Level::try_from(evidence::LEVEL_MAX).ok();
             skills.iter_mut().for_each(|skill| skill.level = skill.level.min(most));
         }
@@ -382,8 +386,8 @@ impl Credential {
 
     fn subject_object(&self) -> Option<&Map<String, Value>> {
         match &self.securing {
-            Securing::SdJwt(vc) if !vc.is_of_data_model() => Some(self.document()),
-            _ => items(self.document().get("credentialSubject")).first().and_then(Value::as_object),
+            Securing::SdJwt(vc) if !vc.is_of_data_model() => Some(self.statements()),
+            _ => items(self.statements().get("credentialSubject")).first().and_then(Value::as_object),
         }
     }
 }
@@ -418,6 +422,14 @@ fn is_token(text: &str) -> bool {
 fn enveloped_token(value: &Value) -> Result<Option<&str>, CredentialError> {
     let Some(document) = value.as_object() else { return Ok(None) };
     enveloped::CREDENTIAL.token(document).map_err(|enveloped::Empty| CredentialError::Envelope)
+}
+
+/// The DID of the only subject.
+fn subject_of(document: &Map<String, Value>) -> Option<Did> {
+    match items(document.get("credentialSubject")) {
+        [Value::Object(subject)] => subject.get("id").and_then(did_of),
+        _ => None,
+    }
 }
 
 /// The text that `value` is, or that its `id` is.

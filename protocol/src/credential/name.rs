@@ -4,6 +4,7 @@
 
 use super::{Credential, name_of};
 use crate::{
+    limits::SHOWN_TEXT_BYTES_MAX,
     skill::{Level, SkillId, Tier},
     vocabulary::licence,
 };
@@ -25,8 +26,7 @@ impl Credential {
         let skills: Vec<String> = self.skills().into_iter().map(|skill| skill.name).collect();
         let person = self.subject_object().and_then(|subject| subject.get("name")).and_then(name_of);
         let is_personal = person.is_some_and(|person| name.to_lowercase().contains(&person.to_lowercase()));
-        licence::credential_id(&name)
-            .filter(|_| !is_personal && name != crate::text::shown(&skills.join(", ")))
+        licence::credential_id(&name).filter(|_| !is_personal && !lists(&name, &skills.join(", ")))
     }
 
     /// Everything that it proves, with the highest required level that it satisfies: any level, for a licence.
@@ -41,7 +41,22 @@ impl Credential {
     /// The achievement's name, then its own. Endorsements and recorded work award no title.
     fn awarded_names(&self) -> impl Iterator<Item = String> {
         let achievement = self.subject_object().and_then(|subject| subject.get("achievement"));
-        let names = [achievement.and_then(|a| a.get("name")), self.document().get("name")];
+        let names = [achievement.and_then(|a| a.get("name")), self.statements().get("name")];
         names.into_iter().flatten().filter(|_| self.tier() >= Tier::Issuer).filter_map(name_of)
     }
+}
+
+/// Whether `name`, which may be shortened for display, is the list of `skills` in any order: RDF does not sign the order.
+fn lists(name: &str, skills: &str) -> bool {
+    let (mut named, mut skills): (Vec<_>, Vec<_>) =
+        (name.split(", ").collect(), skills.split(", ").collect());
+    if name.len() + size_of::<char>() >= SHOWN_TEXT_BYTES_MAX {
+        return name
+            .trim_end_matches(',')
+            .split(", ")
+            .all(|part| skills.iter().any(|skill| skill.starts_with(part)));
+    }
+    named.sort_unstable();
+    skills.sort_unstable();
+    named == skills
 }

@@ -52,7 +52,7 @@ const ACHIEVEMENT: [&str; 15] = [
 impl Original {
     /// What a credential of an achievement says; `None` when it is of none.
     pub fn of_credential(credential: &Credential) -> Option<Self> {
-        let document = credential.document();
+        let document = credential.statements();
         let subject = items(document.get("credentialSubject")).first().and_then(Value::as_object);
         // An SD-JWT VC has its subject's claims at the top.
         let subject = subject.unwrap_or(document);

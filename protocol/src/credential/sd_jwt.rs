@@ -72,6 +72,7 @@ pub(super) fn parse(text: &str) -> Result<Credential, CredentialError> {
         valid_from: vc.valid_from().or(vc.issued()),
         valid_until: vc.valid_until(),
         document: Map::new(),
+        frame: None,
         securing: Securing::SdJwt(Box::new(vc)),
     })
 }

@@ -57,9 +57,7 @@ pub(super) fn achieved(subject: &Map<String, Value>) -> Vec<Achieved> {
     let achievements = || items(subject.get("achievement")).iter().filter_map(Value::as_object);
     let level = stated_level(subject, achievements());
     let mut seen = BTreeSet::new();
-    achievements()
-        .chain([subject])
-        .flat_map(|holder| items(holder.get("alignment")))
+    alignments(subject)
         .take(ALIGNMENTS_MAX)
         .filter_map(|alignment| {
             let alignment = Alignment::read(alignment)?;
@@ -68,6 +66,12 @@ pub(super) fn achieved(subject: &Map<String, Value>) -> Vec<Achieved> {
             seen.insert(skill.clone()).then_some(Achieved { skill, name, level })
         })
         .collect()
+}
+
+/// The alignments of the subject's achievements, then its own.
+pub(super) fn alignments(subject: &Map<String, Value>) -> impl Iterator<Item = &Value> {
+    let achievements = items(subject.get("achievement")).iter().filter_map(Value::as_object);
+    achievements.chain([subject]).flat_map(|holder| items(holder.get("alignment")))
 }
 
 /// The lowest level that the subject's results state.

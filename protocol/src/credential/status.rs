@@ -120,7 +120,10 @@ impl StatusEntry {
             None => None,
         };
         let index = index.ok_or_else(|| malformed("statusListIndex"))?;
-        let list = text("statusListCredential").filter(|url| url.len() <= STATUS_URL_BYTES_MAX);
+        let list = entry
+            .get("statusListCredential")
+            .and_then(super::url_of)
+            .filter(|url| url.len() <= STATUS_URL_BYTES_MAX);
         let list = list.ok_or_else(|| malformed("statusListCredential"))?.to_owned();
         let size = match entry.get("statusSize") {
             None => 1,
@@ -220,7 +223,7 @@ impl StatusList {
             return Ok(list);
         }
         let credential = Credential::parse(text)?;
-        let document = credential.document();
+        let document = credential.statements();
         let is_legacy = !has_type(document, LIST_TYPE);
         if is_legacy && !has_type(document, LEGACY_LIST_TYPE) {
             return Err(StatusListError::Malformed("type"));
@@ -335,7 +338,7 @@ impl StatusList {
         if self.issuer.is_none() || self.issuer.as_ref() != credential.issuer_did() {
             return None;
         }
-        let id = credential.document().get("id").and_then(Value::as_str);
+        let id = credential.statements().get("id").and_then(Value::as_str);
         let entries = items(credential.status()).iter().take(STATUS_ENTRIES_MAX);
         let entries = entries.filter_map(|entry| Entry::parse(entry).ok());
         let named = entries.filter(|entry| !entry.takes_nothing() && entry.list() == self.url);
@@ -533,7 +536,7 @@ fn check_entry(entry: &Value, credential: &Credential, verifier: &Verifier<'_>, 
         let text = format!("its status list {} is not known here", shown(entry.list()));
         return not_checked(checks, "status-not-checked", text);
     };
-    let id = credential.document().get("id").and_then(Value::as_str);
+    let id = credential.statements().get("id").and_then(Value::as_str);
     let standing = match list.content.standing(&entry, id) {
         Ok(standing) => standing,
         Err((code, text)) => return not_checked(checks, code, text),

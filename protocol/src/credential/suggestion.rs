@@ -28,7 +28,7 @@ pub struct Suggestion {
 
 /// The texts of a credential in which names of skills may be looked for, with the names of their places.
 pub fn texts(credential: &Credential) -> Vec<(&'static str, &str)> {
-    let document = credential.document();
+    let document = credential.statements();
     let subject = items(document.get("credentialSubject")).first();
     // An SD-JWT VC has its subject's claims at the top.
     let achievement = subject.and_then(|subject| subject.get("achievement")).or(document.get("achievement"));

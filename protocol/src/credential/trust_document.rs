@@ -85,7 +85,7 @@ pub fn document(
 
 /// Whether a credential is meant to be a trust list, whatever it states.
 pub fn is_one(credential: &Credential) -> bool {
-    has_type(credential.document(), TYPE)
+    has_type(credential.statements(), TYPE)
 }
 
 /// The list that a credential states. Whether it is to be believed is for [`Credential::verify`] and the reader.
@@ -96,7 +96,7 @@ pub fn read(credential: &Credential) -> Result<TrustList, TrustDocumentError> {
     if !is_one(credential) {
         return Err(TrustDocumentError::Type);
     }
-    let subjects = items(credential.document().get("credentialSubject"));
+    let subjects = items(credential.statements().get("credentialSubject"));
     let entries = subjects.iter().flat_map(|subject| items(subject.get("entries")));
     let mut list = TrustList::default();
     for (at, value) in entries.enumerate() {

@@ -43,7 +43,7 @@ impl Credential {
     pub fn tier(&self) -> Tier {
         match self.kind() {
             _ if self.subject().is_some() && self.subject() == self.issuer_did() => Tier::Claimed,
-            _ if has_type(self.document(), EVIDENCE_TYPE) => Tier::Evidence,
+            _ if has_type(self.statements(), EVIDENCE_TYPE) => Tier::Evidence,
             Kind::Endorsement => Tier::Peer,
             Kind::Achievement | Kind::Other => Tier::Issuer,
         }
@@ -59,11 +59,13 @@ impl Credential {
     pub fn verify_bound(&self, binding: &Binding<'_>, verifier: &Verifier<'_>) -> Checks {
         let mut checks = Checks::none();
         let signatures = self.check_signatures(binding, &verifier.known.documents, &mut checks);
-        if checks.untampered == Check::Pass
-            && checks.reason(CheckName::Untampered).is_none()
-            && let Some((code, text)) = aside::of(self, &verifier.known.documents)
-        {
-            checks.state(CheckName::Untampered, Check::Pass, code, text);
+        if checks.untampered == Check::Pass {
+            for (code, text) in aside::of(self, &verifier.known.documents) {
+                match checks.reasons.get_mut(&CheckName::Untampered) {
+                    Some(reason) => reason.text.extend(["; ", &text]),
+                    None => checks.state(CheckName::Untampered, Check::Pass, code, text),
+                }
+            }
         }
         self.check_issuer(verifier.trust, &mut checks);
         let bare = "a bare file does not show who holds it".into();
@@ -193,6 +195,11 @@ impl Credential {
             }
         };
         let is_the_issuers = verified.iter().any(|proof| self.is_the_issuers(proof, documents));
+        if is_the_issuers && !self.is_read_as_signed(binding, documents) {
+            let text = "the statements that its issuer signed cannot be read unambiguously".into();
+            checks.state(NAME, Check::NotChecked, "rdf-not-plain", text);
+            return verified;
+        }
         match not_checked.first() {
             // Another's proof that could not be checked takes nothing from the issuer's, but is told.
             Some(e) => {

@@ -117,6 +117,27 @@ struct Words {
     iris: BTreeSet<Arc<str>>,
     /// Which of them belong together.
     pairs: BTreeSet<(Arc<str>, Arc<str>)>,
+    /// Every term for each IRI, [`UNREAD`] included.
+    names: BTreeMap<Arc<str>, BTreeSet<Arc<str>>>,
+}
+
+/// How an IRI is used. Open Badges uses some for both a property and the type of its values.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Position {
+    Property,
+    Type,
+}
+
+/// Namespaces in which an IRI ends in its term: the `@vocab` of bundled contexts, and this project's.
+const VOCABULARIES: [&str; 4] = [
+    "https://www.w3.org/ns/credentials/undefined-term#",
+    "https://www.w3.org/ns/credentials/examples#",
+    "urn:knackmesh:trust-list#",
+    "urn:knackmesh:",
+];
+
+fn vocabulary_term(iri: &str) -> Option<&str> {
+    VOCABULARIES.iter().find_map(|namespace| iri.strip_prefix(namespace))
 }
 
 /// Schemes of URLs that readers of plain JSON look for. As a prefix, each would turn such a URL into another.
@@ -225,15 +246,45 @@ impl Contexts {
     /// Whether `text`, which stands for `iri`, does so for every reader of plain JSON as well: both are of a plain
     /// context and belong together, or neither is of any.
     pub(super) fn belong_together(&self, text: &str, iri: &Arc<str>) -> bool {
-        let words = self.words();
+        let (words, is_spelled_out) = (self.words(), text == &**iri);
         // Both names of schema.org are its own, and the one without encryption is the older.
         let secure =
             iri.strip_prefix("http://schema.org/").map(|name| format!("https://schema.org/{name}").into());
         let iri = secure.as_ref().unwrap_or(iri);
         match (words.terms.get(text), words.iris.contains(iri)) {
             (Some(term), true) => words.pairs.contains(&(term.clone(), iri.clone())),
-            (term, is_known) => term.is_none() && !is_known,
+            (None, false) => match self.terms_for(iri) {
+                _ if is_spelled_out => true,
+                Some(terms) => terms.contains(text),
+                None => vocabulary_term(iri).is_none_or(|term| term == text),
+            },
+            _ => false,
         }
+    }
+
+    /// Whether the name of `iri` is fixed, so that no document can choose another.
+    pub(super) fn is_named(&self, iri: &str) -> bool {
+        self.terms_for(iri).is_some() || vocabulary_term(iri).is_some()
+    }
+
+    /// The name under which readers find `iri`, whatever a document calls it.
+    pub(super) fn name<'a>(&'a self, iri: &'a str, position: Position) -> &'a str {
+        let fits =
+            |term: &&Arc<str>| term.starts_with(char::is_lowercase) == (position == Position::Property);
+        let name = match self.terms_for(iri) {
+            Some(terms) => terms.iter().rfind(fits).map(|term| &**term),
+            None => vocabulary_term(iri).or_else(|| {
+                iri.rsplit(['#', '/', ':']).next().filter(|end| !self.words().terms.contains(*end))
+            }),
+        };
+        name.filter(|name| !matches!(*name, "" | "id" | "type") && !name.starts_with('@')).unwrap_or(iri)
+    }
+
+    fn terms_for(&self, iri: &str) -> Option<&BTreeSet<Arc<str>>> {
+        let names = &self.words().names;
+        names.get(iri).or_else(|| {
+            names.get(&*format!("https://schema.org/{}", iri.strip_prefix("http://schema.org/")?))
+        })
     }
 
     fn words(&self) -> &Words {
@@ -262,11 +313,15 @@ impl Contexts {
         if !seen.insert(Arc::as_ptr(local).addr()) {
             return;
         }
-        for (term, definition) in active.terms.iter().filter(|(term, _)| !UNREAD.contains(&&***term)) {
-            words.terms.insert(term.clone());
+        for (term, definition) in &active.terms {
+            let is_read = !UNREAD.contains(&&**term);
+            words.terms.extend(is_read.then(|| term.clone()));
             if let Name::Iri(iri) = &definition.name {
-                words.iris.insert(iri.clone());
-                words.pairs.insert((term.clone(), iri.clone()));
+                words.names.entry(iri.clone()).or_default().insert(term.clone());
+                if is_read {
+                    words.iris.insert(iri.clone());
+                    words.pairs.insert((term.clone(), iri.clone()));
+                }
             }
             if let Some(scoped) = &definition.scoped {
                 self.collect(&active, scoped, Scope::Property, words, seen);

@@ -15,7 +15,7 @@ use super::{
     keyword::Keyword,
     literal,
     local::{Direction, Local, language_tag},
-    node::{Item, Node},
+    node::{Item, Node, RDF_TYPE},
     term::Literal,
 };
 use crate::limits::JSON_DEPTH_MAX;
@@ -497,8 +497,15 @@ impl Expander {
         let is_value = members.contains_key("@value");
         let is_plain = match name {
             Name::Iri(iri) => {
-                let is_reverse = scopes.active.terms.get(key).is_some_and(|d| d.is_reverse);
-                !is_reverse && self.is_word(scopes.active, key, iri)
+                let is_literal = |d: &Arc<Definition>| {
+                    let is_map =
+                        d.container.language || d.container.index || d.container.id || d.container.kind;
+                    !d.is_reverse && !is_map && (d.coercion != Coercion::Vocab || key == "proofPurpose")
+                };
+                // Values are signed as they are written: map keys and terms as values are not.
+                scopes.active.terms.get(key).is_none_or(is_literal)
+                    && **iri != *RDF_TYPE
+                    && self.is_word(scopes.active, key, iri)
             }
             Name::Keyword(Keyword::Id) => key == "id",
             Name::Keyword(Keyword::Type) if is_value => key == "@type",
@@ -529,6 +536,9 @@ impl Expander {
     /// The IRI that `text` is.
     pub(super) fn reference(&mut self, active: &Active, text: &str) -> Result<Arc<str>, RdfError> {
         match active.expand_reference(text, &mut self.session.budget)? {
+            Name::Iri(iri) if self.is_plain() && *iri != *text => {
+                Err(RdfError::NotPlain(RdfError::named(text)))
+            }
             Name::Iri(iri) => Ok(iri),
             Name::Keyword(_) | Name::Nothing => Err(RdfError::NotAnIri(RdfError::named(text))),
         }

@@ -16,6 +16,7 @@ mod budget;
 mod bundled;
 mod canonical;
 mod expand;
+mod frame;
 mod keyword;
 mod literal;
 mod local;
@@ -32,6 +33,7 @@ use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 
 pub use self::bundled::{BUNDLED_CONTEXTS, BundledContext};
+pub(crate) use self::frame::Frame;
 use self::{bundled::Contexts, expand::Expander};
 use crate::limits::{
     JSON_DEPTH_MAX, RDF_BYTES_MAX, RDF_CONTEXT_TERMS_MAX, RDF_QUADS_MAX, RDF_TERM_CHAIN_MAX, RDF_WORK_MAX,

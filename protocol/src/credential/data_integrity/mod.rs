@@ -324,7 +324,7 @@ fn proofs_of(document: &Map<String, Value>) -> Result<&[Value], ProofError> {
     }
 }
 
-fn verify_one(
+pub(super) fn verify_one(
     document: &Map<String, Value>,
     proofs: &[Value],
     proof: &Map<String, Value>,

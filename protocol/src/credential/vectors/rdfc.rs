@@ -359,7 +359,7 @@ fn disguises(cases: &mut Cases) {
             d["type"][1] = json!("https://purl.imsglobal.org/spec/vc/ob/vocab.html#EndorsementCredential");
         }),
     );
-    // This one is read, and hides nothing: where one level is not read as one, no other counts.
+    // This one is read, and hides nothing: the level comes from the signed statements.
     cases.add(
         "disguised-level",
         "A low level as an object, which states the same and is no text.",
@@ -367,7 +367,7 @@ fn disguises(cases: &mut Cases) {
             let level = &mut d["credentialSubject"]["result"][1]["achievedLevel"];
             *level = json!({"@type": "https://www.w3.org/2001/XMLSchema#anyURI", "@value": level.take()});
         }),
-        and(expect(true, &[]), "skills", json!([{"skill": RUST, "name": "Rust", "level": null}])),
+        and(expect(true, &[]), "skills", json!([{"skill": RUST, "name": "Rust", "level": 1}])),
     );
 }
 

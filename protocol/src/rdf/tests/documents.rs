@@ -432,11 +432,11 @@ fn plain_documents_say_everything_in_its_place() {
     let mut own = plain;
     own["@context"].as_array_mut().unwrap().push(json!({
         "Diploma": "https://terms.example/#Diploma",
-        "rank": {"@id": "https://terms.example/#rank", "@type": "@vocab", "@context": {"high": "https://terms.example/#high"}},
+        "rank": {"@id": "https://terms.example/#rank", "@type": "@id"},
         "terms": "https://terms.example/",
     }));
     own["type"] = json!(["VerifiableCredential", "Diploma", "https://terms.example/#Other", "terms:More"]);
-    own["rank"] = json!("high");
+    own["rank"] = json!("https://terms.example/#high");
     own["https://terms.example/#note"] = json!(1);
     own["terms:other"] = json!(2);
     let text = read(&own, Form::Plain).unwrap();

@@ -73,6 +73,11 @@ impl Suite {
         }
     }
 
+    /// Whether it signs canonical RDF rather than canonical JSON.
+    pub(crate) fn signs_rdf(&self) -> bool {
+        ![EDDSA_JCS_2022.cryptosuite, ECDSA_JCS_2019.cryptosuite].contains(&self.cryptosuite)
+    }
+
     /// Names this suite in `proof`.
     pub(super) fn name(&self, proof: &mut Map<String, Value>) {
         proof.insert("type".into(), json!(self.proof_type));

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use crate::json::items;
+use crate::json::flattened;
 
 /// What is read of a credential itself.
 const OF_CREDENTIALS: [&str; 7] = [
@@ -91,18 +91,9 @@ fn collect<'a>(object: &'a Map<String, Value>, place: Place, named: &mut BTreeMa
     for (key, value) in object.iter().filter(|(key, _)| !OTHER_GRAPHS.contains(&key.as_str())) {
         let is_subject = place == Place::Document && key == "credentialSubject";
         let below = if is_subject { Place::Subject } else { Place::Elsewhere };
-        for item in flat(value) {
+        for item in flattened(value).into_iter().filter_map(Value::as_object) {
             collect(item, below, named);
         }
-    }
-}
-
-/// The objects that a value is, or that stand in it, however deep its lists.
-fn flat(value: &Value) -> Vec<&Map<String, Value>> {
-    match value {
-        Value::Object(object) => vec![object],
-        Value::Array(_) => items(Some(value)).iter().flat_map(flat).collect(),
-        _ => Vec::new(),
     }
 }
 

@@ -2,8 +2,8 @@
 //!
 //! Both the document and the proof are read in the document's `@context`. What a context does not define would not be
 //! signed, so it is refused ([`crate::rdf`], safe mode). So is a document that says under another name or in another place what
-//! a reader of its JSON looks for ([`Form::Plain`], [`one_place`]): our checks read the JSON, and the proof is of the RDF. Else
-//! its holder could write it anew so that nobody sees when it ends.
+//! a reader of its JSON looks for ([`Form::Plain`], [`one_place`]): other programs read the JSON that we call verified.
+//! Our own readers take the statements ([`crate::credential::Credential::statements`]).
 
 use serde_json::{Map, Value};
 use sha2::Sha384;
