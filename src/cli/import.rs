@@ -132,11 +132,7 @@ impl Args {
                 }
             }
             if !passed_over.is_empty() {
-                screen.say(&format!(
-                    "{}: passed over, for they are no credentials: {}",
-                    path.display(),
-                    passed_over.join(", ")
-                ));
+                screen.say(&format!("{}: passed over: {}", path.display(), passed_over.join(", ")));
             }
             bar.inc(1);
         }

@@ -198,7 +198,9 @@ fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Refusal> {
 }
 
 fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Refusal> {
-    document::read(bytes).map_err(|e| refused(file, e))
+    let document = document::read(bytes).map_err(|e| refused(file, e))?;
+    crate::growth::warn_of_omission(&document, file);
+    Ok(document)
 }
 
 fn refused(file: &Path, e: DocumentError) -> Refusal {

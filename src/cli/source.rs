@@ -16,7 +16,10 @@ use super::{Screen, ask, mismatch};
 use crate::{
     control::{Exit, Refusal, Reply, Request, TrustOrder},
     fetch::{FetchConfig, FetchError, Fetcher, Kind},
-    files::{self, Found, encoding, pieces::advice},
+    files::{
+        self, Found, encoding,
+        pieces::{advice, reason},
+    },
     home::{Home, HomeError},
     node::{
         now,
@@ -198,5 +201,5 @@ fn bytes_of(path: &Path) -> Result<Vec<u8>, Refusal> {
 
 /// Why a file holds nothing that knack reads, and what to do.
 pub(super) fn refusal(name: &str, e: &ImportError) -> Refusal {
-    Refusal::new(Exit::NotVerified, format!("{name}: {e}"), advice(e))
+    Refusal::new(Exit::NotVerified, format!("{name}: {}", reason(e)), advice(e))
 }

@@ -194,7 +194,7 @@ impl Args {
             }
         }
         if !passed_over.is_empty() {
-            screen.say(&format!("passed over, for they are no credentials: {}", passed_over.join(", ")));
+            screen.say(&format!("passed over: {}", passed_over.join(", ")));
         }
         Ok(if passed { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
     }

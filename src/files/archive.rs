@@ -8,12 +8,12 @@ use knackmesh_protocol::{
         cv::CvFormat,
         import::{Form, ImportError, Opened},
     },
-    limits::{ARCHIVE_BYTES_MAX, BAKED_BYTES_MAX, BUNDLED_MAX},
+    limits::BAKED_BYTES_MAX,
     text::shown,
 };
-use zip::ZipArchive;
+use zip::{ZipArchive, result::ZipError};
 
-use super::{Part, as_cv, document, encoding, open_one};
+use super::{Part, Quota, as_cv, document, encoding, open_member, unchecked, within};
 
 /// The skills in what LinkedIn exports of a person.
 const LINKEDIN_SKILLS: &str = "Skills.csv";
@@ -25,32 +25,50 @@ pub(super) fn is_one(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04")
 }
 
-/// A file in an archive.
-struct Entry {
-    name: String,
-    bytes: Vec<u8>,
+/// Whether the bytes are a zip, gzip, bzip2, xz, Zstandard, 7z, RAR or tar file.
+pub(super) fn is_any_kind(bytes: &[u8]) -> bool {
+    const STARTS: [&[u8]; 6] =
+        [b"\x1f\x8b", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"7z\xbc\xaf", b"Rar!\x1a"];
+    is_one(bytes)
+        || STARTS.iter().any(|start| bytes.starts_with(start))
+        || bytes.get(257..262) == Some(b"ustar")
+}
+
+/// Whether the bytes are an Office Open XML or OpenDocument package.
+pub(super) fn is_office_document(bytes: &[u8]) -> bool {
+    is_one(bytes)
+        && ZipArchive::new(Cursor::new(bytes)).is_ok_and(|zip| {
+            ["[Content_Types].xml", "content.xml"].iter().any(|name| zip.index_for_name(name).is_some())
+        })
 }
 
 /// What is in an archive, or in the document that it is.
 ///
 /// # Errors
 /// [`ImportError`] when nothing in it is of use.
-pub(super) fn open(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
+pub(super) fn open(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
     const DAMAGED: ImportError =
         ImportError::OtherFile("an archive or an office document that is damaged or incomplete");
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let names: Vec<String> = archive.file_names().filter_map(|name| Some(name.ok()?.into_owned())).collect();
     match document::read(bytes) {
         Err(document::ARCHIVE) => {}
-        read => return as_cv(read),
+        read => return as_cv(read, quota),
     }
-    let mut left = ARCHIVE_BYTES_MAX;
+    // The library shows only the last member of each name.
+    if archive.has_duplicate_names() {
+        return Err(unchecked::DUPLICATES);
+    }
+    let names = archive.file_names().zip(1..);
+    let names: Vec<String> =
+        names.map(|(name, n)| name.map_or_else(|_| format!("member {n}"), String::from)).collect();
+    let mut used = Vec::new();
     let mut table = |wanted: &str| -> Result<Option<String>, ImportError> {
         let Some(at) = names.iter().position(|name| name.rsplit('/').next() == Some(wanted)) else {
             return Ok(None);
         };
-        let entry = entry(&mut archive, at, &mut left).ok_or(DAMAGED)?;
-        Ok(Some(encoding::decode(&entry.bytes, None).map_err(|_| ImportError::NotText)?.text))
+        used.push(at);
+        let bytes = unpack(&mut archive, at, quota)?;
+        Ok(Some(encoding::decode(&bytes, None).map_err(|_| ImportError::NotText)?.text))
     };
     if let Some(mut text) = table(LINKEDIN_SKILLS)? {
         if let Some(table) = table(LINKEDIN_POSITIONS)? {
@@ -58,32 +76,23 @@ pub(super) fn open(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
             text = format!("{}\n\u{c}\n{}", text.trim_end(), positions(&table).map_err(|_| DAMAGED)?);
         }
         let opened = Ok(curriculum(CvFormat::LinkedIn, text));
-        return Ok(vec![Part { place: Some(LINKEDIN_SKILLS.to_owned()), opened }]);
+        let others = names.iter().enumerate().filter(|(at, name)| !used.contains(at) && !name.ends_with('/'));
+        let others = others.map(|(_, name)| Part::passed_over(shown(name)));
+        return Ok([Part { place: Some(LINKEDIN_SKILLS.to_owned()), opened }]
+            .into_iter()
+            .chain(others)
+            .collect());
     }
     let mut parts = Vec::new();
-    for at in 0..archive.len() {
-        let Some(Entry { name, bytes }) = entry(&mut archive, at, &mut left) else { continue };
-        let is_hidden = name.split('/').any(|part| part.starts_with('.') || part == "__MACOSX");
-        if is_hidden || bytes.is_empty() {
-            continue;
+    for (at, name) in names.iter().enumerate() {
+        match unpack(&mut archive, at, quota) {
+            Ok(bytes) if bytes.is_empty() && name.ends_with(['/', '\\']) => {}
+            bytes => parts.extend(within(name, bytes.and_then(|bytes| open_member(name, &bytes, quota)))),
         }
-        let name = shown(&name);
-        let inner = match is_one(&bytes) {
-            true => Err(ImportError::OtherFile("an archive in an archive")),
-            false => open_one(&bytes),
-        };
-        match inner {
-            Ok(inner) => parts.extend(inner.into_iter().map(|Part { place, opened }| {
-                let place = place.map_or_else(|| name.clone(), |place| format!("{name}#{place}"));
-                Part { place: Some(place), opened }
-            })),
-            Err(refusal) => parts.push(Part { place: Some(name), opened: Err(refusal) }),
-        }
-        if parts.len() >= BUNDLED_MAX {
+        if quota.is_exceeded() {
             break;
         }
     }
-    parts.truncate(BUNDLED_MAX);
     if parts.is_empty() { Err(ImportError::OtherFile("an archive that holds nothing")) } else { Ok(parts) }
 }
 
@@ -101,18 +110,26 @@ fn positions(table: &str) -> csv::Result<String> {
     Ok(text)
 }
 
-/// The file at a place, of at most what is `left` of the bytes that are unpacked of one archive.
-fn entry(archive: &mut ZipArchive<Cursor<&[u8]>>, at: usize, left: &mut usize) -> Option<Entry> {
-    let file = archive.by_index(at).ok().filter(|file| !file.is_dir())?;
-    let name = file.name().ok()?.into_owned();
-    let most = BAKED_BYTES_MAX.min(*left);
+/// The content of a member, with its checksum verified.
+fn unpack(
+    archive: &mut ZipArchive<Cursor<&[u8]>>,
+    at: usize,
+    quota: &mut Quota,
+) -> Result<Vec<u8>, ImportError> {
     let mut bytes = Vec::new();
-    file.take(most as u64 + 1).read_to_end(&mut bytes).ok()?;
-    if bytes.len() > most {
-        bytes.clear();
+    let read = archive
+        .by_index(at)
+        .and_then(|file| Ok(file.take(BAKED_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?));
+    quota.member(bytes.len())?;
+    match read {
+        Ok(length) if length > BAKED_BYTES_MAX => Err(unchecked::TOO_LARGE),
+        Ok(_) => Ok(bytes),
+        Err(ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED)) => Err(unchecked::ENCRYPTED),
+        Err(ZipError::CompressionMethodNotSupported(_) | ZipError::UnsupportedArchive(_)) => {
+            Err(unchecked::COMPRESSION)
+        }
+        Err(_) => Err(unchecked::DAMAGED),
     }
-    *left -= bytes.len();
-    Some(Entry { name, bytes })
 }
 
 fn curriculum(format: CvFormat, text: String) -> Opened {
@@ -143,6 +160,10 @@ mod tests {
 
     use super::*;
 
+    fn open(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
+        super::open(bytes, &mut Quota::default())
+    }
+
     fn archive(files: &[(&str, &str)]) -> Vec<u8> {
         let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
         for (name, text) in files {
@@ -158,8 +179,6 @@ mod tests {
             "issuer": "did:web:a.example", "credentialSubject": {"name": "Ada"}}"#;
         let parts = open(&archive(&[
             ("badges/a.json", badge),
-            ("__MACOSX/badges/._a.json", "x"),
-            ("badges/.DS_Store", "x"),
             ("two.json", &format!("[{badge},{badge}]")),
             ("empty.txt", ""),
             ("page.html", "<html></html>"),
@@ -169,7 +188,13 @@ mod tests {
             parts.iter().map(|part| (part.place.as_deref().unwrap(), part.opened.is_ok())).collect();
         assert_eq!(
             found,
-            [("badges/a.json", true), ("two.json#1", true), ("two.json#2", true), ("page.html", false)]
+            [
+                ("badges/a.json", true),
+                ("two.json#1", true),
+                ("two.json#2", true),
+                ("empty.txt", false),
+                ("page.html", false)
+            ]
         );
     }
 

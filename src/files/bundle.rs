@@ -1,90 +1,149 @@
 //! Credentials inside other things: lists, answers of servers, backups of wallets.
+//!
+//! The surrounding JSON is walked as text and never built as a tree, which would take up to 100 times its size.
 
+use std::fmt;
+
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use knackmesh_protocol::{
-    credential::import::{self, Form, Opened},
-    limits::{BUNDLED_MAX, JSON_DEPTH_MAX},
+    credential::import::{self, Form, ImportError, Opened},
+    json::JsonError,
+    limits::JSON_DEPTH_MAX,
 };
-use serde_json::Value;
+use serde::de::{Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde_json::value::RawValue;
 
-use super::Part;
+use super::{Part, Quota};
 
 /// Tokens, one a line, each by itself.
-pub(super) fn lines(text: &str) -> Vec<Part> {
-    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty()).take(BUNDLED_MAX).zip(1..);
-    let part = |(line, number): (&str, usize)| Part {
-        place: Some(number.to_string()),
-        opened: import::form(line).map(|form| opened(form, line)),
-    };
-    lines.map(part).collect()
+pub(super) fn lines(text: &str, quota: &mut Quota) -> Vec<Part> {
+    let mut search = Search { parts: Vec::new(), quota };
+    text.lines().map(str::trim).filter(|line| !line.is_empty()).for_each(|line| search.open(line));
+    search.parts
 }
 
 /// The credentials, badges and presentations in a JSON text of whatever kind, each by itself.
-pub(super) fn inside(text: &str) -> Vec<Part> {
-    let mut parts = Vec::new();
+pub(super) fn inside(text: &str, quota: &mut Quota) -> Vec<Part> {
+    let mut search = Search { parts: Vec::new(), quota };
     // What is a credential itself, and was refused, has nothing inside that stands for itself.
-    if let Some(value) = serde_json::from_str(text).ok().filter(|value| !is_document(value)) {
-        collect(&value, 0, &mut parts);
+    if is_json(text) && !is_document(text) {
+        search.value(text, 0);
     }
-    without_drafts(parts)
+    without_drafts(search.parts)
 }
 
-/// Without credentials that nobody signed where the same ones are there with a signature: wallets keep what they read in a token
-/// beside it.
+/// Passes over credentials that nobody signed where the same ones are there with a signature: wallets keep what they read in a
+/// token beside it.
 fn without_drafts(parts: Vec<Part>) -> Vec<Part> {
     let what = |part: &Part| match &part.opened.as_ref().ok()?.form {
         Form::Credential(one) => {
             let is_draft = one.securing().token().is_none() && !one.document().contains_key("proof");
-            Some((is_draft, one.issuer().to_owned(), one.name()))
+            Some((is_draft, (one.issuer().to_owned(), one.name(), one.skills()), one.subject().cloned()))
         }
         _ => None,
     };
     let signed: Vec<_> = parts.iter().filter_map(what).filter(|(is_draft, ..)| !is_draft).collect();
-    let is_kept = |part: &Part| match what(part) {
-        Some((true, issuer, name)) => !signed.iter().any(|(_, own, title)| (own, title) == (&issuer, &name)),
-        _ => true,
-    };
-    let kept = parts.into_iter().filter(is_kept).zip(1..);
-    kept.map(|(part, place): (Part, usize)| Part { place: Some(place.to_string()), ..part }).collect()
+    let (copies, kept): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(|part| match what(part) {
+        Some((true, award, subject)) => {
+            signed.iter().any(|(_, same, to)| *same == award && (subject.is_none() || subject == *to))
+        }
+        _ => false,
+    });
+    let copies =
+        (!copies.is_empty()).then(|| Part::passed_over(format!("unsigned copies ({})", copies.len())));
+    let kept = kept.into_iter().zip(1..);
+    kept.map(|(part, place): (Part, usize)| Part { place: Some(place.to_string()), ..part })
+        .chain(copies)
+        .collect()
 }
 
 /// What a presentation holds that nobody signed: it shows nothing of who shows it, and each of its credentials is a file of its
 /// own. `None` for a presentation with a proof.
-pub(super) fn unproven(text: &str) -> Option<Vec<Part>> {
-    let document: Value = serde_json::from_str(text).ok()?;
-    let is_signed =
-        document.get("proof").is_some_and(|proof| !proof.is_null() && proof != &Value::Array(Vec::new()));
-    let shown = document.get("verifiableCredential").filter(|_| !is_signed)?;
-    let mut parts = Vec::new();
-    collect(shown, 0, &mut parts);
-    (!parts.is_empty()).then_some(parts)
-}
-
-fn collect(value: &Value, depth: usize, parts: &mut Vec<Part>) {
-    if parts.len() >= BUNDLED_MAX || depth > JSON_DEPTH_MAX {
-        return;
-    }
-    match value {
-        Value::Object(_) if is_document(value) => push(&value.to_string(), parts),
-        Value::Object(members) => members.values().for_each(|member| collect(member, depth + 1, parts)),
-        Value::Array(items) => items.iter().for_each(|item| collect(item, depth + 1, parts)),
-        // Backups keep tokens for other purposes, too, which are nobody's credentials.
-        Value::String(text) if text.starts_with("ey") && import::form(text).is_ok() => push(text, parts),
-        Value::String(text) if text.trim_start().starts_with(['{', '[']) => {
-            if let Ok(value) = serde_json::from_str(text) {
-                collect(&value, depth + 1, parts);
-            }
-        }
+pub(super) fn unproven(text: &str, quota: &mut Quota) -> Option<Vec<Part>> {
+    let (mut is_signed, mut shown) = (false, None);
+    children(text, |key, value| match key {
+        "proof" => is_signed = !matches!(value.trim_matches(['[', ']']).trim(), "" | "null"),
+        "verifiableCredential" => shown = Some(value),
         _ => {}
+    });
+    let mut search = Search { parts: Vec::new(), quota };
+    search.value(shown.filter(|_| !is_signed)?, 0);
+    (!search.parts.is_empty()).then_some(search.parts)
+}
+
+/// Whether JSON, which may be broken, has a key or a type that only credentials have.
+pub(super) fn mentions_credential(json: &str) -> bool {
+    [
+        "\"credentialSubject",
+        "\"VerifiableCredential",
+        "/credentials/v",
+        "\"vct\"",
+        "vc+jwt\"",
+        "+sd-jwt\"",
+        "\"Assertion\"",
+    ]
+    .iter()
+    .any(|mark| json.contains(mark))
+}
+
+struct Search<'q> {
+    parts: Vec<Part>,
+    quota: &'q mut Quota,
+}
+
+impl Search<'_> {
+    /// Searches a valid JSON text.
+    fn value(&mut self, json: &str, depth: usize) {
+        if self.quota.is_exceeded() || !json.contains('"') {
+            return;
+        }
+        if depth > JSON_DEPTH_MAX {
+            self.push(Err(JsonError::TooDeep.into()));
+        } else if json.starts_with('"') {
+            // A string with a lone surrogate is searched as it is written.
+            self.string(serde_json::from_str::<String>(json).as_deref().unwrap_or(&json[1..]).trim(), depth);
+        } else if is_document(json) {
+            self.open(json);
+        } else if !children(json, |_, child| self.value(child, depth + 1)) {
+            self.push(Err(super::unchecked::DAMAGED));
+        }
+    }
+
+    fn string(&mut self, text: &str, depth: usize) {
+        let starts_as_json = text.starts_with(['{', '[']);
+        if starts_as_json && is_json(text) {
+            self.value(text, depth + 1);
+        } else if (starts_as_json && mentions_credential(text)) || is_credential_token(text) {
+            self.open(text);
+        }
+    }
+
+    fn open(&mut self, text: &str) {
+        if !self.quota.is_exceeded() {
+            self.push(match import::form(text) {
+                Err(ImportError::Json(JsonError::Syntax(_))) => Err(super::unchecked::DAMAGED),
+                form => form.map(|form| Opened { form, text: text.to_owned(), baked: None }),
+            });
+        }
+    }
+
+    fn push(&mut self, opened: Result<Opened, ImportError>) {
+        self.parts.push(self.quota.part(Some((self.parts.len() + 1).to_string()), opened));
     }
 }
 
-fn push(text: &str, parts: &mut Vec<Part>) {
-    let place = Some((parts.len() + 1).to_string());
-    parts.push(Part { place, opened: import::form(text).map(|form| opened(form, text)) });
+/// Whether a token is a credential, even a broken one. Backups keep tokens for other purposes, too.
+fn is_credential_token(text: &str) -> bool {
+    let mentions = |segment: &str| {
+        let groups = segment.as_bytes().chunks(4).map_while(|group| URL_SAFE_NO_PAD.decode(group).ok());
+        mentions_credential(&String::from_utf8_lossy(&groups.flatten().collect::<Vec<u8>>()))
+    };
+    text.starts_with("ey")
+        && (import::form(text).is_ok() || (text.contains('.') && text.split('.').any(mentions)))
 }
 
 /// Whether an object is a credential, a presentation or a badge, as far as it says what it is.
-fn is_document(value: &Value) -> bool {
+fn is_document(json: &str) -> bool {
     const KINDS: [&str; 5] = [
         "VerifiableCredential",
         "VerifiablePresentation",
@@ -92,16 +151,50 @@ fn is_document(value: &Value) -> bool {
         "EnvelopedVerifiablePresentation",
         "Assertion",
     ];
-    let types = match value.get("type") {
-        Some(Value::Array(types)) => types.as_slice(),
-        Some(one) => std::slice::from_ref(one),
-        None => &[],
-    };
-    value.get("@context").is_some() && types.iter().any(|name| KINDS.iter().any(|kind| name == kind))
+    let [mut context, mut kind, mut subject, mut proof] = [false; 4];
+    if json.starts_with('{') {
+        children(json, |key, value| match key {
+            "@context" => context = true,
+            "type" => kind |= value.split('"').any(|name| KINDS.contains(&name)),
+            "credentialSubject" => subject = true,
+            "proof" => proof = value.contains("\"proofValue\""),
+            _ => {}
+        });
+    }
+    (context && kind) || (subject && proof)
 }
 
-fn opened(form: Form, text: &str) -> Opened {
-    Opened { form, text: text.to_owned(), baked: None }
+fn is_json(text: &str) -> bool {
+    serde_json::from_str::<IgnoredAny>(text).is_ok()
+}
+
+/// Visits the key and the text of each member of an object, or each element of an array. Returns whether it reached the end.
+fn children<'t>(json: &'t str, visit: impl FnMut(&str, &'t str)) -> bool {
+    serde_json::Deserializer::from_str(json).deserialize_any(Children(visit)).is_ok()
+}
+
+struct Children<F>(F);
+
+impl<'t, F: FnMut(&str, &'t str)> Visitor<'t> for Children<F> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object or an array")
+    }
+
+    fn visit_seq<A: SeqAccess<'t>>(mut self, mut elements: A) -> Result<(), A::Error> {
+        while let Some(element) = elements.next_element::<&RawValue>()? {
+            self.0("", element.get());
+        }
+        Ok(())
+    }
+
+    fn visit_map<A: MapAccess<'t>>(mut self, mut members: A) -> Result<(), A::Error> {
+        while let Some((key, value)) = members.next_entry::<String, &RawValue>()? {
+            self.0(&key, value.get());
+        }
+        Ok(())
+    }
 }
 
 #[cfg(test)]
@@ -109,7 +202,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use proptest::prelude::*;
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     use super::*;
 
@@ -122,7 +215,7 @@ mod tests {
 
     #[track_caller]
     fn holds(document: Value, names: &[&str]) {
-        let parts = inside(&document.to_string());
+        let parts = inside(&document.to_string(), &mut Quota::default());
         let found: Vec<String> = parts
             .iter()
             .map(|part| match &part.opened.as_ref().unwrap().form {
@@ -154,10 +247,10 @@ mod tests {
     fn a_presentation_without_a_proof_is_what_it_holds() {
         let bare = json!({"@context": ["https://www.w3.org/ns/credentials/v2"], "type": "VerifiablePresentation",
             "verifiableCredential": [credential("a"), credential("b")]});
-        assert_eq!(unproven(&bare.to_string()).map(|parts| parts.len()), Some(2));
+        assert_eq!(unproven(&bare.to_string(), &mut Quota::default()).map(|parts| parts.len()), Some(2));
         let mut signed = bare;
         signed["proof"] = json!({"type": "DataIntegrityProof"});
-        assert!(unproven(&signed.to_string()).is_none());
+        assert!(unproven(&signed.to_string(), &mut Quota::default()).is_none());
     }
 
     fn any_json() -> impl Strategy<Value = Value> {
@@ -177,7 +270,7 @@ mod tests {
 
         #[test]
         fn any_json_is_searched(document in any_json()) {
-            let parts = inside(&document.to_string());
+            let parts = inside(&document.to_string(), &mut Quota::default());
             prop_assert!(parts.iter().zip(1..).all(|(part, n): (_, usize)| part.place == Some(n.to_string())));
         }
     }

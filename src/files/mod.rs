@@ -8,22 +8,31 @@ mod bundle;
 pub mod document;
 pub mod encoding;
 pub mod pieces;
+mod quota;
 pub(crate) mod table;
+mod unchecked;
 
 pub use self::archive::pack;
-use self::document::{Document, DocumentError, Format, pdf};
-use knackmesh_protocol::credential::{
-    baked::BakedError,
-    cv::CvFormat,
-    import::{self, Form, ImportError, Opened},
+use self::{
+    document::{Document, DocumentError, Format, pdf},
+    quota::Quota,
+};
+use knackmesh_protocol::{
+    credential::{
+        baked::BakedError,
+        cv::CvFormat,
+        import::{self, Form, ImportError, Opened},
+    },
+    json::JsonError,
+    text::shown,
 };
 
 /// What was found in a file.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// Each thing by itself: at least one, at most [`knackmesh_protocol::limits::BUNDLED_MAX`].
+    /// Each thing by itself: at least one. After [`knackmesh_protocol::limits::BUNDLED_MAX`], an error stands for the rest.
     pub parts: Vec<Part>,
-    /// Files in an archive that are no credentials, badges or presentations, where others are.
+    /// What was left out without being an error: other files in an archive, attachments, scanned pages.
     pub passed_over: Vec<String>,
 }
 
@@ -37,8 +46,12 @@ pub struct Part {
 }
 
 impl Part {
-    fn whole(opened: Opened) -> Self {
-        Part { place: None, opened: Ok(opened) }
+    fn passed_over(name: String) -> Self {
+        Part { place: Some(name), opened: Err(ImportError::OtherFile("another kind of file")) }
+    }
+
+    fn is_cv(&self) -> bool {
+        matches!(self.opened, Ok(Opened { form: Form::Curriculum(_), .. }))
     }
 
     /// Its name, in a file called `file`.
@@ -52,10 +65,17 @@ impl Part {
     /// Whether it is neither a credential nor anything like it, nor meant to be.
     fn is_other(&self) -> bool {
         match &self.opened {
-            Ok(opened) => matches!(opened.form, Form::Curriculum(_)),
+            Ok(_) => self.is_cv(),
             Err(ImportError::Baked(e)) => *e == BakedError::NothingBaked,
-            Err(ImportError::Credential(_) | ImportError::Assertion(_) | ImportError::Jose(_)) => false,
-            Err(_) => true,
+            Err(e @ ImportError::OtherFile(_)) => unchecked::advice(e).is_none(),
+            Err(ImportError::Json(e)) => matches!(e, JsonError::Syntax(_)),
+            Err(e) => matches!(
+                e,
+                ImportError::Empty
+                    | ImportError::NotText
+                    | ImportError::NotAnObject
+                    | ImportError::NoAward(_)
+            ),
         }
     }
 }
@@ -65,55 +85,133 @@ impl Part {
 /// # Errors
 /// [`ImportError`] when nothing in it is of use.
 pub fn open(bytes: &[u8]) -> Result<Found, ImportError> {
-    let parts = if archive::is_one(bytes) { archive::open(bytes)? } else { open_one(bytes)? };
-    let (others, wanted): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(Part::is_other);
-    Ok(match wanted.is_empty() {
-        true => Found { parts: others, passed_over: Vec::new() },
-        false => Found {
-            parts: wanted,
-            passed_over: others.iter().filter_map(|other| other.place.clone()).collect(),
-        },
-    })
+    let quota = &mut Quota::default();
+    let parts = if archive::is_one(bytes) {
+        archive::open(bytes, quota)?
+    } else if pdf::is_one(bytes) {
+        open_pdf(bytes, quota)?
+    } else {
+        open_one(bytes, quota)?
+    };
+    let has_credentials = parts.iter().any(|part| part.opened.is_ok() && !part.is_cv());
+    let is_useless = parts.iter().all(|part| part.is_other() && !part.is_cv());
+    let (parts, others): (Vec<Part>, Vec<Part>) = parts
+        .into_iter()
+        .partition(|part| is_useless || !part.is_other() || (part.is_cv() && !has_credentials));
+    Ok(Found { parts, passed_over: others.into_iter().filter_map(|other| other.place).collect() })
 }
 
-/// What is in a file that is no archive.
-fn open_one(bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
-    if pdf::is_one(bytes) {
-        return match pdf::attachments(bytes).iter().find_map(|file| import::open(file).ok()) {
-            Some(attached) => Ok(vec![Part::whole(attached)]),
-            None => as_cv(document::read(bytes)),
-        };
+/// The attachments of a PDF, and its text unless a credential or a structured CV is attached.
+fn open_pdf(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
+    let mut parts = Vec::new();
+    for pdf::Attachment { name, content } in pdf::attachments(bytes).map_err(unchecked::of_pdf)? {
+        let counted = quota.member(content.as_ref().map_or(0, Vec::len));
+        let inner = counted
+            .and(
+                content
+                    .map_err(|e| if e == pdf::DAMAGED { unchecked::DAMAGED } else { unchecked::of_pdf(e) }),
+            )
+            .and_then(|bytes| match pdf::is_one(&bytes) {
+                true if pdf::attachments(&bytes).map_err(unchecked::of_pdf)?.is_empty() => {
+                    Err(ImportError::OtherFile("a PDF document"))
+                }
+                true => Err(unchecked::NESTED),
+                false => open_member(&name, &bytes, quota),
+            });
+        parts.extend(within(&name, inner).into_iter().map(|part| match part.opened {
+            Ok(Opened { form: Form::Curriculum(CvFormat::Text), .. }) => Part::passed_over(shown(&name)),
+            _ => part,
+        }));
+        if quota.is_exceeded() {
+            return Ok(parts);
+        }
     }
+    if parts.iter().all(|part| part.opened.is_err()) {
+        match as_cv(document::read(bytes), quota) {
+            Ok(text) => drop(parts.splice(..0, text)),
+            Err(refusal) => parts.insert(0, Part { place: None, opened: Err(refusal) }),
+        }
+    } else if let [only] =
+        &mut parts.iter_mut().filter(|part| part.is_cv() || !part.is_other()).collect::<Vec<_>>()[..]
+    {
+        only.place = None;
+    }
+    match parts.as_slice() {
+        [Part { place: None, opened: Err(refusal) }] => Err(refusal.clone()),
+        _ => Ok(parts),
+    }
+}
+
+/// What is in a member of an archive or in an attachment. A broken credential is told apart from an unrelated file.
+fn open_member(name: &str, bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
+    if archive::is_office_document(bytes) {
+        return Err(ImportError::OtherFile("an office document"));
+    }
+    if archive::is_any_kind(bytes) {
+        return Err(unchecked::NESTED);
+    }
+    if pdf::is_one(bytes) {
+        return open_pdf(bytes, quota);
+    }
+    let opened = open_one(bytes, quota);
+    let is_unparsed = match &opened {
+        Ok(parts) => matches!(
+            parts[..],
+            [Part { opened: Ok(Opened { form: Form::Curriculum(CvFormat::Text), .. }), .. }]
+        ),
+        Err(e) => {
+            matches!(e, ImportError::Empty | ImportError::NotText | ImportError::Json(JsonError::Syntax(_)))
+        }
+    };
+    // macOS stores the attributes of `a.json` as `._a.json`, in AppleDouble format.
+    let is_named_so =
+        [".json", ".jsonld", ".jwt", ".jws", ".sd-jwt"].iter().any(|end| name.to_lowercase().ends_with(end))
+            && !bytes.starts_with(b"\0\x05\x16\x07");
+    let is_meant =
+        || is_named_so || (opened.is_err() && bundle::mentions_credential(&String::from_utf8_lossy(bytes)));
+    if is_unparsed && is_meant() { Err(unchecked::DAMAGED) } else { opened }
+}
+
+/// The parts of the member called `name`, or its refusal as one.
+fn within(name: &str, inner: Result<Vec<Part>, ImportError>) -> Vec<Part> {
+    let parts = inner.unwrap_or_else(|refusal| vec![Part { place: None, opened: Err(refusal) }]);
+    parts.into_iter().map(|part| Part { place: Some(part.name(&shown(name))), ..part }).collect()
+}
+
+/// What is in a file that is neither an archive nor a PDF.
+fn open_one(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
     let Ok(encoding::Decoded { text, .. }) = encoding::decode(bytes, None) else {
         return match import::open(bytes) {
-            Ok(opened) => Ok(vec![Part::whole(opened)]),
+            Ok(opened) => Ok(vec![quota.part(None, Ok(opened))]),
             Err(refusal @ ImportError::Baked(_)) => Err(refusal),
-            Err(refusal) => cv_or(refusal, bytes),
+            Err(refusal) => cv_or(refusal, bytes, quota),
         };
     };
     let refusal = match import::open(text.as_bytes()) {
         Ok(opened) if matches!(opened.form, Form::Presentation) => {
-            return Ok(bundle::unproven(&opened.text).unwrap_or_else(|| vec![Part::whole(opened)]));
+            return Ok(
+                bundle::unproven(&opened.text, quota).unwrap_or_else(|| vec![quota.part(None, Ok(opened))])
+            );
         }
-        Ok(opened) => return Ok(vec![Part::whole(opened)]),
+        Ok(opened) => return Ok(vec![quota.part(None, Ok(opened))]),
         Err(refusal) => refusal,
     };
     let text = text.trim();
     let parts = match refusal {
-        ImportError::Several(_) => bundle::lines(text),
-        _ => bundle::inside(text),
+        ImportError::Several(_) => bundle::lines(text, quota),
+        _ => bundle::inside(text, quota),
     };
-    if parts.is_empty() { cv_or(refusal, bytes) } else { Ok(parts) }
+    if parts.is_empty() { cv_or(refusal, bytes, quota) } else { Ok(parts) }
 }
 
 /// The CV that a file is. Damaged data keeps its `refusal`, and is never read as prose.
-fn cv_or(refusal: ImportError, bytes: &[u8]) -> Result<Vec<Part>, ImportError> {
+fn cv_or(refusal: ImportError, bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
     match document::read(bytes) {
         Ok(Document { format: Format::Json | Format::Xml, .. })
         | Err(document::BINARY | DocumentError::TooLarge | DocumentError::TextBeforeJson) => Err(refusal),
         Err(DocumentError::NoText) if matches!(refusal, ImportError::OtherFile(_)) => Err(refusal),
-        Ok(Document { format: Format::Text, text }) if !is_prose(&text) => Err(refusal),
-        read => as_cv(read),
+        Ok(Document { format: Format::Text, text, .. }) if !is_prose(&text) => Err(refusal),
+        read => as_cv(read, quota),
     }
 }
 
@@ -125,11 +223,13 @@ fn is_prose(text: &str) -> bool {
     !is_data && text.split_whitespace().nth(1).is_some()
 }
 
-fn as_cv(read: Result<Document, DocumentError>) -> Result<Vec<Part>, ImportError> {
+fn as_cv(read: Result<Document, DocumentError>, quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
     match read.map_err(|error| ImportError::OtherFile(error.description()))? {
         Document { format: Format::JobPosting, .. } => Err(ImportError::OtherFile("a job advert")),
-        Document { text, .. } => {
-            Ok(vec![Part::whole(Opened { form: Form::Curriculum(CvFormat::Text), text, baked: None })])
+        document => {
+            let omitted = document.omission().map(Part::passed_over);
+            let cv = Opened { form: Form::Curriculum(CvFormat::Text), text: document.text, baked: None };
+            Ok([quota.part(None, Ok(cv))].into_iter().chain(omitted).collect())
         }
     }
 }

@@ -11,6 +11,8 @@ use knackmesh_protocol::{
     json::JsonError,
 };
 
+use super::unchecked;
+
 /// A credential or a badge of a file.
 #[derive(Clone, Debug)]
 pub struct Piece {
@@ -84,8 +86,19 @@ pub fn pieces(file: &str, opened: Opened) -> (Vec<Piece>, Vec<Unread>) {
     }
 }
 
+/// Why a file, or a part of one, was not read.
+pub(crate) fn reason(e: &ImportError) -> String {
+    match e {
+        ImportError::OtherFile(what) if unchecked::advice(e).is_some() => format!("it is {what}"),
+        e => e.to_string(),
+    }
+}
+
 /// What to do about a file that holds nothing that is read.
 pub fn advice(e: &ImportError) -> &'static str {
+    if let Some(advice) = unchecked::advice(e) {
+        return advice;
+    }
     match e {
         ImportError::Empty => "fetch or export the file again",
         ImportError::TooLong(_) | ImportError::Baked(BakedError::TooLong(_)) => {

@@ -11,9 +11,8 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    read,
+    noted_text,
     roles::{is_role_json, nothing_in, parsed},
-    text_of,
 };
 use crate::control::Refusal;
 
@@ -26,8 +25,7 @@ pub(crate) struct JobQuery {
 impl JobQuery {
     /// Reads a role file or an advert, of which the `top` heaviest skills count.
     pub fn of_file(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
-        let text = text_of(&read(file)?, file)?;
-        let mut notes = Vec::new();
+        let (text, mut notes) = noted_text(file)?;
         let (job, asked): (_, Vec<_>) = if is_role_json(&text) {
             let role = parsed(&text, file, vocabulary)?.role(vocabulary)?;
             (

@@ -90,6 +90,19 @@ pub(crate) fn document_text(file: &Path) -> Result<String, Refusal> {
 
 /// The text of a document, or the source of a JSON object.
 fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
+    let document = document_of(bytes, file)?;
+    warn_of_omission(&document, file);
+    Ok(document.text)
+}
+
+/// The text of the document in a file, and a note on the pages that were not read.
+fn noted_text(file: &Path) -> Result<(String, Vec<String>), Refusal> {
+    let document = document_of(&read(file)?, file)?;
+    let notes = Vec::from_iter(document.omission().map(|pages| format!("passed over: {pages}")));
+    Ok((document.text, notes))
+}
+
+fn document_of(bytes: &[u8], file: &Path) -> Result<document::Document, Refusal> {
     let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
     let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
     if document.format == Format::Json && document.text.trim_start().starts_with('[') {
@@ -97,7 +110,14 @@ fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
         let why = syntax.map_or("it is a JSON list".to_owned(), |e| format!("invalid JSON: {e}"));
         return Err(refuse(&why, "save one role or job advert in a file of its own"));
     }
-    Ok(document.text)
+    Ok(document)
+}
+
+/// Names on standard error the pages of `file` that were not read.
+pub(crate) fn warn_of_omission(document: &document::Document, file: &Path) {
+    if let Some(pages) = document.omission() {
+        anstream::eprintln!("{}: passed over: {pages}", file.display());
+    }
 }
 
 /// A text file as it was written, with its markup and line breaks; of any other document, its text.

@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Job, need, read, text_of};
+use super::{Job, need, noted_text};
 use crate::control::{Exit, Refusal};
 
 /// A role as it is written to a file and printed. Skills may be named or stated by their URIs.
@@ -232,7 +232,7 @@ fn is_file_name(named: &str) -> bool {
 
 /// The role in a file, or one that is drafted from the job's text in it.
 fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
-    let text = text_of(&read(file)?, file)?;
+    let (text, notes) = noted_text(file)?;
     if is_role_json(&text) {
         return Ok(Noted { role: parsed(&text, file, vocabulary)?, notes: Vec::new(), is_guess: false });
     }
@@ -242,7 +242,7 @@ fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
     }
     Ok(Noted {
         role: RoleFile::drafted(draft, vocabulary),
-        notes: notes_on(&omissions, vocabulary),
+        notes: [notes, notes_on(&omissions, vocabulary)].concat(),
         is_guess: false,
     })
 }

@@ -8,6 +8,7 @@ mod attesting;
 mod badges;
 mod batch;
 mod benching;
+mod bundles;
 mod consent;
 mod contract;
 mod documents;

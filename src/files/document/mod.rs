@@ -28,6 +28,18 @@ pub struct Document {
     pub text: String,
     /// The format that it was read from.
     pub format: Format,
+    /// The pages of a PDF, counted from 1, that are pictures or whose fonts map to no characters.
+    pub unread_pages: Vec<usize>,
+}
+
+impl Document {
+    /// The pages whose text is missing, as a noun phrase.
+    pub(crate) fn omission(&self) -> Option<String> {
+        let pages: Vec<String> = self.unread_pages.iter().map(usize::to_string).collect();
+        let noun = if pages.len() == 1 { "page" } else { "pages" };
+        (!pages.is_empty())
+            .then(|| format!("{noun} {} (scanned or without readable text; run OCR)", pages.join(", ")))
+    }
 }
 
 /// The format of a document.
@@ -121,8 +133,9 @@ impl DocumentError {
 /// # Errors
 /// [`DocumentError`] when its text cannot be read in full. Binary data is never taken for text.
 pub fn read(bytes: &[u8]) -> Result<Document, DocumentError> {
+    let mut unread_pages = Vec::new();
     let (format, text) = if pdf::is_one(bytes) {
-        (Format::Pdf, pdf::text(bytes)?)
+        (Format::Pdf, pdf::text(bytes, &mut unread_pages)?)
     } else if bytes.starts_with(b"PK\x03\x04") {
         (Format::Office, office::text(bytes)?)
     } else if rtf::is_one(bytes) {
@@ -137,7 +150,7 @@ pub fn read(bytes: &[u8]) -> Result<Document, DocumentError> {
     match format {
         Format::Pdf if text.is_empty() => Err(DocumentError::Scanned),
         Format::Office | Format::Rtf | Format::Html if text.is_empty() => Err(DocumentError::NoText),
-        _ => Ok(Document { text, format }),
+        _ => Ok(Document { text, format, unread_pages }),
     }
 }
 

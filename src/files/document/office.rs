@@ -62,6 +62,9 @@ impl Package<'_> {
     fn part(&mut self, name: &str) -> Result<Option<String>, DocumentError> {
         let file = match self.archive.by_name(name) {
             Err(ZipError::FileNotFound) => return Ok(None),
+            Err(ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED)) => {
+                return Err(DocumentError::Encrypted);
+            }
             file => file.map_err(|_| DAMAGED)?,
         };
         let mut bytes = Vec::new();
@@ -93,11 +96,13 @@ impl Package<'_> {
             parts("styles")?.first().map(|xml| list_styles(xml)).transpose()?.unwrap_or_default();
         let read = |xml: &String| render(parse(xml)?.root(), &|node| word_role(node, &list_styles));
         // Converters from HTML embed the page instead of converting it.
-        let pages: String = parts("aFChunk")?
-            .iter()
-            .filter(|page| page.trim_start().starts_with('<'))
-            .map(|page| html::fragment(page))
-            .collect();
+        let pages = parts("aFChunk")?;
+        if !pages.iter().all(|page| page.trim_start().starts_with('<')) {
+            return Err(DocumentError::Unsupported(
+                "a Word document with an embedded part that Word has yet to convert",
+            ));
+        }
+        let pages: String = pages.iter().map(|page| html::fragment(page)).collect();
         let margins = [parts("footnotes")?, parts("endnotes")?, parts("footer")?].concat();
         let headers = parts("header")?.iter().map(read).collect::<Result<_, _>>()?;
         let body = read(&self.part(main)?.ok_or(DAMAGED)?)? + &pages;
@@ -130,6 +135,9 @@ fn assemble(mut headers: Vec<String>, body: String, mut footers: Vec<String>) ->
 }
 
 fn parse(xml: &str) -> Result<roxmltree::Document<'_>, DocumentError> {
+    if !knackmesh_protocol::credential::xml::is_within_limits(xml) {
+        return Err(DocumentError::TooLarge);
+    }
     let options =
         ParsingOptions { allow_dtd: false, nodes_limit: DOCUMENT_NODES_MAX, ..ParsingOptions::default() };
     roxmltree::Document::parse_with_options(xml.trim_start(), options).map_err(|error| match error {

@@ -1,5 +1,6 @@
 //! Job adverts as JSON: schema.org `JobPosting`, the Greenhouse Job Board API and the Lever Postings API.
 
+use knackmesh_protocol::limits::DOCUMENT_JSON_VALUES_MAX;
 use serde_json::Value;
 
 use super::{DocumentError, html, lines, markdown};
@@ -23,6 +24,9 @@ struct Posting {
 pub(super) fn text(sources: &[String]) -> Result<Option<String>, DocumentError> {
     let mut postings = Vec::new();
     for source in sources {
+        if source.matches([',', '[', '{']).nth(DOCUMENT_JSON_VALUES_MAX).is_some() {
+            return Err(DocumentError::TooLarge);
+        }
         // Pages often have raw line breaks inside strings.
         let value = serde_json::from_str(source)
             .or_else(|_| serde_json::from_str(&source.replace(['\n', '\r', '\t'], " ")));

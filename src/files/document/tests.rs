@@ -24,7 +24,7 @@ const WORD: &str = r#"<document><p><pPr><tabs><tab/></tabs></pPr><r><t>First </t
 
 #[track_caller]
 fn check(bytes: impl AsRef<[u8]>, format: Format, text: &str) {
-    assert_eq!(read(bytes.as_ref()), Ok(Document { text: text.into(), format }));
+    assert_eq!(read(bytes.as_ref()), Ok(Document { text: text.into(), format, unread_pages: Vec::new() }));
 }
 
 fn package(parts: &[(&str, &str)]) -> Vec<u8> {

@@ -32,6 +32,7 @@ enum Became {
     Added(Box<ImportedRow>),
     Claims(Review),
     Refused(Refusal),
+    PassedOver(Vec<String>),
 }
 
 /// What a file holds, before the node is asked.
@@ -39,6 +40,7 @@ enum Held {
     Piece(Piece),
     Claims(String, Review),
     Refused(String, Refusal),
+    PassedOver(String, Vec<String>),
 }
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
@@ -88,14 +90,16 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
                 };
                 (piece.name, became)
             }
+            Held::PassedOver(name, parts) => (name, Became::PassedOver(parts)),
             Held::Claims(name, review) => (name, Became::Claims(review)),
             Held::Refused(name, refusal) => (name, Became::Refused(refusal)),
         });
     }
+    let files = rows.iter().filter(|(_, became)| !matches!(became, Became::PassedOver(_))).count();
     let names = Names::read(site).await?;
     let became = html! {
         section aria-labelledby="became" {
-            h2 #became { (language.with("became", [("files", rows.len().into())])) }
+            h2 #became { (language.with("became", [("files", files.into())])) }
             @if rows.is_empty() { p { (language.say("became-nothing")) } }
             ul.panel.ruled-list { @for (name, became) in &rows { li { (row(site, language, name, became, &names)) } } }
         }
@@ -109,7 +113,7 @@ fn open(site: &Site, file: &Upload) -> Vec<Held> {
     };
     let found = match files::open(&file.bytes) {
         Ok(found) => found,
-        Err(e) => return vec![refused(&file.name, e.to_string(), pieces::advice(&e))],
+        Err(e) => return vec![refused(&file.name, pieces::reason(&e), pieces::advice(&e))],
     };
     let mut held = Vec::new();
     for part in found.parts {
@@ -117,7 +121,7 @@ fn open(site: &Site, file: &Upload) -> Vec<Held> {
         let opened = match part.opened {
             Ok(opened) => opened,
             Err(e) => {
-                held.push(refused(&name, e.to_string(), pieces::advice(&e)));
+                held.push(refused(&name, pieces::reason(&e), pieces::advice(&e)));
                 continue;
             }
         };
@@ -131,6 +135,9 @@ fn open(site: &Site, file: &Upload) -> Vec<Held> {
         let (pieces, unread) = pieces::pieces(&name, opened);
         held.extend(pieces.into_iter().map(Held::Piece));
         held.extend(unread.into_iter().map(|unread| refused(&name, unread.reason, unread.hint)));
+    }
+    if !found.passed_over.is_empty() {
+        held.push(Held::PassedOver(file.name.clone(), found.passed_over));
     }
     held
 }
@@ -177,6 +184,10 @@ fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Nam
                 @if !unknown.is_empty() { p.hint { (language.with("claims-unknown", [("names", unknown.join(", ").into())])) } }
             }
         }
+        Became::PassedOver(parts) => html! {
+            div.row-head { h3 { (name) } (tag("care", &language.say("passed-over"))) }
+            p lang="en" { (parts.join(", ")) }
+        },
         Became::Refused(refusal) => html! {
             div.row-head { h3 { (name) } (tag("bad", &language.say("not-added"))) }
             p lang="en" { (refusal.message.trim_start_matches(name).trim_start_matches(": ")) }

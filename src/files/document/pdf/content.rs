@@ -8,7 +8,7 @@ use lopdf::{
     content::{Content, Operation},
 };
 
-use super::{super::lines::ICON, DAMAGED, DocumentError, Pdf, font::Font};
+use super::{super::lines::ICON, DAMAGED, DocumentError, Pdf, font::Font, loader};
 
 /// An operator that is appended to a stream, because the parser stops at a syntax error without reporting it.
 const SENTINEL: &str = "EndOfContent";
@@ -38,9 +38,19 @@ pub(super) struct Page {
     /// The centres of small filled shapes, which is how browsers draw bullets.
     pub dots: Vec<(f32, f32)>,
     bounds: Bounds,
+    picture_area: f32,
 }
 
 impl Page {
+    /// Whether it is a picture with no more text than a heading or a scanner's stamp, or most of its glyphs are unmapped.
+    pub fn is_unread(&self) -> bool {
+        const STAMP_GLYPHS: usize = 120;
+        let Bounds { min, max } = self.bounds;
+        let least_area = if self.glyphs.is_empty() { 0.0 } else { (max.0 - min.0) * (max.1 - min.1) / 4.0 };
+        (self.picture_area > least_area && self.glyphs.len() <= STAMP_GLYPHS)
+            || self.glyphs.iter().filter(|glyph| !glyph.is_mapped).count() * 2 > self.glyphs.len()
+    }
+
     /// Where the paper ends for lines of this direction.
     pub fn right_edge(&self, direction: i16) -> f32 {
         rotated(self.bounds.min, direction).0.max(rotated(self.bounds.max, direction).0)
@@ -95,6 +105,12 @@ impl Matrix {
     fn apply(self, x: f32, y: f32) -> (f32, f32) {
         let [a, b, c, d, e, f] = self.0;
         (a * x + c * y + e, b * x + d * y + f)
+    }
+
+    /// The area of the transformed unit square, which an image fills.
+    fn area(self) -> f32 {
+        let [a, b, c, d, ..] = self.0;
+        (a * d - b * c).abs()
     }
 
     fn then(self, outer: Matrix) -> Self {
@@ -244,11 +260,7 @@ impl<'a> Interpreter<'a> {
     }
 
     fn run(&mut self, content: &[u8], mut frame: Frame<'a>) -> Result<(), DocumentError> {
-        // The parser would keep all these operands in memory.
-        if content
-            .chunks_exact(1 << 18)
-            .any(|chunk| chunk.contains(&b' ') && !chunk.iter().any(u8::is_ascii_alphabetic))
-        {
+        if !loader::has_bounded_operands(content) {
             return Err(DAMAGED);
         }
         let (glyphs, state) = (self.page.glyphs.len(), frame.state);
@@ -309,8 +321,9 @@ impl<'a> Interpreter<'a> {
                 Some(Object::Stream(form)) if pdf.name(&form.dict, "Subtype") == Some("Form") => {
                     self.form(form, frame)?
                 }
-                _ => {}
+                _ => self.page.picture_area += frame.state.transform.area(),
             },
+            ("BI", _) => self.page.picture_area += frame.state.transform.area(),
             ("BMC" | "BDC", [.., properties]) => {
                 let text = properties.as_dict().ok().and_then(|properties| pdf.get(properties, "ActualText"));
                 frame.marks.push((

@@ -238,6 +238,10 @@ fn unicode_ranges(cmap: &[u8]) -> BTreeMap<u32, (u32, Vec<u16>)> {
     };
     let mut ranges = BTreeMap::new();
     for section in String::from_utf8_lossy(cmap).split("beginbf").skip(1) {
+        // The glyphs of a section that is skipped stay unmapped, which is reported.
+        if !super::loader::has_bounded_operands(section.as_bytes()) {
+            continue;
+        }
         let Some(Ok(entries)) = Content::decode_iter(section.as_bytes()).nth(1) else { continue };
         for entry in entries.operands.chunks(if section.starts_with("char") { 2 } else { 3 }) {
             match entry {

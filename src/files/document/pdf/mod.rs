@@ -7,20 +7,25 @@ mod columns;
 mod content;
 mod font;
 mod glyph_names;
+mod loader;
 mod metrics;
 mod paragraphs;
 mod spans;
 #[cfg(test)]
 mod tests;
 
-use std::{cell::Cell, collections::BTreeSet};
+use std::{cell::Cell, collections::BTreeMap};
 
-use knackmesh_protocol::limits::{ARCHIVE_BYTES_MAX, DOCUMENT_BYTES_MAX, DOCUMENT_PAGES_MAX};
-use lopdf::{DecompressError, Dictionary, LoadOptions, Object, ObjectId, Stream};
+use knackmesh_protocol::{
+    limits::{ARCHIVE_BYTES_MAX, DOCUMENT_BYTES_MAX, DOCUMENT_PAGES_MAX},
+    text::shown,
+};
+use lopdf::{DecompressError, Dictionary, Object, ObjectId, Stream};
 
 use super::DocumentError;
 
-const DAMAGED: DocumentError = DocumentError::Damaged("a PDF document that is damaged or incomplete");
+pub(in crate::files) const DAMAGED: DocumentError =
+    DocumentError::Damaged("a PDF document that is damaged or incomplete");
 
 /// Whether the bytes are those of a PDF document.
 pub(in crate::files) fn is_one(bytes: &[u8]) -> bool {
@@ -30,21 +35,54 @@ pub(in crate::files) fn is_one(bytes: &[u8]) -> bool {
     bytes.starts_with(b"%PDF-") || (!bytes.starts_with(b"PK\x03\x04") && is_prefixed())
 }
 
-/// The files attached to a document, as far as they can be read.
-pub(in crate::files) fn attachments(bytes: &[u8]) -> Vec<Vec<u8>> {
-    let Ok(pdf) = Pdf::load(bytes) else { return Vec::new() };
-    // The type of an attached file may be left out; then only its file specification shows that it is one.
-    let named = pdf.file.objects.values().filter_map(|object| pdf.dictionary(object.as_dict().ok()?, "EF"));
-    let named: BTreeSet<ObjectId> =
-        named.flat_map(|files| files.iter().filter_map(|(_, file)| file.as_reference().ok())).collect();
-    let attached = pdf.file.objects.iter().filter_map(|(id, object)| {
-        object.as_stream().ok().filter(|stream| named.contains(id) || stream.dict.has_type(b"EmbeddedFile"))
-    });
-    attached.filter_map(|stream| pdf.unpack(stream).ok()).collect()
+/// A file attached to a document.
+pub(in crate::files) struct Attachment {
+    pub name: String,
+    pub content: Result<Vec<u8>, DocumentError>,
 }
 
-/// The text of all pages, in reading order.
-pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
+/// Every file attached to a document.
+pub(in crate::files) fn attachments(bytes: &[u8]) -> Result<Vec<Attachment>, DocumentError> {
+    let pdf = Pdf::load(bytes)?;
+    let mut names = BTreeMap::new();
+    for (id, object) in &pdf.file.objects {
+        if object.as_stream().is_ok_and(|stream| stream.dict.has_type(b"EmbeddedFile")) {
+            names.entry(*id).or_default();
+        }
+        file_specifications(&pdf, object, &mut names);
+    }
+    let attachment = |((id, name), number): ((ObjectId, Option<String>), usize)| Attachment {
+        name: name.unwrap_or_else(|| format!("attachment {number}")),
+        content: pdf
+            .file
+            .get_object(id)
+            .and_then(Object::as_stream)
+            .map_or(Err(DAMAGED), |stream| pdf.unpack(stream)),
+    };
+    Ok(names.into_iter().zip(1..).map(attachment).collect())
+}
+
+/// Collects the streams that `object` names as files, since they need not state their type. The parser bounds the depth.
+fn file_specifications(pdf: &Pdf, object: &Object, names: &mut BTreeMap<ObjectId, Option<String>>) {
+    match object {
+        Object::Array(items) => items.iter().for_each(|item| file_specifications(pdf, item, names)),
+        Object::Dictionary(entries) => {
+            if let Some(files) = pdf.dictionary(entries, "EF") {
+                let name =
+                    ["UF", "F"].iter().find_map(|key| lopdf::decode_text_string(pdf.get(entries, key)?).ok());
+                let name = name.as_deref().map(shown);
+                names.extend(
+                    files.iter().filter_map(|(_, file)| Some((file.as_reference().ok()?, name.clone()))),
+                );
+            }
+            entries.iter().for_each(|(_, entry)| file_specifications(pdf, entry, names));
+        }
+        _ => {}
+    }
+}
+
+/// The text of all pages, in reading order. The numbers of pages whose text is missing are added to `unread`.
+pub(super) fn text(bytes: &[u8], unread: &mut Vec<usize>) -> Result<String, DocumentError> {
     let pdf = Pdf::load(bytes)?;
     let pages: Vec<ObjectId> = pdf.file.page_iter().take(DOCUMENT_PAGES_MAX + 1).collect();
     if pages.len() > DOCUMENT_PAGES_MAX {
@@ -57,8 +95,9 @@ pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
     }
     let mut interpreter = content::Interpreter::new(&pdf);
     let mut text = String::new();
-    for page in pages {
+    for (page, number) in pages.into_iter().zip(1..) {
         let page = interpreter.page(page)?;
+        unread.extend(page.is_unread().then_some(number));
         for (direction, spans) in spans::by_direction(&page) {
             for column in columns::split(spans, page.right_edge(direction)) {
                 paragraphs::write(&column, &mut text);
@@ -77,15 +116,7 @@ struct Pdf {
 
 impl Pdf {
     fn load(bytes: &[u8]) -> Result<Self, DocumentError> {
-        let options = LoadOptions::with_max_decompressed_size(DOCUMENT_BYTES_MAX);
-        // The empty password is tried while loading.
-        match lopdf::Document::load_mem_with_options(bytes, options) {
-            Ok(file) if !file.is_encrypted() => Ok(Pdf { file, bytes_left: Cell::new(ARCHIVE_BYTES_MAX) }),
-            Ok(_) | Err(lopdf::Error::InvalidPassword | lopdf::Error::Decryption(_)) => {
-                Err(DocumentError::Encrypted)
-            }
-            Err(_) => Err(DAMAGED),
-        }
+        Ok(Pdf { file: loader::load(bytes)?, bytes_left: Cell::new(ARCHIVE_BYTES_MAX) })
     }
 
     fn spend(&self, bytes: usize) -> Result<(), DocumentError> {

@@ -150,6 +150,6 @@ proptest! {
         for (at, byte) in changes {
             *at.get_mut(&mut bytes) = byte;
         }
-        prop_assert!(text(&bytes).unwrap_or_default().len() < 100);
+        prop_assert!(text(&bytes, &mut Vec::new()).unwrap_or_default().len() < 100);
     }
 }

@@ -205,6 +205,7 @@ became = { $files ->
 }
 became-nothing = Es wurde keine Datei ausgewählt.
 added = Hinzugefügt
+passed-over = Teile ausgelassen
 not-added = Nicht hinzugefügt
 your-turn = Sie sind dran
 claims-cv = Ein Lebenslauf belegt für sich nichts, doch andere können ihn als Ihre eigene Angabe lesen. Was davon können Sie?

@@ -205,6 +205,7 @@ became = { $files ->
 }
 became-nothing = No file was chosen.
 added = Added
+passed-over = Parts left out
 not-added = Not added
 your-turn = Your turn
 claims-cv = A CV proves nothing by itself, but others may read it as your own word. Which of these are yours?
