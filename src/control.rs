@@ -5,6 +5,7 @@
 
 mod consenting;
 mod contracts;
+pub(crate) mod delivery;
 pub(crate) mod exports;
 mod importing;
 mod inquiring;

@@ -1,42 +1,31 @@
-//! Tells a URL that the owner named of new inquiries and answers, as [Standard Webhooks](https://www.standardwebhooks.com) has it.
+//! Tells a URL that the owner named of inquiries, answers and erasures, as [Standard Webhooks](https://www.standardwebhooks.com) has it.
 //!
 //! A message is sent again until the other side has taken it, a bounded number of times, each time with the same id. What was not
-//! looked at is told again when the node starts.
+//! looked at is told again when the node starts, and so is an erasure until the other side has taken it.
 
 use std::{collections::BTreeSet, path::PathBuf, time::Duration};
 
 use base64::{Engine, prelude::BASE64_STANDARD};
 use hmac::{Hmac, KeyInit, Mac};
-use knackmesh_protocol::{
-    limits::{WEBHOOK_PENDING_MAX, WEBHOOK_TRIES_MAX},
-    time::Timestamp,
-};
-use serde::Serialize;
+use knackmesh_protocol::limits::{WEBHOOK_PENDING_MAX, WEBHOOK_TRIES_MAX};
 use sha2::Sha256;
 use tokio::{sync::watch, task::JoinSet};
 
 use crate::{
-    control::{Handle, InquiryOrder, InquiryReply, InquiryRow, Reply, Request},
+    control::{
+        Handle, Refusal,
+        delivery::{AcknowledgeEvent, Event, ListEvents},
+        method::{self, Call, Method},
+    },
     fetch::{FetchConfig, FetchError, Fetcher},
     home::{Config, Home, HomeError, write_new},
     node::now,
-    report::rfc3339,
 };
 
 /// What each secret begins with.
 const PREFIX: &str = "whsec_";
 /// How long the second try waits; each further one waits four times as long as the one before.
 const FIRST_PAUSE: Duration = Duration::from_secs(1);
-
-/// What is told.
-#[derive(Debug, Serialize)]
-struct Message<'a> {
-    #[serde(rename = "type")]
-    kind: &'static str,
-    #[serde(with = "rfc3339")]
-    timestamp: Timestamp,
-    data: &'a InquiryRow,
-}
 
 /// The secret that signs what is told, made when it is first needed.
 ///
@@ -66,36 +55,25 @@ fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
     format!("v1,{}", BASE64_STANDARD.encode(mac.finalize().into_bytes()))
 }
 
-/// A message that is on its way.
-#[derive(Clone, Debug)]
-struct Letter {
-    id: String,
-    body: String,
-}
-
-impl Letter {
-    fn about(row: &InquiryRow) -> Option<Self> {
-        let kind = if row.sent { "inquiry.answered" } else { "inquiry.received" };
-        let said = serde_json::to_string(&Message { kind, timestamp: row.at, data: row }).ok()?;
-        // The same thing has the same id, however often it is told.
-        let about = format!("{} {} {}", row.number, row.at, row.state);
-        Some(Letter { id: format!("msg_{}", &blake3::hash(about.as_bytes()).to_hex()[..32]), body: said })
-    }
-}
-
 /// Tells it until it is taken, or given up.
-async fn deliver(fetcher: Fetcher, url: String, secret: String, letter: Letter) {
+async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, node: Handle) {
+    let (id, body) = (format!("msg_{}", &event.id.to_string()[..32]), event.body.to_string());
     let mut pause = FIRST_PAUSE;
     for left in (0..WEBHOOK_TRIES_MAX).rev() {
         let seconds = now().unix_ms() / 1000;
         let headers = vec![
             ("content-type", "application/json".to_owned()),
-            ("webhook-id", letter.id.clone()),
+            ("webhook-id", id.clone()),
             ("webhook-timestamp", seconds.to_string()),
-            ("webhook-signature", sign(&secret, &letter.id, seconds, &letter.body)),
+            ("webhook-signature", sign(&secret, &id, seconds, &body)),
         ];
-        let why = match fetcher.post(&url, headers, letter.body.clone().into_bytes()).await {
-            Ok((200..300, _)) => return,
+        let why = match fetcher.post(&url, headers, body.clone().into_bytes()).await {
+            Ok((200..300, _)) => {
+                if let Err(error) = call(&node, &AcknowledgeEvent(event.id)).await {
+                    tracing::debug!(%error, "the event may be sent again");
+                }
+                return;
+            }
             // The other side wants no more of them.
             Ok((410, _)) => {
                 return tracing::warn!("the webhook is gone (410): `knack config unset page.webhook`");
@@ -113,16 +91,8 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, letter: Letter) 
     }
 }
 
-/// What the owner has not looked at yet.
-async fn unseen(node: &Handle) -> Vec<InquiryRow> {
-    let mut found = Vec::new();
-    for sent in [false, true] {
-        let order = Request::Inquiries(Box::new(InquiryOrder::List { sent }));
-        if let Ok(Reply::Inquiries(InquiryReply::Rows(rows))) = node.ask(order).await {
-            found.extend(rows.into_iter().filter(|row| row.news));
-        }
-    }
-    found
+async fn call<M: Method>(node: &Handle, params: &M) -> Result<M::Output, Refusal> {
+    method::decode(node.call(Call::of(params)?).await?)
 }
 
 /// Tells the webhook of the settings, if there is one, whenever `news` changes. Ends with the node, or when it is dropped.
@@ -147,14 +117,22 @@ pub fn start(
         let Some((url, secret, fetcher)) = told else { return };
         let (mut known, mut on_their_way) = (BTreeSet::new(), JoinSet::new());
         loop {
-            let count = *news.borrow_and_update();
-            for letter in
-                if count > 0 { unseen(&node).await } else { Vec::new() }.iter().filter_map(Letter::about)
-            {
-                while on_their_way.try_join_next().is_some() {}
-                if on_their_way.len() < WEBHOOK_PENDING_MAX && known.insert(letter.id.clone()) {
-                    on_their_way.spawn(deliver(fetcher.clone(), url.clone(), secret.clone(), letter));
+            news.mark_unchanged();
+            let events = call(&node, &ListEvents).await.unwrap_or_else(|error| {
+                tracing::warn!(%error, "the webhook's events cannot be read");
+                Vec::new()
+            });
+            for event in events.into_iter().filter(|event| known.insert(event.id)) {
+                if on_their_way.len() >= WEBHOOK_PENDING_MAX {
+                    on_their_way.join_next().await;
                 }
+                on_their_way.spawn(deliver(
+                    fetcher.clone(),
+                    url.clone(),
+                    secret.clone(),
+                    event,
+                    node.clone(),
+                ));
             }
             if news.changed().await.is_err() {
                 return;

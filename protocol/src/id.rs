@@ -72,6 +72,11 @@ impl NodeId {
         NodeId([ED25519_PREFIX.as_slice(), key.as_bytes()].concat().into())
     }
 
+    /// The node's key, if it is an Ed25519 key.
+    pub fn key(&self) -> Option<PublicKey> {
+        Some(PublicKey::from_bytes(self.0.strip_prefix(&ED25519_PREFIX)?.try_into().ok()?))
+    }
+
     /// The multihash bytes.
     pub fn as_bytes(&self) -> &[u8] {
         &self.0

@@ -21,7 +21,8 @@ use crate::{
     letter::Invitation,
     limits::{
         CLAIMS_MAX, CLOCK_SKEW_MAX_MS, CONTACT_BYTES_MAX, INQUIRY_AGE_MAX_MS, INQUIRY_BYTES_MAX,
-        INVITATION_AGE_MAX_MS, LETTER_TEXT_BYTES_MAX, NEEDS_MAX, PURPOSE_BYTES_MAX, RETENTION_DAYS_MAX,
+        INVITATION_AGE_MAX_MS, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_TEXT_BYTES_MAX, NEEDS_MAX,
+        PURPOSE_BYTES_MAX, RETENTION_DAYS_MAX,
     },
     signed::{Signed, Statement},
     skill::{Level, SkillId},
@@ -228,7 +229,12 @@ impl Inquiry {
 
     /// Whether it may be answered at `now`.
     pub fn is_current(&self, now: Timestamp) -> bool {
-        self.issued <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < self.reply_by.plus_ms(CLOCK_SKEW_MAX_MS)
+        self.issued <= now.plus_ms(self.skew_ms()) && now < self.reply_by.plus_ms(CLOCK_SKEW_MAX_MS)
+    }
+
+    /// How far ahead the other party's clock may be. The nonce, not the date, makes an answer fresh.
+    fn skew_ms(&self) -> u64 {
+        if self.invitation.is_some() { INVITATION_CLOCK_SKEW_MAX_MS } else { CLOCK_SKEW_MAX_MS }
     }
 }
 
@@ -347,7 +353,7 @@ impl Disclosure {
         let expected = Binding::presentation(&challenge, domain.as_str());
         let known = self.known(verifier);
         let verifier = &verifier.knowing(&known);
-        let shown = presentation::verify(&self.presentation, &expected, verifier)?;
+        let shown = presentation::verify_within(&self.presentation, &expected, verifier, asked.skew_ms())?;
         if *shown.holder() != link.subject {
             return Err(DisclosureError::WrongHolder);
         }

@@ -160,7 +160,7 @@ impl Statement for Letter {
 }
 
 impl Letter {
-    /// A letter to the other party of `inquiry`; `number` counts those of the writer.
+    /// A letter to the other party of `inquiry`; `number` differs from that of the writer's other letters.
     ///
     /// # Errors
     /// When a text is out of bounds.
@@ -191,7 +191,7 @@ impl Letter {
         self.to
     }
 
-    /// Which of the writer's letters it is, from 1.
+    /// Tells the writer's letters apart. It implies no order.
     pub fn number(&self) -> u32 {
         self.number
     }

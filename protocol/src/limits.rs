@@ -14,6 +14,7 @@ macro_rules! limits {
 }
 
 mod backups;
+mod delivery;
 mod logs;
 mod readers;
 mod tables;
@@ -21,6 +22,7 @@ mod teams;
 mod titles;
 
 pub use backups::*;
+pub use delivery::*;
 pub use logs::*;
 pub use readers::*;
 pub use tables::*;
@@ -37,6 +39,7 @@ pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
         .chain(teams::TABLE)
         .chain(readers::TABLE)
         .chain(titles::TABLE)
+        .chain(delivery::TABLE)
         .copied()
 }
 

@@ -11,15 +11,15 @@ use crate::{
     time::Timestamp,
 };
 
-/// A holder's word that a seeker may keep nothing any more of what was presented until then.
+/// A holder's word that a seeker may keep nothing any more of what was presented.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Recall {
     /// The holder: subject of the credentials that were presented, which signs.
     pub holder: PublicKey,
-    /// To whom they were presented.
+    /// To whom they were presented: the seeker's key, or that of the seeker's node.
     pub seeker: PublicKey,
-    /// When consent ended, by the holder's clock.
+    /// An instant by which consent had ended, on either party's clock.
     pub at: Timestamp,
 }
 
@@ -33,8 +33,7 @@ impl Statement for Recall {
 }
 
 impl Recall {
-    /// Whether it covers what came at that instant, by the seeker's clock. What the holder presents later, to a new inquiry, is
-    /// not covered, however often this is repeated.
+    /// Whether an earlier release deletes what came at that instant, by the seeker's clock. This one deletes regardless.
     pub fn covers(&self, presented: Timestamp) -> bool {
         presented <= self.at.plus_ms(CLOCK_SKEW_MAX_MS)
     }

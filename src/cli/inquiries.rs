@@ -10,7 +10,10 @@ mod message;
 mod rules;
 mod sent;
 
-use std::process::ExitCode;
+use std::{
+    process::ExitCode,
+    time::{Duration, Instant},
+};
 
 use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 
@@ -20,16 +23,20 @@ pub use self::{
     sent::Args as Sent,
 };
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, Session, ask, mismatch,
     screen::{instant, print_checks, short, table, yes},
 };
 use crate::{
     control::{
         InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Refusal, Reply, Request,
         RulesReport,
+        delivery::{Delivery, Track, Tracked, Tracking},
     },
     home::Home,
 };
+
+/// How long a command waits for the other node before it reports an item as queued.
+const DELIVERY_WAIT: Duration = Duration::from_secs(3);
 
 async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Refusal> {
     match ask(home, Request::Inquiries(Box::new(order))).await? {
@@ -38,21 +45,37 @@ async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Refusal
     }
 }
 
-/// Whether what was written can leave now.
-async fn say_when(home: &Home, screen: &Screen) -> Result<(), Refusal> {
+/// The delivery state of what was just sent, after a short wait for the other node.
+async fn await_delivery(home: &Home, screen: &Screen, sent: &InquiryReply) -> Result<Tracked, Refusal> {
     let Reply::Status(status) = ask(home, Request::Status).await? else { return Err(mismatch()) };
-    if !status.running {
-        screen.say("no node runs for this home: it is sent when you start one with `knack up`");
+    let end = Instant::now() + DELIVERY_WAIT;
+    loop {
+        let tracked = Session::new(home).call_if_known(&Track::of(sent)).await?;
+        if tracked.latest().all(|delivery| *delivery != Delivery::Queued) {
+            return Ok(tracked);
+        }
+        if !status.running || Instant::now() >= end {
+            screen.say(match status.running {
+                true => "their node has not confirmed it: yours keeps trying while it runs",
+                false => "no node runs for this home: it is sent when you start one with `knack up`",
+            });
+            return Ok(tracked);
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    Ok(())
+}
+
+fn exit_code(tracked: &Tracked) -> ExitCode {
+    let has_failed = tracked.latest().any(|delivery| matches!(delivery, Delivery::Failed { .. }));
+    if has_failed { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
 /// Lists inquiries.
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
-    let InquiryReply::Rows(rows) = order(home, InquiryOrder::List { sent }).await? else {
-        return Err(mismatch());
-    };
-    screen.show(&rows, || {
+    let reply = order(home, InquiryOrder::List { sent }).await?;
+    let InquiryReply::Rows(rows) = &reply else { return Err(mismatch()) };
+    let tracked = Session::new(home).call_if_known(&Track::of(&reply)).await?;
+    screen.show(&tracked.to_json(&reply), || {
         if rows.is_empty() {
             screen.say(if sent {
                 "you have asked nobody: `knack inquire RANK`"
@@ -61,22 +84,23 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
             });
             return;
         }
-        print_rows(&rows, sent);
+        print_rows(rows, sent, &tracked);
     });
     Ok(ExitCode::SUCCESS)
 }
 
-fn print_rows(rows: &[InquiryRow], sent: bool) {
+fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
     let mut lines = table(["#", if sent { "to" } else { "from" }, "role", "skills", "answer by", "state"]);
     for row in rows {
         let news = if row.news { " (new)" } else { "" };
+        let delivery = tracked.of(row.number).latest.as_ref().map(|delivery| format!("; {delivery}"));
         lines.add_row([
             row.number.to_string(),
             row.known_as.clone().unwrap_or_else(|| short(&row.with)),
             row.role.clone(),
             row.skills.join(", "),
             instant(row.reply_by),
-            format!("{}{news}", row.state),
+            format!("{}{news}{}", row.state, delivery.unwrap_or_default()),
         ]);
     }
     data!("{lines}");
@@ -87,11 +111,13 @@ async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
     let InquiryReply::One(report) = order(home, InquiryOrder::Show { number, quietly: false }).await? else {
         return Err(mismatch());
     };
-    screen.show(&report, || print_one(&report));
+    let tracked = Session::new(home).call_if_known(&Track(vec![number])).await?;
+    let tracking = tracked.of(number);
+    screen.show(&tracking.annotate(&report), || print_one(&report, tracking));
     Ok(ExitCode::SUCCESS)
 }
 
-fn print_one(report: &InquiryReport) {
+fn print_one(report: &InquiryReport, tracking: &Tracking) {
     let row = &report.row;
     data!("inquiry    {}, {}", row.number, row.state);
     data!(
@@ -109,15 +135,23 @@ fn print_one(report: &InquiryReport) {
         data!("before     answered you in time {kept} of {all} times");
     }
     if let Some(at) = report.recalled {
-        data!("recalled   {}: they ended their consent, and what they showed is deleted", instant(at));
+        data!(
+            "recalled   {}: they ended their consent, and what they showed and wrote is deleted",
+            instant(at)
+        );
+    } else if let Some(at) = tracking.erased {
+        data!("deleted    {}: the retention period ended", instant(at));
     }
-    if let Some(why) = &report.undeliverable {
-        data!("trouble    {why}");
+    if let Some(delivery) =
+        tracking.latest.as_ref().filter(|_| report.letters.is_empty() && tracking.erased.is_none())
+    {
+        data!("delivery   {delivery}");
     }
     lines(&report.text).iter().for_each(|line| data!("  {line}"));
-    for letter in &report.letters {
+    for (index, letter) in report.letters.iter().enumerate() {
+        let delivery = tracking.letter(index).map(|delivery| format!(" ({delivery})")).unwrap_or_default();
         let (who, reach) = if letter.own { ("you", "they reach you") } else { ("they", "reach them") };
-        data!("{} {who} {}", instant(letter.at), letter.kind);
+        data!("{} {who} {}{delivery}", instant(letter.at), letter.kind);
         letter.contact.iter().for_each(|contact| data!("  {reach} at {contact}"));
         lines(&letter.text).iter().for_each(|line| data!("  {line}"));
     }
@@ -173,14 +207,19 @@ fn written(text: &str) -> Result<String, String> {
 
 /// Prints what an answer came to.
 async fn answered(home: &Home, screen: &Screen, reply: InquiryReply) -> Outcome {
-    let InquiryReply::One(report) = reply else { return Err(mismatch()) };
-    let is_silent = report.row.state == InquiryState::Declined && report.letters.is_empty();
-    screen.show(&report, || match is_silent {
-        true => data!("declined; nobody is told"),
-        false => data!("{}", report.row.state),
-    });
-    if !is_silent {
-        say_when(home, screen).await?;
+    let InquiryReply::One(report) = &reply else { return Err(mismatch()) };
+    let kind = report.letters.last().map(|letter| letter.kind.as_str());
+    if report.row.state == InquiryState::Declined && kind != Some("declined") {
+        screen.show(report, || data!("declined; nobody is told"));
+        return Ok(ExitCode::SUCCESS);
     }
-    Ok(ExitCode::SUCCESS)
+    let tracked = await_delivery(home, screen, &reply).await?;
+    screen.show(&tracked.to_json(&reply), || {
+        let delivery = tracked.latest().next().unwrap_or(&Delivery::Queued);
+        match kind {
+            Some("wrote") => data!("message {delivery}"),
+            _ => data!("{}; {delivery}", report.row.state),
+        }
+    });
+    Ok(exit_code(&tracked))
 }

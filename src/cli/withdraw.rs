@@ -3,10 +3,11 @@
 use std::process::ExitCode;
 
 use clap::Subcommand;
+use knackmesh_protocol::time::Timestamp;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, ask,
+    Outcome, Screen, Session, ask,
     consent::order,
     mismatch,
     screen::{counted, instant, short, table},
@@ -14,14 +15,16 @@ use super::{
 use crate::{
     control::{
         ConsentOrder, ConsentReply, ConsentRow, DeletionRow, DeletionsReport, Refusal, Reply, Request,
+        delivery::{Delivery, GetRecordGap},
     },
     home::Home,
+    report::rfc3339,
 };
 
 /// End your publication everywhere
 ///
 /// Spreads a signed withdrawal of all that was published until now, also what this home does not remember, and counts the signed
-/// acknowledgements. An acknowledgement is that node's promise that it holds nothing of you any more, not a proof of erasure. Nodes that are
+/// acknowledgements. An acknowledgement is that node's promise that it no longer lists you, not a proof of erasure. Nodes that are
 /// away are asked when they come back: `knack withdraw status`. Exits with 1 when a node that was reached still shows you.
 #[derive(Debug, clap::Args)]
 #[command(
@@ -71,6 +74,22 @@ struct Recalled {
     asked: Vec<ConsentRow>,
     /// Those whom the holder must tell.
     not_reached: Vec<ConsentRow>,
+    /// The date of the backup that this home was restored from: later recipients may be missing.
+    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    unrecorded_since: Option<Timestamp>,
+}
+
+#[derive(Serialize)]
+struct Status<'a> {
+    confirmed: Vec<StatusRow<'a>>,
+    waiting: Vec<StatusRow<'a>>,
+}
+
+#[derive(Serialize)]
+struct StatusRow<'a> {
+    #[serde(flatten)]
+    row: &'a DeletionRow,
+    delivery: Delivery,
 }
 
 impl Args {
@@ -89,18 +108,23 @@ impl Args {
         let Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } = answer? else {
             return Err(mismatch());
         };
-        let recalled = if self.all { Some(recall(home, None).await?) } else { None };
+        let partly = |e: Refusal| Refusal {
+            message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
+            hint: "fix that, then run `knack withdraw --all` again".to_owned(),
+            ..e
+        };
+        let recalled = if self.all { Some(recall(home, None).await.map_err(partly)?) } else { None };
         let report = Report { was_published, asked, acknowledged, refused, announced, recalled };
         screen.show(&report, || {
             if !was_published {
                 data!("nothing was published as far as this home remembers");
             }
-            if announced {
-                data!(
-                    "withdrawn; {acknowledged} of {asked} nodes asked signed that they hold nothing of you"
-                );
+            if announced && acknowledged + refused == 0 {
+                data!("withdrawn here; queued, but no node has confirmed it yet: keep your node running");
+            } else if announced {
+                data!("withdrawn; {acknowledged} of {asked} nodes asked signed that they no longer list you");
             } else if was_published {
-                data!("withdrawn");
+                data!("withdrawn here; queued for the network");
             }
             if !announced {
                 screen.say(
@@ -122,8 +146,11 @@ impl Args {
 }
 
 async fn recall(home: &Home, from: Option<String>) -> Result<Recalled, Refusal> {
+    let unrecorded_since = Session::new(home).call_if_known(&GetRecordGap).await?.filter(|_| from.is_none());
     match order(home, ConsentOrder::Recall { from }).await? {
-        ConsentReply::Recalled { asked, not_reached } => Ok(Recalled { asked, not_reached }),
+        ConsentReply::Recalled { asked, not_reached } => {
+            Ok(Recalled { asked, not_reached, unrecorded_since })
+        }
         _ => Err(mismatch()),
     }
 }
@@ -132,9 +159,16 @@ fn tell(recalled: &Recalled, screen: &Screen) {
     let count = recalled.asked.len();
     if count > 0 {
         data!(
-            "{} asked to delete what you showed them: `knack withdraw status`",
+            "erasure request queued for {}: `knack withdraw status` shows who has deleted your data",
             counted(count, "recipient")
         );
+    }
+    if let Some(since) = recalled.unrecorded_since {
+        data!(
+            "this home was restored from a backup of {} and cannot know whom you showed something after it",
+            instant(since)
+        );
+        data!("of those, only nodes connected now are asked: repeat this later, or contact them yourself");
     }
     for row in &recalled.not_reached {
         screen.say(&format!(
@@ -149,23 +183,29 @@ async fn status(home: &Home, screen: &Screen) -> Outcome {
     let ConsentReply::Deletions(report) = order(home, ConsentOrder::Deletions).await? else {
         return Err(mismatch());
     };
-    screen.show(&report, || {
-        let DeletionsReport { confirmed, waiting } = &report;
+    let DeletionsReport { confirmed, waiting } = &report;
+    let tracked = |row| StatusRow { row, delivery: row.delivery() };
+    let status = Status {
+        confirmed: confirmed.iter().map(tracked).collect(),
+        waiting: waiting.iter().map(tracked).collect(),
+    };
+    let failed = waiting.iter().filter(|row| row.trouble.is_some()).count();
+    screen.show(&status, || {
         if confirmed.is_empty() && waiting.is_empty() {
             screen.say("nobody was asked to delete anything");
             return;
         }
         data!(
-            "{} signed that they have deleted it, {} still asked",
+            "{} signed that they have deleted it, {} still asked{}",
             counted(confirmed.len(), "node"),
-            waiting.len()
+            waiting.len() - failed,
+            if failed > 0 { format!(", {failed} failed") } else { String::new() }
         );
         let mut lines = table(["node", "what", "asked", "deleted"]);
         for row in waiting.iter().chain(confirmed) {
-            let DeletionRow { node, what, to, since, confirmed, trouble } = row;
+            let DeletionRow { node, what, to, since, confirmed, .. } = row;
             let what = to.as_ref().map_or_else(|| what.clone(), |to| format!("{what} to {}", short(to)));
-            let done =
-                confirmed.map(instant).or_else(|| trouble.clone()).unwrap_or_else(|| "not yet".to_owned());
+            let done = confirmed.map_or_else(|| row.delivery().to_string(), instant);
             lines.add_row([short(node), what, instant(*since), done]);
         }
         data!("{lines}");

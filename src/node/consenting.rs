@@ -3,28 +3,30 @@
 //! An entry holds a signed record in the terms of the W3C's Data Privacy Vocabulary. Records of publications are
 //! signed by the pseudonym, the others by the holder's own key, so that none ties the two to each other.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::Credential,
-    id::Id,
+    id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::{DISCLOSED_ROWS_MAX, LETTER_DELIVERY_MS},
+    limits::{
+        DISCLOSED_ROWS_MAX, DISCLOSURES_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS,
+        RETENTION_DAYS_MAX,
+    },
     message::Request as PeerRequest,
     peer::{Change, Publication, Withdrawn},
-    recall::{self, Recall},
+    recall,
     text::shown,
     time::Timestamp,
 };
 use serde_json::json;
 
-use super::{OpenHome, consent_record::record, now, service::Answer};
+use super::{OpenHome, consent_record::record, now, post::TIMED_OUT, service::Answer};
 use crate::{
     control::{
         ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Exit, Refusal,
-        Reply,
+        Reply, delivery::GetRecordGap,
     },
-    report::QueryReport,
     store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, StoreError},
 };
 
@@ -54,7 +56,7 @@ pub(super) struct Given {
 
 impl OpenHome {
     /// Keeps what the peer did for the holder, with the entry that it rests on.
-    pub(super) fn keep_change(&self, change: &Change) -> Result<(), StoreError> {
+    pub(super) fn keep_change(&mut self, change: &Change) -> Result<(), StoreError> {
         match change {
             Change::Publication { publication, .. } => self.note_publication(publication.as_deref())?,
             Change::Disclosed { seeker, purpose, contact, retention_days, node, credentials, at } => {
@@ -68,7 +70,7 @@ impl OpenHome {
                     recipient: Some(Recipient { seeker: *seeker, node: node.clone() }),
                 })?;
             }
-            Change::Recalled { recall, at } => self.forget_presented(recall.body(), *at)?,
+            Change::Recalled { recall, at } => self.erase_on_request(recall, *at)?,
             _ => {}
         }
         self.store.apply(change, &self.identity.view.public())
@@ -160,18 +162,6 @@ impl OpenHome {
         }
     }
 
-    /// Deletes all that a holder presented to this home, who ended the consent to it.
-    fn forget_presented(&self, recall: &Recall, at: Timestamp) -> Result<(), StoreError> {
-        let holder = recall.holder.did();
-        self.store.inquiries.recall(recall, at)?;
-        self.store.shortlist.forget(holder.as_str())?;
-        let kept: Option<String> = self.store.setting("last_query")?;
-        let report: Option<QueryReport> = kept.and_then(|text| serde_json::from_str(&text).ok());
-        let Some(mut report) = report else { return Ok(()) };
-        report.results.retain(|row| row.holder != holder.as_str());
-        self.store.set("last_query", &serde_json::to_string(&report).unwrap_or_default())
-    }
-
     /// Keeps who was asked to delete what was published, so that those who were away are asked again.
     pub(super) fn note_withdrawal(&mut self, withdrawn: &Withdrawn) -> Result<(), StoreError> {
         let id = withdrawn.tombstone.id();
@@ -179,7 +169,7 @@ impl OpenHome {
         let asked = Deletion { seeker: None, since, confirmed: None, trouble: None };
         self.store.consents.forget_published()?;
         for word in &withdrawn.acknowledgements {
-            let node = knackmesh_protocol::id::NodeId::of(&word.body().node);
+            let node = NodeId::of(&word.body().node);
             self.store.consents.ask(id, &node, &Deletion { confirmed: Some(since), ..asked.clone() })?;
         }
         let until = withdrawn.tombstone.body().kept_until();
@@ -197,7 +187,9 @@ impl OpenHome {
             ConsentOrder::List { most, shown } => {
                 let mut rows = self.consent_rows()?;
                 rows.retain(|(row, _)| !shown || (row.to != NETWORK && row.act != Act::Withdrawn));
-                ConsentReply::Rows(rows.into_iter().map(|(row, _)| row).take(most).collect())
+                ConsentReply::Rows(
+                    rows.into_iter().map(|(row, _)| row).take(most.min(DISCLOSED_ROWS_MAX)).collect(),
+                )
             }
             ConsentOrder::Show { number } => {
                 let found = self.consent_rows()?.into_iter().find(|(row, _)| row.number == number);
@@ -213,10 +205,10 @@ impl OpenHome {
 
     /// All entries, newest first, each with how it stands.
     fn consent_rows(&self) -> Result<Vec<(ConsentRow, Consent)>, StoreError> {
-        let deletions = self.store.consents.deletions()?;
+        let requests = self.erasure_requests()?;
         let mut replaced: BTreeSet<String> = BTreeSet::new();
         let mut rows = Vec::new();
-        for (number, consent) in self.store.consents.newest(None, DISCLOSED_ROWS_MAX)? {
+        for (number, consent) in self.store.consents.newest(None, DISCLOSURES_MAX)? {
             // A presentation does not take the place of another one; its withdrawal ends them all.
             let is_ended = replaced.contains(&consent.audience);
             if consent.act == Act::Withdrawn || consent.audience == NETWORK {
@@ -228,10 +220,10 @@ impl OpenHome {
                 (false, true) => ConsentState::Over,
                 (false, false) => ConsentState::Given,
             };
-            let seeker = consent.recipient.as_ref().map(|recipient| recipient.seeker);
-            let of_seeker =
-                |(_, d): &&(_, Deletion)| seeker.is_some() && d.seeker == seeker && d.since >= consent.at;
-            let deleted = deletions.iter().filter(of_seeker).find_map(|(_, deletion)| deletion.confirmed);
+            let rounds = consent.recipient.as_ref().and_then(|recipient| requests.get(&recipient.seeker));
+            let mut later = rounds.into_iter().flat_map(|rounds| rounds.range(consent.at..));
+            let deleted =
+                later.find_map(|(_, round)| round.confirmed).filter(|_| state == ConsentState::Ended);
             rows.push((
                 ConsentRow {
                     number,
@@ -252,13 +244,30 @@ impl OpenHome {
         Ok(rows)
     }
 
+    /// Erasure requests by recipient and time. Those made together, one for each key, are confirmed when all of them are.
+    fn erasure_requests(&self) -> Result<BTreeMap<PublicKey, BTreeMap<Timestamp, Deletion>>, StoreError> {
+        let mut all: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+        for (_, deletion) in self.store.consents.deletions()? {
+            let Some(seeker) = deletion.seeker else { continue };
+            let round = all.entry(seeker).or_default().entry(deletion.since).or_insert(deletion.clone());
+            if deletion.confirmed.is_none() {
+                *round = deletion;
+            }
+        }
+        Ok(all)
+    }
+
     /// Ends the consent to what was presented, and asks those who have it to delete it.
     fn recall_shown(&mut self, from: Option<&str>) -> Result<ConsentReply, Refusal> {
         let is_meant =
             |row: &ConsentRow| from.is_none_or(|from| row.to == from || row.number.to_string() == from);
         let mut given = self.consent_rows()?;
-        given.retain(|(row, _)| {
-            row.to != NETWORK && row.state == ConsentState::Given && row.act != Act::Withdrawn
+        let requests = self.erasure_requests()?;
+        let last_request =
+            |consent: &Consent| requests.get(&consent.recipient.as_ref()?.seeker)?.values().next_back();
+        given.retain(|(row, consent)| {
+            let has_failed = row.deleted.is_none() && last_request(consent).and_then(failure).is_some();
+            row.to != NETWORK && row.act != Act::Withdrawn && (row.state == ConsentState::Given || has_failed)
         });
         let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
         let mut told: BTreeSet<String> = BTreeSet::new();
@@ -268,10 +277,12 @@ impl OpenHome {
             }
             if let Some(recipient) = &consent.recipient {
                 let to_them = given.iter().filter(|(_, other)| other.audience == consent.audience);
+                // The own clock may have been set back since the consent.
+                let since = to_them.clone().map(|(_, other)| other.at).fold(now(), Timestamp::max);
                 let kinds: BTreeSet<bool> =
                     to_them.map(|(_, other)| other.shown == [NO_CREDENTIAL]).collect();
                 for is_pseudonymous in kinds {
-                    self.request_erasure(recipient, is_pseudonymous)?;
+                    self.request_erasure(recipient, is_pseudonymous, since)?;
                 }
                 asked.push(row);
             } else {
@@ -294,21 +305,50 @@ impl OpenHome {
         }
     }
 
+    pub(super) fn record_gap(&self, _: GetRecordGap) -> Result<Option<Timestamp>, StoreError> {
+        let restored = self.store.restored()?;
+        Ok(restored
+            .filter(|restored| now() < kept_until(restored.at, RETENTION_DAYS_MAX))
+            .map(|restored| restored.made))
+    }
+
+    /// A restored home does not know who was shown something after its backup, so it asks every connected node.
+    pub(super) fn request_erasure_of_unrecorded(
+        &mut self,
+        connected: &BTreeSet<NodeId>,
+    ) -> Result<(), StoreError> {
+        if self.record_gap(GetRecordGap)?.is_none() {
+            return Ok(());
+        }
+        let mut recipients =
+            connected.iter().filter_map(|node| Some(Recipient { seeker: node.key()?, node: node.clone() }));
+        recipients.try_for_each(|recipient| self.request_erasure(&recipient, true, now()))
+    }
+
     /// Queues an erasure request, signed by the key that the recipient knows: one who saw no credential must not learn the DID.
-    fn request_erasure(&mut self, recipient: &Recipient, is_pseudonymous: bool) -> Result<(), StoreError> {
+    fn request_erasure(
+        &mut self,
+        recipient: &Recipient,
+        is_pseudonymous: bool,
+        since: Timestamp,
+    ) -> Result<(), StoreError> {
         let Recipient { seeker, node } = recipient;
-        // A queued acceptance could otherwise arrive after the request to erase it.
-        for (number, _) in self.store.inquiries.parcels()? {
-            let Some(parcel) = self.store.inquiries.parcel(number)? else { continue };
+        // What has not left yet need not be disclosed at all.
+        for (number, parcel) in self.store.inquiries.outbox()? {
             let Some((_, thread)) = self.store.inquiries.of_inquiry(parcel.inquiry)? else { continue };
             if !thread.sent && thread.state == Progress::Accepted && thread.inquiry.body().seeker() == *seeker
             {
-                self.store.inquiries.drop_parcel(number)?;
+                self.store.inquiries.settle(
+                    number,
+                    &parcel,
+                    Err("you withdrew it before delivery was confirmed"),
+                )?;
             }
         }
         let key = if is_pseudonymous { &self.identity.view } else { &self.identity.root };
-        let recall = recall::sign(key, *seeker, now());
-        let deletion = Deletion { seeker: Some(*seeker), since: now(), confirmed: None, trouble: None };
+        // Earlier releases keep what arrived after this date by their own clock.
+        let recall = recall::sign(key, *seeker, now().plus_ms(INVITATION_CLOCK_SKEW_MAX_MS));
+        let deletion = Deletion { seeker: Some(*seeker), since, confirmed: None, trouble: None };
         self.store.consents.ask(recall.id(), node, &deletion)?;
         let (inquiry, until) = (recall.id(), now().plus_ms(LETTER_DELIVERY_MS));
         let request = PeerRequest::Recall(recall).encode();
@@ -317,15 +357,23 @@ impl OpenHome {
 
     fn deletions(&self) -> Result<DeletionsReport, StoreError> {
         let mut rows: Vec<DeletionRow> = Vec::new();
-        for (node, Deletion { seeker, since, confirmed, trouble }) in self.store.consents.deletions()? {
+        for (node, deletion) in self.store.consents.deletions()? {
+            let (trouble, Deletion { seeker, since, confirmed, .. }) = (failure(&deletion), deletion);
             let what = if seeker.is_some() { "presented" } else { "published" }.to_owned();
-            let to = seeker.as_ref().map(|seeker: &PublicKey| seeker.did().to_string());
+            let to =
+                seeker.filter(|seeker| NodeId::of(seeker) != node).map(|seeker| seeker.did().to_string());
             rows.push(DeletionRow { node: node.to_string(), what, to, since, confirmed, trouble });
         }
         rows.sort_by_key(|row| (row.since, row.node.clone()));
         let (confirmed, waiting) = rows.into_iter().partition(|row| row.confirmed.is_some());
         Ok(DeletionsReport { confirmed, waiting })
     }
+}
+
+/// Why a request was given up. It also times out while no node runs.
+fn failure(deletion: &Deletion) -> Option<String> {
+    let is_overdue = deletion.confirmed.is_none() && deletion.since.plus_ms(LETTER_DELIVERY_MS) <= now();
+    deletion.trouble.clone().or_else(|| is_overdue.then(|| TIMED_OUT.to_owned()))
 }
 
 fn missing(which: &str) -> Refusal {

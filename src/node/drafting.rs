@@ -12,12 +12,11 @@ use knackmesh_protocol::{
     vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
-use tracing::debug;
 
 use super::{OpenHome, names, now, proofs::Attached, service::Answer};
 use crate::{
     control::{ClaimsOrder, Exit, ProfileOrder, ProfileReport, ProofsOrder, Refusal, Reply},
-    report::{PreviewReport, QueryReport, SkillRow},
+    report::{PreviewReport, SkillRow},
     store::StoreError,
 };
 
@@ -237,9 +236,7 @@ impl OpenHome {
     }
 
     pub(super) fn why(&self, rank: usize) -> Answer {
-        let kept: Option<String> = self.store.setting("last_query")?;
-        let report: Option<QueryReport> = kept.and_then(|text| serde_json::from_str(&text).ok());
-        let Some(report) = report else {
+        let Some(report) = self.last_query()? else {
             return Err(Refusal::new(
                 Exit::Failed,
                 "no query was made here yet",
@@ -255,14 +252,6 @@ impl OpenHome {
                 format!("the last query found {found}; there is no rank {rank}"),
                 "ranks begin at 1; repeat the query with a greater --top to see more",
             )),
-        }
-    }
-
-    /// Keeps a report for `knack why`. Where the disk takes nothing, the query is answered all the same.
-    pub(super) fn remember_query(&mut self, report: &str) {
-        if let Err(error) = self.store.set("last_query", &report).and_then(|()| self.store.flush()) {
-            self.store.undo();
-            debug!(%error, "the query is not remembered");
         }
     }
 

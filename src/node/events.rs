@@ -51,7 +51,6 @@ impl Node {
             }
             network::Event::Response { token, result } if Post::is_parcel(token) => {
                 self.delivered(token, result);
-                self.tell_news();
                 return;
             }
             network::Event::Response { token, result } if Rounds::is_round(token) => {

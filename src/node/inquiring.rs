@@ -2,11 +2,13 @@
 //!
 //! What is written is kept first and delivered by [`super::post`] when the other node can be reached.
 
+use std::collections::BTreeMap;
+
 use knackmesh_protocol::{
     inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
     letter::{Invitation, Letter, LetterError, Tidings},
-    limits::{CLAIMS_MAX, LETTER_DELIVERY_MS, LOG_PROOFS_MAX},
+    limits::{CLAIMS_MAX, INVITATION_AGE_MAX_MS, LETTER_DELIVERY_MS, LETTERS_MAX, LOG_PROOFS_MAX},
     message::{Envelope, Request as PeerRequest},
     peer::{Answering, Outcome, Wallet},
     signed::Signed,
@@ -24,13 +26,10 @@ use super::{
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow,
-        Promises, Refusal, Reply, RulesReport, ShowableRow,
+        Promises, Refusal, Reply, RulesReport, ShowableRow, delivery::Delivery,
     },
     store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
 };
-
-/// Summaries of the last query that are kept, so that those people can be asked.
-const FOUND_KEPT_MAX: usize = 100;
 
 impl OpenHome {
     /// Carries out an order about inquiries.
@@ -72,18 +71,10 @@ impl OpenHome {
     pub(super) fn remember_found(&mut self, outcome: &Outcome) {
         let results = outcome.results.iter().map(|found| &found.summary);
         let others = outcome.withheld.iter().filter_map(|withheld| withheld.can_be_asked.as_deref());
-        let found = results.chain(others).take(FOUND_KEPT_MAX);
+        let found = results.chain(others);
         let found: Vec<Envelope> = found.map(|summary| Envelope(summary.encode())).collect();
         if let Err(error) = self.store.set("last_found", &found) {
             tracing::debug!(%error, "whom the query found is not remembered");
-        }
-    }
-
-    /// Forgets what is over. Where the disk refuses, that waits.
-    pub(super) fn tidy_inquiries(&mut self) {
-        if let Err(error) = self.store.inquiries.tidy(now()).and_then(|()| self.store.flush()) {
-            tracing::debug!(%error, "old inquiries are kept for now");
-            self.store.undo();
         }
     }
 
@@ -92,7 +83,7 @@ impl OpenHome {
         let mut rows = Vec::new();
         for rank in order.ranks.iter().chain(&people) {
             let (_, summary) = self.found_at(*rank)?;
-            if !summary.body().is_current(now()) {
+            if summary.body().expires() <= now() {
                 let message = format!("what number {rank} published has ended");
                 return Err(Refusal::new(Exit::Refused, message, "repeat the query"));
             }
@@ -132,14 +123,18 @@ impl OpenHome {
         let mut nonce = [0; 32];
         getrandom::fill(&mut nonce).map_err(crate::home::HomeError::Random)?;
         let (seeker, now) = (self.identity.root.public(), now());
-        let asked = Inquiry::new(seeker, summary, skills, undertaking, Nonce(nonce), now, now.plus_ms(1000));
+        // Earlier releases acknowledge an inquiry from the future, but drop it.
+        let issued = now.minus_ms(self.clock_ahead_ms);
+        let asked =
+            Inquiry::new(seeker, summary, skills, undertaking, Nonce(nonce), issued, issued.plus_ms(1000));
         let invitation = Invitation {
             node: self.identity.node_id.clone(),
             role: order.role.clone(),
             text: order.text.clone(),
             organisation: order.organisation.clone(),
         };
-        let reply_by = now.plus_ms(order.reply_by_ms);
+        let reply_by =
+            now.plus_ms(order.reply_by_ms).min(issued.plus_ms(INVITATION_AGE_MAX_MS.max(order.reply_by_ms)));
         let inquiry = asked.and_then(|asked| asked.inviting(invitation, reply_by)).map_err(refuse)?;
         let inquiry = Signed::sign(inquiry, &self.identity.root);
         let thread = Thread {
@@ -166,13 +161,38 @@ impl OpenHome {
         self.store.inquiries.post(parcel)
     }
 
-    fn rows(&self, sent: bool) -> Result<Vec<InquiryRow>, Refusal> {
+    pub(super) fn rows(&self, sent: bool) -> Result<Vec<InquiryRow>, Refusal> {
         let threads = self.store.inquiries.all(sent)?;
+        let promises = if sent { BTreeMap::new() } else { self.promises(&threads)? };
         let row = |(number, thread): &(u64, Thread)| {
-            let promises = (!sent).then(|| promises(thread, &threads));
+            let promises = promises.get(&thread.inquiry.body().seeker()).copied();
             Ok(InquiryRow { promises, ..self.inquiry_row(*number, thread)? })
         };
         threads.iter().map(row).collect()
+    }
+
+    /// Whether each seeker replied to acceptances within the time that it allowed the owner. That time runs from delivery.
+    fn promises(&self, received: &[(u64, Thread)]) -> Result<BTreeMap<PublicKey, Promises>, StoreError> {
+        let (queued, mut all) = (self.queued()?, BTreeMap::<_, Promises>::new());
+        for (number, thread) in received {
+            let asked = thread.inquiry.body();
+            let promises = all.entry(asked.seeker()).or_default();
+            let mut letters = thread.letters.iter().map(Signed::body).enumerate();
+            let Some((index, accepted)) =
+                letters.find(|(_, letter)| matches!(letter.tidings(), Tidings::Accepted { .. }))
+            else {
+                continue;
+            };
+            let tracking = self.tracking(*number, thread, &queued)?;
+            let Some(Delivery::Delivered { at }) = tracking.letter(index) else { continue };
+            let due = at.unwrap_or(accepted.written()).plus_ms(asked.reply_by().since_ms(asked.issued()));
+            match letters.find(|(_, letter)| letter.from() == asked.seeker()) {
+                Some((_, reply)) if reply.written() <= due => promises.kept += 1,
+                None if now() <= due => {}
+                _ => promises.broken += 1,
+            }
+        }
+        Ok(all)
     }
 
     /// One by its number, as it is shown and as it is kept.
@@ -235,7 +255,8 @@ impl OpenHome {
         let mut thread = self.thread(number)?;
         let mut report = self.inquiry_report(number, &thread)?;
         if !thread.sent {
-            report.row.promises = Some(promises(&thread, &self.store.inquiries.all(false)?));
+            let promises = self.promises(&self.store.inquiries.all(false)?)?;
+            report.row.promises = promises.get(&thread.inquiry.body().seeker()).copied();
         }
         if !quietly && std::mem::take(&mut thread.has_news) && !self.store.is_read_only() {
             self.store.inquiries.put(number, &thread)?;
@@ -263,6 +284,8 @@ impl OpenHome {
                 contact,
             }
         };
+        // A disk that cannot be written to delays the erasure, but nothing overdue is shown.
+        let is_retained = self.store.inquiries.retention_end(number, thread)?.is_none_or(|end| now() < end);
         Ok(InquiryReport {
             row: self.inquiry_row(number, thread)?,
             text: asked.invitation().map(|invitation| invitation.text.clone()).unwrap_or_default(),
@@ -270,9 +293,9 @@ impl OpenHome {
             contact: shown(&asked.undertaking().contact),
             undeliverable: thread.undeliverable.clone(),
             recalled: thread.recalled,
-            letters: thread.letters.iter().map(letter).collect(),
+            letters: thread.letters.iter().filter(|_| is_retained).map(letter).collect(),
             showable: self.showable(thread),
-            presented: self.presented(number, thread)?,
+            presented: self.presented(number, thread)?.filter(|_| is_retained),
         })
     }
 
@@ -351,7 +374,8 @@ impl OpenHome {
             known: self.knowledge.own(),
             vocabulary: &self.vocabulary,
         };
-        let answer = answering.answer(now(), &thread.inquiry, &skills, &thread.openings);
+        let answer =
+            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, &thread.openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
             let hint = "name others with --share (`knack credentials` lists them), or show none with --bare";
@@ -401,6 +425,10 @@ impl OpenHome {
             let message = format!("inquiry {number} is not accepted, or was ended");
             return Err(Refusal::new(Exit::Refused, message, "see `knack inbox` and `knack inquiries`"));
         }
+        if !is_ending && self.store.inquiries.journal(number)?.erased.is_some() {
+            let message = format!("the conversation of inquiry {number} was deleted");
+            return Err(Refusal::new(Exit::Refused, message, "send a new inquiry"));
+        }
         if is_ending {
             thread.state = Progress::Ended;
         }
@@ -417,14 +445,19 @@ impl OpenHome {
     ) -> Result<InquiryReply, Refusal> {
         let own: &SecretKey = if thread.sent { &self.identity.root } else { &self.identity.view };
         let written = thread.letters.iter().filter(|letter| letter.body().from() == own.public()).count();
-        let next = u32::try_from(written).unwrap_or(u32::MAX).saturating_add(1);
+        if written >= LETTERS_MAX {
+            let message = format!("a conversation holds at most {LETTERS_MAX} of your messages");
+            return Err(Refusal::new(Exit::Refused, message, "continue by e-mail, or in a new inquiry"));
+        }
+        // Earlier releases drop a letter whose number they have seen, and restoring a backup would rewind a counter.
+        let next = getrandom::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, own.public(), next, now(), tidings)
             .map_err(|e: LetterError| Refusal::new(Exit::Usage, e.to_string(), "write less"))?;
         let letter = Signed::sign(letter, own);
         let asked = thread.inquiry.body();
         let to = match (&thread.summary, asked.invitation()) {
             (Some(summary), _) if thread.sent => summary.body().reach().node().clone(),
-            (_, Some(invitation)) => invitation.node.clone(),
+            (_, Some(invitation)) if !thread.sent => invitation.node.clone(),
             _ => return Err(Refusal::new(Exit::Failed, "the inquiry names no node", "nothing was sent")),
         };
         let request = PeerRequest::Letter { letter: Box::new(letter.clone()), disclosure }.encode();
@@ -490,26 +523,6 @@ pub(super) fn comes_from(inquiry: &Inquiry, issuer: Option<&Did>, domain: &str) 
     let contact = inquiry.undertaking().contact.as_str();
     let hosts = contact.split(|c: char| !(c.is_alphanumeric() || "-.".contains(c)));
     of_issuer.into_iter().chain(hosts.map(|host| host.trim_matches('.'))).any(is_it)
-}
-
-/// How the seeker of an inquiry has treated the owner: who asks for an answer within some time undertakes to answer within as much.
-fn promises(thread: &Thread, all: &[(u64, Thread)]) -> Promises {
-    let seeker = thread.inquiry.body().seeker();
-    let mut promises = Promises::default();
-    for (_, other) in all.iter().filter(|(_, other)| other.inquiry.body().seeker() == seeker) {
-        let asked = other.inquiry.body();
-        let of =
-            |by: PublicKey| other.letters.iter().map(Signed::body).filter(move |letter| letter.from() == by);
-        let agreed = of(asked.view()).find(|letter| matches!(letter.tidings(), Tidings::Accepted { .. }));
-        let Some(agreed) = agreed else { continue };
-        let due = agreed.written().plus_ms(asked.reply_by().since_ms(asked.issued()));
-        match of(seeker).map(Letter::written).min() {
-            Some(answered) if answered <= due => promises.kept += 1,
-            None if now() <= due => {}
-            _ => promises.broken += 1,
-        }
-    }
-    promises
 }
 
 #[cfg(test)]

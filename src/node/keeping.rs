@@ -1,6 +1,10 @@
-//! What the holder did is durable before anything that follows from it leaves the node.
+//! What the holder did is durable before anything that follows from it leaves the node. A withdrawal is the exception:
+//! a full disk must not keep anybody listed.
 
-use knackmesh_protocol::peer::{Change, Failure, Input, Output};
+use knackmesh_protocol::{
+    message::{Item, Request},
+    peer::{Change, Failure, Input, Output, Reply},
+};
 
 use super::Node;
 use crate::{
@@ -15,7 +19,9 @@ impl Node {
             return Ok(());
         }
         let kept = self.unkept.iter().try_for_each(|change| self.own.keep_change(change));
-        let kept = kept.and_then(|()| self.own.store.flush());
+        let erases = self.unkept.iter().any(|change| matches!(change, Change::Recalled { .. }));
+        let kept =
+            kept.and_then(|()| if erases { self.own.commit_erasure() } else { self.own.store.flush() });
         self.own_refused = kept.as_ref().err().map(ToString::to_string);
         let is_from_another = |change: &Change| {
             matches!(change, Change::Invited { .. } | Change::Letter { .. } | Change::Recalled { .. })
@@ -25,7 +31,7 @@ impl Node {
                 let has_news = self.unkept.iter().any(is_from_another);
                 self.unkept.clear();
                 if has_news {
-                    self.tell_news();
+                    self.tell_change();
                 }
             }
             Err(_) => {
@@ -44,9 +50,15 @@ impl Node {
         self.news.send_if_modified(|told| std::mem::replace(told, news) != news);
     }
 
+    /// Wakes the webhook and open pages, even if that count is unchanged.
+    pub(super) fn tell_change(&self) {
+        self.news.send_replace(self.own.store.inquiries.news().unwrap_or_default());
+    }
+
     /// Keeps back what follows from something that is not durable, and says so to the one who waits for it.
     pub(super) fn withhold(&mut self, output: Output, error: &StoreError) -> Option<Output> {
         match output {
+            _ if self.peer.publication().is_none() && is_withdrawal(&output) => return Some(output),
             Output::Reply(id, _) => {
                 if let Some(wait) = self.waiting.remove(&id) {
                     wait.refuse(Refusal::new(Exit::Failed, error.to_string(), error.hint()));
@@ -60,5 +72,16 @@ impl Node {
             other => return Some(other),
         }
         None
+    }
+}
+
+fn is_withdrawal(output: &Output) -> bool {
+    match output {
+        Output::Gossip { bytes, .. } | Output::PutRecord { value: bytes, .. } => {
+            matches!(Item::decode(bytes), Ok(Item::Tombstone(_)))
+        }
+        Output::Send { bytes, .. } => matches!(Request::decode(bytes), Ok(Request::Withdraw(_))),
+        Output::Reply(_, reply) => matches!(reply, Reply::Withdrawn(_)),
+        _ => false,
     }
 }

@@ -24,6 +24,7 @@ macro_rules! dispatch {
 
 impl OpenHome {
     pub(super) async fn invoke(&mut self, call: Call) -> Result<Value, Refusal> {
+        self.enforce_retention();
         let result = self.dispatch(call).await;
         self.commit(result)
     }
@@ -32,6 +33,10 @@ impl OpenHome {
         dispatch! { call, params:
             control::exports::ConsentRecords => self.consent_records(params.skip),
             control::exports::ExportedLists => self.exported_lists(params.add),
+            control::delivery::AcknowledgeEvent => self.store.dequeue_erasure(params.0),
+            control::delivery::GetRecordGap => self.record_gap(params),
+            control::delivery::ListEvents => self.events(params),
+            control::delivery::Track => self.track(params),
             control::publication::GetPublication => self.publication_state(params),
             control::verification::GetPresented => self.presented_texts(params.inquiry),
             control::verification::Witnesses => self.witnesses(params),

@@ -8,6 +8,7 @@ mod consent_record;
 mod consenting;
 mod contracts;
 mod drafting;
+mod erasure;
 mod events;
 mod growing;
 mod histories;
@@ -36,6 +37,7 @@ mod shortlisting;
 mod showing;
 mod surveys;
 mod teams;
+mod tracking;
 mod trusting;
 pub mod verifying;
 mod watching;
@@ -386,7 +388,9 @@ impl Node {
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
         self.own.recall_kept().await;
-        self.own.tidy_inquiries();
+        self.own.enforce_retention();
+        let mut sweep = tokio::time::interval(erasure::SWEEP_INTERVAL);
+        sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         self.tell_news();
         self.inputs.push_back(Input::Wake);
         let mut pause = None;
@@ -458,6 +462,7 @@ impl Node {
                     }
                     self.inputs.push_back(Input::Wake);
                 }
+                _ = sweep.tick() => self.own.enforce_retention(),
                 _ = stopped.changed() => break Ok(()),
             }
         };
@@ -476,18 +481,23 @@ impl Node {
     async fn settle(&mut self) -> Result<(), NodeError> {
         self.own.trust.refresh();
         while let Some(input) = self.inputs.pop_front() {
-            let outputs = self.decide(input);
+            let mut outputs = self.decide(input);
+            self.refuse_unstorable(&mut outputs);
             self.carry_out(outputs).await?;
         }
         self.tell().await?;
         self.settle_notices().await?;
         if !self.waiting.values().any(|wait| matches!(wait, Wait::Query { .. })) {
             self.own.knowledge.end_searches();
+            self.own.erasures.during_search.clear();
         }
         if let Err(error) = self.keep_own() {
             warn!(%error, "what was done here is not kept yet; this is tried again");
         }
         self.note_shared();
+        if std::mem::take(&mut self.own.erasures.is_unannounced) {
+            self.tell_change();
+        }
         let held = self.peer.summaries();
         self.summaries.send_if_modified(|count| std::mem::replace(count, held) != held);
         if self.commit_at.is_none() && self.shelf.is_uncommitted() {

@@ -17,7 +17,8 @@ use knackmesh_protocol::{
 use tracing::debug;
 
 use super::{
-    Node, NodeError, histories::Rumours, knowledge::Knowledge, now, service::Answer, trusting::Recognised,
+    Node, NodeError, erasure::Erasures, histories::Rumours, knowledge::Knowledge, now, service::Answer,
+    trusting::Recognised,
 };
 use crate::{
     control::{Exit, Refusal, Reply, Request, method::Call, verification::Witnesses},
@@ -49,6 +50,10 @@ pub(super) struct OpenHome {
     pub shared_until: Option<Timestamp>,
     /// Contracts of which the other members are to be told something.
     pub untold: BTreeSet<Id>,
+    /// What erasures have left to do.
+    pub erasures: Erasures,
+    /// How far the own clock is ahead of those of connected nodes, if it is wrong.
+    pub clock_ahead_ms: u64,
 }
 
 impl OpenHome {
@@ -82,6 +87,8 @@ impl OpenHome {
             has_posted: false,
             shared_until: None,
             untold: BTreeSet::new(),
+            erasures: Erasures::default(),
+            clock_ahead_ms: 0,
         })
     }
 
@@ -118,6 +125,7 @@ impl OpenHome {
     /// # Errors
     /// The request.
     pub async fn answer(&mut self, request: Request) -> Result<Answer, Box<Request>> {
+        self.enforce_retention();
         let answer = self.carry_out(request).await?;
         Ok(self.commit(answer))
     }

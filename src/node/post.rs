@@ -1,14 +1,19 @@
 //! Delivering what people write: each parcel is kept in the home until the other node has taken it, and is tried again whenever that
 //! node is connected, and from time to time.
+//!
+//! Parcels for one node leave one at a time, oldest first. That order needs neither clocks nor counters.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use knackmesh_protocol::{
     id::NodeId,
     inquiry::Disclosure,
     letter::Tidings,
-    message::{Acknowledgement, Refusal as Refused, Response},
-    peer::Change,
+    message::{Acknowledgement, Refusal as Refused, Request, Response},
+    peer::{Change, Output},
     signed::Signed,
 };
 use tokio::time::Instant;
@@ -17,7 +22,7 @@ use tracing::{debug, warn};
 use super::{Node, NodeError, inquiring::comes_from, now};
 use crate::{
     network::{self, RequestFailure},
-    store::{Askers, Deletion, Joined, Parcel, Progress, StoreError},
+    store::{Askers, Deletion, Joined, Parcel, StoreError},
 };
 
 /// Set in the tokens of parcels, and in none of the peer's requests.
@@ -29,6 +34,9 @@ const AGAIN_MAX: Duration = Duration::from_secs(600);
 
 /// Parcels that are on their way at once.
 const AT_ONCE_MAX: usize = 16;
+
+const TOO_OLD: &str = "their program is too old to understand it";
+pub(super) const TIMED_OUT: &str = "their node could not be reached in time";
 
 /// What is to be delivered.
 #[derive(Default)]
@@ -43,20 +51,33 @@ struct Waiting {
     at: Instant,
     tries: u32,
     is_on_its_way: bool,
+    /// False for a withdrawal, which has its own sequence and may be refused for days.
+    is_ordered: bool,
 }
 
 impl Post {
     /// When the next one is due.
     pub fn next_at(&self) -> Option<Instant> {
+        self.next().map(|(at, _)| at)
+    }
+
+    fn next(&self) -> Option<(Instant, u64)> {
         let on_their_way = self.waiting.values().filter(|waiting| waiting.is_on_its_way).count();
-        let idle = self.waiting.values().filter(|waiting| !waiting.is_on_its_way);
-        idle.map(|waiting| waiting.at).min().filter(|_| on_their_way < AT_ONCE_MAX)
+        let mut seen = BTreeSet::new();
+        let first =
+            self.waiting.iter().filter(|(_, waiting)| !waiting.is_ordered || seen.insert(&waiting.to));
+        let idle = first.filter(|(_, waiting)| !waiting.is_on_its_way);
+        idle.map(|(number, waiting)| (waiting.at, *number)).min().filter(|_| on_their_way < AT_ONCE_MAX)
+    }
+
+    fn due(&self) -> Option<u64> {
+        self.next().filter(|(at, _)| *at <= Instant::now()).map(|(_, number)| number)
     }
 
     /// A node is connected: what is for it need not wait.
     pub fn hurry(&mut self, node: &NodeId) {
         for waiting in self.waiting.values_mut().filter(|waiting| waiting.to == *node) {
-            waiting.at = Instant::now();
+            (waiting.at, waiting.tries) = (Instant::now(), 0);
         }
     }
 
@@ -76,8 +97,14 @@ impl Node {
             self.post.is_known = true;
             for (number, to) in self.own.store.inquiries.parcels()? {
                 let Some(to) = NodeId::from_bytes(to) else { continue };
-                let new = Waiting { to, at: Instant::now(), tries: 0, is_on_its_way: false };
-                self.post.waiting.entry(number).or_insert(new);
+                if self.post.waiting.contains_key(&number) {
+                    continue;
+                }
+                // An older parcel that is backing off would hold up the new one.
+                self.post.hurry(&to);
+                let is_ordered = !matches!(self.request_in(number), Some(Request::Withdraw(_)));
+                let new = Waiting { to, at: Instant::now(), tries: 0, is_on_its_way: false, is_ordered };
+                self.post.waiting.insert(number, new);
             }
         }
         while let Some(number) = self.post.due() {
@@ -91,7 +118,7 @@ impl Node {
                 continue;
             };
             if until <= now() {
-                self.settle_parcel(number, Some("nobody could be reached in time"));
+                self.settle_parcel(number, Some(TIMED_OUT));
                 continue;
             }
             if let Some(waiting) = self.post.waiting.get_mut(&number) {
@@ -108,22 +135,44 @@ impl Node {
     /// What the other node said to a parcel.
     pub(super) fn delivered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
         let number = token & !PARCEL;
+        if matches!(result, Err(RequestFailure::TooLong)) {
+            return self.settle_parcel(number, Some("it is too large"));
+        }
         let response = result.ok().and_then(|bytes| Response::decode(&bytes).ok());
+        let request = self.request_in(number);
+        let is_inquiry = matches!(request, Some(Request::Inquire(_)));
+        let needs_signature = matches!(request, Some(Request::Recall(_) | Request::Withdraw(_)));
         match response {
-            Some(Response::Received) => self.settle_parcel(number, None),
-            Some(Response::Disclosed(disclosure)) => {
-                let taken = self.presented_at_once(number, &disclosure);
-                if let Err(error) = taken {
+            Some(Response::Received) => {
+                self.settle_parcel(number, needs_signature.then_some("their node did not sign a deletion"));
+            }
+            Some(Response::Disclosed(disclosure)) if is_inquiry => {
+                if let Err(error) = self.presented_at_once(number, &disclosure) {
                     warn!(%error, "a presentation is not kept");
                 }
                 self.settle_parcel(number, None);
             }
-            Some(Response::Deleted(word)) if self.has_deleted(number, &word) => {}
-            Some(Response::Refused(Refused::Malformed)) => {
-                self.settle_parcel(number, Some("their program is too old to understand it"));
+            Some(Response::Deleted(word)) if needs_signature && self.has_deleted(number, &word) => {}
+            Some(Response::Refused(Refused::Malformed)) => self.settle_parcel(number, Some(TOO_OLD)),
+            Some(Response::Refused(Refused::NotCurrent)) if is_inquiry => {
+                let reason = "by their clock it has expired or is dated in the future; check yours with `knack doctor`";
+                self.settle_parcel(number, Some(reason));
             }
             Some(Response::Refused(Refused::NotKept)) => {
-                self.settle_parcel(number, Some("their node is not the one that it was for"));
+                let reason = match request {
+                    Some(Request::Letter { .. }) => "the conversation is closed or unknown on their node",
+                    Some(Request::Recall(recall))
+                        if self
+                            .post
+                            .waiting
+                            .get(&number)
+                            .is_some_and(|waiting| waiting.to.key() == Some(recall.body().seeker)) =>
+                    {
+                        TOO_OLD
+                    }
+                    _ => "their node is not the one that it was for",
+                };
+                self.settle_parcel(number, Some(reason));
             }
             _ => {
                 let Some(waiting) = self.post.waiting.get_mut(&number) else { return };
@@ -135,25 +184,22 @@ impl Node {
         }
     }
 
+    fn request_in(&self, parcel: u64) -> Option<Request> {
+        Request::decode(&self.own.store.inquiries.parcel(parcel).ok()??.request).ok()
+    }
+
     /// A parcel is delivered, or given up for a reason.
     fn settle_parcel(&mut self, number: u64, why_not: Option<&str>) {
         self.post.waiting.remove(&number);
         let store = &self.own.store;
         let settle = || -> Result<(), StoreError> {
             let Some(parcel) = store.inquiries.parcel(number)? else { return Ok(()) };
-            store.inquiries.drop_parcel(number)?;
+            store.inquiries.settle(number, &parcel, why_not.map_or(Ok(now()), Err))?;
             if let Some(mut asked) = store.consents.deletion(parcel.inquiry, &parcel.to)? {
                 asked.trouble = why_not.map(str::to_owned);
                 store.consents.ask(parcel.inquiry, &parcel.to, &asked)?;
             }
-            if let Some((number, mut thread)) = store.inquiries.of_inquiry(parcel.inquiry)? {
-                match (why_not, thread.state) {
-                    (None, Progress::Underway) => thread.state = Progress::Delivered,
-                    (Some(why), _) => thread.undeliverable = Some(why.to_owned()),
-                    (None, _) => {}
-                }
-                store.inquiries.put(number, &thread)?;
-            } else if why_not.is_none() {
+            if why_not.is_none() && store.inquiries.of_inquiry(parcel.inquiry)?.is_none() {
                 store.survey_delivered(parcel.inquiry)?;
             }
             store.flush()
@@ -163,6 +209,7 @@ impl Node {
             warn!(%error, "what was delivered is not noted");
             self.own.store.undo();
         }
+        self.tell_change();
     }
 
     /// Whether what a parcel is about is still known here: a withdrawal that something newer has replaced is not.
@@ -208,10 +255,24 @@ impl Node {
     fn presented_at_once(&mut self, parcel: u64, disclosure: &Disclosure) -> Result<(), StoreError> {
         let store = &self.own.store;
         let Some(parcel) = store.inquiries.parcel(parcel)? else { return Ok(()) };
-        let Some((number, mut thread)) = store.inquiries.of_inquiry(parcel.inquiry)? else { return Ok(()) };
-        (thread.state, thread.has_news) = (Progress::Delivered, true);
-        store.inquiries.put(number, &thread)?;
-        store.inquiries.present(number, disclosure, now())
+        store.inquiries.take_response(parcel.inquiry, disclosure, now())
+    }
+
+    /// Turns the peer's acknowledgement of a letter into a refusal if the store will not take the letter.
+    pub(super) fn refuse_unstorable(&self, outputs: &mut [Output]) {
+        let mut is_refused = false;
+        for output in outputs {
+            match output {
+                // A store that cannot be read fails the write too, and then no response leaves.
+                Output::Persist(Change::Letter { letter, .. }) => {
+                    is_refused = matches!(self.own.store.inquiries.refuses(letter), Ok(true));
+                }
+                Output::Respond { bytes, .. } if is_refused => {
+                    *bytes = Response::Refused(Refused::NotKept).encode()
+                }
+                _ => {}
+            }
+        }
     }
 
     /// Whether an inquiry or a letter is one that the owner of this home lets in.
@@ -231,13 +292,5 @@ impl Node {
             }
             _ => true,
         }
-    }
-}
-
-impl Post {
-    fn due(&self) -> Option<u64> {
-        let at = self.next_at().filter(|at| *at <= Instant::now())?;
-        let mut due = self.waiting.iter().filter(|(_, waiting)| !waiting.is_on_its_way && waiting.at == at);
-        due.next().map(|(number, _)| *number)
     }
 }

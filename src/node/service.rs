@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     key::Did,
     limits::{SEARCH_DEADLINE_MAX_MS, SEARCH_LEADS_MAX},
     message::{self, Item},
-    peer::{Command, Reply as PeerReply, SearchError, Specification},
+    peer::{ClockDifference, Command, Reply as PeerReply, SearchError, Specification},
     published,
     query::{self, Parsed},
     summary::Summary,
@@ -16,7 +16,7 @@ use tokio::sync::oneshot;
 
 use super::{Node, NodeError, now, proofs::Attached};
 use crate::{
-    control::{Errand, Exit, LogOrder, QueryOrder, RecordReport, Refusal, Reply, Request},
+    control::{ConsentOrder, Errand, Exit, LogOrder, QueryOrder, RecordReport, Refusal, Reply, Request},
     network::{self, Protocols},
     report::{FetchedRow, IndexRow, PlacementRow, ProtocolsRow, QueryReport, StatusReport},
     store::StoreError,
@@ -77,9 +77,16 @@ impl Node {
         {
             return self.call(node, address, call, Some(sender)).await;
         }
+        let clock = self.peer.clock_difference().filter(ClockDifference::is_wrong);
+        self.own.clock_ahead_ms = clock.map_or(0, |clock| clock.ahead_ms.max(0).unsigned_abs());
+        let erases_all = matches!(request, Request::Consent(ConsentOrder::Recall { from: None }));
         let may_end_news = matches!(request, Request::Inquiries(_));
         let request = match self.own.answer(request).await {
-            Ok(answer) => {
+            Ok(mut answer) => {
+                if erases_all && answer.is_ok() {
+                    let asked = self.own.request_erasure_of_unrecorded(self.peer.peers());
+                    answer = self.own.commit(asked.map_err(Refusal::from).and(answer));
+                }
                 if may_end_news {
                     self.tell_news();
                 }
@@ -182,6 +189,15 @@ impl Node {
                 (sender, answer)
             }
             (Wait::Withdraw(sender), PeerReply::Withdrawn(withdrawn)) => {
+                if let Some(cause) =
+                    self.own_refused.as_ref().filter(|_| withdrawn.acknowledgements.is_empty())
+                {
+                    let message =
+                        format!("the withdrawal is not saved, and no node has confirmed it: {cause}");
+                    let hint = "free some space or connect with `knack up`, then withdraw again";
+                    Wait::Withdraw(sender).refuse(Refusal::new(Exit::Failed, message, hint));
+                    return Ok(());
+                }
                 let announced = self.network.is_some();
                 if announced && let Err(error) = self.own.note_withdrawal(&withdrawn) {
                     tracing::warn!(%error, "who was asked to delete it is not kept");
@@ -208,10 +224,10 @@ impl Node {
                             clock: self.wrong_clock(),
                             ..QueryReport::new(&text, understood, &outcome, &self.own.vocabulary)
                         };
-                        let report = self.own.knowledge.with_findings(report);
-                        let kept = serde_json::to_string(&report).unwrap_or_default();
+                        let mut report = self.own.knowledge.with_findings(report);
+                        self.own.erasures.filter(&mut report);
                         self.own.remember_found(&outcome);
-                        self.own.remember_query(&kept);
+                        self.own.remember_query(&report);
                         Ok(Reply::Found(Box::new(report)))
                     }
                     Err(e @ SearchError::Busy) => {

@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     message::Envelope, signed::Signed, skill::Tier, summary::Summary, text::shown, time::Timestamp, wire,
 };
 
-use super::{Node, OpenHome, consenting::kept_until, now, service::Answer};
+use super::{Node, OpenHome, now, service::Answer};
 use crate::{
     control::{
         Exit, FoundRow, InquiryState, ListedRow, PresentedReport, Refusal, Reply, ScoreFile, ShortlistOrder,
@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// For how long a query's results are kept where it did not say so.
-const RETENTION_DAYS: u32 = 30;
+pub(super) const RETENTION_DAYS: u32 = 30;
 
 impl Node {
     /// Carries out an order about the shortlist. Whether what somebody published still stands, the network's items tell.
@@ -86,9 +86,6 @@ impl OpenHome {
     }
 
     fn shortlist(&self, order: ShortlistOrder) -> Result<(), Refusal> {
-        if !self.store.is_read_only() {
-            self.store.shortlist.tidy(now())?;
-        }
         match order {
             ShortlistOrder::Add { ranks, note } => {
                 ranks.into_iter().try_for_each(|rank| self.list_found(rank, &note))
@@ -108,9 +105,9 @@ impl OpenHome {
     /// What the last query found at a rank, and what was published by whom it found.
     pub(super) fn found_at(&self, rank: usize) -> Result<(QueryReport, Signed<Summary>), Refusal> {
         let hint = "ask the network first: `knack query QUERY`; ranks begin at 1";
-        let kept: Option<String> = self.store.setting("last_query")?;
-        let report: Option<QueryReport> = kept.and_then(|text| serde_json::from_str(&text).ok());
-        let report = report.ok_or_else(|| Refusal::new(Exit::Usage, "no query was made here yet", hint))?;
+        let report = self
+            .last_query()?
+            .ok_or_else(|| Refusal::new(Exit::Usage, "no query was made here yet", hint))?;
         let found: Vec<Envelope> = self.store.setting("last_found")?.unwrap_or_default();
         let is_there = report.results.iter().any(|row| row.rank == rank)
             || report.withheld.iter().any(|row| row.rank == Some(rank));
@@ -126,6 +123,7 @@ impl OpenHome {
     fn list_found(&self, rank: usize, note: &str) -> Result<(), Refusal> {
         let (report, summary) = self.found_at(rank)?;
         let sought = report.wording();
+        let until = self.query_retention_end(&report)?;
         let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
@@ -133,7 +131,6 @@ impl OpenHome {
                 format!("ask them first: `knack inquire {rank}`; then `knack shortlist add --inquiry N`");
             return Err(Refusal::new(Exit::NotVerified, message, hint));
         };
-        let until = kept_until(now(), report.retention_days.unwrap_or(RETENTION_DAYS));
         let found = found_of(&row);
         let contact = None;
         self.list(row.holder, &summary, until, sought, contact, note.to_owned(), &found)
@@ -141,6 +138,7 @@ impl OpenHome {
 
     fn list_accepted(&self, number: u64, note: String) -> Result<(), Refusal> {
         let (report, thread) = self.inquiry(number)?;
+        let retention_end = self.store.inquiries.retention_end(number, &thread)?;
         let acceptance = report.letters.iter().find(|letter| !letter.own && letter.kind == "accepted");
         let (Some(acceptance), Some(summary), InquiryState::Accepted) =
             (acceptance, thread.summary, report.row.state)
@@ -169,7 +167,7 @@ impl OpenHome {
                     format!("see `knack inquiries {number}`"),
                 ));
             }
-            None => (report.row.with, kept_until(acceptance.at.min(now()), report.retention_days), unproven),
+            None => (report.row.with, retention_end.unwrap_or_default(), unproven),
         };
         if until <= now() {
             let message = format!("the retention period of inquiry {number} has ended");

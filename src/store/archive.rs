@@ -85,6 +85,7 @@ pub fn unpack(path: &Path, now: Timestamp, series: u64) -> Result<BTreeMap<Strin
     let store = Store::over(archive);
     let made = store.setting("archived")?.unwrap_or(Timestamp::EPOCH);
     let published = store.published()?;
+    store.note_lapse()?;
     // Whatever was published or withdrawn since was signed before now.
     store.set(
         "publication",

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     letter::{Letter, Tidings},
     limits::{INBOX_MAX, INBOX_PER_SEEKER_MAX, INQUIRIES_MAX, LETTERS_MAX},
-    recall::Recall,
+    message::Request,
     signed::Signed,
     summary::{Opening, Summary},
     time::Timestamp,
@@ -34,7 +34,7 @@ pub(super) const TABLES: &str = "
 const KEPT_MS: u64 = 90 * 24 * 3600 * 1000;
 
 /// Inquiries, sent and received.
-pub struct Inquiries(Arc<Database>);
+pub struct Inquiries(pub(super) Arc<Database>);
 
 /// An inquiry, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -90,6 +90,23 @@ pub struct Parcel {
     pub inquiry: Id,
     /// Until when it is tried.
     pub until: Timestamp,
+}
+
+impl Parcel {
+    /// The id of the signed statement in it.
+    pub(crate) fn item(&self) -> Id {
+        match Request::decode(&self.request) {
+            Ok(Request::Letter { letter, .. }) => letter.id(),
+            _ => self.inquiry,
+        }
+    }
+}
+
+/// What becomes of an incoming letter.
+enum Intake {
+    Store(u64, Box<Thread>),
+    Duplicate,
+    Refuse,
 }
 
 /// Who may ask the owner of this home.
@@ -236,31 +253,75 @@ impl Inquiries {
         disclosure: Option<&Disclosure>,
         at: Timestamp,
     ) -> Result<bool, StoreError> {
-        let body = letter.body();
-        let Some((number, mut thread)) = self.of_inquiry(body.inquiry())? else { return Ok(false) };
-        let asked = thread.inquiry.body();
-        let own = if thread.sent { asked.seeker() } else { asked.view() };
-        let theirs = thread.letters.iter().filter(|kept| kept.body().from() == body.from());
-        let is_new = theirs.clone().all(|kept| kept.body().number() != body.number());
-        if !is_new || theirs.count() >= LETTERS_MAX || !body.is_for(own, asked) {
-            return Ok(false);
-        }
-        thread.state = match (thread.state, body.tidings()) {
-            (Progress::Ended, _) => return Ok(false),
-            // Who was not answered yet has said what there is to say.
-            (state, Tidings::Wrote { .. }) if !thread.sent && state != Progress::Accepted => {
-                return Ok(false);
-            }
-            (_, Tidings::Ended) => Progress::Ended,
-            (_, Tidings::Accepted { .. }) => Progress::Accepted,
-            (_, Tidings::Declined { .. }) => Progress::Declined,
-            (state, Tidings::Wrote { .. }) => state,
+        let Intake::Store(number, mut thread) = self.intake(letter)? else { return Ok(false) };
+        thread.state = match letter.body().tidings() {
+            Tidings::Ended => Progress::Ended,
+            Tidings::Accepted { .. } => Progress::Accepted,
+            Tidings::Declined { .. } => Progress::Declined,
+            Tidings::Wrote { .. } => thread.state,
         };
+        let is_answer =
+            matches!(letter.body().tidings(), Tidings::Accepted { .. } | Tidings::Declined { .. });
+        thread.recalled.take_if(|_| is_answer);
         thread.has_news = true;
         thread.letters.push(letter.clone());
         self.put(number, &thread)?;
+        self.record(number, |journal| {
+            journal.arrived.insert(letter.id(), at);
+            journal.heard = Some(at);
+            journal.erased.take_if(|_| is_answer);
+        })?;
         disclosure.map_or(Ok(()), |disclosure| self.present(number, disclosure, at))?;
+        self.sweep_by(thread.retained_until(at))?;
         Ok(true)
+    }
+
+    /// Whether the sender must be told that a letter is not stored. An ending is always acknowledged: it is legal before
+    /// any answer, so a refusal would reveal that the inquiry was filtered out.
+    pub(crate) fn refuses(&self, letter: &Signed<Letter>) -> Result<bool, StoreError> {
+        Ok(*letter.body().tidings() != Tidings::Ended && matches!(self.intake(letter)?, Intake::Refuse))
+    }
+
+    fn intake(&self, letter: &Signed<Letter>) -> Result<Intake, StoreError> {
+        let (id, body) = (letter.id(), letter.body());
+        let Some((number, thread)) = self.of_inquiry(body.inquiry())? else { return Ok(Intake::Refuse) };
+        let (asked, journal) = (thread.inquiry.body(), self.journal(number)?);
+        // Not by number: a restored backup may repeat one.
+        if journal.arrived.contains_key(&id) || thread.letters.contains(letter) {
+            return Ok(Intake::Duplicate);
+        }
+        let own = if thread.sent { asked.seeker() } else { asked.view() };
+        let theirs = thread.letters.iter().filter(|kept| kept.body().from() == body.from()).count();
+        let has_room = theirs < LETTERS_MAX && journal.arrived.len() <= 2 * LETTERS_MAX;
+        let is_open = match body.tidings() {
+            _ if thread.state == Progress::Ended => false,
+            Tidings::Wrote { .. } if thread.sent => journal.erased.is_none(),
+            Tidings::Wrote { .. } => thread.state == Progress::Accepted,
+            Tidings::Accepted { .. } => journal.erased.is_none() || thread.summary.is_some(),
+            Tidings::Declined { .. } | Tidings::Ended => true,
+        };
+        Ok(match is_open && has_room && body.is_for(own, asked) {
+            true => Intake::Store(number, Box::new(thread)),
+            false => Intake::Refuse,
+        })
+    }
+
+    /// Keeps the presentation in the response to an inquiry. A letter or an erasure request can overtake that response, and
+    /// then stands.
+    pub(crate) fn take_response(
+        &self,
+        inquiry: Id,
+        disclosure: &Disclosure,
+        at: Timestamp,
+    ) -> Result<(), StoreError> {
+        let Some((number, thread)) = self.of_inquiry(inquiry)? else { return Ok(()) };
+        if !thread.sent || self.presented(number)?.is_some() || self.journal(number)?.erased.is_some() {
+            return Ok(());
+        }
+        self.sweep_by(thread.retained_until(at))?;
+        self.put(number, &Thread { has_news: true, ..thread })?;
+        self.record(number, |journal| journal.heard = Some(at))?;
+        self.present(number, disclosure, at)
     }
 
     /// Keeps what a holder presented.
@@ -287,35 +348,6 @@ impl Inquiries {
         found.map(read).transpose()
     }
 
-    /// Deletes what a holder presented and wrote until consent to it ended, and says so to the owner.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn recall(&self, recall: &Recall, at: Timestamp) -> Result<(), StoreError> {
-        let holder = recall.holder.did();
-        for (number, mut thread) in self.all(true)? {
-            let view = thread.inquiry.body().view();
-            let has_presented = self.presented(number)?.is_some_and(|(disclosure, came)| {
-                disclosure.link.body().subject == holder && recall.covers(came)
-            });
-            if has_presented {
-                let sql = "delete from presented where number = ?1";
-                self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number)]).map(drop))?;
-            } else if view != recall.holder {
-                continue;
-            }
-            let letters = thread.letters.len();
-            thread
-                .letters
-                .retain(|letter| letter.body().from() != view || letter.body().written() > recall.at);
-            if has_presented || thread.letters.len() < letters {
-                (thread.recalled, thread.has_news) = (Some(at), true);
-                self.put(number, &thread)?;
-            }
-        }
-        Ok(())
-    }
-
     /// Forgets all of a seeker.
     ///
     /// # Errors
@@ -333,7 +365,7 @@ impl Inquiries {
         self.0.read(|c| count(c, "select count(*) from inquiries where news = 1", []))
     }
 
-    /// Forgets what came to nothing long ago, and presentations whose time is over: the seeker said for how long they are kept.
+    /// Forgets what came to nothing long ago, and answers whose time is over: the seeker said for how long they are kept.
     ///
     /// # Errors
     /// When the disk refuses.
@@ -343,17 +375,17 @@ impl Inquiries {
                 let asked = thread.inquiry.body();
                 let is_over = matches!(thread.state, Progress::Ended | Progress::Declined)
                     || (thread.state != Progress::Accepted && now > asked.reply_by());
-                let kept_ms = u64::from(asked.undertaking().retention_days) * DAY_MS;
-                if is_over && now > asked.reply_by().plus_ms(KEPT_MS) {
-                    let sql = "delete from inquiries where number = ?1";
-                    self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number)]).map(drop))?;
+                match self.retention_end(number, &thread)? {
+                    Some(end) if end <= now => self.erase(number, thread, now)?,
+                    None if is_over && now > asked.reply_by().plus_ms(KEPT_MS) => {
+                        let sql = "delete from inquiries where number = ?1";
+                        self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number)]).map(drop))?;
+                    }
+                    _ => {}
                 }
-                let sql = "delete from presented where number = ?1 and at < ?2";
-                let since = integer(now.minus_ms(kept_ms).unix_ms());
-                self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number), since]).map(drop))?;
             }
         }
-        Ok(())
+        self.delete_orphans()
     }
 
     /// Keeps something to be delivered.
@@ -387,6 +419,33 @@ impl Inquiries {
         let value: Option<Vec<u8>> =
             self.0.read(|c| c.prepare_cached(sql)?.query_row([integer(number)], |r| r.get(0)).optional())?;
         value.map(|bytes| decode(&bytes, "parcels")).transpose()
+    }
+
+    /// All of them, oldest first.
+    pub(crate) fn outbox(&self) -> Result<Vec<(u64, Parcel)>, StoreError> {
+        let read = |(number, _)| Some(self.parcel(number).transpose()?.map(|parcel| (number, parcel)));
+        self.parcels()?.into_iter().filter_map(read).collect()
+    }
+
+    /// Takes a parcel out of the outbox, and records that it was delivered or why it failed.
+    pub(crate) fn settle(
+        &self,
+        queued: u64,
+        parcel: &Parcel,
+        outcome: Result<Timestamp, &str>,
+    ) -> Result<(), StoreError> {
+        self.drop_parcel(queued)?;
+        let Some((number, mut thread)) = self.of_inquiry(parcel.inquiry)? else { return Ok(()) };
+        match outcome {
+            Ok(_) if thread.state == Progress::Underway => thread.state = Progress::Delivered,
+            Ok(_) => {}
+            Err(reason) => thread.undeliverable = Some(reason.to_owned()),
+        }
+        self.put(number, &thread)?;
+        self.record(number, |journal| match outcome {
+            Ok(at) => journal.arrived.extend([(parcel.item(), at)]),
+            Err(reason) => journal.failed.extend([(parcel.item(), reason.to_owned())]),
+        })
     }
 
     /// It is delivered, or given up.
@@ -505,6 +564,27 @@ mod tests {
         let kept = store.inquiries.all(false).unwrap();
         let has = |one: &Thread| kept.iter().any(|(_, kept)| kept.inquiry == one.inquiry);
         assert!(kept.len() == INBOX_MAX && has(&earlier) && has(&later));
+    }
+
+    #[test]
+    fn an_acceptance_that_overtakes_the_response_to_its_inquiry_stands() {
+        let (_dir, store) = open();
+        let (summary, view) = (summary(), SecretKey::from_seed([1; 32]));
+        let sent = Thread { sent: true, state: Progress::Underway, ..thread(&summary, &seeker(0), 0) };
+        let (number, inquiry) = (store.inquiries.send(&sent).unwrap(), sent.inquiry);
+        let shown = |at| Disclosure::answer(&inquiry, &seeker(1), &view, &[], Vec::new(), at).unwrap();
+        let (automatic, chosen) = (shown(NOW), shown(NOW.plus_ms(5000)));
+        let accepted = Tidings::Accepted { contact: String::new(), text: String::new() };
+        let letter = Signed::sign(Letter::write(&inquiry, view.public(), 1, NOW, accepted).unwrap(), &view);
+        assert!(store.inquiries.take_letter(&letter, Some(&chosen), NOW).unwrap());
+
+        store.inquiries.take_response(inquiry.id(), &automatic, NOW).unwrap();
+        let to = summary.body().reach().node().clone();
+        let parcel =
+            Parcel { to, inquiry: inquiry.id(), request: Request::Inquire(inquiry).encode(), until: NOW };
+        store.inquiries.settle(1, &parcel, Ok(NOW)).unwrap();
+        assert_eq!(store.inquiries.get(number).unwrap().unwrap().state, Progress::Accepted);
+        assert_eq!(store.inquiries.presented(number).unwrap().unwrap().0, chosen);
     }
 
     #[test]

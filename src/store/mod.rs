@@ -10,11 +10,14 @@ mod consents;
 mod credentials;
 mod database;
 mod disclosures;
+mod erasure;
 mod former;
 mod inquiries;
 mod issued;
 mod items;
+mod journal;
 mod log;
+mod settings;
 mod shortlist;
 mod teams;
 mod trees;
@@ -39,10 +42,10 @@ use knackmesh_protocol::{
     time::Timestamp,
     wire,
 };
-use rusqlite::{OptionalExtension, params};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use self::database::{Database, Form};
+pub(crate) use self::erasure::Erasure;
 pub use self::{
     archive::{Restored, unpack},
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
@@ -75,6 +78,9 @@ const FORM: Form = Form {
         ) strict, without rowid;"],
     later: &[log::TABLES, inquiries::TABLES, consents::TABLES, teams::TABLES, log::MORE_TABLES],
 };
+
+/// The last publication, if it ended without a withdrawal. Inquiries sent during its lease may still arrive.
+const LAPSED: &str = "lapsed_publication";
 
 /// What the owner of a home did. One process has it open at a time.
 pub struct Store {
@@ -262,6 +268,9 @@ impl Store {
             Change::Publication { publication, last_sequence, greatest_expiry } => {
                 let (last_sequence, greatest_expiry) = (*last_sequence, *greatest_expiry);
                 let publication = publication.clone();
+                if publication.is_none() {
+                    self.note_lapse()?;
+                }
                 self.set("publication", &Published { publication, last_sequence, greatest_expiry })
             }
             Change::Invited { inquiry, party, at } => self.invited(inquiry, *party, *at),
@@ -279,7 +288,12 @@ impl Store {
                 })
             }
             // A withdrawal must outlive what other nodes published.
-            Change::Keep(item) if Self::is_own(change, own) => self.put("item", &item.encode()),
+            Change::Keep(item) if Self::is_own(change, own) => {
+                if self.lapsed()?.is_some_and(|lapsed| withdraws(item, &lapsed)) {
+                    self.remove(LAPSED)?;
+                }
+                self.database.put("item", &item.encode())
+            }
             Change::Forget(_) if Self::is_own(change, own) => self.remove("item"),
             Change::Keep(_)
             | Change::Forget(_)
@@ -312,7 +326,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn item(&self) -> Result<Option<Item>, StoreError> {
-        let item = self.value("item")?;
+        let item = self.database.value("item")?;
         item.map(|bytes| Item::decode_kept(&bytes).map_err(|_| StoreError::Entry("settings"))).transpose()
     }
 
@@ -332,9 +346,27 @@ impl Store {
         self.disclosures.add(disclosed)
     }
 
-    /// Takes in an inquiry that waits for the owner, with how the owner can prove what is published now.
+    fn lapsed(&self) -> Result<Option<Box<Publication>>, StoreError> {
+        self.setting(LAPSED)
+    }
+
+    /// Remembers the publication that is about to be cleared, unless it was withdrawn.
+    fn note_lapse(&self) -> Result<(), StoreError> {
+        let item = self.item()?;
+        match self.published()?.publication {
+            Some(ending) if !item.is_some_and(|item| withdraws(&item, &ending)) => self.set(LAPSED, &ending),
+            _ => Ok(()),
+        }
+    }
+
+    /// Takes in an inquiry that waits for the owner, with how the owner can prove what was last published.
     fn invited(&self, inquiry: &Signed<Inquiry>, party: u64, at: Timestamp) -> Result<(), StoreError> {
-        let openings = self.published()?.publication.map(|published| published.openings).unwrap_or_default();
+        let openings = match self.published()?.publication.or(self.lapsed()?) {
+            Some(publication) => publication.openings,
+            // Published after the backup that this home was restored from.
+            None if matches!(self.item()?, Some(Item::Summary(_))) => Vec::new(),
+            None => return Ok(()),
+        };
         let thread = Thread {
             inquiry: inquiry.clone(),
             sent: false,
@@ -383,7 +415,7 @@ impl Store {
     /// # Errors
     /// When it is damaged.
     pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
-        self.value(name)?.map(|bytes| decode(&bytes, "settings")).transpose()
+        self.database.setting(name)
     }
 
     /// Sets a setting.
@@ -391,24 +423,17 @@ impl Store {
     /// # Errors
     /// When the disk refuses.
     pub fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        self.put(name, &wire::encode(value))
-    }
-
-    fn value(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
-        let sql = "select value from settings where name = ?1";
-        self.database.read(|c| c.prepare_cached(sql)?.query_row([name], |row| row.get(0)).optional())
-    }
-
-    fn put(&self, name: &str, value: &[u8]) -> Result<(), StoreError> {
-        let sql =
-            "insert into settings (name, value) values (?1, ?2) on conflict (name) do update set value = ?2";
-        self.database.write(|c| c.prepare_cached(sql)?.execute(params![name, value]).map(drop))
+        self.database.set(name, value)
     }
 
     fn remove(&self, name: &str) -> Result<(), StoreError> {
         let sql = "delete from settings where name = ?1";
         self.database.write(|c| c.prepare_cached(sql)?.execute([name]).map(drop))
     }
+}
+
+fn withdraws(item: &Item, publication: &Publication) -> bool {
+    matches!(item, Item::Tombstone(tombstone) if tombstone.body().ceiling() >= publication.summary.body().sequence())
 }
 
 fn decode<T: DeserializeOwned>(bytes: &[u8], table: &'static str) -> Result<T, StoreError> {

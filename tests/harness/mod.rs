@@ -84,6 +84,8 @@ pub fn finish(command: &mut Command) -> Outcome {
 /// A home and, while it is up, its node.
 pub struct Knack {
     pub name: String,
+    /// Variables for its commands and its node.
+    pub environment: Vec<(&'static str, String)>,
     dir: TempDir,
     home: PathBuf,
     node: Option<Node>,
@@ -104,7 +106,7 @@ impl Knack {
     pub fn within(name: &str, path: &str) -> Self {
         let dir = TempDir::with_prefix("knack-test-").expect("a temporary folder");
         let home = dir.path().join(path);
-        let knack = Knack { name: name.to_owned(), dir, home, node: None };
+        let knack = Knack { name: name.to_owned(), environment: Vec::new(), dir, home, node: None };
         knack.run(&["init"]).ok();
         knack
     }
@@ -126,7 +128,7 @@ impl Knack {
     /// A command with this home.
     pub fn command(&self, args: &[&str]) -> Command {
         let mut command = knack();
-        command.arg("--home").arg(&self.home).args(args);
+        command.arg("--home").arg(&self.home).args(args).envs(self.environment.clone());
         command
     }
 

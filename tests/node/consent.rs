@@ -38,14 +38,14 @@ fn traces(who: &Knack) -> Vec<Vec<u8>> {
     [traces_of(&who.view()), traces_of(&who.did())].concat()
 }
 
-fn traces_of(did: &str) -> Vec<Vec<u8>> {
+pub fn traces_of(did: &str) -> Vec<Vec<u8>> {
     let parsed: Did = did.parse().expect("a DID");
     let key = parsed.public_key().expect("a did:key").as_bytes().to_vec();
     vec![key, did.as_bytes().to_vec()]
 }
 
 /// Files below `dir` that contain `trace`.
-fn holding(dir: &Path, trace: &[u8]) -> Vec<String> {
+pub fn holding(dir: &Path, trace: &[u8]) -> Vec<String> {
     let mut found = Vec::new();
     for entry in fs::read_dir(dir).into_iter().flatten().flatten() {
         let path = entry.path();

@@ -13,8 +13,10 @@ use sha2::Sha256;
 use crate::harness::{Knack, until};
 
 /// A request, and the status that answers it.
-fn take(listener: &TcpListener, status: &str) -> (Vec<(String, String)>, String) {
-    let (stream, _) = listener.accept().expect("a request");
+pub fn take(listener: &TcpListener, status: &str) -> (Vec<(String, String)>, String) {
+    listener.set_nonblocking(true).expect("a listener");
+    let (stream, _) = until("a request", || listener.accept().ok());
+    stream.set_nonblocking(false).expect("a stream");
     let mut read = BufReader::new(stream);
     let mut headers = Vec::new();
     loop {

@@ -212,6 +212,16 @@ pub fn verify(
     expected: &Binding<'_>,
     verifier: &Verifier<'_>,
 ) -> Result<VerifiedPresentation, PresentationError> {
+    verify_within(text, expected, verifier, CLOCK_SKEW_MAX_MS)
+}
+
+/// As [`verify`], for a holder whose clock may have been `skew_ms` ahead when making a Data Integrity proof.
+pub(crate) fn verify_within(
+    text: &str,
+    expected: &Binding<'_>,
+    verifier: &Verifier<'_>,
+    skew_ms: u64,
+) -> Result<VerifiedPresentation, PresentationError> {
     if is_token(text) {
         let text = text.trim();
         return match text.contains('~') {
@@ -226,7 +236,7 @@ pub fn verify(
         return token::verify(text, expected, verifier);
     }
     let named = check_structure(&document)?;
-    let holder = check_proofs(&document, named, expected, verifier)?;
+    let holder = check_proofs(&document, named, expected, verifier, skew_ms)?;
     Ok(VerifiedPresentation { credentials: verify_credentials(&document, &holder, verifier)?, holder })
 }
 
@@ -363,6 +373,7 @@ fn check_proofs(
     named: Option<Did>,
     expected: &Binding<'_>,
     verifier: &Verifier<'_>,
+    skew_ms: u64,
 ) -> Result<Did, PresentationError> {
     let now = verifier.now;
     let proofs = data_integrity::verify(document, expected, &verifier.known.documents)?;
@@ -377,7 +388,7 @@ fn check_proofs(
         return Err(unchecked.map_or(PresentationError::NotTheHolders, PresentationError::Proof));
     };
     for proof in &proofs.verified {
-        check_time(proof.created, proof.expires, now)?;
+        check_time(proof.created.filter(|created| *created > now.plus_ms(skew_ms)), proof.expires, now)?;
     }
     Ok(holder)
 }

@@ -8,8 +8,8 @@ use super::{
 };
 use crate::{
     inquiry::{Disclosure, Inquiry},
-    letter::Letter,
-    limits::{BUDGETS_MAX, LETTERS_BURST, LETTERS_EVERY_MS},
+    letter::{Letter, Tidings},
+    limits::{BUDGETS_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST, LETTERS_EVERY_MS},
     message::{Acknowledgement, Refusal, Response},
     recall::Recall,
     signed::Signed,
@@ -19,7 +19,7 @@ use crate::{
 const LETTERS: Rate = Rate { burst: LETTERS_BURST, every_ms: LETTERS_EVERY_MS };
 
 impl Peer {
-    /// Keeps an invitation, unless the party that sent it has sent too many. Nobody who is not published is invited.
+    /// Keeps an invitation, unless the party that sent it has sent too many.
     pub(super) fn invited(
         &mut self,
         now: Timestamp,
@@ -28,8 +28,11 @@ impl Peer {
     ) -> Result<(), Refusal> {
         self.take_turn(now, from)?;
         let asked = inquiry.body();
-        let is_published = self.publication.as_ref().is_some_and(|p| p.consent.body().covers(now));
-        if is_published && asked.view() == self.view() && asked.is_current(now) {
+        // This depends on the inquiry and the clock alone, so it reveals nothing about the holder.
+        if !asked.is_current(now) {
+            return Err(Refusal::NotCurrent);
+        }
+        if asked.view() == self.view() && self.had_consented(asked.issued()) {
             let party = Party::of(from).number();
             let inquiry = Box::new(inquiry.clone());
             self.outputs.push(Output::Persist(Change::Invited { inquiry, party, at: now }));
@@ -37,7 +40,16 @@ impl Peer {
         Ok(())
     }
 
-    /// Keeps a letter, likewise.
+    /// Whether a lease may have been running at `issued`, by the seeker's clock, and was not withdrawn since.
+    fn had_consented(&self, issued: Timestamp) -> bool {
+        let tombstone = self.catalogue.tombstone(&self.view());
+        let is_withdrawn =
+            tombstone.is_some_and(|tombstone| tombstone.body().ceiling() >= self.last_sequence);
+        let was_leased = issued <= self.greatest_expiry.plus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
+        self.publication.is_some() || (was_leased && !is_withdrawn)
+    }
+
+    /// Hands a letter to the store. One for somebody else is refused like one that the store has no conversation for.
     pub(super) fn written_to(
         &mut self,
         now: Timestamp,
@@ -50,6 +62,8 @@ impl Peer {
         }
         if [self.view(), self.identity.root.public()].contains(&letter.body().to()) {
             self.outputs.push(Output::Persist(Change::Letter { letter, disclosure, at: now }));
+        } else if *letter.body().tidings() != Tidings::Ended {
+            return Response::Refused(Refusal::NotKept);
         }
         Response::Received
     }
@@ -59,7 +73,7 @@ impl Peer {
         if let Err(refusal) = self.take_turn(now, from) {
             return Response::Refused(refusal);
         }
-        if recall.body().seeker != self.identity.root.public() {
+        if ![self.identity.root.public(), self.identity.node.public()].contains(&recall.body().seeker) {
             return Response::Refused(Refusal::NotKept);
         }
         let word = Acknowledgement { node: self.identity.node.public(), tombstone: recall.id(), at: now };

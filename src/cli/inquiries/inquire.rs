@@ -1,13 +1,13 @@
 //! `knack inquire`.
 
-use std::{fs, path::PathBuf, process::ExitCode};
+use std::{fs, path::PathBuf};
 
 use knackmesh_protocol::limits::ORGANISATION_BYTES_MAX;
 
-use super::{order, print_rows, say_when, written};
+use super::{await_delivery, exit_code, order, print_rows, written};
 use crate::{
     cli::{Outcome, Screen, lasting_ms, mismatch},
-    control::{Exit, InquiryOrder, InquiryReply, InviteOrder, Refusal},
+    control::{Exit, InquiryOrder, InquiryReply, InquiryState, InviteOrder, Refusal, delivery::Delivery},
     home::Home,
 };
 
@@ -70,12 +70,19 @@ impl Args {
             reply_by_ms: self.reply_by,
             organisation,
         };
-        let InquiryReply::Rows(rows) = order(home, InquiryOrder::Inquire(invite)).await? else {
-            return Err(mismatch());
-        };
-        screen.show(&rows, || print_rows(&rows, true));
-        say_when(home, screen).await?;
-        Ok(ExitCode::SUCCESS)
+        let sent = order(home, InquiryOrder::Inquire(invite)).await?;
+        let tracked = await_delivery(home, screen, &sent).await?;
+        let InquiryReply::Rows(mut rows) = sent else { return Err(mismatch()) };
+        for row in &mut rows {
+            row.state = match tracked.of(row.number).latest {
+                Some(Delivery::Delivered { .. }) => InquiryState::Waiting,
+                Some(Delivery::Failed { .. }) => InquiryState::Undeliverable,
+                Some(Delivery::Queued) | None => row.state,
+            };
+        }
+        screen
+            .show(&tracked.to_json(&InquiryReply::Rows(rows.clone())), || print_rows(&rows, true, &tracked));
+        Ok(exit_code(&tracked))
     }
 }
 

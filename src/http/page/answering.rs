@@ -14,6 +14,7 @@ use super::{
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryState, Refusal, RulesReport, ShowableRow,
+        delivery::Tracking,
     },
     http::keeper::mismatch,
     node::now,
@@ -30,6 +31,7 @@ pub(super) async fn asked(
     site: &Site,
     language: Language,
     report: &InquiryReport,
+    tracking: &Tracking,
 ) -> Result<Markup, Refusal> {
     let (row, names) = (&report.row, Names::read(site).await?);
     let other = who(language, row);
@@ -56,7 +58,7 @@ pub(super) async fn asked(
         @if row.state == InquiryState::Declined && report.letters.is_empty() {
             div.note { strong { (language.say("said-no")) } p { (language.say("said-no-why")) } }
         }
-        @if !report.letters.is_empty() || row.state == InquiryState::Accepted { (inbox::letters(language, report)) }
+        @if !report.letters.is_empty() || row.state == InquiryState::Accepted { (inbox::letters(language, report, tracking)) }
     })
 }
 
@@ -281,7 +283,13 @@ pub(super) async fn change_rules(site: &Site, sent: &Sent) -> Outcome {
                     ));
                 }
             }),
-            a_day: sent.get("a-day").parse().ok(),
+            a_day: Some(sent.get("a-day"))
+                .filter(|most| !most.is_empty())
+                .map(str::parse)
+                .transpose()
+                .map_err(|_| {
+                    Refusal::new(Exit::Usage, "the daily limit is not a number", "choose one from the list")
+                })?,
             hide_from: sent
                 .get("hide-from")
                 .split([' ', ','])

@@ -19,7 +19,7 @@ use super::{
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReport, InquiryState, InviteOrder, PresentedReport, Refusal, Reply,
-        Request, verification::GetPresented,
+        Request, delivery::Tracking, verification::GetPresented,
     },
     fetch::{FetchConfig, Fetcher},
     http::keeper::mismatch,
@@ -196,6 +196,7 @@ pub(super) async fn answered(
     site: &Site,
     language: Language,
     report: &InquiryReport,
+    tracking: &Tracking,
 ) -> Result<Markup, Refusal> {
     let (row, names) = (&report.row, Names::read(site).await?);
     let days = language.with("days", [("days", report.retention_days.into())]);
@@ -207,6 +208,7 @@ pub(super) async fn answered(
             }
             @match row.state {
                 InquiryState::Underway | InquiryState::Waiting => {
+                    (inbox::delivery(language, tracking.latest.as_ref()))
                     div.note {
                         strong { (language.with("asked-until", [("until", dates::moment(language, row.reply_by).into())])) }
                         p { (language.say("ask-silence-why")) }
@@ -223,17 +225,18 @@ pub(super) async fn answered(
             @match &report.presented {
                 Some(presented) => { (shown(language, row.number, presented, &names)) }
                 None if report.recalled.is_some() => { p.note { (language.say("answer-recalled")) } }
+                None if tracking.erased.is_some() => { p.note { (language.say("answer-expired")) } }
                 None if row.state == InquiryState::Accepted => { p.note { (language.say("answer-bare")) } }
                 None => {}
             }
         }
-        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(report.recalled.is_none(), |shown| shown.checks.iter().any(|row| !row.has_failed())) {
+        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(tracking.erased.is_none(), |shown| shown.checks.iter().any(|row| !row.has_failed())) {
             form.line.two method="post" action="/shortlist" {
                 div.field { label for="note" { (language.say("shortlist-note")) } input #note name="note"; }
                 button name="inquiry" value=(row.number) { (language.say("shortlist-add")) }
             }
         }
-        @if !report.letters.is_empty() { (inbox::letters(language, report)) }
+        @if !report.letters.is_empty() { (inbox::letters(language, report, tracking)) }
         @else if matches!(row.state, InquiryState::Underway | InquiryState::Waiting) { (inbox::end(language, report)) }
         details {
             summary { (language.say("asked-text")) }

@@ -13,6 +13,7 @@ use super::{
 use crate::{
     control::{
         Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Refusal, Reply, Request,
+        delivery::{Delivery, Track, Tracking},
     },
     http::keeper::mismatch,
 };
@@ -36,6 +37,7 @@ async fn rows(site: &Site, sent: bool) -> Result<Vec<InquiryRow>, Refusal> {
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let (received, sent) = (rows(site, false).await?, rows(site, true).await?);
+    let tracked = site.call(&Track(received.iter().chain(&sent).map(|row| row.number).collect())).await?;
     let (waiting, answered): (Vec<_>, Vec<_>) =
         received.iter().partition(|row| row.state == InquiryState::Waiting);
     let lists =
@@ -53,7 +55,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
             }
             @for (name, rows) in &lists {
                 @if !rows.is_empty() {
-                    section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row)) } } } }
+                    section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row, tracked.of(row.number))) } } } }
                 }
             }
         }
@@ -62,7 +64,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     Screen::of(title, "/inbox", body)
 }
 
-fn line(language: Language, row: &InquiryRow) -> Markup {
+fn line(language: Language, row: &InquiryRow, tracking: &Tracking) -> Markup {
     html! {
         div.row-head {
             h3 {
@@ -74,6 +76,19 @@ fn line(language: Language, row: &InquiryRow) -> Markup {
         p {
             (who(language, row))
             @if !row.skills.is_empty() { ": " (row.skills.join(", ")) }
+        }
+        (delivery(language, tracking.latest.as_ref()))
+    }
+}
+
+/// Whether an outgoing item is queued, delivered or failed.
+pub(super) fn delivery(language: Language, delivery: Option<&Delivery>) -> Markup {
+    html! {
+        @match delivery {
+            Some(Delivery::Queued) => { p.hint data-queued { (language.say("delivery-queued")) } }
+            Some(Delivery::Delivered { .. }) => { p.hint { (language.say("delivery-delivered")) } }
+            Some(Delivery::Failed { reason }) => { p { (tag("bad", &language.say("delivery-failed"))) " " span lang="en" { (reason) } } }
+            None => {}
         }
     }
 }
@@ -112,9 +127,10 @@ pub(super) async fn one(site: &Site, language: Language, number: u64) -> Outcome
     let InquiryReply::One(report) = order(site, InquiryOrder::Show { number, quietly: false }).await? else {
         return Err(mismatch());
     };
+    let tracked = site.call(&Track(vec![number])).await?;
     let body = match report.row.sent {
-        true => asking::answered(site, language, &report).await?,
-        false => answering::asked(site, language, &report).await?,
+        true => asking::answered(site, language, &report, tracked.of(number)).await?,
+        false => answering::asked(site, language, &report, tracked.of(number)).await?,
     };
     let body = html! { p { a href="/inbox" { (language.say("inbox-back")) } } (body) };
     Screen::of(report.row.role.clone(), "/inbox", body)
@@ -126,7 +142,7 @@ pub(super) fn written(text: &str) -> Markup {
 }
 
 /// What both wrote, and a way to go on where there is one.
-pub(super) fn letters(language: Language, report: &InquiryReport) -> Markup {
+pub(super) fn letters(language: Language, report: &InquiryReport, tracking: &Tracking) -> Markup {
     let other = who(language, &report.row);
     html! {
         section aria-labelledby="letters" {
@@ -134,7 +150,7 @@ pub(super) fn letters(language: Language, report: &InquiryReport) -> Markup {
             div #written data-live="news" role="log" {
                 @if report.letters.is_empty() { p.soft { (language.say("letters-none")) } } @else {
                     ul.panel.ruled-list {
-                        @for letter in &report.letters {
+                        @for (index, letter) in report.letters.iter().enumerate() {
                             li {
                                 div.row-head {
                                     h3 { @if letter.own { (language.say("you")) } @else { (other) } }
@@ -148,6 +164,7 @@ pub(super) fn letters(language: Language, report: &InquiryReport) -> Markup {
                                 }
                                 (written(&letter.text))
                                 @if let Some(contact) = &letter.contact { p { b { (language.say("letter-contact")) } " " (contact) } }
+                                (delivery(language, tracking.letter(index)))
                             }
                         }
                     }

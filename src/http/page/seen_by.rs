@@ -5,6 +5,7 @@ use maud::{Markup, html};
 use super::{
     dates,
     frame::sentence,
+    inbox::delivery,
     parts::{Names, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -13,6 +14,7 @@ use super::{
 use crate::{
     control::{
         ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionsReport, Refusal, Reply, Request,
+        delivery::GetRecordGap,
     },
     http::keeper::mismatch,
 };
@@ -46,9 +48,16 @@ async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Ou
     };
     let (names, deletions) = (Names::read(site).await?, deletions(site).await?);
     let (given, past): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.state == ConsentState::Given);
+    let gap = site.call(&GetRecordGap).await?;
     let title = language.say("menu-seen-by");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
+        @if let Some(since) = gap {
+            form.note.care method="post" action="/seen-by" {
+                p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) }
+                p.actions { button.slim name="recall" value="" { (language.say("seen-restored-ask")) } }
+            }
+        }
         @for row in not_reached {
             div.note.care role="status" {
                 strong { (language.with("seen-tell", [("who", called(language, row, &names).into())])) }
@@ -60,7 +69,7 @@ async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Ou
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
             @if !rows.is_empty() {
-                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row, &names)) } } } }
+                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row, &names, &deletions)) } } } }
             }
         }
         (confirmed(language, &deletions))
@@ -72,7 +81,10 @@ fn called(language: Language, row: &ConsentRow, names: &Names) -> String {
     if row.to.starts_with("did:") { names.of(language, &row.to) } else { row.to.clone() }
 }
 
-fn line(language: Language, row: &ConsentRow, names: &Names) -> Markup {
+fn line(language: Language, row: &ConsentRow, names: &Names, deletions: &DeletionsReport) -> Markup {
+    let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
+    let request =
+        deletions.waiting.iter().rfind(|request| is_pending && request.to.as_ref() == Some(&row.to));
     let who = called(language, row, names);
     let day = |at| dates::day(language, at);
     html! {
@@ -90,10 +102,11 @@ fn line(language: Language, row: &ConsentRow, names: &Names) -> Markup {
             (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
             @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", row.purpose.clone().into())])) }
         }
+        @if let Some(request) = request { (delivery(language, Some(&request.delivery()))) }
         ul.skills { @for name in &row.shown { li { (name) } } }
         @if !row.contact.is_empty() { p.hint { (language.say("asks-contact")) ": " (row.contact) } }
         form.actions method="post" action="/seen-by" {
-            @if row.state == ConsentState::Given {
+            @if row.state == ConsentState::Given || request.is_some_and(|request| request.trouble.is_some()) {
                 button.slim name="recall" value=(row.number) { (language.with("seen-back", [("who", who.clone().into())])) }
             }
             a href={ "/seen-by/" (row.number) "/receipt.json" } download="receipt.json" {

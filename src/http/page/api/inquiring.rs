@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::{value, wrong};
 use crate::{
-    control::{InquiryOrder, InquiryReply, InviteOrder, Refusal},
+    control::{InquiryOrder, InviteOrder, Refusal, delivery::Track},
     http::page::{inbox, site::Site},
     store::Askers,
 };
@@ -162,11 +162,8 @@ pub(super) fn order(path: &str, body: &Value) -> Result<InquiryOrder, Refusal> {
 }
 
 pub(super) async fn answer(site: &Site, order: InquiryOrder) -> Result<Option<Value>, Refusal> {
-    match inbox::order(site, order).await? {
-        InquiryReply::Rows(rows) => value(rows),
-        InquiryReply::One(report) => value(report),
-        InquiryReply::Rules(rules) => value(rules),
-    }
+    let reply = inbox::order(site, order).await?;
+    value(site.call(&Track::of(&reply)).await?.to_json(&reply))
 }
 
 #[cfg(test)]

@@ -538,6 +538,12 @@ said-no-why = Wer gefragt hat, erfährt nichts. Es sieht aus wie Schweigen.
 
 letters = Was Sie einander geschrieben haben
 letters-none = Noch nichts.
+delivery-queued = Noch nicht zugestellt. Es wird gesendet, sobald beide Computer online sind.
+delivery-delivered = Zugestellt
+delivery-failed = Nicht zugestellt
+answer-expired = Die Aufbewahrungsfrist ist abgelaufen. Nachweise und Nachrichten sind gelöscht.
+seen-restored = Sie haben eine Sicherung vom { $day } wiederhergestellt. Wer Ihre Daten zwischen Sicherung und Wiederherstellung gesehen hat, fehlt hier.
+seen-restored-ask = Alle hier Genannten und alle verbundenen Computer um Löschung meiner Daten bitten
 letter-to = An { $who } schreiben
 letter-send = Senden
 letter-end = Gespräch beenden

@@ -538,6 +538,12 @@ said-no-why = They learn nothing. To them it looks like silence.
 
 letters = What you wrote each other
 letters-none = Nothing yet.
+delivery-queued = Queued, not delivered yet. It is sent when both computers are online.
+delivery-delivered = Delivered
+delivery-failed = Not delivered
+answer-expired = The retention period has ended. What they showed and wrote is deleted.
+seen-restored = You restored a backup of { $day }. Anybody who saw your data between the backup and the restore is missing here.
+seen-restored-ask = Ask everybody listed here, and all connected computers, to delete my data
 letter-to = Write to { $who }
 letter-send = Send
 letter-end = End the conversation

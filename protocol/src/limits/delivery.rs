@@ -1,0 +1,8 @@
+//! Bounds of delivery and erasure.
+
+limits! {
+    /// How far ahead the clock of the other party to an invitation may be.
+    INVITATION_CLOCK_SKEW_MAX_MS: u64 = 24 * 3600 * 1000;
+    /// Erasure events that wait for the webhook.
+    ERASURE_EVENTS_MAX: usize = 12_000;
+}

@@ -1,0 +1,28 @@
+//! The `settings` table: named values in CBOR.
+
+use knackmesh_protocol::wire;
+use rusqlite::{OptionalExtension, params};
+use serde::{Serialize, de::DeserializeOwned};
+
+use super::{StoreError, database::Database, decode};
+
+impl Database {
+    pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        self.value(name)?.map(|bytes| decode(&bytes, "settings")).transpose()
+    }
+
+    pub fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
+        self.put(name, &wire::encode(value))
+    }
+
+    pub fn value(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
+        let sql = "select value from settings where name = ?1";
+        self.read(|c| c.prepare_cached(sql)?.query_row([name], |row| row.get(0)).optional())
+    }
+
+    pub fn put(&self, name: &str, value: &[u8]) -> Result<(), StoreError> {
+        let sql =
+            "insert into settings (name, value) values (?1, ?2) on conflict (name) do update set value = ?2";
+        self.write(|c| c.prepare_cached(sql)?.execute(params![name, value]).map(drop))
+    }
+}

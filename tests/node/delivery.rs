@@ -1,0 +1,324 @@
+//! Every operation under every adverse condition: it takes effect at the other party, or the sender is told that it failed.
+
+use std::{env, fs, io, path::Path, process::Command};
+
+use crate::{
+    harness::{Knack, finish, text, until, visitor::Visitor},
+    pair::{CONTACT, INQUIRE, back_up, join, publish, restore, sees, shifted_clock},
+};
+
+/// In the order of one hiring, so that each prepares the next.
+const OPERATIONS: [Operation; 6] = [
+    Operation::Inquire,
+    Operation::Accept,
+    Operation::Message,
+    Operation::Revoke,
+    Operation::Withdraw,
+    Operation::Erase,
+];
+
+macro_rules! conditions {
+    ($($name:ident: $condition:expr,)*) => {$(
+        #[test]
+        fn $name() {
+            check($condition);
+        }
+    )*};
+}
+
+conditions! {
+    restored_backup: Condition::Restored,
+    slow_clock: Condition::Clock("-5m"),
+    fast_clock: Condition::Clock("+5m"),
+    full_disk: Condition::FullDisk,
+    other_side_offline: Condition::Offline,
+    lease_just_ended: Condition::LeaseEnded,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Operation {
+    Inquire,
+    Accept,
+    Message,
+    Revoke,
+    Withdraw,
+    Erase,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Condition {
+    Restored,
+    Clock(&'static str),
+    FullDisk,
+    Offline,
+    LeaseEnded,
+}
+
+/// Names the folder for small disks, in a test process that has its own mount namespace.
+const DISKS: &str = "KNACK_TEST_DISKS";
+
+fn check(condition: Condition) {
+    let [mut firm, mut candidate] = match (condition, env::var(DISKS)) {
+        (Condition::Clock(offset), _) if shifted_clock(offset).is_none() => return,
+        (Condition::FullDisk, Err(_)) => return rerun_with_own_mounts(),
+        (Condition::FullDisk, Ok(disks)) => ["firm", "candidate"].map(|name| on_small_disk(&disks, name)),
+        _ => Knack::cast(["firm", "candidate"]),
+    };
+    firm.award(&candidate, "rust", 4);
+    firm.run(&["config", "set", "issuer.status_url", "https://firm.example/status"]).ok();
+    firm.json(&[
+        "issue",
+        "--to",
+        &candidate.did(),
+        "--skill",
+        "nomad",
+        "--level",
+        "3",
+        "--status",
+        "--out",
+        &firm.file("badge.json"),
+    ]);
+    firm.json(&["status-list", "export", "--out", &firm.file("lists")]);
+    publish(
+        &mut firm,
+        &mut candidate,
+        &["--for", if condition == Condition::LeaseEnded { "20s" } else { "1h" }],
+    );
+    for operation in OPERATIONS {
+        eprintln!("{operation:?} under {condition:?}");
+        let (sender, receiver) = match operation {
+            Operation::Inquire | Operation::Revoke => (&mut firm, &mut candidate),
+            _ => (&mut candidate, &mut firm),
+        };
+        Case { operation, sender, receiver }.run(condition);
+    }
+}
+
+struct Case<'a> {
+    operation: Operation,
+    sender: &'a mut Knack,
+    receiver: &'a mut Knack,
+}
+
+impl Case<'_> {
+    fn run(&mut self, condition: Condition) {
+        let is_withdrawal = self.operation == Operation::Withdraw;
+        assert_eq!(self.has_arrived(), is_withdrawal && condition == Condition::LeaseEnded);
+        match condition {
+            Condition::Restored => self.after_restore(),
+            Condition::Clock(offset) => {
+                self.sender.environment = shifted_clock(offset).expect("faketime");
+                self.restart();
+                self.send();
+                self.confirm();
+                self.sender.environment.clear();
+                self.restart();
+            }
+            Condition::FullDisk => self.on_full_disk(),
+            Condition::Offline => self.while_offline(|_| {}),
+            Condition::LeaseEnded if self.operation == Operation::Inquire => {
+                self.while_offline(|firm| firm.knows(0))
+            }
+            Condition::LeaseEnded => {
+                self.send();
+                self.confirm();
+            }
+        }
+    }
+
+    fn after_restore(&mut self) {
+        // The backup for these two predates the acceptance, so it does not know the recipient.
+        let backup = match self.operation {
+            Operation::Withdraw | Operation::Erase => Operation::Accept,
+            operation => operation,
+        };
+        let name = format!("{backup:?}.age");
+        if backup == self.operation {
+            back_up(self.sender, &name);
+        }
+        if self.operation == Operation::Message {
+            self.sender.json(&["message", "1", "Tuesday"]);
+            sees(self.receiver, &["inquiries", "1"], "/letters/1/text", "Tuesday");
+        }
+        restore(self.sender, &name, self.receiver);
+        assert_eq!(self.send().contains("restored from a backup"), self.operation == Operation::Erase);
+        self.confirm();
+    }
+
+    fn on_full_disk(&mut self) {
+        let filler = self.sender.home().with_file_name("filler");
+        self.sender.stop();
+        io::copy(&mut io::repeat(0), &mut fs::File::create(&filler).expect("a file"))
+            .expect_err("the disk is full");
+        join(self.sender, self.receiver);
+        let outcome = finish(&mut self.command());
+        let needs_disk = self.operation != Operation::Withdraw;
+        assert_eq!(outcome.code != Some(0), needs_disk, "{outcome:?}");
+        assert_eq!(outcome.stderr.contains("own.db"), needs_disk, "{outcome:?}");
+        assert_eq!(self.has_arrived(), !needs_disk);
+        self.sender.stop();
+        fs::remove_file(filler).expect("removed");
+        join(self.sender, self.receiver);
+        if needs_disk {
+            self.send();
+        }
+        self.confirm();
+    }
+
+    fn while_offline(&mut self, meanwhile: impl FnOnce(&Knack)) {
+        self.receiver.stop();
+        let said = self.send();
+        // A revocation is exported, not sent.
+        assert!(said.contains("queued") || self.operation == Operation::Revoke, "{said}");
+        meanwhile(self.sender);
+        join(self.receiver, self.sender);
+        self.confirm();
+    }
+
+    fn restart(&mut self) {
+        self.sender.stop();
+        join(self.sender, self.receiver);
+    }
+
+    fn command(&self) -> Command {
+        match self.operation {
+            Operation::Inquire => self.sender.command(&INQUIRE),
+            Operation::Accept => self.sender.command(&["accept", "1", "--contact", CONTACT]),
+            Operation::Message => self.sender.command(&["message", "1", "Friday"]),
+            Operation::Revoke => self.sender.command(&["revoke", &self.sender.file("badge.json")]),
+            Operation::Withdraw => self.sender.command(&["withdraw"]),
+            Operation::Erase => self.sender.command(&["withdraw", "--all"]),
+        }
+    }
+
+    fn send(&self) -> String {
+        let said = finish(&mut self.command()).ok().stdout;
+        if self.operation == Operation::Revoke {
+            self.sender.json(&["status-list", "export", "--out", &self.sender.file("lists")]);
+        }
+        said
+    }
+
+    /// Waits for the effect at the receiver, and for the sender to know of it.
+    fn confirm(&self) {
+        until("it takes effect at the other party", || self.has_arrived().then_some(()));
+        match self.operation {
+            Operation::Inquire => sees(self.sender, &["inquiries"], "/0/delivery/state", "delivered"),
+            Operation::Accept | Operation::Message => {
+                sees(self.sender, &["inbox", "1"], "/delivery/state", "delivered")
+            }
+            Operation::Erase => until("the sender has the signed deletion", || {
+                self.sender.json(&["withdraw", "status"])["confirmed"]
+                    .to_string()
+                    .contains("presented")
+                    .then_some(())
+            }),
+            Operation::Revoke | Operation::Withdraw => {}
+        }
+    }
+
+    fn has_arrived(&self) -> bool {
+        let inquiry = || self.receiver.json(&["inquiries", "1"]);
+        match self.operation {
+            Operation::Inquire => self.receiver.json(&["inbox"])[0]["role"] == "Engineer",
+            Operation::Accept => {
+                inquiry()["presented"]["verified"] == true && inquiry().to_string().contains(CONTACT)
+            }
+            Operation::Message => inquiry()["letters"]
+                .as_array()
+                .and_then(|all| all.last())
+                .is_some_and(|last| last["text"] == "Friday"),
+            Operation::Revoke => {
+                let mut verify =
+                    self.receiver.command(&["verify", "--offline", &self.sender.file("badge.json")]);
+                for list in fs::read_dir(self.sender.file("lists")).expect("lists").flatten() {
+                    if list.file_name().to_string_lossy().contains('-') {
+                        verify.arg("--status-list").arg(list.path());
+                    }
+                }
+                finish(&mut verify).code == Some(3)
+            }
+            Operation::Withdraw => self.receiver.status()["index"]["summaries"] == 0,
+            Operation::Erase => inquiry()["presented"].is_null() && !inquiry().to_string().contains(CONTACT),
+        }
+    }
+}
+
+fn rerun_with_own_mounts() {
+    let disks = tempfile::tempdir().expect("a folder");
+    let probe =
+        Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disks.path()).output();
+    if !probe.is_ok_and(|output| output.status.success()) {
+        return eprintln!("skipped: no mount namespace (unshare -rm)");
+    }
+    let mut test = Command::new("unshare");
+    test.arg("-rm").arg(env::current_exe().expect("this test")).args(["--exact", "delivery::full_disk"]);
+    let report = finish(test.env(DISKS, disks.path())).stdout;
+    assert!(report.contains("1 passed"), "{report}");
+}
+
+fn on_small_disk(disks: &str, name: &str) -> Knack {
+    let disk = Path::new(disks).join(name);
+    fs::create_dir(&disk).expect("a folder");
+    finish(Command::new("mount").args(["-t", "tmpfs", "-o", "size=24m", "tmpfs"]).arg(&disk)).ok();
+    Knack::within(name, &format!("{disks}/{name}/home"))
+}
+
+fn asked() -> [Knack; 2] {
+    let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
+    candidate.json(&["profile", "--claim", "rust=4"]);
+    publish(&mut firm, &mut candidate, &[]);
+    firm.json(&INQUIRE);
+    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    [firm, candidate]
+}
+
+#[test]
+fn queued_messages_arrive_in_order_and_one_that_is_not_stored_fails() {
+    let [mut firm, mut candidate] = asked();
+    candidate.stop();
+    assert_eq!(candidate.json(&["accept", "1"])["delivery"]["state"], "queued");
+    let texts = ["one", "two", "three", "four", "five"];
+    for message in texts {
+        candidate.json(&["message", "1", message]);
+    }
+    join(&mut candidate, &firm);
+    for (index, message) in (1..).zip(texts) {
+        sees(&firm, &["inquiries", "1"], &format!("/letters/{index}/text"), message);
+    }
+
+    candidate.json(&["block", "1"]);
+    firm.stop();
+    firm.json(&["message", "1", "Tuesday?"]);
+    join(&mut firm, &candidate);
+    sees(&firm, &["inquiries", "1"], "/letters/6/delivery/state", "failed");
+    assert!(text(&firm.json(&["inquiries"])[0]["delivery"]["reason"]).contains("closed"));
+    assert!(Visitor::of(&firm).get("/inbox/1").contains("Not delivered"));
+}
+
+#[test]
+fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end() {
+    let [_firm, mut candidate] = asked();
+    candidate.stop();
+    candidate.json(&["accept", "1"]);
+    for (offset, state) in [("+8d", "queued"), ("+31d", "failed")] {
+        let Some(clock) = shifted_clock(offset) else { return };
+        candidate.environment = clock;
+        let report = candidate.json(&["inbox", "1"]);
+        assert_eq!(report["promises"]["broken"], 0);
+        assert_eq!(report["letters"][0]["delivery"]["state"], state);
+    }
+}
+
+#[test]
+fn an_inquiry_after_a_withdrawal_is_dropped_and_looks_like_a_silent_decline() {
+    let [firm, candidate] = asked();
+    assert!(candidate.json(&["decline", "1"])["delivery"].is_null());
+    candidate.json(&["withdraw"]);
+    firm.json(&INQUIRE);
+    for number in ["1", "2"] {
+        sees(&firm, &["inquiries", number], "/delivery/state", "delivered");
+        sees(&firm, &["inquiries", number], "/state", "waiting");
+    }
+    assert!(candidate.json(&["inbox"])[1].is_null());
+}

@@ -1,0 +1,142 @@
+//! After an erasure, the candidate's data is in no file of the firm's home, and the webhook has been told.
+
+use std::net::TcpListener;
+
+use knackmesh_protocol::{time::Timestamp, wire::hex};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use crate::{
+    consent::{holding, traces_of},
+    harness::{Knack, site::now, text, until},
+    pair::{CONTACT, INQUIRE, publish, sees, shifted_clock},
+    webhook::take,
+};
+
+const TEXTS: [&str; 5] =
+    ["Harbour Diploma", CONTACT, "I am Marta Quillfeather", "Dear Ms Quillfeather", "Ring Marta"];
+
+struct Hiring {
+    firm: Knack,
+    candidate: Knack,
+    webhook: TcpListener,
+}
+
+impl Hiring {
+    /// The candidate has accepted and is shortlisted, and both have written.
+    fn new(present: &str, accept: &[&str]) -> Self {
+        let [title, contact, message, reply, note] = TEXTS;
+        let [school, mut firm, mut candidate] = Knack::cast(["school", "firm", "candidate"]);
+        let webhook = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let url = format!("http://{}/knack", webhook.local_addr().expect("an address"));
+        firm.run(&["config", "set", "page.webhook", &url]).ok();
+        let badge = school.file("badge.json");
+        school.json(&[
+            "issue",
+            "--to",
+            &candidate.did(),
+            "--skill",
+            "rust",
+            "--level",
+            "4",
+            "--achievement",
+            title,
+            "--out",
+            &badge,
+        ]);
+        candidate.json(&["import", &badge]);
+        publish(&mut firm, &mut candidate, &["--present", present, "--show", "rust"]);
+        firm.json(&INQUIRE);
+        sees(&candidate, &["inbox"], "/0/state", "waiting");
+
+        let before = now();
+        candidate.json(&[&["accept", "1", "--contact", contact, "--message", message], accept].concat());
+        let answered = event(&webhook, |event| event["data"]["state"] == "accepted");
+        assert!(time_of(&answered) >= before, "{answered}");
+        firm.json(&["shortlist", "add", "--inquiry", "1", "--note", note]);
+        firm.json(&["message", "1", reply]);
+        assert!(!holding(firm.home(), contact.as_bytes()).is_empty());
+        Hiring { firm, candidate, webhook }
+    }
+
+    fn recall(&self, signer: &str) {
+        self.candidate.json(&["withdraw", "--all"]);
+        until("the deletion is signed", || {
+            self.candidate.json(&["seen-by"])[0]["deleted"].as_str().map(drop)
+        });
+        self.assert_erased();
+        assert_eq!(self.reported("recalled")["signer_sha256"], hex(&Sha256::digest(signer)));
+    }
+
+    fn assert_erased(&self) {
+        for trace in traces_of(&self.candidate.did()).into_iter().chain(TEXTS.map(Vec::from)) {
+            let files = holding(self.firm.home(), &trace);
+            assert!(files.is_empty(), "{} is in {files:?}", String::from_utf8_lossy(&trace));
+            assert!(!self.firm.talk().contains(&*String::from_utf8_lossy(&trace)));
+        }
+        let report = self.firm.json(&["inquiries", "1"]);
+        assert_eq!((&report["letters"], &report["presented"]), (&json!([]), &Value::Null));
+        assert_eq!(self.firm.json(&["shortlist", "list"]), json!([]));
+    }
+
+    fn reported(&self, reason: &str) -> Value {
+        let event = event(&self.webhook, |event| event["type"] == "data.deleted");
+        assert_eq!(event["timestamp"], self.firm.json(&["inquiries", "1"])["erased"]);
+        let data = &event["data"];
+        let expected = json!([reason, [1], [1], [self.candidate.view()]]);
+        assert_eq!(json!([data["reason"], data["inquiries"], data["shortlist"], data["views"]]), expected);
+        data.clone()
+    }
+}
+
+fn event(webhook: &TcpListener, is_it: impl Fn(&Value) -> bool) -> Value {
+    until("the webhook is told", || serde_json::from_str(&take(webhook, "204 Taken").1).ok().filter(&is_it))
+}
+
+fn time_of(event: &Value) -> Timestamp {
+    text(&event["timestamp"]).parse().expect("a time")
+}
+
+#[test]
+fn a_signed_deletion_leaves_nothing_in_a_running_home() {
+    let hiring = Hiring::new("anyone", &[]);
+    let did = hiring.candidate.did();
+    assert!(hiring.firm.json(&["why", "1"]).to_string().contains(&did));
+    hiring.recall(&did);
+
+    // No consent covers a later message, so it is not stored either.
+    hiring.candidate.run(&["message", "1", CONTACT]);
+    sees(&hiring.candidate, &["inbox", "1"], "/delivery/state", "failed");
+    hiring.assert_erased();
+}
+
+#[test]
+fn an_acceptance_without_a_credential_is_erased_from_the_shortlist_too() {
+    let hiring = Hiring::new("ask", &["--bare"]);
+    hiring.recall(&hiring.candidate.view());
+}
+
+#[test]
+fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
+    let (Some(before), Some(after)) = (shifted_clock("+29d"), shifted_clock("+31d")) else { return };
+    let mut hiring = Hiring::new("anyone", &[]);
+    hiring.firm.kill();
+    hiring.firm.environment = before;
+    assert_eq!(hiring.firm.json(&["message", "1", TEXTS[3]])["letters"][0]["contact"], CONTACT);
+    hiring.firm.environment = after;
+    hiring.firm.status();
+    hiring.assert_erased();
+    hiring.firm.up(&[]);
+    hiring.reported("retention_ended");
+}
+
+#[test]
+fn a_running_node_enforces_retention_without_any_command() {
+    let Hiring { firm, candidate, webhook } = Hiring::new("ask", &[]);
+    firm.json(&[&INQUIRE[..], &["--retention", "0"]].concat());
+    sees(&candidate, &["inbox"], "/1/state", "waiting");
+    candidate.json(&["accept", "2", "--contact", "brief@example.org"]);
+    assert_eq!(event(&webhook, |event| event["type"] == "data.deleted")["data"]["inquiries"], json!([2]));
+    assert!(holding(firm.home(), b"brief@example.org").is_empty());
+    assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+}

@@ -1,0 +1,58 @@
+//! A firm and a candidate, both sample data, whose nodes are connected.
+
+use std::{fs, process::Command};
+
+use serde_json::Value;
+
+use crate::harness::{Knack, until};
+
+pub const CONTACT: &str = "marta@example.org";
+pub const INQUIRE: [&str; 6] = ["inquire", "1", "--role", "Engineer", "--contact", "jobs@example.org"];
+
+/// Starts both nodes, and publishes the candidate with these options.
+pub fn publish(firm: &mut Knack, candidate: &mut Knack, options: &[&str]) {
+    firm.up(&[]);
+    join(candidate, firm);
+    candidate.json(&[&["publish"], options].concat());
+    until("the firm finds the candidate", || firm.finds("rust").pop());
+}
+
+pub fn join(node: &mut Knack, other: &Knack) {
+    node.up(other.listen());
+    until("they are connected", || (node.status()["peers"] == 1).then_some(()));
+}
+
+/// Waits until the JSON that a command prints has a value at a pointer.
+#[track_caller]
+pub fn sees(node: &Knack, command: &[&str], pointer: &str, value: impl Into<Value>) {
+    let value = value.into();
+    let what = format!("{} sees {value} at {pointer} of {command:?}", node.name);
+    until(&what, || (node.json(command).pointer(pointer) == Some(&value)).then_some(()));
+}
+
+pub fn back_up(node: &Knack, name: &str) {
+    fs::write(node.file("phrase"), "nine slow boats sail east").expect("written");
+    node.run(&["backup", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
+}
+
+pub fn restore(node: &mut Knack, name: &str, other: &Knack) {
+    node.stop();
+    fs::remove_dir_all(node.home()).expect("removed");
+    node.run(&["restore", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
+    join(node, other);
+}
+
+/// The environment that shifts a process's clock; `None` without libfaketime.
+pub fn shifted_clock(offset: &str) -> Option<Vec<(&'static str, String)>> {
+    let found = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output();
+    let Some(output) = found.ok().filter(|output| output.status.success()) else {
+        eprintln!("skipped: faketime is not installed");
+        return None;
+    };
+    let library = String::from_utf8_lossy(&output.stdout).trim().to_owned();
+    Some(vec![
+        ("LD_PRELOAD", library),
+        ("FAKETIME", offset.to_owned()),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1".to_owned()),
+    ])
+}
