@@ -18,7 +18,13 @@ use std::{
 };
 
 use futures::future::try_join_all;
-use knackmesh_protocol::{consent::Present, key::Did, skill::Level, summary::Terms};
+use knackmesh_protocol::{
+    consent::Present,
+    key::Did,
+    limits::{RECONCILE_EVERY_MS, RECONCILE_SESSION_MAX_MS},
+    skill::Level,
+    summary::Terms,
+};
 use serde::Serialize;
 use tempfile::TempDir;
 
@@ -34,10 +40,13 @@ use crate::{
 /// What the employer asks.
 pub const QUERY: &str = "rust>=3 AND (kubernetes OR nomad) region:DE tier:issuer -java";
 
-/// How long anything may take to spread.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// How long anything may take to spread. Gossip is best effort: what a busy node misses comes with its next reconciliation.
+const PATIENCE: Duration = Duration::from_millis(RECONCILE_EVERY_MS + RECONCILE_SESSION_MAX_MS);
 
-/// How long the credential that expires is valid.
+/// How long most credentials are valid.
+const LIFE_MS: u64 = 365 * 86_400_000;
+
+/// How long the credential that expires is valid, at the first attempt.
 const SHORT_LIFE_MS: u64 = 3_000;
 
 /// What sets a professional apart.
@@ -280,9 +289,15 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
         let order = TrustOrder::Add { issuer, name, distrusted: false, skills: Vec::new() };
         employer.ask(Request::Trust(order)).await?;
     }
-    let mut issued = 0;
+    let (mut issued, mut expired) = (0, Instant::now());
     for actor in &professionals {
-        issued += equip(actor, part(&actor.name)?, &issuers).await?;
+        let role = part(&actor.name)?;
+        if role.part == Part::Expires {
+            expired = publish_expiring(actor, role, &issuers).await?;
+            issued += role.skills.len();
+        } else {
+            issued += equip(actor, role, &issuers, LIFE_MS).await?;
+        }
         steps.advance();
     }
     steps.done("issue", &format!("{issued} credentials issued, verified by their holders' nodes and kept"));
@@ -291,7 +306,9 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     let published = publishers().count();
     steps.begin("professionals publish", published);
     for actor in publishers() {
-        publish(actor, part(&actor.name)?).await?;
+        if actor.status().await?.published_until.is_none() {
+            publish(actor, part(&actor.name)?).await?;
+        }
         steps.advance();
     }
     employer.knows(published).await?;
@@ -316,7 +333,7 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     steps.begin("Jonas joins late", 1);
     let late = Actor::start(dir.path(), "Jonas", &bootstrap).await?;
     late.knows(published - 1).await?;
-    equip(&late, part("Jonas")?, &issuers).await?;
+    equip(&late, part("Jonas")?, &issuers, LIFE_MS).await?;
     publish(&late, part("Jonas")?).await?;
     employer.knows(published).await?;
     professionals.push(late);
@@ -326,7 +343,7 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     let at = professionals.iter().position(|a| part(&a.name).is_ok_and(|r| r.part == Part::Tampers));
     let grace = professionals.remove(at.ok_or_else(|| broken("the cast", "has nobody who tampers"))?);
     professionals.push(tamper(grace, &bootstrap).await?);
-    tokio::time::sleep(Duration::from_millis(SHORT_LIFE_MS)).await;
+    tokio::time::sleep_until(expired.into()).await;
     steps.done("wait", "Grace changed a stored credential; Farid's credential expired");
 
     steps.begin("the employer asks", 1);
@@ -424,7 +441,7 @@ fn publishes(name: &str) -> bool {
 }
 
 /// Gives a professional terms and credentials, or mere claims; returns how many credentials.
-async fn equip(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<usize, Refusal> {
+async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> Result<usize, Refusal> {
     let region = role.region.parse().map_err(|_| broken(role.name, "lives nowhere"))?;
     let terms = Terms { region: Some(region), ..Terms::default() };
     let level = |n: u8| Level::try_from(n).map_err(|e| broken(role.name, &e.to_string()));
@@ -437,7 +454,7 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<usize, R
         }
         let order = IssueOrder {
             issuer_name: Some(ISSUERS[*issuer].to_owned()),
-            valid_for_ms: Some(if role.part == Part::Expires { SHORT_LIFE_MS } else { 365 * 86_400_000 }),
+            valid_for_ms: Some(life_ms),
             ..IssueOrder::new(actor.did.clone(), vec![(*skill).to_owned()], level(*n)?)
         };
         let Reply::Issued(text) = issuers[*issuer].ask(Request::Issue(Box::new(order))).await? else {
@@ -448,18 +465,29 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<usize, R
     }
     let profile = ProfileOrder { terms: Some(terms), claim, drop: Vec::new() };
     actor.ask(Request::Profile(profile)).await?;
-    // What is valid for seconds is published before it ends.
-    if role.part == Part::Expires {
-        publish(actor, role).await?;
-    }
     Ok(issued)
+}
+
+/// Publishes short-lived credentials while they are valid, and returns when they will have expired. On a machine too slow
+/// for that, it starts again with a longer life.
+async fn publish_expiring(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<Instant, Refusal> {
+    let mut life_ms = SHORT_LIFE_MS;
+    loop {
+        let (began, life) = (Instant::now(), Duration::from_millis(life_ms));
+        let published = match equip(actor, role, issuers, life_ms).await {
+            Ok(_) => publish(actor, role).await,
+            Err(refusal) => Err(refusal),
+        };
+        // Dates in credentials are rounded down to seconds.
+        if began.elapsed() + Duration::from_secs(1) < life || life > PATIENCE {
+            return published.map(|()| Instant::now() + life);
+        }
+        life_ms *= 4;
+    }
 }
 
 async fn publish(actor: &Actor, role: &Role) -> Result<(), Refusal> {
     let present = if role.part == Part::Asks { Present::Ask } else { Present::Anyone };
-    if actor.status().await?.published_until.is_some() {
-        return Ok(());
-    }
     actor
         .ask(Request::Publish {
             lease_ms: 3_600_000,
