@@ -1,0 +1,262 @@
+//! The table reader gives cells as a spreadsheet shows them, names what it skips, and stays within its memory.
+
+use std::{
+    fs,
+    io::{Cursor, Write},
+    process::Command,
+};
+
+use knackmesh::batch::Table;
+use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
+use serde_json::Value;
+use zip::{ZipWriter, write::SimpleFileOptions};
+
+use crate::harness::{Knack, finish, text};
+
+pub fn sample(name: &str) -> Vec<u8> {
+    fs::read(format!("{}/tests/cli/workbooks/{name}", env!("CARGO_MANIFEST_DIR"))).expect("a sample")
+}
+
+fn zipped(parts: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in parts {
+        writer.start_file(*name, SimpleFileOptions::default()).expect("started");
+        writer.write_all(bytes).expect("written");
+    }
+    writer.finish().expect("finished").into_inner()
+}
+
+const LINKS: &[u8] = br#"<Relationships><Relationship Id="1" Type="x/worksheet" Target="sheet"/>
+    <Relationship Id="2" Type="x/styles" Target="styles"/><Relationship Id="3" Type="x/sharedStrings" Target="strings"/>
+    </Relationships>"#;
+
+/// A workbook with one number format and one shared string.
+fn xlsx(format: &str, string: &str, sheet: &[u8]) -> Vec<u8> {
+    let id = if format.is_empty() { 14 } else { 164 };
+    let styles = format!("<s><numFmts><numFmt numFmtId='164' formatCode='{format}'/></numFmts><cellXfs><xf numFmtId='{id}'/></cellXfs></s>");
+    zipped(&[
+        ("xl/workbook.xml", b"<workbook><sheet name='People' r:id='1'/></workbook>"),
+        ("xl/_rels/workbook.xml.rels", LINKS),
+        ("xl/styles", styles.as_bytes()),
+        ("xl/strings", format!("<sst><si><t>{string}</t><rPh><t>guide</t></rPh></si></sst>").as_bytes()),
+        ("xl/sheet", sheet),
+    ])
+}
+
+/// A sheet with one person, whose cell in the second column is `cell`.
+fn xlsx_sheet(cell: &str) -> Vec<u8> {
+    let first = |text| format!("<row><c t='inlineStr'><is><t>{text}</t></is></c>");
+    format!("<w>{}<c t='s'><v>0</v></c></row>{}<c>{cell}</c></row></w>", first("did"), first("did:web:a.example")).into_bytes()
+}
+
+fn record(kind: u16, fields: &[&[u8]]) -> Vec<u8> {
+    let body = fields.concat();
+    let kind = if kind < 128 { vec![kind as u8] } else { vec![kind as u8 | 0x80, (kind >> 7) as u8] };
+    [kind, vec![body.len() as u8], body].concat()
+}
+
+fn wide(text: &str) -> Vec<u8> {
+    (text.len() as u32).to_le_bytes().into_iter().chain(text.encode_utf16().flat_map(u16::to_le_bytes)).collect()
+}
+
+fn xlsb(sheet: &[u8]) -> Vec<u8> {
+    let styles = [record(44, &[&[164, 0], &wide("0.0%")]), record(617, &[]), record(47, &[&[0, 0, 164, 0]])];
+    zipped(&[
+        ("xl/workbook.bin", &record(156, &[&[0; 8], &wide("1"), &wide("People")])),
+        ("xl/_rels/workbook.bin.rels", LINKS),
+        ("xl/styles", &styles.concat()),
+        ("xl/sheet", sheet),
+    ])
+}
+
+fn xlsb_sheet() -> Vec<u8> {
+    let row = |at: u8, flags: u8| record(0, &[&[at], &[0; 10], &[flags]]);
+    let number = |value: f64| record(5, &[&[0; 8], &value.to_le_bytes()]);
+    [row(0, 0), record(6, &[&[0; 8], &wide("name")]), row(1, 0x10), number(0.2), row(2, 0), number(0.875)].concat()
+}
+
+const ODS: &str = "<d><style name='h'><table-properties display='false'/></style>
+    <table name='Old' style-name='h'><table-row><table-cell><p>name</p></table-cell></table-row></table>
+    <table name='Notes'><table-row><table-cell><p>Read me</p></table-cell></table-row></table>
+    <table name='New'><table-column visibility='collapse'/><table-row><table-cell><p>name</p></table-cell></table-row>
+    <table-row><table-cell number-rows-spanned='2'><annotation><p>late</p></annotation><p>R<s/>&amp; <span>D</span></p></table-cell>
+    <table-cell number-columns-repeated='2000'/><table-cell><p>far</p></table-cell></table-row></table></d>";
+
+fn read(bytes: &[u8]) -> Table {
+    Table::read(bytes, &["name"], None).expect("a table")
+}
+
+fn batch(school: &Knack, table: &[u8], template: &str, more: &[&str]) -> Value {
+    let [file, toml, out] = ["people", "course.toml", "out"].map(|name| school.file(name));
+    fs::write(&file, table).expect("written");
+    fs::write(&toml, format!("skills = ['first aid']\nlevel = 3\n{template}")).expect("written");
+    school.json(&[&["issue", "batch", &file, "--template", &toml, "--out", &out], more].concat())
+}
+
+#[test]
+fn numbers_are_read_as_shown_in_every_kind_of_workbook() {
+    for name in ["formats.xlsx", "formats.ods", "formats.xls"] {
+        let table = read(&sample(name));
+        let cells = ["name", "number", "score", "mark", "hours"].map(|column| table.texts(column).expect("a column").join("|"));
+        assert_eq!(cells, ["Ada Lind", "000421", "87.5%", "1.7", "36:00"], "{name}");
+    }
+    let table = read(&xlsb(&xlsb_sheet()));
+    assert_eq!(table.texts("name"), Some(vec!["87.5%"]));
+    assert_eq!(table.notes(), ["1 hidden row was left out: row 2"]);
+}
+
+#[test]
+fn number_formats_are_applied() {
+    let cell = |format: &str, cell: &str| read(&xlsx(format, "name", &xlsx_sheet(cell))).texts("name").expect("a column").concat();
+    let cases = [
+        ("0%", 0.87, "87%"),
+        ("0%", 0.285, "29%"),
+        ("0.00", 1.005, "1.01"),
+        ("0.00", -9.999, "-10.00"),
+        ("000000", 4711.0, "004711"),
+        ("\"No. \"000\\-00", 4711.0, "No. 047-11"),
+        ("[h]:mm", 1.5625, "37:30"),
+        ("[h]:mm", 1.013_888_888_888_88, "24:20"),
+        ("h:mm", 0.0625, "1:30"),
+        ("h:mm AM/PM", 0.75, "6:00 PM"),
+        ("", 46203.0, "2026-06-30"),
+        ("dd.mm.yyyy", 46203.0, "30.06.2026"),
+        ("DD/MM/YYYY;@", 46203.0, "30/06/2026"),
+        ("mmmm d, yyyy", 46203.0, "June 30, 2026"),
+        ("[$-407]d. mmmm yyyy", 46203.0, "2026-06-30"),
+        ("[$¥-411]#,##0", 45000.0, "¥45,000"),
+        ("#,##0.00\\ \"€\"", 1290.5, "1,290.50 €"),
+        ("_-£* #,##0.00_-;\\-£* #,##0.00_-", 450.0, "£450.00"),
+        ("[&gt;=50]\"passed\";\"failed\"", 49.0, "failed"),
+        ("General\" h\"", 7.5, "7.5 h"),
+        ("# ?/?", 1.5, "1 1/2"),
+    ];
+    let shown = cases.map(|(format, value, _)| cell(format, &format!("<v>{value}</v>")));
+    assert_eq!(shown, cases.map(|(_, _, expected)| expected));
+    assert_eq!(cell("0", "<f>1+1</f><v/>"), "#UNCALCULATED!");
+}
+
+#[test]
+fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
+    let school = Knack::new("school");
+    for (table, badges, note) in [
+        (sample("filtered.xlsx"), 2, "2 hidden rows were left out"),
+        (sample("filtered.ods"), 2, "2 hidden rows were left out"),
+        (sample("formats.xls"), 1, "1 hidden row was left out: row 3"),
+        (sample("chart-sheet.xlsx"), 1, "not read: `Chart1`"),
+        (b"Class of 2026\nWork Email,name\na@x.example,Ada\n".to_vec(), 1, "above the headings: row 1"),
+        (b"did,name\rdid:web:a.example,Ada\rTotal,1\r".to_vec(), 1, "as totals: row 3"),
+    ] {
+        let report = batch(&school, &table, "achievement = 'Passed'", &["--dry-run", "--by-email"]);
+        assert_eq!(report["would_issue"], badges, "{report}");
+        assert!(report["notes"].to_string().contains(note), "{report}");
+    }
+    for name in ["hidden-sheet.xlsx", "formats.xls"] {
+        assert!(read(&sample(name)).notes()[0].ends_with("`2026` was read; not read: `2025` (hidden)"));
+    }
+    let table = read(&zipped(&[("content.xml", ODS.as_bytes())]));
+    assert_eq!(table.texts("name"), Some(vec!["R & D"]));
+    assert_eq!(table.notes(), [
+        "of the workbook's 3 sheets, `New` was read; not read: `Old` (hidden), `Notes`",
+        "cells beyond column 1024 were left out: row 2",
+        "a merged cell counts for its first row only: rows 2-3",
+        "hidden columns are read like the others: `name`",
+    ]);
+}
+
+#[test]
+fn a_date_is_quoted_as_shown_and_counts_as_stored() {
+    let school = Knack::new("school");
+    let issue = |format| batch(&school, &xlsx(format, "day", &xlsx_sheet("<v>45839</v>")), "achievement = 'Course of {day}'\nawarded = '{day}'", &[]);
+    let first = issue("dd/mm/yyyy");
+    assert_eq!(first["credentials"][0]["achievement"], "Course of 01/07/2025");
+    let badge = fs::read_to_string(school.file(&format!("out/{}", text(&first["credentials"][0]["file"]))));
+    assert!(badge.expect("a badge").contains("2025-07-01T00:00:00Z"));
+    assert_eq!(issue("d mmmm yyyy")["issued_before"], 1, "another format is no other award");
+}
+
+#[test]
+fn a_named_code_page_is_used() {
+    let table = b"did,name\ndid:web:a.example,\xa3ukasz\n";
+    let report = batch(&Knack::new("school"), table, "achievement = '{name}'", &["--dry-run", "--encoding", "windows-1250"]);
+    assert_eq!(report["credentials"][0]["achievement"], "Łukasz");
+}
+
+#[test]
+fn an_open_quotation_mark_swallows_nobody() {
+    let refused = Table::read(b"did,name\na,\"Ada\nb,Ben\n", &[], None).expect_err("refused");
+    assert!(refused.message.contains("line 2"), "{refused:?}");
+}
+
+#[test]
+fn small_files_that_expand_are_read_or_refused_within_one_gigabyte() {
+    assert_eq!(read(&sample("stray-cell.ods")).texts("name"), Some(vec!["P 0", "P 1", "P 2", ""]));
+    let home = Knack::new("school");
+    let (file, long) = (home.file("table"), "x".repeat(30_000));
+    let repeated = format!(
+        "<table><table-row number-rows-repeated='1000000'><table-cell number-columns-repeated='2'><p>{long}</p></table-cell></table-row></table>"
+    );
+    let shared = format!("<w>{}</w>", "<row><c t='s'><v>0</v></c></row>".repeat(40_000));
+    for (bytes, said) in [
+        (sample("stray-cell.ods"), "no column `title`"),
+        (zipped(&[("content.xml", repeated.as_bytes())]), "too large"),
+        (xlsx("0", &long, shared.as_bytes()), "too large"),
+        (xlsx("0", "", "<a>".repeat(1000).as_bytes()), "too large"),
+        (format!("[{}0]", "0,".repeat(600_000)).into_bytes(), "split the catalogue"),
+    ] {
+        fs::write(&file, bytes).expect("written");
+        let mut capped = Command::new("sh");
+        capped.args(["-c", "ulimit -d 1000000; exec \"$@\"", "sh", env!("CARGO_BIN_EXE_knack"), "--home"]);
+        let outcome = finish(capped.arg(home.home()).args(["offer", "new", "--from", &file]));
+        assert!(outcome.code == Some(2) && outcome.stderr.contains(said), "{said}: {outcome:?}");
+    }
+}
+
+#[test]
+fn taxonomies_are_read_like_other_tables() {
+    let home = Knack::new("plant");
+    let file = home.file("skills");
+    let import = |bytes: &[u8]| {
+        fs::write(&file, bytes).expect("written");
+        let report = home.json(&["taxonomy", "import", &file, "--release", "1"]);
+        let kept = fs::read_to_string(home.home().join("taxonomies/skills/1.tsv")).expect("kept");
+        let labels: Vec<&str> = kept.lines().filter_map(|line| line.split('\t').nth(2)).collect();
+        (labels.join("|"), report["notes"].to_string())
+    };
+    let long = format!("skill,names\nPress A,{}\n", "x".repeat(300));
+    for (bytes, label, note) in [
+        (&sample("taxonomy.xlsx")[..], "Coil loading", "[]"),
+        (b"skill\nR\xfcsten der Presse\n", "Rüsten der Presse", "windows-1252"),
+        (b"O*NET-SOC Code\tWorkplace Example\tElement ID\n29-1141.00\tWardplan\t2.E.1.a\n", "Wardplan", "[]"),
+        (b"Our skills\n\nSkill name|Owner\nPress A, large|Ben\n", "Press A, large", "`Owner`"),
+        (long.as_bytes(), "Press A", "names past the limits"),
+    ] {
+        let (labels, notes) = import(bytes);
+        assert!(labels == label && notes.contains(note), "{labels} {notes}");
+    }
+    let (labels, _) = import("skill\nRüsten\nRösten\n".as_bytes());
+    assert!(labels.contains("Rüsten") && labels.contains("Rösten"), "{labels}");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_changed_workbook_is_read_or_refused(at: Index, byte: u8, format in "[0#?.,%/;E+ dmyhs\\[\\]$£\"\\\\_*@-]{1,12}", value in -1e6..1e7_f64) {
+        let changed = |mut bytes: Vec<u8>| {
+            *at.get_mut(&mut bytes) = byte;
+            bytes
+        };
+        for book in [
+            changed(sample("formats.xls")),
+            xlsb(&changed(xlsb_sheet())),
+            xlsx("0", "name", &changed(xlsx_sheet("<v>1</v>"))),
+            zipped(&[("content.xml", &changed(ODS.into()))]),
+        ] {
+            let rows = Table::read(&book, &["name"], None).map(|table| table.texts("name").map_or(0, |cells| cells.len()));
+            prop_assert!(rows.unwrap_or(0) <= 3);
+        }
+        let table = read(&xlsx(&format, "name", &xlsx_sheet(&format!("<v>{value}</v>"))));
+        prop_assert_eq!(table.texts("did"), Some(vec!["did:web:a.example"]));
+    }
+}
