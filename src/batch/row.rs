@@ -160,6 +160,16 @@ impl Batch {
         Some(order)
     }
 
+    /// Whether `held`, the name of an earlier badge of this award, is the row's achievement with its cells in any format.
+    pub(crate) fn is_achievement(&self, row: &Row, held: &str) -> bool {
+        let pattern = &self.template.achievement;
+        let is_date = |text: &str| cell::instant(text, None).is_some();
+        let undated = pattern.fill(|name| if is_date(self.stored(row.at, name)) { "\0" } else { self.used(row.at, name) });
+        let date = undated.split_once('\0').and_then(|(before, after)| held.strip_prefix(before)?.strip_suffix(after));
+        let names = [pattern.fill(|name| self.used(row.at, name)), pattern.fill(|name| self.stored(row.at, name))];
+        date.is_some_and(is_date) || names.iter().any(|name| is_same_achievement(held, name))
+    }
+
     /// What the node says of a row, as a fault of the cell that it names.
     pub fn fault(&self, row: &Row, message: &str) -> Fault {
         let quotes = |cell: &str| cell.split(';').any(|part| message.contains(&format!("`{}`", part.trim())));
@@ -294,6 +304,10 @@ impl Batch {
         })
     }
 
+    fn stored(&self, at: usize, name: &str) -> &str {
+        self.columns.get(name).map_or("", |(column, _)| self.table.stored(at, *column))
+    }
+
     fn used(&self, at: usize, name: &str) -> &str {
         self.columns.get(name).map_or("", |(column, _)| self.table.cell(at, *column))
     }
@@ -327,14 +341,14 @@ impl Batch {
     /// same skills, their names tell them apart (`by_name`).
     fn award(&self, at: usize, order: &IssueOrder, by_name: bool) -> Id {
         let meaning = |name: &str| {
-            let stored = |(column, order): &(usize, _)| cell::meaning(self.table.stored(at, *column), *order);
-            self.columns.get(name).map(stored).unwrap_or_default()
+            let order = self.columns.get(name).and_then(|(_, order)| *order);
+            cell::meaning(self.stored(at, name), order)
         };
         let of_row: Vec<String> = self.template.achievement.columns().map(meaning).collect();
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();
         skills.sort();
         let person = order.to.as_ref().map(Did::as_str).or(order.email.as_deref());
-        let name = order.achievement.as_deref().filter(|_| by_name).map(|name| cell::meaning(name, None));
+        let name = by_name.then(|| cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None));
         Id::of(
             json!(["knackmesh/2 award", self.template.batch, person, of_row, skills, name])
                 .to_string()

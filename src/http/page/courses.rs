@@ -88,7 +88,7 @@ pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcom
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-draft")) } }
         (growing::left_out(language, &left_out))
-        (growing::notes(language, &drafts.notes))
+        (parts::notes(&language.say("courses-notes"), &drafts.notes))
         // Sent in parts, a form with too many ticks is refused and not cut short.
         form.shown method="post" action="/announce/courses" enctype="multipart/form-data" {
             h2 { (language.say("announce-shown")) }

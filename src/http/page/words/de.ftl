@@ -663,6 +663,7 @@ grow-by-cost = Geld
 grow-by-days = Zeit
 grow-left-out = Ausgelassen
 grow-notes = So wurde die Stelle gelesen
+courses-notes = So wurden die Kurse gelesen
 grow-licence = Erforderliche Zulassung oder Bescheinigung
 grow-have = Sie haben { $have } von { $all } Fähigkeiten
 grow-lack = Es fehlen

@@ -663,6 +663,7 @@ grow-by-cost = money
 grow-by-days = time
 grow-left-out = Left out
 grow-notes = How the job was read
+courses-notes = How the courses were read
 grow-licence = Required licence or certificate
 grow-have = You have { $have } of the { $all } skills
 grow-lack = Missing
