@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 
 use self::register::{Register, require_current_status};
 use crate::{
-    batch::{Batch, Fault, Row, is_same_achievement},
+    batch::{Batch, Fault, Row},
     control::{Exit, IssueOrder, Issued, Refusal, Reply, Request, StatusOrder},
     growth::{Answering, mismatch},
     report::{IssuedRow, Standing},
@@ -124,10 +124,9 @@ impl Award {
     }
 
     /// Takes in what the home says of the order.
-    fn learn(&mut self, issued: Issued, achievement: &str, reissue: bool) {
+    fn learn(&mut self, issued: Issued, batch: &Batch, row: &Row, reissue: bool) {
         let held = issued.before.then(|| Credential::parse(&issued.text).ok()).flatten();
-        let is_other =
-            |held: &Credential| held.name().is_some_and(|name| !is_same_achievement(&name, achievement));
+        let is_other = |held: &Credential| held.name().is_some_and(|name| !batch.is_achievement(row, &name));
         if !self.by_name && self.number == 0 && held.as_ref().is_some_and(is_other) {
             self.by_name = true;
             return;
@@ -169,18 +168,16 @@ impl Awards {
             for some in open.chunks(ISSUE_AT_ONCE_MAX) {
                 let orders: Vec<IssueOrder> =
                     some.iter().map(|at| awards[*at].order(batch, &rows[*at])).collect();
-                let named = orders.iter().map(|order| {
-                    let person = order.to.as_ref().map(ToString::to_string).or_else(|| order.email.clone());
-                    (person.unwrap_or_default(), order.achievement.clone().unwrap_or_default())
-                });
-                let named: Vec<(String, String)> = named.collect();
-                for ((at, (person, achievement)), one) in
-                    some.iter().zip(named).zip(ask_some(home, orders, true).await?)
-                {
+                let person = |order: &IssueOrder| {
+                    order.to.as_ref().map(ToString::to_string).or_else(|| order.email.clone())
+                };
+                let named: Vec<String> =
+                    orders.iter().map(|order| person(order).unwrap_or_default()).collect();
+                for ((at, person), one) in some.iter().zip(named).zip(ask_some(home, orders, true).await?) {
                     let award = &mut awards[*at];
                     award.person = person;
                     match if award.number > REISSUED_MAX { Err(too_often()) } else { one } {
-                        Ok(issued) => award.learn(issued, &achievement, repeat.reissue),
+                        Ok(issued) => award.learn(issued, batch, &rows[*at], repeat.reissue),
                         Err(refusal) => {
                             award.is_settled = true;
                             refusals.push((*at, refusal));

@@ -5,7 +5,7 @@ use std::fmt;
 use knackmesh_protocol::{skill::Level, text::shown, time::Timestamp};
 use unicode_normalization::UnicodeNormalization;
 
-use crate::files::encoding::ungarbled;
+use crate::files::{encoding::ungarbled, table::is_error};
 
 /// Names of months, by their first letters, in English, German, French, Spanish, Italian, Dutch and Portuguese.
 const MONTHS: [&[&str]; 12] = [
@@ -213,19 +213,6 @@ pub(crate) fn flaw(text: &str) -> Option<String> {
         "`{}` was saved in the wrong encoding, {hint}: mend it, or export the table anew",
         shown(text)
     ))
-}
-
-/// Whether a text is what spreadsheets show instead of a value: `#N/A`, `#BEZUG!`, `########`, `Err:502`.
-fn is_error(text: &str) -> bool {
-    let is_code = |c: char| c.is_uppercase() || c.is_ascii_digit() || "/!?¡¿#".contains(c);
-    let of_excel = text.strip_prefix('#').is_some_and(|rest| {
-        let is_named = rest.ends_with(['!', '?', '#']) || ["N/A", "NV", "N/D", "N/V", "ND"].contains(&rest);
-        rest.len() >= 2 && is_named && rest.chars().all(is_code)
-    });
-    of_excel
-        || text
-            .strip_prefix("Err:")
-            .is_some_and(|code| !code.is_empty() && code.bytes().all(|b| b.is_ascii_digit()))
 }
 
 /// What a cell says, however a spreadsheet wrote it: the same for `30.06.2026` and `2026-06-30`, for `87,5` and `87.50`, for

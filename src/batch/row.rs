@@ -164,9 +164,13 @@ impl Batch {
     pub(crate) fn is_achievement(&self, row: &Row, held: &str) -> bool {
         let pattern = &self.template.achievement;
         let is_date = |text: &str| cell::instant(text, None).is_some();
-        let undated = pattern.fill(|name| if is_date(self.stored(row.at, name)) { "\0" } else { self.used(row.at, name) });
-        let date = undated.split_once('\0').and_then(|(before, after)| held.strip_prefix(before)?.strip_suffix(after));
-        let names = [pattern.fill(|name| self.used(row.at, name)), pattern.fill(|name| self.stored(row.at, name))];
+        let undated = pattern
+            .fill(|name| if is_date(self.stored(row.at, name)) { "\0" } else { self.used(row.at, name) });
+        let date = undated
+            .split_once('\0')
+            .and_then(|(before, after)| held.strip_prefix(before)?.strip_suffix(after));
+        let names =
+            [pattern.fill(|name| self.used(row.at, name)), pattern.fill(|name| self.stored(row.at, name))];
         date.is_some_and(is_date) || names.iter().any(|name| is_same_achievement(held, name))
     }
 
@@ -348,7 +352,9 @@ impl Batch {
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();
         skills.sort();
         let person = order.to.as_ref().map(Did::as_str).or(order.email.as_deref());
-        let name = by_name.then(|| cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None));
+        let name = by_name.then(|| {
+            cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None)
+        });
         Id::of(
             json!(["knackmesh/2 award", self.template.batch, person, of_row, skills, name])
                 .to_string()

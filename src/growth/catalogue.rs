@@ -5,7 +5,10 @@ use knackmesh_protocol::text::shown;
 use super::{courses::Course, money};
 use crate::{
     batch::Table,
-    files::document::{self, Format},
+    files::{
+        document::{self, Format},
+        table::{TableError, is_workbook},
+    },
 };
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -94,7 +97,11 @@ pub(super) fn read(bytes: &[u8], notes: &mut Vec<String>) -> Result<Vec<Course>,
     let has_headings =
         |table: &Table| fits(&table.columns().iter().map(String::as_str).collect::<Vec<_>>()) > 1;
     let table = match Table::read_by(bytes, None, &fits) {
-        Ok(table) if has_headings(&table) => return rows(table, notes),
+        Ok(table) if has_headings(&table) || is_workbook(bytes) => return rows(table, notes),
+        // To the table reader, an office document is a damaged workbook.
+        Err(fault) if is_workbook(bytes) && fault.message != TableError::Damaged.to_string() => {
+            return Err(fault.message);
+        }
         other => other,
     };
     let document = match (document::read(bytes), table) {

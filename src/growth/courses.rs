@@ -45,10 +45,16 @@ pub(super) fn read(text: &str, notes: &mut Vec<String>) -> Result<Vec<Course>, S
     Ok(found)
 }
 
-fn parse(json: &str) -> Result<Value, String> {
+/// Refuses JSON that would take too much memory as a tree.
+pub(super) fn check_size(json: &str) -> Result<(), String> {
     if json.matches([',', '[', '{']).count() > CATALOGUE_VALUES_MAX {
         return Err(format!("more than {CATALOGUE_VALUES_MAX} JSON values; split the catalogue"));
     }
+    Ok(())
+}
+
+fn parse(json: &str) -> Result<Value, String> {
+    check_size(json)?;
     serde_json::from_str(json).map_err(|e| format!("invalid JSON: {e}"))
 }
 

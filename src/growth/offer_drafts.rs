@@ -154,6 +154,7 @@ impl Reader<'_> {
         // Workbooks and office documents are no text; the catalogue reads them.
         let text = encoding::decode(bytes, None).map(|decoded| decoded.text).unwrap_or_default();
         if text.trim_start().starts_with('{') && text.contains("\"offers\"") && !text.contains("\"@type\"") {
+            courses::check_size(&text)?;
             let saved: OfferDrafts =
                 serde_json::from_str(&text).map_err(|e| format!("no list of offers: {e}"))?;
             self.found.offers = saved.offers;

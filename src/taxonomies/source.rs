@@ -3,11 +3,12 @@
 use std::{cell::Cell, fs, io, path::Path};
 
 use knackmesh_protocol::{limits::TAXONOMY_BYTES_MAX, text::shown};
+use unicode_normalization::UnicodeNormalization;
 
 use super::{TaxonomyError, refuse};
 use crate::files::{
     encoding,
-    table::{Grid, TableError, is_workbook},
+    table::{Grid, TableError, is_error, is_workbook},
 };
 
 /// The files of a folder that are read, by their endings.
@@ -84,6 +85,8 @@ fn text_of(bytes: &[u8]) -> Result<(String, Vec<String>), TableError> {
             let mut grid = grid?;
             let head = grid.find_head(&fits);
             note_unread_columns(&mut grid, head);
+            let unusable: Vec<usize> = (head..grid.len()).filter(|at| !is_usable(&grid, *at)).collect();
+            grid.note_skipped("for a spreadsheet error, or for having no text", unusable);
             return Ok((csv(&grid, head)?, grid.notes));
         }
     }
@@ -119,11 +122,16 @@ fn note_unread_columns(grid: &mut Grid, head: usize) {
     }
 }
 
+fn is_usable(grid: &Grid, at: usize) -> bool {
+    let cells = grid.cells(at);
+    cells.iter().any(|cell| cell.contains(char::is_alphanumeric)) && !cells.into_iter().any(is_error)
+}
+
 /// The rows from `head` on. Empty lines keep each row on the line that an error should name.
 fn csv(grid: &Grid, head: usize) -> Result<String, TableError> {
     let headings = grid.cells(head);
     let (mut text, mut line) = (String::new(), 1);
-    for at in head..grid.len() {
+    for at in (head..grid.len()).filter(|at| is_usable(grid, *at)) {
         let gap = grid.line(at).saturating_sub(line);
         if text.len() as u64 + gap > TAXONOMY_BYTES_MAX as u64 {
             return Err(TableError::TooLarge);
@@ -140,7 +148,7 @@ fn csv(grid: &Grid, head: usize) -> Result<String, TableError> {
         // The closing comma shows the separator even where there is one column.
         let row: String = cells.iter().map(|cell| written(cell) + ",").collect();
         line += gap + 1 + row.matches('\n').count() as u64;
-        text.extend([row.as_str(), "\n"]);
+        text.extend(row.nfc().chain(['\n']));
     }
     Ok(text)
 }

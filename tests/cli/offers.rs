@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::{
-    harness::{Knack, text},
+    harness::{Knack, text, visitor::Visitor},
     workbooks::sample,
 };
 
@@ -17,7 +17,9 @@ fn drafted(school: &Knack, bytes: impl AsRef<[u8]>, more: &[&str]) -> Value {
 
 /// Each offer's amount in minor units, currency and days.
 fn terms(report: &Value) -> Vec<String> {
-    let line = |offer: &Value| format!("{} {} {}", offer["cost"]["amount"], text(&offer["cost"]["currency"]), offer["days"]);
+    let line = |offer: &Value| {
+        format!("{} {} {}", offer["cost"]["amount"], text(&offer["cost"]["currency"]), offer["days"])
+    };
     report["offers"].as_array().expect("offers").iter().map(line).collect()
 }
 
@@ -34,8 +36,23 @@ fn a_price_or_duration_is_right_or_named() {
         ("¥45,000 JPY", "two weeks", "45000 JPY 14"),
         ("KWD 12.500", "half a day", "12500 KWD 1"),
     ];
-    let refused = ["$450", "¥45,000", "4 500 kr", "€49/month", "#DIV/0!", "from £90", "£90 EUR", "(90)", "50%", "1.2.3"];
-    let rows = read.iter().map(|(cost, days, _)| (*cost, *days)).chain(refused.map(|cost| (cost, "2"))).chain([("7", "3-5 days")]);
+    let refused = [
+        "$450",
+        "¥45,000",
+        "4 500 kr",
+        "€49/month",
+        "#DIV/0!",
+        "from £90",
+        "£90 EUR",
+        "(90)",
+        "50%",
+        "1.2.3",
+    ];
+    let rows = read
+        .iter()
+        .map(|(cost, days, _)| (*cost, *days))
+        .chain(refused.map(|cost| (cost, "2")))
+        .chain([("7", "3-5 days")]);
     let rows: Vec<String> = rows.map(|(cost, days)| format!("At {cost};first aid;{cost};{days}")).collect();
     let (school, table) = (Knack::new("school"), format!("title;gains;cost;days\n{}", rows.join("\n")));
     let report = drafted(&school, &table, &[]);
@@ -51,7 +68,10 @@ fn a_price_or_duration_is_right_or_named() {
 #[test]
 fn headings_and_cell_formats_give_currency_and_unit() {
     let school = Knack::new("school");
-    assert_eq!(drafted(&school, sample("price-pounds.xlsx"), &[])["offers"][0]["cost"], json!({"amount": 45000, "currency": "GBP"}));
+    assert_eq!(
+        drafted(&school, sample("price-pounds.xlsx"), &[])["offers"][0]["cost"],
+        json!({"amount": 45000, "currency": "GBP"})
+    );
     let catalogue = terms(&drafted(&school, sample("catalogue.csv"), &[]));
     assert_eq!((catalogue.len(), catalogue[0].as_str()), (12, "49500 GBP 2"));
     let table = "Course name,Skills,Fee (£),Duration in hours,Room\nA,SQL,450,16,R1\nB,SQL,1,200,16,R2\nC,SQL,Free,8,R3\n";
@@ -73,7 +93,10 @@ fn a_page_is_read_by_the_rules_of_schema_org() {
         course(json!({"price": 49, "category": "Subscription"}), weekly("P1W")),
     ];
     let script = "<script type='application/ld+json'>";
-    let page = format!("{script}{{</script>{script}{}</script>", json!({"hasOfferCatalog": {"itemListElement": courses}}));
+    let page = format!(
+        "{script}{{</script>{script}{}</script>",
+        json!({"hasOfferCatalog": {"itemListElement": courses}})
+    );
     let report = drafted(&Knack::new("school"), page, &[]);
     assert_eq!(terms(&report), ["9000 EUR 5", "0 EUR 42", "500 EUR 42", "100 EUR 3"]);
     assert_eq!(report["incomplete"][0]["cost"], "49 (Subscription)");
@@ -92,4 +115,15 @@ fn a_description_is_drafted_and_the_school_fills_in_the_rest() {
     let report = drafted(&school, filled, &[]);
     assert_eq!(terms(&report), ["30000 GBP 2"]);
     assert!(report["offers"][0]["gains"].to_string().contains("wound care"), "{report}");
+}
+
+#[test]
+fn the_web_ui_names_what_was_skipped_or_assumed() {
+    let mut school = Knack::new("school");
+    school.up(&[]);
+    let table = "Spring term\nCourse,Skills,Fee,Days\nA,SQL,450,2\nB,SQL,¥900,2\n";
+    let page = Visitor::of(&school).upload("/announce/courses/draft", &[], ("courses", table));
+    for note in ["above the headings: row 1", "were read as EUR", "B: `¥900` fits several currencies"] {
+        assert!(page.contains(note), "{note}: {page}");
+    }
 }

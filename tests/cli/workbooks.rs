@@ -33,7 +33,9 @@ const LINKS: &[u8] = br#"<Relationships><Relationship Id="1" Type="x/worksheet" 
 /// A workbook with one number format and one shared string.
 fn xlsx(format: &str, string: &str, sheet: &[u8]) -> Vec<u8> {
     let id = if format.is_empty() { 14 } else { 164 };
-    let styles = format!("<s><numFmts><numFmt numFmtId='164' formatCode='{format}'/></numFmts><cellXfs><xf numFmtId='{id}'/></cellXfs></s>");
+    let styles = format!(
+        "<s><numFmts><numFmt numFmtId='164' formatCode='{format}'/></numFmts><cellXfs><xf numFmtId='{id}'/></cellXfs></s>"
+    );
     zipped(&[
         ("xl/workbook.xml", b"<workbook><sheet name='People' r:id='1'/></workbook>"),
         ("xl/_rels/workbook.xml.rels", LINKS),
@@ -46,7 +48,12 @@ fn xlsx(format: &str, string: &str, sheet: &[u8]) -> Vec<u8> {
 /// A sheet with one person, whose cell in the second column is `cell`.
 fn xlsx_sheet(cell: &str) -> Vec<u8> {
     let first = |text| format!("<row><c t='inlineStr'><is><t>{text}</t></is></c>");
-    format!("<w>{}<c t='s'><v>0</v></c></row>{}<c>{cell}</c></row></w>", first("did"), first("did:web:a.example")).into_bytes()
+    format!(
+        "<w>{}<c t='s'><v>0</v></c></row>{}<c>{cell}</c></row></w>",
+        first("did"),
+        first("did:web:a.example")
+    )
+    .into_bytes()
 }
 
 fn record(kind: u16, fields: &[&[u8]]) -> Vec<u8> {
@@ -56,7 +63,11 @@ fn record(kind: u16, fields: &[&[u8]]) -> Vec<u8> {
 }
 
 fn wide(text: &str) -> Vec<u8> {
-    (text.len() as u32).to_le_bytes().into_iter().chain(text.encode_utf16().flat_map(u16::to_le_bytes)).collect()
+    (text.len() as u32)
+        .to_le_bytes()
+        .into_iter()
+        .chain(text.encode_utf16().flat_map(u16::to_le_bytes))
+        .collect()
 }
 
 fn xlsb(sheet: &[u8]) -> Vec<u8> {
@@ -72,7 +83,8 @@ fn xlsb(sheet: &[u8]) -> Vec<u8> {
 fn xlsb_sheet() -> Vec<u8> {
     let row = |at: u8, flags: u8| record(0, &[&[at], &[0; 10], &[flags]]);
     let number = |value: f64| record(5, &[&[0; 8], &value.to_le_bytes()]);
-    [row(0, 0), record(6, &[&[0; 8], &wide("name")]), row(1, 0x10), number(0.2), row(2, 0), number(0.875)].concat()
+    [row(0, 0), record(6, &[&[0; 8], &wide("name")]), row(1, 0x10), number(0.2), row(2, 0), number(0.875)]
+        .concat()
 }
 
 const ODS: &str = "<d><style name='h'><table-properties display='false'/></style>
@@ -97,7 +109,8 @@ fn batch(school: &Knack, table: &[u8], template: &str, more: &[&str]) -> Value {
 fn numbers_are_read_as_shown_in_every_kind_of_workbook() {
     for name in ["formats.xlsx", "formats.ods", "formats.xls"] {
         let table = read(&sample(name));
-        let cells = ["name", "number", "score", "mark", "hours"].map(|column| table.texts(column).expect("a column").join("|"));
+        let cells = ["name", "number", "score", "mark", "hours"]
+            .map(|column| table.texts(column).expect("a column").join("|"));
         assert_eq!(cells, ["Ada Lind", "000421", "87.5%", "1.7", "36:00"], "{name}");
     }
     let table = read(&xlsb(&xlsb_sheet()));
@@ -107,7 +120,9 @@ fn numbers_are_read_as_shown_in_every_kind_of_workbook() {
 
 #[test]
 fn number_formats_are_applied() {
-    let cell = |format: &str, cell: &str| read(&xlsx(format, "name", &xlsx_sheet(cell))).texts("name").expect("a column").concat();
+    let cell = |format: &str, cell: &str| {
+        read(&xlsx(format, "name", &xlsx_sheet(cell))).texts("name").expect("a column").concat()
+    };
     let cases = [
         ("0%", 0.87, "87%"),
         ("0%", 0.285, "29%"),
@@ -129,11 +144,19 @@ fn number_formats_are_applied() {
         ("_-£* #,##0.00_-;\\-£* #,##0.00_-", 450.0, "£450.00"),
         ("[&gt;=50]\"passed\";\"failed\"", 49.0, "failed"),
         ("General\" h\"", 7.5, "7.5 h"),
+        ("\"No. \"General", 7.0, "No. 7"),
+        ("#,##0,\"k\"", 1600.0, "2k"),
         ("# ?/?", 1.5, "1 1/2"),
     ];
     let shown = cases.map(|(format, value, _)| cell(format, &format!("<v>{value}</v>")));
     assert_eq!(shown, cases.map(|(_, _, expected)| expected));
     assert_eq!(cell("0", "<f>1+1</f><v/>"), "#UNCALCULATED!");
+    assert_eq!(read(&xlsx("\"ID-\"@", "7", &xlsx_sheet(""))).columns()[1], "ID-7");
+    for format in ["0.00 EUR", "00.00.00", "ss.0000000000000000000000"] {
+        let table = read(&xlsx(format, "name", &xlsx_sheet("<v>5</v>")));
+        assert_eq!(table.texts("name"), Some(vec!["5"]));
+        assert!(table.notes()[0].contains("could not be applied"));
+    }
 }
 
 #[test]
@@ -156,18 +179,28 @@ fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
     }
     let table = read(&zipped(&[("content.xml", ODS.as_bytes())]));
     assert_eq!(table.texts("name"), Some(vec!["R & D"]));
-    assert_eq!(table.notes(), [
-        "of the workbook's 3 sheets, `New` was read; not read: `Old` (hidden), `Notes`",
-        "cells beyond column 1024 were left out: row 2",
-        "a merged cell counts for its first row only: rows 2-3",
-        "hidden columns are read like the others: `name`",
-    ]);
+    assert_eq!(
+        table.notes(),
+        [
+            "of the workbook's 3 sheets, `New` was read; not read: `Old` (hidden), `Notes`",
+            "cells beyond column 1024 were left out: row 2",
+            "a merged cell counts for its first row only: rows 2-3",
+            "hidden columns are read like the others: `name`",
+        ]
+    );
 }
 
 #[test]
 fn a_date_is_quoted_as_shown_and_counts_as_stored() {
     let school = Knack::new("school");
-    let issue = |format| batch(&school, &xlsx(format, "day", &xlsx_sheet("<v>45839</v>")), "achievement = 'Course of {day}'\nawarded = '{day}'", &[]);
+    let issue = |format| {
+        batch(
+            &school,
+            &xlsx(format, "day", &xlsx_sheet("<v>45839</v>")),
+            "achievement = 'Course of {day}'\nawarded = '{day}'",
+            &[],
+        )
+    };
     let first = issue("dd/mm/yyyy");
     assert_eq!(first["credentials"][0]["achievement"], "Course of 01/07/2025");
     let badge = fs::read_to_string(school.file(&format!("out/{}", text(&first["credentials"][0]["file"]))));
@@ -178,7 +211,12 @@ fn a_date_is_quoted_as_shown_and_counts_as_stored() {
 #[test]
 fn a_named_code_page_is_used() {
     let table = b"did,name\ndid:web:a.example,\xa3ukasz\n";
-    let report = batch(&Knack::new("school"), table, "achievement = '{name}'", &["--dry-run", "--encoding", "windows-1250"]);
+    let report = batch(
+        &Knack::new("school"),
+        table,
+        "achievement = '{name}'",
+        &["--dry-run", "--encoding", "windows-1250"],
+    );
     assert_eq!(report["credentials"][0]["achievement"], "Łukasz");
 }
 
@@ -229,6 +267,7 @@ fn taxonomies_are_read_like_other_tables() {
         (b"skill\nR\xfcsten der Presse\n", "Rüsten der Presse", "windows-1252"),
         (b"O*NET-SOC Code\tWorkplace Example\tElement ID\n29-1141.00\tWardplan\t2.E.1.a\n", "Wardplan", "[]"),
         (b"Our skills\n\nSkill name|Owner\nPress A, large|Ben\n", "Press A, large", "`Owner`"),
+        ("skill\nRu\u{308}sten\n#REF!\n---\n".as_bytes(), "Rüsten", "rows 3-4"),
         (long.as_bytes(), "Press A", "names past the limits"),
     ] {
         let (labels, notes) = import(bytes);

@@ -85,6 +85,11 @@ fn an_employer_learns_numbers_and_nobody_learns_of_few() {
     let file = surveyor.file("staff.map");
     surveyor.json(&["map", "export", "--out", &file]);
 
+    let courses = employer.file("courses.csv");
+    std::fs::write(&courses, "title,gains,cost,days\nMining,data mining,£400,5\n").expect("written");
+    let priced = employer.json(&["whatif", &file, &file, "--want", "data analyst=3", "--offers", &courses]);
+    assert_eq!(priced["cost"]["currency"], "GBP", "{priced:#}");
+
     let (csv, plot) = (employer.file("staff.csv"), employer.file("staff.svg"));
     let commands: [&[&str]; 4] = [
         &["map", "show", &file, "--csv", &csv],

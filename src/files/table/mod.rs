@@ -47,6 +47,19 @@ pub(crate) fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
+/// Whether a text is what spreadsheets show instead of a value: `#N/A`, `#BEZUG!`, `########`, `Err:502`.
+pub(crate) fn is_error(text: &str) -> bool {
+    let is_code = |c: char| c.is_uppercase() || c.is_ascii_digit() || "/!?¡¿#".contains(c);
+    let of_excel = text.strip_prefix('#').is_some_and(|rest| {
+        let is_named = rest.ends_with(['!', '?', '#']) || ["N/A", "NV", "N/D", "N/V", "ND"].contains(&rest);
+        rest.len() >= 2 && is_named && rest.chars().all(is_code)
+    });
+    of_excel
+        || text
+            .strip_prefix("Err:")
+            .is_some_and(|code| !code.is_empty() && code.bytes().all(|b| b.is_ascii_digit()))
+}
+
 /// Rows that may stand above the names of the columns.
 pub(crate) const ABOVE_MAX: usize = 20;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{limits::TABLE_RECORD_BYTES_MAX, text::shown};
 use ssfmt::{
-    DateSystem, FormatOptions, NumberFormat,
+    DateSystem, FormatOptions, NumberFormat, Section,
     ast::{DatePart, FormatPart},
 };
 
@@ -58,15 +58,28 @@ impl Styles {
         if code.is_empty() || code == "@" || code.eq_ignore_ascii_case("general") {
             return Cell { value: plain.contains('.').then(|| plain.clone()), text: plain };
         }
-        // ssfmt drops a trailing `General` that follows a literal, as in `"£"General`.
-        let parse = || {
-            NumberFormat::parse(&format!("{code}{}", if code.ends_with("General") { " " } else { "" })).ok()
-        };
-        let format = self.parsed.entry(id).or_insert_with(parse).as_ref();
+        // ssfmt misplaces `General` among literals, as in `"£"General`.
+        if code.contains("General")
+            && !code.contains(';')
+            && let Some(text) = literal(&code.replace("General", "@"), &plain)
+        {
+            return Cell { text, value: Some(plain) };
+        }
+        let format = self.parsed.entry(id).or_insert_with(|| parse(code)).as_ref();
         format.and_then(|format| render(format, number, &plain, &self.options)).unwrap_or_else(|| {
             self.unsupported.insert(shown(code));
             Cell::text(plain)
         })
+    }
+
+    /// A text as a cell of this style displays it: `"ID-"@` gives it a prefix.
+    pub fn text(&self, style: usize, text: &str) -> Cell {
+        let code = self
+            .format_ids
+            .get(style)
+            .and_then(|id| self.codes.get(id))
+            .filter(|code| code.contains('@') && !text.is_empty());
+        Cell::text(code.and_then(|code| literal(code, text)).unwrap_or_else(|| text.to_owned()))
     }
 
     pub fn notes(&self) -> impl Iterator<Item = String> {
@@ -74,6 +87,32 @@ impl Styles {
             |code| format!("the number format `{code}` could not be applied; the stored number was read");
         self.unsupported.iter().map(note)
     }
+}
+
+/// Parses a format, unless ssfmt would render it wrongly.
+fn parse(code: &str) -> Option<NumberFormat> {
+    // ssfmt drops a `General` that ends a section.
+    let format = NumberFormat::parse(&code.replace("General", "General ")).ok()?;
+    let is_sound = |section: &Section| match section.has_date_parts() {
+        true => !section.parts.iter().any(|part| {
+            matches!(part, FormatPart::Digit(_) | FormatPart::DatePart(DatePart::SubSecond(4..)))
+        }),
+        false => section.parts.iter().filter(|part| **part == FormatPart::DecimalPoint).count() < 2,
+    };
+    format.sections().iter().all(is_sound).then_some(format)
+}
+
+/// The last section of a format, with `text` in the place of its one `@`.
+fn literal(code: &str, text: &str) -> Option<String> {
+    let format = NumberFormat::parse(code).ok()?;
+    let parts = &format.sections().last()?.parts;
+    let pieces = parts.iter().filter_map(|part| match part {
+        FormatPart::TextPlaceholder => Some(text),
+        FormatPart::Literal(piece) | FormatPart::EscapedLiteral(piece) => Some(piece.as_str()),
+        FormatPart::Locale(locale) => locale.currency.as_deref(),
+        _ => None,
+    });
+    (parts.iter().filter(|part| **part == FormatPart::TextPlaceholder).count() == 1).then(|| pieces.collect())
 }
 
 fn render(format: &NumberFormat, number: f64, plain: &str, options: &FormatOptions) -> Option<Cell> {
@@ -84,14 +123,16 @@ fn render(format: &NumberFormat, number: f64, plain: &str, options: &FormatOptio
         return None;
     }
     // Excel rounds the decimal number: 1.005 is 1.01, although the nearest double lies below it.
-    let is_exact = number.fract() == 0.0 || format.has_condition();
+    // ssfmt also truncates a whole number that a comma scales to thousands.
+    let parts = &format.sections().first()?.parts;
+    let may_scale = parts.contains(&FormatPart::ThousandsSeparator) && number.abs() < 1e10;
+    let is_exact = (number.fract() == 0.0 && !may_scale) || format.has_condition();
     let number = if is_exact { number } else { number * (1.0 + 2.0 * f64::EPSILON) };
     let text = format.try_format(number, options).ok()?;
     let is_calendar = |part: &FormatPart| {
         use DatePart::{Hour, Hour2, Minute, Minute2, Second, Second2, SubSecond};
         matches!(part, FormatPart::DatePart(part) if !matches!(part, Hour | Hour2 | Minute | Minute2 | Second | Second2 | SubSecond(_)))
     };
-    let parts = &format.sections().first()?.parts;
     if !parts.iter().any(is_calendar) {
         return Some(Cell { text, value: Some(plain.to_owned()) });
     }

@@ -17,6 +17,7 @@ pub(super) fn read(package: &mut Package<'_>, book: &mut Workbook<'_>) -> Result
 
 #[derive(Default)]
 struct Reader {
+    is_in_body: bool,
     style: String,
     hidden_styles: BTreeSet<String>,
     /// Depth inside an element whose content is not read: a hidden sheet, a comment, a drawing.
@@ -70,6 +71,9 @@ impl Reader {
         let is_hidden =
             || element.text("visibility").map(|state| matches!(state.as_str(), "collapse" | "filter"));
         match name {
+            // The body of a text document, which is for the document reader.
+            "text" if self.is_in_body => return Err(TableError::Damaged),
+            "body" | "spreadsheet" => self.is_in_body = name == "body",
             "style" => self.style = element.text("name")?,
             "table-properties" if element.text("display")? == "false" => {
                 check_entry(self.hidden_styles.len(), &[&self.style])?;

@@ -113,8 +113,8 @@ impl Workbook<'_> {
         Ok(())
     }
 
-    pub fn string(&self, index: usize) -> Result<Cell, TableError> {
-        self.strings.get(index).map(Cell::text).ok_or(TableError::Damaged)
+    pub fn string(&self, style: usize, index: usize) -> Result<Cell, TableError> {
+        self.strings.get(index).map(|text| self.styles.text(style, text)).ok_or(TableError::Damaged)
     }
 
     /// Ends the previous sheet. The caller sends no rows of a hidden one.

@@ -143,8 +143,8 @@ fn cell(kind: usize, stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result
     let style = stream.record.uint(2)?;
     Ok(match (kind, stream.record.0) {
         (RK | MUL_RK, _) => book.styles.cell(style, stream.record.rk()?),
-        (SHARED, _) => book.string(stream.record.uint(4)?)?,
-        (LABEL | RICH_LABEL, _) => Cell::text(stream.string(2)?),
+        (SHARED, _) => book.string(style, stream.record.uint(4)?)?,
+        (LABEL | RICH_LABEL, _) => book.styles.text(style, &stream.string(2)?),
         (BOOL_OR_ERROR, [value, 0, ..]) | (FORMULA, [1, _, value, _, _, _, 0xff, 0xff, ..]) => {
             Cell::boolean(*value != 0)
         }
@@ -157,7 +157,7 @@ fn cell(kind: usize, stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result
             if stream.advance()? != FORMULA_STRING && stream.advance()? != FORMULA_STRING {
                 return Err(Damaged);
             }
-            Cell::text(stream.string(2)?)
+            book.styles.text(style, &stream.string(2)?)
         }
         _ => book.styles.cell(style, stream.record.float()?),
     })

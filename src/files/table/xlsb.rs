@@ -97,9 +97,9 @@ fn sheet(part: impl BufRead, book: &mut Workbook<'_>) -> Result<(), TableError> 
                     REAL | FORMULA_REAL => book.styles.cell(style, record.float()?),
                     ERROR | FORMULA_ERROR => error(record.uint(1)?),
                     BOOL | FORMULA_BOOL => Cell::boolean(record.uint(1)? != 0),
-                    SHARED => book.string(record.uint(4)?)?,
-                    RICH_STRING => Cell::text(string(record.skip(1)?)?),
-                    _ => Cell::text(string(&mut record)?),
+                    SHARED => book.string(style, record.uint(4)?)?,
+                    RICH_STRING => book.styles.text(style, &string(record.skip(1)?)?),
+                    _ => book.styles.text(style, &string(&mut record)?),
                 };
                 book.put(column, 1, &cell)?;
                 next_column = column + 1;

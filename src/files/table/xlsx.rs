@@ -20,6 +20,9 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
         }
         Ok(())
     })?;
+    if sheets.is_empty() {
+        return Err(Damaged);
+    }
     let links = package.relationships(main)?;
     for link in &links {
         match link.kind.as_str() {
@@ -96,13 +99,14 @@ fn sheet(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Resu
                 let cell = match (kind.as_str(), text.take().trim()) {
                     ("" | "n", "") if is_formula => Cell::uncalculated(),
                     (_, "") => Cell::default(),
-                    ("s", index) => book.string(index.parse().map_err(|_| Damaged)?)?,
+                    ("s", index) => book.string(style, index.parse().map_err(|_| Damaged)?)?,
                     ("b", value) => Cell::boolean(matches!(value, "1" | "true")),
                     ("d", date) => Cell::text(date.trim_end_matches("T00:00:00")),
                     ("" | "n", value) => {
                         value.parse().map_or_else(|_| Cell::text(value), |n| book.styles.cell(style, n))
                     }
-                    (_, text) => Cell::text(text),
+                    ("e", error) => Cell::text(error),
+                    (_, text) => book.styles.text(style, text),
                 };
                 book.put(column, 1, &cell)?;
                 column += 1;
