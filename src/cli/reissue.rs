@@ -170,7 +170,7 @@ impl Args {
         // It is the same award, and not evidence for another.
         document.shift_remove("evidence");
         document
-            .extend(credential.document().get("evidence").map(|own| ("evidence".to_owned(), own.clone())));
+            .extend(credential.statements().get("evidence").map(|own| ("evidence".to_owned(), own.clone())));
         document.insert("issuer".into(), issuer(home)?);
         if let Some(from) = credential.valid_from() {
             document.insert("validFrom".into(), json!(from.to_rfc3339_seconds()));

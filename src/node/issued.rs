@@ -261,7 +261,7 @@ impl OpenHome {
             return Err(refuse(&format!("{} signed it", shown(credential.issuer()))));
         }
         let encoded =
-            credential.document().get("credentialSubject").and_then(|subject| subject.get("encodedList"));
+            credential.statements().get("credentialSubject").and_then(|subject| subject.get("encodedList"));
         let encoded = encoded.and_then(Value::as_str).ok_or_else(|| refuse("it has no list"))?;
         Ok((Bitstring::decode(encoded, 1).map_err(|e| refuse(&e.to_string()))?, credential.valid_from()))
     }

@@ -303,7 +303,7 @@ impl Terms {
 
 /// The `id` by which a credential is revoked: its own, or what identifies its text.
 pub fn id_of(credential: &Credential) -> String {
-    let own = credential.document().get("id").and_then(Value::as_str);
+    let own = credential.statements().get("id").and_then(Value::as_str);
     own.map_or_else(|| credential.id().to_string(), str::to_owned)
 }
 

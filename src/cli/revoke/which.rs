@@ -107,7 +107,12 @@ fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Refusal> {
         match part.opened.as_ref().map(|opened| &opened.form) {
             Ok(Form::Credential(credential)) => ids.push(Named::Id(id_of(credential))),
             Ok(_) => return Err(refuse(format!("{place} holds no credential that knack issues"))),
-            Err(e) => return Err(refuse(format!("{place} cannot be read, so nothing was changed: {e}"))),
+            Err(e) => {
+                return Err(refuse(format!(
+                    "{place} cannot be read, so nothing was changed: {}",
+                    files::pieces::reason(e)
+                )));
+            }
         }
     }
     if ids.is_empty() { Err(refuse("it holds no credential that knack issues".to_owned())) } else { Ok(ids) }

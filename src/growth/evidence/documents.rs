@@ -129,7 +129,11 @@ impl Reader<'_> {
         {
             self.note(path, format!("not read as a table of results: {why}"));
         }
-        self.document(path, &document::read(&bytes).map_err(|e| e.to_string())?.text)
+        let document = document::read(&bytes).map_err(|e| e.to_string())?;
+        if let Some(pages) = document.omission() {
+            self.note(path, format!("skipped: {pages}"));
+        }
+        self.document(path, &document.text)
     }
 
     fn document(&mut self, path: &Path, text: &str) -> Result<(), String> {
