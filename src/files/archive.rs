@@ -11,7 +11,11 @@ use knackmesh_protocol::{
     limits::BAKED_BYTES_MAX,
     text::shown,
 };
-use zip::{ZipArchive, result::ZipError};
+use zip::{
+    CompressionMethod::{Deflated, Stored},
+    ZipArchive,
+    result::ZipError,
+};
 
 use super::{Part, Quota, as_cv, document, encoding, open_member, unchecked, within};
 
@@ -125,7 +129,11 @@ fn unpack(
         Ok(length) if length > BAKED_BYTES_MAX => Err(unchecked::TOO_LARGE),
         Ok(_) => Ok(bytes),
         Err(ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED)) => Err(unchecked::ENCRYPTED),
-        Err(ZipError::CompressionMethodNotSupported(_) | ZipError::UnsupportedArchive(_)) => {
+        Err(_)
+            if archive
+                .by_index_raw(at)
+                .is_ok_and(|file| !matches!(file.compression(), Stored | Deflated)) =>
+        {
             Err(unchecked::COMPRESSION)
         }
         Err(_) => Err(unchecked::DAMAGED),
