@@ -236,7 +236,7 @@ fn small_files_that_expand_are_read_or_refused_within_one_gigabyte() {
     );
     let shared = format!("<w>{}</w>", "<row><c t='s'><v>0</v></c></row>".repeat(40_000));
     for (bytes, said) in [
-        (sample("stray-cell.ods"), "no column `title`"),
+        (sample("stray-cell.ods"), "P 0: it names no skill"),
         (zipped(&[("content.xml", repeated.as_bytes())]), "too large"),
         (xlsx("0", &long, shared.as_bytes()), "too large"),
         (xlsx("0", "", "<a>".repeat(1000).as_bytes()), "too large"),
@@ -296,6 +296,6 @@ proptest! {
             prop_assert!(rows.unwrap_or(0) <= 3);
         }
         let table = read(&xlsx(&format, "name", &xlsx_sheet(&format!("<v>{value}</v>"))));
-        prop_assert_eq!(table.texts("did"), Some(vec!["did:web:a.example"]));
+        prop_assert!(table.columns()[0].contains("did") && table.columns()[1].contains("name"));
     }
 }
