@@ -149,7 +149,7 @@ async fn a_status_is_seen_by_whoever_reads_the_lists() {
     // The lists of the two keys are of two issuers.
     let name = |row: usize| page.rows[row].status[0].list.strip_prefix(URL).unwrap().to_owned();
     assert!(name(0).starts_with("/revocation-") && name(0).ends_with("-1"), "{}", name(0));
-    assert_eq!(name(1), name(0).replace("-1", "-2"));
+    assert_eq!(name(1).strip_suffix("-2"), name(0).strip_suffix("-1"));
 }
 
 #[tokio::test]
