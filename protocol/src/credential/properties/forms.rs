@@ -309,7 +309,10 @@ proptest! {
             prop_assert_eq!(credential.valid_until(), issuance.valid_until);
             let again = Credential::parse(credential.text()).unwrap();
             prop_assert_eq!(&again, &credential);
-            meanings.push((credential.skills(), credential.name(), credential.issuer_name()));
+            // RDF does not sign the order of skills.
+            let mut skills = credential.skills();
+            skills.sort_by(|a, b| a.skill.cmp(&b.skill));
+            meanings.push((skills, credential.name(), credential.issuer_name()));
         }
         prop_assert!(meanings.windows(2).all(|pair| pair[0] == pair[1]), "{:?}", meanings);
     }
