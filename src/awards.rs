@@ -8,6 +8,7 @@ pub(crate) mod register;
 use knackmesh_protocol::{
     credential::{Credential, status::Purpose},
     limits::ISSUE_AT_ONCE_MAX,
+    skill::Level,
     text::shown,
     time::Timestamp,
 };
@@ -103,6 +104,8 @@ pub(crate) struct Award {
     pub person: String,
     /// Whether it was issued before.
     pub is_held: bool,
+    /// The level of that earlier badge, where the table has another.
+    pub held_level: Option<Level>,
     number: usize,
     by_name: bool,
     /// Badges that it takes the place of, and when the first of them was awarded.
@@ -141,6 +144,8 @@ impl Award {
             self.replaced.push(issued.id);
             self.number += 1;
         } else {
+            let level = held.and_then(|held| held.skills().first()?.level);
+            self.held_level = level.filter(|level| *level != self.order(batch, row).level);
             (self.is_held, self.id, self.is_settled) = (issued.before, issued.id, true);
             // A reissue that was interrupted has given out the new badge, and not revoked the old.
             if !issued.before && self.replaced.len() > 1 {
@@ -213,6 +218,13 @@ impl Awards {
             Some((earlier, reason)) => self.skipped.push(Skipped::new(row, &order, &earlier.id, reason)),
             None => self.granted.push((row.clone(), award)),
         }
+    }
+
+    /// A note for each row whose level was changed after its badge was issued.
+    pub fn outdated(&self) -> impl Iterator<Item = String> {
+        self.granted.iter().filter_map(|(row, award)| {
+            Some(format!("line {}: the badge issued before has level {}, unlike the table, and stays until it is reissued", row.line, award.held_level?))
+        })
     }
 
     /// Skips the badges that this home has no record of, although they `exist`.

@@ -59,6 +59,12 @@ impl Args {
                 ]);
             }
             data!("{rows}");
+            for row in credentials.iter().map(|c| &c.checks) {
+                let remedy = if row.has_failed() { "" } else { " (`knack credentials --fetch`)" };
+                row.caveat()
+                    .iter()
+                    .for_each(|caveat| screen.say(&format!("{}: {caveat}{remedy}", row.credential)));
+            }
         });
         Ok(ExitCode::SUCCESS)
     }

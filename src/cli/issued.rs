@@ -12,6 +12,7 @@ use super::{
 use crate::{
     awards::register,
     control::Registered,
+    control::{Exit, Refusal},
     home::Home,
     report::{IssuedRow, Standing},
 };
@@ -73,6 +74,11 @@ impl Args {
             }
             data!("{lines}");
         });
+        if let Err(doubt @ Refusal { exit: Exit::Refused, .. }) =
+            register::require_current_status(&mut session).await
+        {
+            screen.say(&format!("{}; {}", doubt.message, doubt.hint));
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

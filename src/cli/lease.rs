@@ -1,10 +1,13 @@
-//! Notices about the lease of the owner's publication.
+//! Notices about the owner's publication: its lease, and changes that it lacks.
 
 use std::time::Duration;
 
 use super::{Screen, Session, screen::instant};
 use crate::{
-    control::publication::{GetPublication, PublicationState},
+    control::{
+        ClaimsOrder, Exit, ProofsOrder, Reply, Request,
+        publication::{GetPublication, PublicationState},
+    },
     home::Home,
 };
 
@@ -23,6 +26,19 @@ pub(super) fn notice(state: &PublicationState) -> Option<String> {
         )),
         _ => None,
     }
+}
+
+/// What to say if the profile or its credentials have changed since they were published.
+pub(super) async fn draft_notice(session: &mut Session, state: &PublicationState) -> Option<&'static str> {
+    // A preview without proofs would lack the claims of single-use copies.
+    state.published.as_ref().filter(|published| published.proofs().is_empty())?;
+    let preview =
+        Request::Preview { present: None, proofs: ProofsOrder::default(), claims: ClaimsOrder::default() };
+    let differs = match session.ask(&preview).await {
+        Ok(Reply::Preview(draft)) => state.differs_from(&draft.content),
+        other => other.is_err_and(|refusal| refusal.exit == Exit::NoConsent),
+    };
+    differs.then_some("your profile differs from what is published: see `knack preview`, then `knack publish` or `knack withdraw`")
 }
 
 /// Prints each notice once. Never ends.

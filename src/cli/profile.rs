@@ -129,6 +129,11 @@ impl Args {
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
         });
+        let mut session = super::Session::new(home);
+        let publication = session.call_if_known(&crate::control::publication::GetPublication).await?;
+        if let Some(notice) = super::lease::draft_notice(&mut session, &publication).await {
+            screen.say(notice);
+        }
         Ok(ExitCode::SUCCESS)
     }
 

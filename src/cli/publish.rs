@@ -168,7 +168,7 @@ impl Args {
             if let Some(placement) = &report.placement {
                 data!("placed {}", screen::placed(placement));
             }
-            report.left_out.iter().for_each(|line| screen.say(line));
+            report.left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
             if !report.announced {
                 screen.say("no node runs for this home: it is announced when you start one with `knack up`");
             } else if report.peers == 0 {

@@ -74,10 +74,20 @@ impl Args {
                 Report { home: place(home), did: did(home)?, made: None, credentials: 0, issued: 0 }
             }
         };
+        let has_candidates = self.file.is_some() && {
+            let store = Store::open(home)?;
+            !store.inquiries.all(true)?.is_empty() || !store.shortlist.all(now())?.is_empty()
+        };
         screen.show(&report, || {
             data!("{}", report.did);
             screen.say(&format!("{} has {} credentials and {} issued", report.home, report.credentials, report.issued));
             screen.say("nothing is published from here: `knack up`, then `knack publish`");
+            if report.credentials > 0 {
+                screen.say("a backup holds no status lists: run `knack credentials --fetch` before you publish revocable credentials");
+            }
+            if has_candidates {
+                screen.say("it may hold data of candidates who asked for deletion after the backup: check `knack inquiries` and the shortlist");
+            }
             if report.issued > 0 {
                 screen.say("export the status lists with `knack status-list export --out DIR --from DIR|URL`, which reads the published ones first");
             }

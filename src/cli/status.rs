@@ -81,6 +81,11 @@ impl Args {
                 data!("placed     {}", screen::placed(placement));
             }
         });
+        if !screen.json
+            && let Some(notice) = lease::draft_notice(&mut session, &publication).await
+        {
+            screen.say(notice);
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

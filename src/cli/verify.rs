@@ -191,6 +191,8 @@ impl Args {
                 let bundle =
                     Bundle { kind: "bundle", passed, documents: &documents, passed_over: &passed_over };
                 screen.show(&bundle, || documents.iter().for_each(|document| document.print(screen)));
+                let good = documents.iter().filter(|document| document.passed()).count();
+                screen.say(&format!("{good} of {} verified", documents.len()));
             }
         }
         if !passed_over.is_empty() {

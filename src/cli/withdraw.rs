@@ -117,7 +117,7 @@ impl Args {
         let report = Report { was_published, asked, acknowledged, refused, announced, recalled };
         screen.show(&report, || {
             if !was_published {
-                data!("nothing was published as far as this home remembers");
+                data!("this home has no current publication");
             }
             if announced && acknowledged + refused == 0 {
                 data!("withdrawn here; queued, but no node has confirmed it yet: keep your node running");
@@ -196,8 +196,8 @@ async fn status(home: &Home, screen: &Screen) -> Outcome {
             return;
         }
         data!(
-            "{} signed that they have deleted it, {} still asked{}",
-            counted(confirmed.len(), "node"),
+            "{} confirmed, {} still asked{}",
+            counted(confirmed.len(), "deletion"),
             waiting.len() - failed,
             if failed > 0 { format!(", {failed} failed") } else { String::new() }
         );

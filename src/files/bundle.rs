@@ -99,9 +99,9 @@ impl Search<'_> {
         }
         if depth > JSON_DEPTH_MAX {
             self.push(Err(JsonError::TooDeep.into()));
-        } else if json.starts_with('"') {
+        } else if let Some(written) = json.strip_prefix('"') {
             // A string with a lone surrogate is searched as it is written.
-            self.string(serde_json::from_str::<String>(json).as_deref().unwrap_or(&json[1..]).trim(), depth);
+            self.string(serde_json::from_str::<String>(json).as_deref().unwrap_or(written).trim(), depth);
         } else if is_document(json) {
             self.open(json);
         } else if !children(json, |_, child| self.value(child, depth + 1)) {

@@ -154,6 +154,14 @@ fn open_member(name: &str, bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>,
         return open_pdf(bytes, quota);
     }
     let opened = open_one(bytes, quota);
+    // Other JSON, such as the `batch.json` beside a batch of badges.
+    let has_key =
+        |key: &&str| bytes.contains(&0) || bytes.windows(key.len()).any(|window| window == key.as_bytes());
+    if matches!(opened, Err(ImportError::Credential(_)))
+        && !["@context", "redential", "issuer", "proof", "eyJ"].iter().any(has_key)
+    {
+        return Err(ImportError::OtherFile("JSON that is not a credential"));
+    }
     let is_unparsed = match &opened {
         Ok(parts) => matches!(
             parts[..],

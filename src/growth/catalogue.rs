@@ -20,12 +20,14 @@ enum Field {
     Cost,
     Currency,
     Days,
+    TimeUnit,
+    Level,
     Provider,
     Register,
 }
 
 /// The headings of each field, best first.
-const HEADINGS: [(Field, &str); 9] = [
+const HEADINGS: [(Field, &str); 11] = [
     (
         Field::Title,
         "title|name|course|programme|program|training|module|titel|kurstitel|kursname|kurs|titre|curso",
@@ -42,6 +44,8 @@ const HEADINGS: [(Field, &str); 9] = [
     ),
     (Field::Currency, "currency|währung|devise"),
     (Field::Days, "days|duration|length|dauer|durée|duración|tage|weeks|months|hours|wochen|stunden"),
+    (Field::TimeUnit, "unit|duration unit|einheit"),
+    (Field::Level, "level|skill level|niveau"),
     (Field::Provider, "provider|school|institution|college|anbieter"),
     (Field::Register, "register|url|link|website|booking link|registration link"),
 ];
@@ -148,6 +152,19 @@ fn rows(mut table: Table, notes: &mut Vec<String>) -> Result<Vec<Course>, String
         names.iter().enumerate().filter_map(|(at, name)| Some((at, Heading::read(name)?))).collect();
     columns.sort_by_key(|(_, heading)| (heading.field as u8, heading.rank));
     columns.dedup_by_key(|(_, heading)| heading.field);
+    // "Unit" and "Level" have other meanings in some catalogues.
+    columns.retain(|(at, heading)| {
+        table.rows().map(|row| table.cell(row, *at)).filter(|cell| !cell.is_empty()).all(|cell| match heading
+            .field
+        {
+            Field::TimeUnit => money::is_time_unit(&cell.to_lowercase()),
+            Field::Level => matches!(cell.as_bytes(), [b'1'..=b'5']),
+            _ => true,
+        })
+    });
+    if columns.iter().all(|(_, heading)| heading.field != Field::Gains) {
+        columns.retain(|(_, heading)| heading.field != Field::Level);
+    }
     let column = |field: Field| columns.iter().find(|(_, heading)| heading.field == field);
     let is_unread = |at: &usize| !names[*at].is_empty() && columns.iter().all(|(read, _)| read != at);
     let unread =
@@ -161,19 +178,25 @@ fn rows(mut table: Table, notes: &mut Vec<String>) -> Result<Vec<Course>, String
     let unit = |field| column(field).map_or("", |(_, heading)| heading.unit.as_str());
     let is_bare = |text: &str| !text.is_empty() && !text.contains(|c: char| c.is_alphabetic() || c == ':');
     let cell = |row, field| column(field).map_or("", |(at, _)| table.cell(row, *at));
-    if unit(Field::Days).is_empty() && table.rows().any(|row| is_bare(cell(row, Field::Days))) {
+    let time_unit =
+        |row| Some(cell(row, Field::TimeUnit)).filter(|text| !text.is_empty()).unwrap_or(unit(Field::Days));
+    if table.rows().any(|row| time_unit(row).is_empty() && is_bare(cell(row, Field::Days))) {
         notes.push("durations without a unit were read as days".to_owned());
     }
     let course = |row: usize| {
         let given = |field| Some(cell(row, field).to_owned()).filter(|text| !text.is_empty());
         let several = |field| {
             let names = cell(row, field).split([';', '|', '\n']).map(str::trim);
-            names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
+            let levelled = |name: &str| match given(Field::Level) {
+                Some(level) if field == Field::Gains && !name.contains('=') => format!("{name}={level}"),
+                _ => name.to_owned(),
+            };
+            names.filter(|name| !name.is_empty()).map(levelled).collect()
         };
         let price =
             |price| format!("{price} {} {}", cell(row, Field::Currency), unit(Field::Cost)).trim().to_owned();
         let duration =
-            |time: String| if is_bare(&time) { format!("{time} {}", unit(Field::Days)) } else { time };
+            |time: String| if is_bare(&time) { format!("{time} {}", time_unit(row)) } else { time };
         let stray = |cell| {
             format!("`{}` is in no column; put cells that hold a separator in quotation marks", shown(cell))
         };
@@ -200,7 +223,9 @@ fn rows(mut table: Table, notes: &mut Vec<String>) -> Result<Vec<Course>, String
 fn described(text: &str) -> Course {
     let mut facts: Vec<(Field, String)> = Vec::new();
     let (mut prose, mut pending) = (Vec::new(), None);
-    let is_fact = |heading: &Heading| !matches!(heading.field, Field::Description | Field::Gains);
+    let is_fact = |heading: &Heading| {
+        !matches!(heading.field, Field::Description | Field::Gains | Field::TimeUnit | Field::Level)
+    };
     for sentence in text.lines().flat_map(sentences) {
         let (label, value) = sentence.split_once([':', '\t']).unwrap_or((sentence, ""));
         match (Heading::read(label).filter(is_fact), pending.take()) {

@@ -266,8 +266,12 @@ impl OpenHome {
         let last_request =
             |consent: &Consent| requests.get(&consent.recipient.as_ref()?.seeker)?.values().next_back();
         given.retain(|(row, consent)| {
+            // A recipient who is named is asked again: they may have restored a backup.
+            let is_repeated = from.is_some() && consent.recipient.is_some();
             let has_failed = row.deleted.is_none() && last_request(consent).and_then(failure).is_some();
-            row.to != NETWORK && row.act != Act::Withdrawn && (row.state == ConsentState::Given || has_failed)
+            row.to != NETWORK
+                && row.act != Act::Withdrawn
+                && (row.state == ConsentState::Given || has_failed || is_repeated)
         });
         let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
         let mut told: BTreeSet<String> = BTreeSet::new();

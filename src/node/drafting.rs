@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     consent::Present,
-    credential::{Credential, VerifiedCredential, Verifier},
+    credential::{Check, CheckName, Checks, Credential, VerifiedCredential, Verifier},
     id::Id,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
@@ -77,6 +77,20 @@ pub(super) struct Draft {
     pub attached: Attached,
 }
 
+/// The reasons that keep one's own credential from verifying, and the remedy if it only lacks a fetch.
+fn why_unverified(checks: &Checks) -> String {
+    let is_cause = |name: &CheckName| {
+        *name != CheckName::TrustedIssuer && !matches!(checks.get(*name), Check::Pass | Check::NotApplicable)
+    };
+    let causes = || checks.reasons.iter().filter(|(name, _)| is_cause(name));
+    let mut reasons: Vec<&str> = causes().map(|(_, reason)| reason.text.as_str()).collect();
+    reasons.dedup();
+    if causes().all(|(name, _)| checks.get(*name) != Check::Fail) {
+        reasons.push("run `knack credentials --fetch`, then publish again");
+    }
+    reasons.join("; ")
+}
+
 impl OpenHome {
     /// The verifier that this home is now.
     pub(super) fn verifier(&self) -> Verifier<'_> {
@@ -140,7 +154,8 @@ impl OpenHome {
     /// What would be published now, exactly, and by which choice.
     async fn draft(&mut self, proofs: ProofsOrder, claims: &ClaimsOrder) -> Result<(Draft, Chosen), Refusal> {
         let profile = self.kept_profile()?;
-        let (mut verified, mut left_out): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
+        let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
+        let mut left_out = Vec::new();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let entries = if proofs.attach { self.own_and_copies()? } else { self.own()? };
         let credentials: Vec<Credential> = entries.iter().map(|(_, credential)| credential.clone()).collect();
@@ -149,7 +164,7 @@ impl OpenHome {
             let name = credential.title();
             let states_a_skill = !credential.skills().is_empty() || credential.name_claim().is_some();
             match credential.verified(&self.verifier()) {
-                Ok(_) if !states_a_skill => left_out.push(format!("{name}: it names no skill by a URI")),
+                Ok(_) if !states_a_skill => unusable.push(format!("{name}: it names no skill by a URI")),
                 Ok(credential) if proofs.attach => {
                     candidates.extend(self.candidate(&kept, credential.credential()));
                     match kept.copy {
@@ -159,10 +174,7 @@ impl OpenHome {
                     }
                 }
                 Ok(credential) => verified.push(credential),
-                Err(checks) => {
-                    let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
-                    left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
-                }
+                Err(checks) => unusable.push(format!("{name}: not verified: {}", why_unverified(&checks))),
             }
         }
         // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
@@ -178,7 +190,7 @@ impl OpenHome {
         let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
             SummaryError::Empty => Refusal::new(
                 Exit::NoConsent,
-                "there is nothing to publish: no verified credential and no claim",
+                [&["there is nothing to publish: no verified credential and no claim".to_owned()], &unusable[..]].concat().join("; "),
                 "import a credential (`knack import FILE`) or claim a skill (`knack profile --claim NAME=LEVEL`)",
             ),
             e => Refusal::new(Exit::Refused, e.to_string(), "see `knack credentials` and `knack profile`"),
@@ -210,7 +222,7 @@ impl OpenHome {
             (content, Attached::default())
         };
         // Both `publish` and `preview` report this list.
-        attached.left_out.extend(excess);
+        attached.left_out.extend(excess.into_iter().chain(unusable));
         Ok((Draft { content, all, openings, left_out, attached }, chosen))
     }
 

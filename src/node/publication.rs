@@ -18,7 +18,7 @@ impl Node {
     /// Records that the publication can have left this machine.
     pub(super) fn note_shared(&mut self) {
         let Some(until) = self.peer.publication().map(|p| p.summary.body().expires()) else { return };
-        if self.own.shared_until != Some(until) && self.peer.peers().len() > 0 {
+        if self.own.shared_until != Some(until) && !self.peer.peers().is_empty() {
             self.own.shared_until = Some(until);
             let written = self.own.store.set(SHARED_UNTIL, &until).map_err(Refusal::from);
             if let Err(error) = self.own.commit(written) {

@@ -67,7 +67,7 @@ impl OpenHome {
 
     /// What the policy holds against a credential. A policy that cannot be read rejects it.
     pub(super) fn log_objection(&self, credential: &Credential, proofs: &[String]) -> Option<Objection> {
-        let judge = |row: Option<LogRow>| self.objection_to(&credential.issuer().to_string(), row.as_ref());
+        let judge = |row: Option<LogRow>| self.objection_to(credential.issuer(), row.as_ref());
         self.log_row(credential, proofs)
             .and_then(judge)
             .unwrap_or_else(|e| Some(Objection::Rejection(e.message)))

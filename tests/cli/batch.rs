@@ -314,3 +314,27 @@ fn a_batch_that_was_killed_is_completed() {
         assert_eq!(others.count(), 2, "the journal and the list");
     }
 }
+
+#[test]
+fn a_corrected_level_is_named_and_the_zipped_folder_verifies() {
+    let school = school("achievement = \"Course\"\nskills = [\"rust\"]\nlevel = \"{level}\"\n");
+    let (template, out) = (school.file("course.toml"), school.file("out"));
+    let run = |level: u8| {
+        school.json(&args(&write(&school, &format!("did,level\n{},{level}\n", did(1))), &template, &out, &[]))
+    };
+    run(3);
+    let again = run(5);
+    assert!(
+        text(&again["notes"][0]).contains("has level 3") && again["credentials"][0]["level"] == 3,
+        "{again}"
+    );
+
+    let mut zip = zip::ZipWriter::new(fs::File::create(school.file("out.zip")).expect("created"));
+    for entry in fs::read_dir(&out).expect("a folder").flatten() {
+        zip.start_file(entry.file_name().to_string_lossy(), zip::write::SimpleFileOptions::default())
+            .expect("a member");
+        std::io::copy(&mut fs::File::open(entry.path()).expect("a file"), &mut zip).expect("written");
+    }
+    zip.finish().expect("written");
+    assert_eq!(school.json(&["verify", &school.file("out.zip"), "--offline"])["passed"], true);
+}

@@ -127,3 +127,11 @@ fn the_web_ui_names_what_was_skipped_or_assumed() {
         assert!(page.contains(note), "{note}: {page}");
     }
 }
+
+#[test]
+fn a_unit_and_a_level_may_have_columns_of_their_own() {
+    let table = "Course,Skills,Level,Price,Duration,Unit\nA,first aid,1,£450,6,Weeks\n";
+    let report = drafted(&Knack::new("school"), table, &[]);
+    assert_eq!(terms(&report), ["45000 GBP 42"]);
+    assert_eq!(report["offers"][0]["gains"][0]["level"], 1);
+}

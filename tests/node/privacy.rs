@@ -3,7 +3,10 @@
 use knackmesh_protocol::limits::{LEASE_MAX_MS, SEARCH_PEERS_MAX, SUMMARIES_MAX};
 use serde_json::json;
 
-use crate::harness::{Knack, until};
+use crate::{
+    harness::{Knack, until},
+    pair::{CONTACT, INQUIRE, back_up, publish, restore, sees},
+};
 
 #[test]
 fn the_figures_on_the_page_are_the_limits() {
@@ -53,4 +56,24 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
         let record = holder.json(&["consent", "show", &row["number"].to_string()])["record"].to_string();
         assert_eq!(record.contains(&did), row["to"] != "network", "{record}");
     }
+}
+
+#[test]
+fn an_erasure_can_be_repeated_after_the_recipient_restores_a_backup() {
+    let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
+    candidate.json(&["profile", "--claim", "rust=3"]);
+    publish(&mut firm, &mut candidate, &[]);
+    firm.json(&INQUIRE);
+    sees(&candidate, &["inbox"], "/0/number", 1);
+    candidate.json(&["accept", "1", "--contact", CONTACT]);
+    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    back_up(&firm, "backup");
+    let erase = |firm: &Knack| {
+        candidate.json(&["withdraw", "--from", &firm.did()]);
+        sees(firm, &["inquiries", "1"], "/letters", json!([]));
+    };
+    erase(&firm);
+    restore(&mut firm, "backup", &candidate);
+    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    erase(&firm);
 }

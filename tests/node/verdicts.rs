@@ -139,3 +139,13 @@ fn a_required_organisation_is_checked_for_every_issuer() {
     let outcome = holder.run(&["verify", &file, "--organisation", site.did().as_str(), "--json"]);
     assert_eq!((outcome.code, outcome.json()["organisations"].as_array().map(Vec::len)), (Some(3), Some(5)));
 }
+
+#[test]
+fn publishing_names_a_credential_whose_status_was_never_fetched() {
+    let (site, holder) = (Site::keyed(), Knack::new("holder"));
+    fs::write(holder.file("award.json"), site.award(&holder.did(), Format::Jcs).text()).expect("written");
+    holder.json(&["import", &holder.file("award.json")]);
+    holder.json(&["profile", "--claim", "first aid=3"]);
+    let report = holder.json(&["publish"]);
+    assert!(text(&report["left_out"][0]).contains("knack credentials --fetch"), "{report}");
+}

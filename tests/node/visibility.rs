@@ -27,7 +27,9 @@ fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_
     });
     assert!(!browser.get("/others-see").contains("Draft"));
     for dropped in ["palliative care", "wound care"] {
-        nurse.json(&["profile", "--drop", dropped]);
+        assert!(
+            nurse.run(&["profile", "--drop", dropped]).ok().stderr.contains("differs from what is published")
+        );
         assert_eq!(employer.finds(dropped), [nurse.view()]);
         let page = browser.get("/others-see");
         assert!(page.contains("Published now") && page.contains(dropped), "{page}");

@@ -169,6 +169,7 @@ impl Args {
         let mut folder = Folder::look(&out, (&content, &identity), &bytes, self.resume)?;
         awards.skip_unregistered(&batch, |id| !self.award_revoked && folder.has(id));
         self.name_skipped(&awards.skipped, screen);
+        awards.outdated().for_each(|note| screen.say(&note));
         let extension = extension(batch.template().format());
         let mut name = |(row, award): &(Row, Award)| {
             folder.name(&award.id, &award.person, row.line, &row.stem, extension)
@@ -298,7 +299,7 @@ fn report(out: &Path, batch: &Batch, awards: &Awards, names: &[Name], dry_run: b
             did: order.to.map(String::from).unwrap_or_default(),
             achievement: order.achievement.unwrap_or_default(),
             skills: order.skills,
-            level: order.level,
+            level: award.held_level.unwrap_or(order.level),
             id: award.id.clone(),
             file: name.file.clone(),
             issued_before: award.is_held,
@@ -317,7 +318,7 @@ fn report(out: &Path, batch: &Batch, awards: &Awards, names: &[Name], dry_run: b
         issued_before,
         replaced: Vec::new(),
         skipped: Vec::new(),
-        notes: batch.table().notes().to_vec(),
+        notes: batch.table().notes().iter().cloned().chain(awards.outdated()).collect(),
         manifest: None,
         credentials,
     }

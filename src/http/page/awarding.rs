@@ -172,7 +172,8 @@ pub(super) async fn check(mut site: &Site, language: Language, sent: Sent) -> Ou
     let orders = awards.granted.iter().map(|(row, award)| {
         (award.order(&batch, row), format!("{}-{}.json", row.line, row.stem), award.is_held)
     });
-    let number = site.tables().add(orders.collect(), awards.skipped, batch.table().notes().to_vec());
+    let notes = batch.table().notes().iter().cloned().chain(awards.outdated()).collect();
+    let number = site.tables().add(orders.collect(), awards.skipped, notes);
     Ok(Answer::Go(format!("/award/{number}")))
 }
 
