@@ -297,7 +297,10 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_issued_is_read_back_in_every_form(issuance in any_issuance()) {
+    fn what_is_issued_is_read_back_in_every_form(mut issuance in any_issuance()) {
+        // Of two labels for one skill the first counts, and RDF has no first.
+        let mut seen = std::collections::BTreeSet::new();
+        issuance.skills.retain(|aligned| seen.insert(aligned.skill.clone()));
         let signer = signers().into_iter().find(|signer| *signer.controller() == issuance.issuer).unwrap();
         let mut meanings = Vec::new();
         for format in Format::ALL {
