@@ -62,7 +62,7 @@ test("a line that was unticked is not published, and stays unticked", async () =
   await accessible(page);
   await shot(page, "untick");
   await page.getByRole("button", { name: "Show exactly this" }).click();
-  await page.getByRole("heading", { name: "You can be found until" }).waitFor();
+  await page.getByRole("heading", { name: "Not visible yet: you are not connected" }).waitFor();
   const shown = nurse.run("preview").content.claims.length;
   assert.equal(shown, 1);
   await page.goto(new URL("/others-see", page.url()).href);
