@@ -74,6 +74,8 @@ pub(super) struct Draft {
     pub all: Option<Content>,
     pub openings: Vec<Opening>,
     pub left_out: Vec<String>,
+    /// The credentials among them that the holder did not choose to leave out, with the remedy.
+    pub unusable: Vec<String>,
     pub attached: Attached,
 }
 
@@ -105,7 +107,8 @@ impl OpenHome {
         proofs: ProofsOrder,
         claims: &ClaimsOrder,
     ) -> Result<(Draft, Present), Refusal> {
-        let (draft, chosen) = self.draft(proofs, claims).await?;
+        let (mut draft, chosen) = self.draft(proofs, claims).await?;
+        draft.attached.left_out.append(&mut draft.unusable);
         let present = self.policy(present)?;
         self.note_unshared()?;
         self.store.set("present", &present)?;
@@ -155,7 +158,7 @@ impl OpenHome {
     async fn draft(&mut self, proofs: ProofsOrder, claims: &ClaimsOrder) -> Result<(Draft, Chosen), Refusal> {
         let profile = self.kept_profile()?;
         let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
-        let mut left_out = Vec::new();
+        let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let entries = if proofs.attach { self.own_and_copies()? } else { self.own()? };
         let credentials: Vec<Credential> = entries.iter().map(|(_, credential)| credential.clone()).collect();
@@ -164,7 +167,11 @@ impl OpenHome {
             let name = credential.title();
             let states_a_skill = !credential.skills().is_empty() || credential.name_claim().is_some();
             match credential.verified(&self.verifier()) {
-                Ok(_) if !states_a_skill => unusable.push(format!("{name}: it names no skill by a URI")),
+                Ok(_) if !states_a_skill => {
+                    let line = format!("{name}: it names no skill by a URI");
+                    left_out.push(line.clone());
+                    unusable.push(line);
+                }
                 Ok(credential) if proofs.attach => {
                     candidates.extend(self.candidate(&kept, credential.credential()));
                     match kept.copy {
@@ -174,7 +181,11 @@ impl OpenHome {
                     }
                 }
                 Ok(credential) => verified.push(credential),
-                Err(checks) => unusable.push(format!("{name}: not verified: {}", why_unverified(&checks))),
+                Err(checks) => {
+                    let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
+                    left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
+                    unusable.push(format!("{name}: not verified: {}", why_unverified(&checks)));
+                }
             }
         }
         // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
@@ -222,8 +233,8 @@ impl OpenHome {
             (content, Attached::default())
         };
         // Both `publish` and `preview` report this list.
-        attached.left_out.extend(excess.into_iter().chain(unusable));
-        Ok((Draft { content, all, openings, left_out, attached }, chosen))
+        attached.left_out.extend(excess);
+        Ok((Draft { content, all, openings, left_out, unusable, attached }, chosen))
     }
 
     pub(super) async fn preview(
