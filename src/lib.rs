@@ -38,5 +38,9 @@ pub mod sim;
 pub mod http;
 
 pub mod bench;
+mod compat;
 
 pub mod cli;
+
+#[allow(deprecated)]
+pub use compat::vc_api;

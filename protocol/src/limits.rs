@@ -9,11 +9,12 @@ macro_rules! limits {
         $($(#[$doc])* pub const $name: $type = $value;)*
 
         /// Name and value of each, in order of declaration.
-        pub(super) const TABLE: &[(&str, u64)] = &[$((stringify!($name), $value as u64)),*];
+        pub(super) const DECLARED: &[(&str, u64)] = &[$((stringify!($name), $value as u64)),*];
     };
 }
 
 mod backups;
+mod catalogue;
 mod delivery;
 mod logs;
 mod readers;
@@ -22,26 +23,13 @@ mod teams;
 mod titles;
 
 pub use backups::*;
+pub use catalogue::*;
 pub use delivery::*;
 pub use logs::*;
 pub use readers::*;
 pub use tables::*;
 pub use teams::*;
 pub use titles::*;
-
-/// Name and value of every bound.
-pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
-    TABLE
-        .iter()
-        .chain(backups::TABLE)
-        .chain(logs::TABLE)
-        .chain(tables::TABLE)
-        .chain(teams::TABLE)
-        .chain(readers::TABLE)
-        .chain(titles::TABLE)
-        .chain(delivery::TABLE)
-        .copied()
-}
 
 limits! {
     /// A message on the request protocol, request or response.

@@ -4,6 +4,7 @@
 //! a person gets an achievement of a batch once, whatever a spreadsheet made of the table and in whatever order the rows stand.
 
 mod cell;
+mod compat;
 pub(crate) mod number;
 mod row;
 mod table;
@@ -12,6 +13,8 @@ mod template;
 use serde::Serialize;
 
 pub(crate) use self::cell::flaw;
+#[allow(deprecated)]
+pub use self::compat::{OrderedRow, rows};
 pub use self::{
     row::{Batch, Row, is_same_achievement, valid_for_ms},
     table::Table,
