@@ -1,4 +1,4 @@
-//! Homes of format 1: everything was in one folder of sled's, `store/`. Nothing else knows sled.
+//! Homes of format 1: everything was in one folder of sled's, `store/`.
 //!
 //! Such a home is brought into the present format when it is opened. The old folder is only read, from a copy, since sled writes when
 //! it opens. The new files are made aside, compared with the old by their counts, and moved to their places, `own.db` last: with it the
