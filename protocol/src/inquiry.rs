@@ -287,7 +287,7 @@ pub struct Disclosure {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub status_lists: Vec<String>,
     /// Proofs that the credentials shown are in the logs of their issuers, at most [`crate::limits::LOG_PROOFS_MAX`] that are read. They
-    /// come only with the answer to an invitation: earlier programs know neither.
+    /// come only in answer to an invitation, or on request: earlier programs refuse the field.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub log_proofs: Vec<String>,
 }

@@ -3,10 +3,7 @@
 use std::{fs::File, io::Read, path::Path};
 
 use knackmesh_protocol::{
-    credential::{
-        TrustList, Verifier,
-        import::{self, Form, ImportError, Opened},
-    },
+    credential::import::{self, Form, ImportError, Opened},
     limits::{BAKED_BYTES_MAX, FETCH_STATUS_LIST_BYTES_MAX},
     log::{Disavowal, Policy, Proof},
     text::shown,
@@ -21,10 +18,7 @@ use crate::{
         pieces::{advice, reason},
     },
     home::{Home, HomeError},
-    node::{
-        now,
-        verifying::{Asker, Badge, Question, gather, needs_of},
-    },
+    node::verifying::{Asker, Badge, Question, prefetch},
     report::TrustRow,
 };
 
@@ -104,11 +98,7 @@ pub(super) async fn open_all(source: &str, asker: &Asker<'_>) -> Result<Found, R
 /// Fetches what the verification of a credential or a badge needs, for the node to find it: status lists of at most this age.
 pub(super) async fn fetch(text: &str, status_age_max_ms: u64, asker: &Asker<'_>) -> Result<(), Refusal> {
     match import::form(text) {
-        Ok(Form::Credential(credential)) => {
-            let nobody = TrustList::default();
-            let verifier = Verifier { status_age_max_ms, ..Verifier::new(now(), &nobody) };
-            gather(&needs_of(&[*credential]), &verifier, asker).await;
-        }
+        Ok(Form::Credential(credential)) => prefetch(&[*credential], status_age_max_ms, asker).await,
         Ok(form @ (Form::Assertion(_) | Form::SignedAssertion(_) | Form::HostedAt(_))) => {
             Badge::open(&form, text, asker).await?.gather(status_age_max_ms, asker).await;
         }

@@ -9,7 +9,7 @@ use crate::report::{ChecksRow, SkillRow, rfc3339};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(tag = "action", rename_all = "snake_case")]
 pub enum ShortlistOrder {
-    /// Put verified people of the last query on it.
+    /// Add people who proved a skill in the last query.
     Add {
         /// Their ranks.
         ranks: Vec<usize>,

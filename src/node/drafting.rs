@@ -80,7 +80,7 @@ pub(super) struct Draft {
 }
 
 /// The reasons that keep one's own credential from verifying, and the remedy if it only lacks a fetch.
-fn why_unverified(checks: &Checks) -> String {
+fn causes_and_remedy(checks: &Checks) -> String {
     let is_cause = |name: &CheckName| {
         *name != CheckName::TrustedIssuer && !matches!(checks.get(*name), Check::Pass | Check::NotApplicable)
     };
@@ -184,7 +184,7 @@ impl OpenHome {
                 Err(checks) => {
                     let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
                     left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
-                    unusable.push(format!("{name}: not verified: {}", why_unverified(&checks)));
+                    unusable.push(format!("{name}: not verified: {}", causes_and_remedy(&checks)));
                 }
             }
         }

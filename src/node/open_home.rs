@@ -281,9 +281,10 @@ impl Wallet for OpenHome {
         credential: &Credential,
         log_proofs: &[String],
     ) -> Option<Objection> {
-        if let Ok(Some(row)) = self.log_row(credential, log_proofs) {
-            self.knowledge.note_finding(view, credential.id(), row);
+        let found = self.log_row(credential, log_proofs);
+        if let Ok(Some(row)) = &found {
+            self.knowledge.note_finding(view, credential.id(), row.clone());
         }
-        self.log_objection(credential, log_proofs)
+        self.log_objection(credential, found)
     }
 }

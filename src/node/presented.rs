@@ -49,7 +49,7 @@ impl OpenHome {
         let kept_until = kept_until(at, thread.inquiry.body().undertaking().retention_days);
         Ok(Some(match disclosure.verify(&thread.inquiry, summary.body(), &verifier) {
             Ok(mut proven) => {
-                proven.object(|shown| self.log_objection(shown, &disclosure.log_proofs));
+                proven.object(|shown| self.log_objection(shown, self.log_row(shown, &disclosure.log_proofs)));
                 let row = |(c, checks): &(Credential, Checks)| {
                     let log = self.log_row(c, &disclosure.log_proofs)?;
                     Ok(ChecksRow { log, ..ChecksRow::new(c, checks, Shown::Presentation) })

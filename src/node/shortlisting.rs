@@ -19,11 +19,8 @@ pub(super) const RETENTION_DAYS: u32 = 30;
 impl Node {
     /// Carries out an order about the shortlist. Whether what somebody published still stands, the network's items tell.
     pub(super) fn shortlist(&mut self, order: ShortlistOrder) -> Answer {
-        let listed = self.own.shortlist(order).and_then(|()| Ok(self.own.store.flush()?));
-        if let Err(refusal) = listed {
-            self.own.store.undo();
-            return Err(refusal);
-        }
+        let changed = self.own.shortlist(order);
+        self.own.commit(changed)?;
         let threads = self.own.store.inquiries.all(true)?;
         let row = |(number, listed): (u64, Listed)| {
             let asked = threads.iter().filter(|(_, thread)| thread.inquiry.body().view() == listed.view);

@@ -29,7 +29,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-pub(crate) use self::gathering::recheck;
+pub(crate) use self::gathering::{prefetch, recheck};
 pub use self::{
     gathering::{Asker, DOCUMENT_AGE_MAX_MS, Question, gather, lacking, needs_of, signers},
     hosted::Badge,

@@ -65,11 +65,14 @@ impl OpenHome {
         Ok(logs.find(credential, now()).map(|row| LogRow { forked, ..row }))
     }
 
-    /// What the policy holds against a credential. A policy that cannot be read rejects it.
-    pub(super) fn log_objection(&self, credential: &Credential, proofs: &[String]) -> Option<Objection> {
-        let judge = |row: Option<LogRow>| self.objection_to(credential.issuer(), row.as_ref());
-        self.log_row(credential, proofs)
-            .and_then(judge)
+    /// What the policy holds against a credential, given its [`OpenHome::log_row`]. A policy that cannot be read rejects it.
+    pub(super) fn log_objection(
+        &self,
+        credential: &Credential,
+        found: Result<Option<LogRow>, Refusal>,
+    ) -> Option<Objection> {
+        found
+            .and_then(|row| self.objection_to(credential.issuer(), row.as_ref()))
             .unwrap_or_else(|e| Some(Objection::Rejection(e.message)))
     }
 

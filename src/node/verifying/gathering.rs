@@ -139,16 +139,17 @@ pub async fn gather(
     gathering.known
 }
 
-/// Fetches the status lists and keys of credentials into the cache, whatever the age of its copies. Returns what went wrong.
+/// Fetches the keys of credentials into the cache, and their status lists where its copies are older than this.
+pub(crate) async fn prefetch(credentials: &[Credential], status_age_max_ms: u64, asker: &Asker<'_>) {
+    let nobody = TrustList::default();
+    let verifier = Verifier { status_age_max_ms, ..Verifier::new(now(), &nobody) };
+    gather(&needs_of(credentials), &verifier, asker).await;
+}
+
+/// Fetches today's status of credentials into the cache. Returns what went wrong.
 pub(crate) async fn recheck(texts: &[String], asker: &Asker<'_>) -> Vec<String> {
     let credentials: Vec<Credential> = texts.iter().filter_map(|text| Credential::parse(text).ok()).collect();
-    let nobody = TrustList::default();
-    gather(
-        &needs_of(&credentials),
-        &Verifier { status_age_max_ms: 0, ..Verifier::new(now(), &nobody) },
-        asker,
-    )
-    .await;
+    prefetch(&credentials, 0, asker).await;
     asker.fetched().into_iter().filter_map(|row| Some(row.problem?.reason)).collect()
 }
 
