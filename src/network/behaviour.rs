@@ -316,8 +316,8 @@ fn message_id(message: &gossipsub::Message) -> gossipsub::MessageId {
     Id::of(&content).0.to_vec().into()
 }
 
-/// Scores only what an honest peer never does: forward what it must have rejected (nine such messages within
-/// minutes silence a peer), or break the mesh protocol's own rules over and over.
+/// Scores only what an honest peer never does: forward what it must have rejected (a decaying count of about
+/// nine such messages silences a peer), or break the mesh protocol's own rules over and over.
 ///
 /// Addresses are not scored, for many honest nodes share one; nor is slowness.
 fn scores(topics: &[IdentTopic]) -> gossipsub::PeerScoreParams {

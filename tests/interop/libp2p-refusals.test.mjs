@@ -165,19 +165,31 @@ test('gossip: a message that names its author is not passed on', async() => {
 });
 
 test('gossip: who goes on sending what is to be rejected is no longer heard', async() => {
-  for(const [times, heard] of [[SILENCED_AFTER - 1, true], [SILENCED_AFTER, false]]) {
-    const peer = await start();
-    await peer.dial(node.address);
-    for(let i = 0; i < times; i++) {
-      await peer.publish(TOPIC, Buffer.from(`garbage ${i} of ${times}`));
-    }
-    const data = good();
-    await peer.publish(TOPIC, data);
+  const peer = await start();
+  await peer.dial(node.address);
+  let rejected = 0;
+  const misbehave = () => peer.publish(TOPIC, Buffer.from(`garbage ${rejected++}`));
+  while(rejected < SILENCED_AFTER - 1) {
+    await misbehave();
+  }
+  // The node validates asynchronously: a later message that comes through shows that these have been scored.
+  assert.deepEqual(await passedOn(), []);
+  const tolerated = good();
+  await peer.publish(TOPIC, tolerated);
+  await until('a message below the threshold', () => watcher.received.splice(0).some(({data}) => equal(data, tolerated)));
+  accepted += 1;
+
+  // The penalty decays every second, so the exact message that crosses the threshold depends on the machine's speed.
+  for(let heard = true; heard;) {
+    assert.ok(rejected < 2 * SILENCED_AFTER, `still heard after ${rejected}`);
+    await misbehave();
+    assert.deepEqual(await passedOn(), []);
+    await peer.publish(TOPIC, good());
     const through = await passedOn();
     accepted += through.length;
-    assert.deepEqual(through.map(message => equal(message.data, data)), heard ? [true] : [], `after ${times}`);
-    await peer.stop();
+    heard = through.length > 0;
   }
+  await peer.stop();
   await unharmed();
 });
 
