@@ -78,8 +78,16 @@ impl Region {
 impl FromStr for Region {
     type Err = NotARegion;
 
-    /// Reads either case.
+    /// Reads either case, and `UK` as `GB`.
     fn from_str(s: &str) -> Result<Self, NotARegion> {
+        let Region(code) = Region::literal(s)?;
+        Ok(Region(code.strip_prefix("UK").map_or_else(|| code.clone(), |rest| format!("GB{rest}"))))
+    }
+}
+
+impl Region {
+    /// The code as it was signed or stored.
+    pub(crate) fn literal(s: &str) -> Result<Self, NotARegion> {
         let (country, subdivision) = s.split_once('-').map_or((s, None), |(c, s)| (c, Some(s)));
         let country_ok = country.len() == 2 && country.bytes().all(|b| b.is_ascii_alphabetic());
         let subdivision_ok = subdivision
@@ -205,7 +213,7 @@ impl TryFrom<String> for Region {
     type Error = NotARegion;
 
     fn try_from(s: String) -> Result<Self, NotARegion> {
-        s.parse()
+        Region::literal(&s)
     }
 }
 

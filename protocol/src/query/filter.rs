@@ -162,7 +162,11 @@ pub(super) fn read(
         "region" => {
             let region: Region = value.parse().map_err(|e| refuse(format!("{e}"), "region:DE"))?;
             let note = format!("lives in {region}");
-            Ok((Expr::Region(region), note))
+            // Earlier releases published `UK` as it was typed.
+            match Region::literal(value).ok().filter(|typed| *typed != region) {
+                Some(typed) => Ok((Expr::Or(vec![Expr::Region(region), Expr::Region(typed)]), note)),
+                None => Ok((Expr::Region(region), note)),
+            }
         }
         "lang" | "language" => {
             let hint =
