@@ -68,6 +68,11 @@ fn headings_addresses_dates_and_hobbies_are_no_skills() {
                 "Skills\nBudgeting, version control systems",
                 "manage budgets; tools for software configuration management",
             ),
+            ("Email | LinkedIn | Portfolio/GitHub", ""),
+            (
+                "HGV driver\nLicences: ADR (packages). Counterbalance FLT ticket expired 2021.",
+                "ADR driver certificate",
+            ),
             ("Wrote services in Go and React", "Go; React"),
         ],
     );
@@ -283,6 +288,12 @@ fn trade_terms_in_adverts_are_read_in_context() {
             ("Carer\n\nRequirements\n- This post is subject to an enhanced DBS check", "?Enhanced DBS check"),
             ("Lorry driver\n\nRequirements\n- Valid CPC", "!Driver CPC"),
             ("Medical coder\n\nRequirements\n- Valid CPC", ""),
+            (
+                "Carer\n\nYou must have\n- Care Certificate, or willing to work towards it",
+                "?Care Certificate",
+            ),
+            ("Clerk\nYou will be contacted by email throughout the recruitment process.", ""),
+            ("Developer\nIf you have a GitHub profile, include a link.", ""),
             ("Librarian\n\nRequirements\n- ILS", ""),
             (
                 "Electrician\n\nRequirements\n- 2391 or equivalent",

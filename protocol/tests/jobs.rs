@@ -13,9 +13,11 @@ use knackmesh_protocol::{
     linking::Linker,
     query::{Job, Parsed, parse},
     ranking::{self, Award, Recognition, Recomputed, Score, ScoreStatement},
+    role::Draft,
     signed::Signed,
     skill::{Level, SkillId, Tier},
     summary::{Content, Reach, Summary, Terms},
+    terms::Region,
     time::Timestamp,
     titles,
     vocabulary::{Meaning, Vocabulary},
@@ -86,7 +88,7 @@ fn a_title_is_read_as_its_occupation_whatever_its_punctuation_and_language() {
         ("\"Manager, Investments\"", "investment manager"),
         ("Director - Human Resources", "human resources manager"),
         ("Director of Operations", "operations manager"),
-        ("Care Assistant (nights)", "home care aide"),
+        ("Care Assistant (nights)", "healthcare assistant"),
         ("Senior Rust Developer", "software developer"),
         ("chef", "chef"),
         ("HCA", "healthcare assistant"),
@@ -234,6 +236,68 @@ fn an_advert_is_read_below_the_name_of_its_firm_and_an_empty_one_is_no_job() {
     let advert = read("Falken Mills Ltd\nLeeds\nPayroll Clerk\nYou will run the monthly payroll.");
     assert_eq!(VOCABULARY.label(&advert.occupations[0].skill), "payroll clerk");
     assert_eq!(Job::of_advert(&read("")), None);
+}
+
+#[test]
+fn a_slogan_is_no_job_title() {
+    let mut linker = Linker::new();
+    for (text, occupation) in [
+        ("We're hiring!\nChef de Partie\nRequirements\n- Cooking", Some("chef")),
+        (
+            "We're hiring!\nThe Crown is a busy pub and we need a Chef de Partie to join our brigade.",
+            Some("chef"),
+        ),
+        ("Join our team\nWe are looking for an experienced electrician.", Some("electrician")),
+        (
+            "About us\nAcme is a family firm.\nThe role\nWe are looking for an HGV Class 1 driver.",
+            Some("cargo vehicle driver"),
+        ),
+        (
+            "Wir suchen Sie!\nElektroniker für Betriebstechnik (m/w/d)\nIhr Profil\n- Führerschein",
+            Some("industrial electrician"),
+        ),
+        ("Wir suchen Sie!\nIhr Profil\n- Sie haben einen Führerschein und arbeiten gerne im Team", None),
+    ] {
+        let advert = extract(text, Genre::Advert, &mut linker, &VOCABULARY);
+        assert_eq!(advert.occupations.first().map(|one| VOCABULARY.label(&one.skill)), occupation, "{text}");
+    }
+}
+
+#[test]
+fn a_role_requires_no_occupation_that_its_text_contradicts() {
+    let text = "Product Group Unit Controller\nRequirements\n- Budgeting and financial forecasting\n- IFRS and month end close\n\
+        - Variance analysis, balance sheet reconciliations and audits";
+    let (draft, omissions) = Draft::with_omissions(text, &mut Linker::new(), &VOCABULARY);
+    assert!(draft.must.iter().all(|one| !one.need.skill().is_occupation()));
+    assert_eq!(omissions.unread[0], "Product Group Unit Controller");
+}
+
+#[test]
+fn a_long_title_has_no_reading_from_another_field() {
+    let reading =
+        titles::read("Pflegefachkraft (m/w/d) für die Intensivstation in Voll- oder Teilzeit", None);
+    let labels: Vec<_> = reading.occupations.iter().map(|(id, _)| VOCABULARY.label(id)).collect();
+    assert_eq!(labels, [NURSE, "specialist nurse"]);
+}
+
+#[test]
+fn a_care_assistant_comes_before_a_nurse_in_a_search_for_one() {
+    let held = titles::held(&["Care Assistant - Rosewood Nursing Home, 2019 - present"], None);
+    let stated: Vec<&str> = held.iter().map(|held| VOCABULARY.label(&held.occupation)).collect();
+    for query in ["HCA", "healthcare assistant", "care assistant"] {
+        assert!(points(query, &stated) > points(query, &[NURSE]), "{query}: {stated:?}");
+    }
+}
+
+#[test]
+fn a_town_is_named_as_unused_and_uk_is_gb() {
+    for query in ["nurse in London", "electrician Leeds"] {
+        assert!(read(query).notes.iter().any(|note| note.contains("is not searched for")), "{query}");
+    }
+    assert_eq!(read("Electrician Supervisor").notes.len(), 1);
+    assert_eq!("uk-eng".parse::<Region>().unwrap().as_str(), "GB-ENG");
+    assert_eq!(Region::try_from("UK".to_owned()).unwrap().as_str(), "UK", "what was signed stays as it is");
+    assert_eq!(read("rust region:UK").notes[1], "lives in GB");
 }
 
 #[test]

@@ -46,6 +46,9 @@ impl JobQuery {
                         .to_owned(),
                 );
             }
+            notes.extend(advert.title.is_empty().then(|| {
+                "no job title was found: put it on the first line, or check the reading below".to_owned()
+            }));
             notes.extend(advert.is_cut.then(|| "the advert is too long: its end was not read".to_owned()));
             (Job::of_advert(&advert), asked)
         };

@@ -328,12 +328,15 @@ pub(crate) fn occupation<'v>(
     }
     let called: Vec<&Occupation> = all().filter(|one| one.alternatives.iter().any(is_it)).collect();
     let meaning = vocabulary.meaning(title);
-    if let ([occupation], _) | ([], Some(Meaning::Occupation(occupation))) = (called.as_slice(), &meaning) {
-        return Ok((occupation, None));
-    }
     let is_title = !called.is_empty() || titles::is_title(title);
-    let read = if is_title { titles::read(title, None).occupations } else { Vec::new() };
-    let likely: Vec<&Occupation> = read.iter().filter_map(|(id, _)| vocabulary.occupation(id)).collect();
+    let reading = is_title.then(|| titles::read(title, None));
+    let read = reading.iter().flat_map(|reading| &reading.occupations);
+    let likely: Vec<&Occupation> = read.filter_map(|(id, _)| vocabulary.occupation(id)).collect();
+    if let ([occupation], _) | ([], Some(Meaning::Occupation(occupation))) = (called.as_slice(), &meaning) {
+        // An everyday title overrides ESCO's alternative labels, as in a query: a van driver drives no lorry.
+        let is_everyday = reading.as_ref().is_some_and(|reading| reading.overlap == 1000);
+        return Ok((likely.first().filter(|_| is_everyday).unwrap_or(occupation), None));
+    }
     let title = shown(title);
     if let Some((best, others)) = likely.split_first().or(called.split_first()) {
         let others: Vec<&str> = others.iter().map(|other| other.label.as_str()).collect();

@@ -29,7 +29,11 @@ const OTHERS: &str =
     "team department company firm agency provider vendor organisation division group industry job";
 
 /// Short names that mean a licence only in a document with one of these words, where a list item needs no other context.
-const TRADE_NAMES: [(&str, &str); 3] = [
+const TRADE_NAMES: [(&str, &str); 4] = [
+    (
+        "ADR",
+        "hgv lgv lorry truck tanker haulage tachograph tacho driver warehouse dangerous hazardous transport",
+    ),
     ("CPC", "hgv lgv pcv lorry tachograph tacho haulage bus truck"),
     ("ILS", "nurse clinical patient paramedic"),
     ("2391", "electrician electrical"),
@@ -201,7 +205,9 @@ fn licences(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
             });
         } else if words::is_item(&clause.words, &(at..at + 1)) && !found.iter().any(|m| m.words.contains(&at))
         {
-            let skill = licence::named(name).map(|licence| licence.id.clone());
+            let skill = licence::named(name)
+                .or_else(|| licence::named(&format!("{name} licence")))
+                .map(|licence| licence.id.clone());
             found.extend(skill.map(|skill| Mention { skill, words: vec![at], source: Source::Licence }));
         }
     }
@@ -300,6 +306,12 @@ fn excluded(clause: &Clause<'_>, genre: Genre) -> Vec<bool> {
 /// Whether the words name a team or a company: `worked with the quality assurance team`.
 fn is_about_others(clause: &Clause<'_>, mention: &Mention) -> bool {
     let (span, words) = (mention.span(), &clause.words);
+    // A link to a profile is no use of the site.
+    if clause.text_of(&span).eq_ignore_ascii_case("github")
+        && words.iter().any(|word| word.is_in("linkedin portfolio profile email link"))
+    {
+        return true;
+    }
     // `highly trained staff` train nobody.
     if span.start > 0
         && words[span.start - 1].is_in("highly fully well")

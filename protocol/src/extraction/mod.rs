@@ -102,6 +102,8 @@ pub struct Extraction {
     pub is_cut: bool,
     /// The ISO 639-1 code of its language. Unless it is `en`, only occupations, licences and names were looked for.
     pub language: &'static str,
+    /// Whether an advert's title is unknown, and its text does not bear out the best reading.
+    pub(crate) is_title_doubtful: bool,
 }
 
 impl Genre {
@@ -181,6 +183,15 @@ pub(crate) fn read(
         }
     }
     let skills = tally.weighed(&topic);
+    let is_title_doubtful = topic.doubts(&outline.title);
     let Topic { occupations, language, .. } = topic;
-    Extraction { title: outline.title, occupations, skills, unread, is_cut: outline.is_cut, language }
+    Extraction {
+        title: outline.title,
+        occupations,
+        skills,
+        unread,
+        is_cut: outline.is_cut,
+        language,
+        is_title_doubtful,
+    }
 }

@@ -8,10 +8,15 @@ use super::{
     patterns::Cues,
     words::{self, Word},
 };
-use crate::limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX, LINKING_SENTENCES_MAX};
+use crate::{
+    limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX, LINKING_SENTENCES_MAX},
+    titles,
+};
 
 const HEADING_WORDS: usize = 7;
 const TITLE_WORDS: usize = 14;
+/// Lines in which an advert without a title says whom it seeks.
+const OPENING_LINES: usize = 12;
 
 /// A line of more words is prose, not a contact detail.
 const DETAIL_WORDS: usize = 9;
@@ -59,7 +64,7 @@ impl Outline {
         let lines = layout::lines(start);
         let mut outline =
             Outline { title: title(&lines, genre), is_cut: start.len() < text.len(), ..Outline::default() };
-        outline.language = crate::titles::language(start);
+        outline.language = titles::language(start);
         let mut section = Section::Opening;
         for line in &lines {
             section = outline.add(line, section, genre);
@@ -268,13 +273,52 @@ fn title(lines: &[Line], genre: Genre) -> String {
             .take(6)
             .filter(|line| !line.is_bullet && line.text.split(' ').count() <= HEADING_WORDS);
         let mut opening = short.map(|line| line.text.as_str()).filter(|text| !text.contains([':', '.']));
-        opening.find(|text| crate::titles::ends_in_person(text) && heading(text, genre).is_none())
+        opening.find(|text| names_job(text) && heading(text, genre).is_none())
     };
-    let is_untitled =
-        genre == Genre::Advert && labelled.is_none() && !first.is_some_and(crate::titles::is_title);
-    let first = is_untitled.then(below).flatten().or(first);
+    let sought = || lines.iter().take(OPENING_LINES).find_map(|line| sought(&line.text));
+    let is_untitled = genre == Genre::Advert
+        && labelled.is_none()
+        && !first.is_some_and(|text| titles::is_title(text) && !is_slogan(text));
+    let first = match is_untitled {
+        true => below().or_else(sought).or(first.filter(|text| !is_slogan(text))),
+        false => first,
+    };
     let sentence = |text| layout::sentences(text, EXTRACTION_SENTENCE_BYTES_MAX).first().copied();
     let mut titles = labelled.into_iter().chain(first).filter_map(sentence);
     let title = titles.find(|title| genre != Genre::Cv && title.split(' ').count() <= TITLE_WORDS);
     title.map(crate::text::shown).unwrap_or_default()
+}
+
+/// Whether a short line below the first is a job title.
+fn names_job(text: &str) -> bool {
+    !is_slogan(text)
+        && (titles::ends_in_person(text)
+            || titles::is_preferred(text)
+            || titles::is_title(text) && (text.contains("m/") || text.contains("/m") || text.contains("H/F")))
+}
+
+/// Whether a line addresses the reader: `We're hiring!`, `Join our team`.
+fn is_slogan(text: &str) -> bool {
+    let words = words::split(text);
+    text.ends_with(['!', '?']) && !titles::ends_in_person(text) && !titles::has_english_head(text)
+        || words
+            .first()
+            .is_some_and(|word| word.is_in("we join are do come wir nous buscamos cerchiamo wij szukamy"))
+}
+
+/// The job title in `we are looking for an experienced electrician to join us`.
+fn sought(text: &str) -> Option<&str> {
+    let words = words::split(text);
+    let cues = Cues::of(&words);
+    cues.spans("seeks").find_map(|cue| {
+        let rest = &words[cue.end..];
+        let rest =
+            &rest[rest.iter().take_while(|word| word.is_in("a an eine einen n un une una een")).count()..];
+        let goes_on = |(at, word): &(usize, &Word<'_>)| {
+            (*at == 0 || !word.follows_break)
+                && !word.is_in("to who with for in at on fur zur mit pour para per voor")
+        };
+        let (_, last) = rest.iter().enumerate().take(HEADING_WORDS).take_while(goes_on).last()?;
+        Some(&text[rest[0].at.start..last.at.end]).filter(|title| titles::is_title(title))
+    })
 }

@@ -12,6 +12,8 @@ use crate::{linking::Embedding, skill::SkillId, text::shown, titles, vocabulary:
 /// Cosines with the gist, in thousandths, from which a skill is plausible in a document, and central to it.
 const PLAUSIBLE: i32 = 150;
 const CENTRAL: i32 = 280;
+/// The least overlap with a known title at which the first line of an advert in another language is its job title.
+const FOREIGN_TITLE_OVERLAP: u32 = 400;
 
 pub(super) struct Topic<'v> {
     pub genre: Genre,
@@ -39,6 +41,12 @@ impl<'v> Topic<'v> {
             Genre::Cv if has_model => held(outline, gist.as_ref()),
             // An opening sentence that names no person at work is not a job title.
             Genre::Advert if outline.title.ends_with('.') && !titles::is_title(&outline.title) => Vec::new(),
+            // Outside English there is no gist to judge a doubtful title by.
+            Genre::Advert
+                if !is_english && titles::read(&outline.title, None).overlap < FOREIGN_TITLE_OVERLAP =>
+            {
+                Vec::new()
+            }
             Genre::Advert if has_model => advertised(&outline.title, gist.as_ref()),
             _ => Vec::new(),
         };
@@ -54,6 +62,10 @@ impl<'v> Topic<'v> {
     /// The cosine of a skill and the gist, in thousandths; 0 without a gist.
     pub fn nearness(&self, skill: &SkillId) -> i32 {
         self.gist.as_ref().map_or(0, |gist| gist.cosine(&Embedding::of_concept(skill, self.vocabulary)))
+    }
+
+    pub fn doubts(&self, title: &str) -> bool {
+        self.genre == Genre::Advert && self.gist.as_ref().is_some_and(|gist| titles::is_doubtful(title, gist))
     }
 
     pub fn is_usual(&self, skill: &SkillId) -> bool {

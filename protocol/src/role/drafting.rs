@@ -108,6 +108,10 @@ impl Draft {
         let mut found = extract(text, Genre::Advert, linker, vocabulary);
         let mut omissions = Omissions { unread: found.unread, past_limit: Vec::new(), is_cut: found.is_cut };
         let because = match titles::is_title(&found.title) {
+            true if found.is_title_doubtful => {
+                omissions.unread.insert(0, found.title.clone());
+                None
+            }
             true => Some(found.title.as_str()),
             false => (found.skills.len() >= GUESS_SKILLS_MIN).then_some("guessed from the whole text"),
         };

@@ -30,6 +30,8 @@ const EXACT_SPAN: i32 = 300;
 const CLEAR_HEADLINE: i32 = 550;
 /// Readings of one title that count.
 const READINGS: usize = 3;
+/// How far a later reading's cosine with the whole CV may fall below that of the first.
+const SUPPORT_MARGIN: i32 = 180;
 
 /// Common surnames that are also trades, normalised.
 const SURNAMES: &str = "archer baker barber bishop brewer butcher butler carpenter carter carver chandler cook cooper dean draper \
@@ -83,8 +85,8 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
             continue;
         }
         *place += 1;
-        let mut points = title.points();
-        points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine / 4);
+        let (mut points, percent) = (title.points(), title.gist_percent());
+        points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine * percent / 100);
         let span = if title.is_exact() { EXACT_SPAN } else { SPAN };
         for (number, weight) in plausible(best(&points, READINGS, span), &topical) {
             found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
@@ -129,6 +131,9 @@ fn plausible(mut readings: Vec<(usize, u32)>, topical: &[i32]) -> Vec<(usize, u3
             CENTRED_ROWS[*number].cosine(&CENTRED_ROWS[first]) >= SAME_FIELD
                 || topical.get(*number).is_some_and(|cosine| 3 * cosine >= 2 * topical[first])
         });
+    }
+    if let Some(&(first, _)) = readings.first().filter(|_| !topical.is_empty()) {
+        readings.retain(|(number, _)| topical[*number] >= topical[first] - SUPPORT_MARGIN);
     }
     heaviest(readings, READINGS)
 }
@@ -176,7 +181,8 @@ fn title_in(line: &str, language: usize, is_job: bool) -> Option<(String, Title)
                 .iter()
                 .any(|start| piece.to_lowercase().starts_with(start))
                 || is_among("advisor adviser supervisor mentor", &piece.to_lowercase())
-                    && line.contains(&format!("{piece}:"));
+                    && line.contains(&format!("{piece}:"))
+                || line.contains(&format!(" with {piece}"));
         let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
         let is_one = title.is_exact()
             || title.overlaps.best >= 500 && ends_in_head(&piece, title.language)

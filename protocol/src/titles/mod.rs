@@ -39,6 +39,11 @@ const EXACT: i32 = 300;
 /// The best readings that make up a title's field, and the part of its cosine with that field which an occupation gains.
 const FIELD_READINGS: usize = 10;
 const FIELD_PERCENT: i32 = 15;
+/// The least cosine of a further reading of an unknown title with its best one.
+const RELATED_FIELD: i32 = 100;
+/// Below this overlap a reading needs this part of the greatest cosine of any occupation with the advert.
+const CLEAR_OVERLAP: u32 = 700;
+const BORNE_OUT_PERCENT: i32 = 60;
 /// The overlap of a text that is a known title.
 const KNOWN: u32 = 880;
 /// How much better than English another language must overlap.
@@ -106,9 +111,10 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
         let topical: Vec<i32> = TOPIC_ROWS.iter().map(|row| gist.cosine(row)).collect();
         // Under the name of a firm, or under nothing, the text decides.
         let is_title = title.overlaps.best >= 500 || has_english_head(&title.text);
+        let percent = title.gist_percent();
         is_known = is_title || topical.iter().any(|cosine| *cosine >= CLEAR_GIST);
         for (points, cosine) in points.iter_mut().zip(topical) {
-            *points = if is_title { *points + cosine / 4 } else { *points / 4 + 3 * cosine };
+            *points = if is_title { *points + cosine * percent / 100 } else { *points / 4 + 3 * cosine };
         }
     }
     // A preferred title leaves no doubt about the field.
@@ -122,12 +128,28 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
             .filter(|(_, row)| !is_near(row))
             .for_each(|(points, _)| *points -= SPAN);
     }
-    let best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
+    let mut best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
+    // A chance word of a long title makes no front-end developer an excavator operator.
+    if let Some(&(first, _)) = best.first().filter(|_| title.overlaps.best < KNOWN) {
+        best.retain(|(number, _)| CENTRED_ROWS[*number].cosine(&CENTRED_ROWS[first]) >= RELATED_FIELD);
+        best = heaviest(best, TITLE_OCCUPATIONS_MAX);
+    }
     Reading {
         occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
         overlap: title.overlaps.best,
         language: TITLES[title.language].0,
     }
+}
+
+/// Whether a title is like no known one, and the advert is about other work than its best reading.
+pub(crate) fn is_doubtful(title: &str, gist: &Embedding) -> bool {
+    let reading = read(title, Some(gist));
+    let Some((best, _)) = reading.occupations.first().filter(|_| reading.overlap < CLEAR_OVERLAP) else {
+        return false;
+    };
+    let cosines = || TOPIC_ROWS.iter().map(|row| gist.cosine(row));
+    let own = cosines().enumerate().find(|(number, _)| occupation_id(*number) == *best);
+    own.zip(cosines().max()).is_some_and(|((_, own), most)| 100 * own < BORNE_OUT_PERCENT * most)
 }
 
 /// Whether a text names a person at work.
@@ -161,6 +183,11 @@ pub(crate) fn has_english_head(text: &str) -> bool {
 /// Whether it ends in such a word.
 pub(crate) fn ends_in_person(text: &str) -> bool {
     words(&without_noise(text)).last().is_some_and(|word| is_head_word(ENGLISH, word))
+}
+
+/// Whether some known English title has this word.
+pub(crate) fn is_title_word(word: &str) -> bool {
+    is_noise(word) || TitleIndex::of(ENGLISH).has_word(&normalised(word))
 }
 
 /// Whether a word of a title only gives seniority, hours or a gender marker.
@@ -221,6 +248,11 @@ impl Title {
 
     fn is_exact(&self) -> bool {
         !self.overlaps.exact.is_empty()
+    }
+
+    /// The part of its cosine with the document that an occupation gains: the less known the title, the more the text decides.
+    fn gist_percent(&self) -> i32 {
+        if self.is_exact() { 25 } else { 60 }
     }
 
     /// The points of every occupation.

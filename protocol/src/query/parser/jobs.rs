@@ -166,6 +166,15 @@ fn words_of(pieces: &[(String, Option<&Skill>)], is_kept: impl Fn(Option<&Skill>
         .join(" ")
 }
 
+/// The last word of `nurse in London`: a name that is in no job title and names no skill.
+fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
+    let (rest, last) = title.rsplit_once(' ')?;
+    let rest = rest.strip_suffix(" in").unwrap_or(rest).trim_end_matches([',', ' ', '-']);
+    let is_name = last.starts_with(char::is_uppercase) && last.chars().skip(1).all(char::is_lowercase);
+    (is_name && titles::is_known(rest) && !titles::is_title_word(last) && vocabulary.meaning(last).is_none())
+        .then_some(last)
+}
+
 /// The occupations that a title means, and the skills that it names besides.
 fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
     let pieces = pieces(title, vocabulary);
@@ -212,6 +221,12 @@ impl Parser<'_> {
         };
         let has_levels = matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)));
         let mut any = vec![self.job(job, &format!("`{}`: ", shown(title)), span)?];
+        if let Some(place) = place_in(title, self.vocabulary) {
+            self.notes.push(format!(
+                "`{}` is not searched for; to search by place, add a filter such as region:GB",
+                shown(place)
+            ));
+        }
         let credential = licence::credential_id(title).filter(|_| title.contains(' ') && !has_levels);
         let credential = credential.filter(licence::is_named_credential);
         any.extend(

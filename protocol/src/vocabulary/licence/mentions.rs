@@ -220,9 +220,12 @@ impl Mention {
         let nearest = before.iter().find(|word| !word.is_in(FILLERS) && !word.is_in("my licence"));
         let after = (self.words.end..).map_while(|at| following(words, at)).take(CONTEXT_WORDS);
         let after = after.take_while(|word| !word.follows("and or with for at"));
+        // `Counterbalance FLT ticket expired 2021`: the verdict follows all of its names.
+        let has_ended = after.clone().any(|word| word.is_in("expired lapsed revoked suspended"));
         let mut after =
             after.skip_while(|word| word.is_document() || word.is_in("exam level i ii iii 1 2 3"));
-        let is_unheld = nearest.is_some_and(|word| word.is_in(UNHELD_BEFORE))
+        let is_unheld = has_ended
+            || nearest.is_some_and(|word| word.is_in(UNHELD_BEFORE))
             || match after.next() {
                 Some(word) if word.key == "part" => {
                     after.next().is_some_and(|word| word.key == "qualification")
