@@ -89,6 +89,9 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Skills that a row names; the inquiry itself shows all.
+const SKILLS_LISTED: usize = 4;
+
 fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
     let mut lines = table(["#", if sent { "to" } else { "from" }, "role", "skills", "answer by", "state"]);
     for row in rows {
@@ -98,7 +101,12 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
             row.number.to_string(),
             row.known_as.clone().unwrap_or_else(|| short(&row.with)),
             row.role.clone(),
-            row.skills.join(", "),
+            match row.skills.split_at_checked(SKILLS_LISTED) {
+                Some((first, more)) if more.len() > 1 => {
+                    format!("{} and {} more", first.join(", "), more.len())
+                }
+                _ => row.skills.join(", "),
+            },
             instant(row.reply_by),
             format!("{}{news}{}", row.state, delivery.unwrap_or_default()),
         ]);

@@ -219,12 +219,15 @@ pub fn print_query(report: &QueryReport) {
     } else {
         let mut rows = table(["#", "holder", "score", "verified", "recognised", "skills", "where"]);
         for r in &report.results {
+            let is_partly_proven = r.claims.iter().any(|claim| claim.proven);
+            let extent = |all: bool, some: bool| if some && !all { "partly" } else { yes(all) };
             rows.add_row([
                 r.rank.to_string(),
                 short(&r.holder),
                 grouped(r.score),
-                if r.can_be_asked { "can be asked" } else { yes(r.verified) }.to_owned(),
-                yes(r.recognised).to_owned(),
+                if r.can_be_asked { "can be asked" } else { extent(r.verified, is_partly_proven) }.to_owned(),
+                extent(r.recognised, is_partly_proven && r.checks.iter().any(|row| row.recognised))
+                    .to_owned(),
                 skills(r),
                 place(r),
             ]);

@@ -117,10 +117,13 @@ impl Args {
             let line = line.trim_end_matches(['\n', '\r']);
             let report = LinkedReport::of_line(line, self.top.unwrap_or(LINE_TOP), &mut linker, vocabulary);
             if screen.json {
-                let json = serde_json::to_string(&report);
-                data!("{}", json.map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))?);
+                let mut json = serde_json::json!(report);
+                json["text"] = line.into();
+                data!("{json}");
             } else {
-                data!("{STRONG}{}{STRONG:#}", knackmesh_protocol::text::shown(line));
+                let more =
+                    if line.len() > knackmesh_protocol::limits::SHOWN_TEXT_BYTES_MAX { " …" } else { "" };
+                data!("{STRONG}{}{more}{STRONG:#}", knackmesh_protocol::text::shown(line));
                 self.print(&report, screen);
             }
         }
