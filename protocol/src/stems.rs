@@ -18,13 +18,6 @@ static FOLD: LazyLock<Vec<(char, &'static str)>> = LazyLock::new(|| {
     rows
 });
 
-/// Words that say nothing of a skill.
-const STOP: [&str; 41] = [
-    "a", "an", "and", "are", "as", "at", "be", "by", "etc", "for", "from", "has", "have", "in", "into", "is",
-    "it", "its", "of", "on", "or", "our", "s", "that", "the", "their", "them", "they", "this", "to", "use",
-    "using", "we", "which", "who", "will", "with", "within", "you", "your", "",
-];
-
 /// Endings, in the order in which they are tried.
 const ENDINGS: [&str; 13] =
     ["ational", "isation", "ization", "ation", "ment", "ing", "ed", "er", "or", "ion", "al", "ly", "e"];
@@ -34,6 +27,9 @@ const STEM_BYTES_MIN: usize = 4;
 
 /// Lower case without accents; characters that the table lacks stay.
 pub fn normalised(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         if c.is_ascii_lowercase() || c == ' ' {
@@ -71,8 +67,9 @@ pub fn for_each_stem(text: &str, mut each: impl FnMut(&str, std::ops::Range<usiz
             }
         }
         let mut begin = at;
-        for part in text[at..end].split(['-', '/']) {
-            if !STOP.contains(&part) {
+        for part in bytes[at..end].split(|byte| matches!(byte, b'-' | b'/')) {
+            let part = &text[begin..begin + part.len()];
+            if !is_stop_word(part) {
                 with_stem(part, |stem| each(stem, begin..begin + part.len()));
             }
             begin += part.len() + 1;
@@ -88,6 +85,18 @@ pub fn stems(text: &str) -> Vec<String> {
     found
 }
 
+/// Whether a word says nothing of a skill. Loading the models asks this of half a million words, so it is no list.
+#[rustfmt::skip]
+fn is_stop_word(word: &str) -> bool {
+    matches!(
+        word,
+        "a" | "an" | "and" | "are" | "as" | "at" | "be" | "by" | "etc" | "for" | "from" | "has"
+        | "have" | "in" | "into" | "is" | "it" | "its" | "of" | "on" | "or" | "our" | "s" | "that"
+        | "the" | "their" | "them" | "they" | "this" | "to" | "use" | "using" | "we" | "which" | "who"
+        | "will" | "with" | "within" | "you" | "your" | ""
+    )
+}
+
 fn with_stem(word: &str, each: impl FnOnce(&str)) {
     if word.len() > 4 && word.ends_with("ies") {
         return each(without_ending(&format!("{}y", &word[..word.len() - 3])));
@@ -97,7 +106,11 @@ fn with_stem(word: &str, each: impl FnOnce(&str)) {
 }
 
 fn without_ending(word: &str) -> &str {
-    let ending = ENDINGS.iter().find(|e| word.ends_with(**e) && word.len() - e.len() >= STEM_BYTES_MIN);
+    let last = word.as_bytes().last();
+    let fits = |e: &&&str| {
+        e.as_bytes().last() == last && word.len() >= e.len() + STEM_BYTES_MIN && word.ends_with(**e)
+    };
+    let ending = ENDINGS.iter().find(fits);
     &word[..word.len() - ending.map_or(0, |e| e.len())]
 }
 

@@ -1,6 +1,6 @@
 //! An inverted index over the job titles of one language.
 
-use std::{collections::BTreeMap, sync::OnceLock};
+use std::sync::OnceLock;
 
 use knackmesh_occupations::{PRIORS, TITLES};
 
@@ -53,25 +53,23 @@ impl TitleIndex {
         let (tag, file) = TITLES[language];
         let compounds = matches!(tag, "de" | "nl");
         let (mut titles, mut postings) = (Vec::new(), Vec::new());
-        // For each word, the titles that it heads and the titles that contain it.
-        let mut counts: BTreeMap<u32, (u32, u32)> = BTreeMap::new();
-        for (occupation, line) in (0..).zip(asset::text(file).lines()) {
+        // Each use of a word: its hash, and in the lowest bit whether it heads the title.
+        let mut uses: Vec<u64> = Vec::new();
+        let (text, mut parts) = (asset::text(file), Vec::new());
+        for (occupation, line) in (0..).zip(text.lines()) {
             for (column, cell) in (0..).zip(line.split('\t')) {
                 for title in cell.split('|').filter(|title| !title.is_empty()) {
                     let number = titles.len() as u64;
-                    for_each_feature(language, title, |feature| {
+                    parts.clear();
+                    parts.extend(words(title));
+                    for_each_feature(language, title, &parts, |feature| {
                         postings.push(u64::from(feature) << 32 | number)
                     });
-                    titles.push(Title { occupation, column, weight: 0, spelling: spelling(title) });
-                    let head = if language == ENGLISH || compounds {
-                        words(title).last()
-                    } else {
-                        words(title).next()
-                    };
-                    for word in words(title) {
-                        let count = counts.entry(hash(word.as_bytes())).or_default();
-                        *count = (count.0 + u32::from(head == Some(word)), count.1 + 1);
-                    }
+                    titles.push(Title { occupation, column, weight: 0, spelling: spelling(&parts) });
+                    let head = if language == ENGLISH || compounds { parts.last() } else { parts.first() };
+                    let used =
+                        |word| u64::from(hash(str::as_bytes(word))) << 1 | u64::from(head == Some(&word));
+                    uses.extend(parts.iter().copied().map(used));
                 }
             }
         }
@@ -82,9 +80,14 @@ impl TitleIndex {
             list.iter().for_each(|posting| titles[*posting as u32 as usize].weight += weight);
         }
         let least = if language == ENGLISH { 3 } else { 1 };
-        let words = counts.keys().copied().collect();
-        counts.retain(|_, (heads, all)| *heads >= least && 3 * *heads > *all);
-        TitleIndex { language, titles, postings, head_words: counts.into_keys().collect(), words }
+        uses.sort_unstable();
+        let (mut words, mut head_words) = (Vec::new(), Vec::new());
+        for all in uses.chunk_by(|a, b| a >> 1 == b >> 1) {
+            let (word, heads) = ((all[0] >> 1) as u32, all.iter().filter(|used| *used & 1 == 1).count());
+            words.push(word);
+            head_words.extend((heads >= least && 3 * heads > all.len()).then_some(word));
+        }
+        TitleIndex { language, titles, postings, head_words, words }
     }
 
     /// Whether a normalised word names a person at work.
@@ -99,8 +102,8 @@ impl TitleIndex {
 
     /// Compares a normalised text with every title.
     pub fn overlaps(&self, text: &str) -> Overlaps {
-        let mut features = Vec::new();
-        for_each_feature(self.language, text, |feature| features.push(u64::from(feature)));
+        let (mut features, parts) = (Vec::new(), Vec::from_iter(words(text)));
+        for_each_feature(self.language, text, &parts, |feature| features.push(u64::from(feature)));
         features.sort_unstable();
         features.dedup();
         let (mut shared, mut touched) = (vec![0u32; self.titles.len()], Vec::new());
@@ -119,7 +122,7 @@ impl TitleIndex {
         }
         let mut found =
             Overlaps { by_occupation: vec![0; PRIORS.len()], best: 0, exact: Vec::new(), is_known: false };
-        let spelled = spelling(text);
+        let spelled = spelling(&parts);
         for number in touched {
             let Title { occupation, column, weight, spelling } = self.titles[number];
             let twice = 2 * u64::from(shared[number]) * u64::from(WORTH[usize::from(column)]);
@@ -137,19 +140,22 @@ impl TitleIndex {
 }
 
 /// Stems in English. Elsewhere character 4-grams, which cope with compounds and gendered forms.
-fn for_each_feature(language: usize, text: &str, mut each: impl FnMut(u32)) {
+fn for_each_feature(language: usize, text: &str, words: &[&str], mut each: impl FnMut(u32)) {
     if language != ENGLISH {
         return language::for_each_gram(text, each);
     }
     stems::for_each_stem(text, |stem, _| each(hash(stem.as_bytes())));
     // In a job title "IT" is no stop word.
-    if words(text).any(|word| word == "it") {
+    if words.contains(&"it") {
         each(hash(b"ict"));
     }
 }
 
-fn spelling(text: &str) -> u32 {
-    words(text).filter(|word| *word != "of").fold(0, |sum: u32, word| sum.wrapping_add(hash(word.as_bytes())))
+fn spelling(words: &[&str]) -> u32 {
+    words
+        .iter()
+        .filter(|word| **word != "of")
+        .fold(0, |sum: u32, word| sum.wrapping_add(hash(word.as_bytes())))
 }
 
 /// log2(all / some) in 256ths, interpolated linearly between powers of two.
