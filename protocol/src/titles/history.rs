@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::{
-    CENTRED_ROWS, CLEAR_GIST, ENGLISH, NO_HEADS, PRIORS, SAME_FIELD, TOPIC_ROWS, Title, TitleIndex, best,
-    heaviest, is_among, is_head_word,
+    CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, NO_HEADS, PRIORS, SAME_FIELD, TOPIC_ROWS, Title,
+    TitleIndex, best, heaviest, is_among, is_head_word,
     language::{self, words},
     without_noise,
 };
@@ -19,6 +19,8 @@ use crate::{
 const TITLES: u32 = 8;
 /// Lines at the top of a CV, where people state what they are.
 const HEAD_LINES: usize = 3;
+/// Lines from which a text is a whole CV.
+const FULL_LINES: usize = 10;
 /// The first title without a date counts as much as the one in this place with a date.
 const UNDATED_PLACE: u32 = 3;
 /// Words of a piece of a line that may be a title.
@@ -88,7 +90,12 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
         let (mut points, percent) = (title.points(), title.gist_percent());
         points.iter_mut().zip(&topical).for_each(|(points, cosine)| *points += cosine * percent / 100);
         let span = if title.is_exact() { EXACT_SPAN } else { SPAN };
-        for (number, weight) in plausible(best(&points, READINGS, span), &topical) {
+        let mut readings = plausible(best(&points, READINGS, span), &topical);
+        // Further readings of a title that is like no known one are guesses about a person.
+        if title.overlaps.best < CLEAR_OVERLAP && lines.len() >= FULL_LINES && !topical.is_empty() {
+            readings.truncate(1);
+        }
+        for (number, weight) in readings {
             found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
                 100 * weight / (10_000 * place.pow(3)).isqrt();
         }
@@ -98,7 +105,7 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     }
     let least = match lines {
         [only] if !only.contains(',') && !has_name => CLEAR_HEADLINE,
-        _ if lines.len() >= 10 => CLEAR_GIST,
+        _ if lines.len() >= FULL_LINES => CLEAR_GIST,
         _ => i32::MAX,
     };
     if found.is_empty() && topical.iter().any(|cosine| *cosine >= least) {
