@@ -64,6 +64,9 @@ impl Node {
                     network::RequestFailure::Timeout => Failure::Timeout,
                     _ => Failure::Unreachable,
                 });
+                if let Ok(bytes) = &result {
+                    self.recall_statuses(bytes);
+                }
                 Input::Response { request: RequestId(token), result }
             }
             network::Event::RecordOffered { from: _, key, value } => Input::RecordOffered { key, value },

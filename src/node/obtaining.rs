@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     credential::{Credential, Known, Need, TrustList, Verifier},
     did::{Documents, web},
     limits::{OBTAIN_FETCH_TIMEOUT_MS, OBTAIN_TIMEOUT_MS, OBTAINING_AT_ONCE_MAX},
+    message::Response,
     peer::{CommandId, Input},
 };
 use tokio::{
@@ -135,6 +136,21 @@ impl Node {
             // A node that has stopped needs nothing any more.
             let _ = sender.send(Brought::ForSearch { search, needs, known, fetched }).await;
         });
+    }
+
+    /// Lends a search the cached status lists of the credentials in a response. A candidate's stapled list leaves nothing to be
+    /// obtained, and may be older than a revocation that this home has seen.
+    pub(super) fn recall_statuses(&mut self, response: &[u8]) {
+        /// How the deterministic CBOR of a disclosure begins; other responses are not decoded twice.
+        const DISCLOSED: &[u8] = b"\xa1\x69disclosed";
+        if response.starts_with(DISCLOSED)
+            && let Ok(Response::Disclosed(disclosure)) = Response::decode(response)
+        {
+            match self.own.cached_beside_stapled(&disclosure) {
+                Ok(known) => self.own.knowledge.learn_for_searches(known),
+                Err(error) => warn!(%error, "cached status lists were not read"),
+            }
+        }
     }
 
     /// Takes in what a task brings.

@@ -1,7 +1,7 @@
 //! The verification of what a holder presented in answer to an inquiry.
 
 use knackmesh_protocol::{
-    credential::{Checks, Credential, Known, Shown, Verifier, presentation},
+    credential::{Checks, Credential, Known, Need, Shown, Verifier, presentation},
     inquiry::Disclosure,
     skill::Tier,
 };
@@ -10,7 +10,7 @@ use super::{
     OpenHome,
     consenting::kept_until,
     now,
-    verifying::{Asker, gather, needs_of},
+    verifying::{Asker, gather, lacking, needs_of},
 };
 use crate::{
     control::{PresentedReport, Refusal},
@@ -38,6 +38,21 @@ impl OpenHome {
             known.learn(futures::executor::block_on(gather(&needs, &verifier, &asker)));
         }
         Ok(known)
+    }
+
+    /// The cached copies of the status lists that a holder stapled. Whatever else a search lacks, it obtains.
+    pub(super) fn cached_beside_stapled(&self, disclosure: &Disclosure) -> Result<Known, Refusal> {
+        let verifier = Verifier::new(now(), &self.trust.list).knowing(self.knowledge.lent());
+        let (shown, unmet) = (credentials(disclosure), disclosure.needs(&verifier));
+        let mut stapled = needs_of(&shown)(&verifier);
+        stapled.retain(|need| matches!(need, Need::StatusList(_)) && !unmet.contains(need));
+        if stapled.is_empty() {
+            return Ok(Known::new());
+        }
+        let asker = Asker::new(&self.offline()?, &|_| {});
+        let Known { status_lists, .. } =
+            futures::executor::block_on(gather(&lacking(&stapled), &verifier, &asker));
+        Ok(Known { status_lists, ..Known::new() })
     }
 
     /// What the holder presented, verified now.

@@ -84,6 +84,22 @@ fn a_stapled_status_spares_the_issuer_the_question() {
 }
 
 #[test]
+fn a_revocation_that_the_seeker_has_seen_beats_an_older_stapled_status() {
+    let site = Site::keyed();
+    site.publish_status(false, now().minus_ms(60_000));
+    let (holder, seeker) = scene(&site);
+    site.publish_status(true, now());
+    let seen = finish(&mut seeker.command(&["verify", &holder.file("award.json"), "--json"])).json();
+    assert!(seen.to_string().contains("revoked"), "{seen:#}");
+    let (result, report) = search(&seeker, &[]);
+    assert_eq!(
+        (&result["verified"], reason(&result, "unrevoked").as_str()),
+        (&json!(false), "revoked"),
+        "{report:#}"
+    );
+}
+
+#[test]
 fn a_stale_status_is_called_so_and_is_asked_for_when_the_seeker_allows_it() {
     let site = Site::keyed();
     site.publish_status(false, Timestamp::from_unix_ms(now().unix_ms() - WEEK_MS));
