@@ -186,7 +186,19 @@ impl OpenHome {
     ) -> Result<(), Refusal> {
         let found = serde_json::to_string(found).unwrap_or_default();
         let (view, published_until) = (summary.body().view(), summary.body().expires());
-        let listed = Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };
+        let mut listed =
+            Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };
+        let mut all = self.store.shortlist.all(now())?.into_iter();
+        if let Some((_, earlier)) = all.find(|(_, earlier)| earlier.holder == listed.holder) {
+            if listed.note.is_empty() {
+                listed.note = earlier.note;
+            }
+            // Contact details were given for a role, and for no longer than its retention period.
+            if listed.contact.is_none() && earlier.contact.is_some() {
+                (listed.contact, listed.sought) = (earlier.contact, earlier.sought);
+                listed.until = listed.until.min(earlier.until);
+            }
+        }
         Ok(self.store.shortlist.put(&listed)?)
     }
 

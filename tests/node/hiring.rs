@@ -60,4 +60,12 @@ fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
         assert_eq!(shortlist[at]["contact"], contact);
         assert_eq!(shortlist[at]["skills"] == json!([]), verified.is_null());
     }
+
+    // Adding somebody again loses neither the contact nor the note.
+    let number = sent[0]["number"].to_string();
+    employer.json(&["shortlist", "add", "--inquiry", &number, "--note", "call on Monday"]);
+    people[0].json(&["publish", "--present", "anyone"]);
+    until("she presents at once", || (employer.query("nurse")["coverage"]["presented"] == 1).then_some(()));
+    let again = &employer.json(&["shortlist", "add", "1"])[0];
+    assert_eq!((&again["contact"], &again["note"]), (&json!("nurse0@example.org"), &json!("call on Monday")));
 }
