@@ -5,6 +5,8 @@
 
 pub(crate) mod register;
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     credential::{Credential, status::Purpose},
     limits::ISSUE_AT_ONCE_MAX,
@@ -40,6 +42,8 @@ pub(crate) struct Awards {
     /// Rows that get or keep a badge, in their order.
     pub granted: Vec<(Row, Award)>,
     pub skipped: Vec<Skipped>,
+    /// Lines whose person has another valid badge for the achievement, with its id: the skill or the DID has changed.
+    superseded: Vec<(u64, String)>,
     register: Register,
 }
 
@@ -196,11 +200,15 @@ impl Awards {
         if awards.iter().any(|award| !award.replaced.is_empty()) {
             require_current_status(home).await?;
         }
-        let mut plan =
-            Awards { granted: Vec::new(), skipped: Vec::new(), register: Register::read(home).await? };
+        let register = Register::read(home).await?;
+        let mut plan = Awards { granted: Vec::new(), skipped: Vec::new(), superseded: Vec::new(), register };
         for (row, award) in rows.iter().zip(awards) {
             plan.add(batch, row, award, repeat);
         }
+        // A table may award one person several skills.
+        let own: BTreeSet<&String> =
+            plan.granted.iter().flat_map(|(_, award)| award.replaced.iter().chain([&award.id])).collect();
+        plan.superseded.retain(|(_, id)| !own.contains(id));
         Ok((plan, faults(batch, rows, &refusals)))
     }
 
@@ -216,15 +224,23 @@ impl Awards {
         };
         match earlier.and_then(|earlier| Some((earlier, SkipReason::of(earlier, repeat.award_revoked)?))) {
             Some((earlier, reason)) => self.skipped.push(Skipped::new(row, &order, &earlier.id, reason)),
-            None => self.granted.push((row.clone(), award)),
+            None => {
+                let other =
+                    earlier.filter(|earlier| award.latest.is_none() && earlier.standing != Standing::Revoked);
+                self.superseded.extend(other.map(|other| (row.line, other.id.clone())));
+                self.granted.push((row.clone(), award));
+            }
         }
     }
 
-    /// A note for each row whose level was changed after its badge was issued.
+    /// A note for each row whose level, skill or DID was changed after its badge was issued.
     pub fn outdated(&self) -> impl Iterator<Item = String> {
+        let others = self.superseded.iter().map(|(line, id)| {
+            format!("line {line}: an earlier badge of this batch has another skill or DID, and stays valid; `knack revoke {id}` ends it")
+        });
         self.granted.iter().filter_map(|(row, award)| {
             Some(format!("line {}: the badge issued before has level {}, unlike the table, and stays until it is reissued", row.line, award.held_level?))
-        })
+        }).chain(others)
     }
 
     /// Skips the badges that this home has no record of, although they `exist`.

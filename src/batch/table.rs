@@ -164,6 +164,15 @@ impl Table {
         Some(if self.cell(row, column).contains(',') == is_small { ',' } else { '.' })
     }
 
+    /// The number behind a cell whose format rounds it by a hundredth or more.
+    pub(crate) fn unrounded(&self, row: usize, column: usize) -> Option<String> {
+        let stored = format!("{:.2}", self.grid.value(row, column)?.parse::<f64>().ok()?);
+        let digits =
+            |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "").trim_matches('0').to_owned();
+        let shown = self.cell(row, column);
+        (!shown.contains(':') && digits(shown) != digits(&stored)).then_some(stored)
+    }
+
     /// What a workbook stores behind a cell, or else its text.
     pub(super) fn stored(&self, row: usize, column: usize) -> &str {
         self.grid.value(row, column).unwrap_or_else(|| self.cell(row, column))

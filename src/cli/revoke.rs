@@ -104,7 +104,12 @@ fn tell(all: &[One], screen: &Screen) {
         }
     }
     if changed == 0 {
-        return screen.say("nothing was changed: it was so already");
+        let is_refused = all.iter().any(|one| matches!(one, One::Refused { .. }));
+        return screen.say(if is_refused {
+            "nothing was changed"
+        } else {
+            "nothing was changed: it was so already"
+        });
     }
     let mut lists: Vec<&str> = all
         .iter()

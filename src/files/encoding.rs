@@ -43,8 +43,18 @@ pub fn decode(bytes: &[u8], named: Option<&'static Encoding>) -> Result<Decoded,
     }
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, true);
-    let encoding = detector.guess(None, Utf8Detection::Deny);
+    let encoding =
+        if has_only_prices(bytes) { WINDOWS_1252 } else { detector.guess(None, Utf8Detection::Deny) };
     Ok(Decoded { text: read(bytes, encoding)?, guessed: Some(encoding.name()) })
+}
+
+/// Whether every byte outside ASCII is `£` or `€` of Windows-1252, apart from any word. The detector takes `£450` for Polish.
+fn has_only_prices(bytes: &[u8]) -> bool {
+    let is_letter = |at: Option<usize>| at.and_then(|at| bytes.get(at)).is_some_and(u8::is_ascii_alphabetic);
+    let is_sign = |at: usize| {
+        matches!(bytes[at], 0xa3 | 0x80) && !is_letter(at.checked_sub(1)) && !is_letter(Some(at + 1))
+    };
+    !bytes.is_ascii() && (0..bytes.len()).all(|at| bytes[at].is_ascii() || is_sign(at))
 }
 
 fn read(bytes: &[u8], encoding: &'static Encoding) -> Result<String, NotText> {

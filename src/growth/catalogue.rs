@@ -183,6 +183,12 @@ fn rows(mut table: Table, notes: &mut Vec<String>) -> Result<Vec<Course>, String
     if table.rows().any(|row| time_unit(row).is_empty() && is_bare(cell(row, Field::Days))) {
         notes.push("durations without a unit were read as days".to_owned());
     }
+    for (row, field) in table.rows().flat_map(|row| [(row, Field::Cost), (row, Field::Days)]) {
+        if let Some(stored) = column(field).and_then(|(at, _)| table.unrounded(row, *at)) {
+            let (title, text) = (shown(cell(row, Field::Title)), shown(cell(row, field)));
+            notes.push(format!("{title}: `{text}` was read as it is shown, but the cell holds {stored}"));
+        }
+    }
     let course = |row: usize| {
         let given = |field| Some(cell(row, field).to_owned()).filter(|text| !text.is_empty());
         let several = |field| {

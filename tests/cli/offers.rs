@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::{
     harness::{Knack, text, visitor::Visitor},
-    workbooks::sample,
+    workbooks::{sample, xlsx},
 };
 
 fn drafted(school: &Knack, bytes: impl AsRef<[u8]>, more: &[&str]) -> Value {
@@ -79,6 +79,21 @@ fn headings_and_cell_formats_give_currency_and_unit() {
     assert_eq!(terms(&report), ["45000 GBP 2", "0 GBP 1"]);
     assert_eq!(report["notes"], json!(["columns that were not read: `Room`"]));
     assert!(text(&report["left_out"][0]).starts_with("B: `R2` is in no column"), "{report}");
+}
+
+#[test]
+fn pounds_are_read_in_a_windows_file_and_a_rounded_price_is_named() {
+    let school = Knack::new("school");
+    let report = drafted(&school, b"Course,Skills,Fee,Days\nA,SQL,\xa3450,2\nB,SQL,\xa3300,1\n", &[]);
+    assert_eq!(terms(&report), ["45000 GBP 2", "30000 GBP 1"]);
+
+    let cells = |texts: &[&str]| {
+        texts.iter().map(|text| format!("<c t='inlineStr'><is><t>{text}</t></is></c>")).collect::<String>()
+    };
+    let (head, row) = (cells(&["title", "skills", "days", "fee"]), cells(&["A", "SQL", "2 days"]));
+    let sheet = format!("<w><row>{head}</row><row>{row}<c><v>49.99</v></c></row></w>");
+    let report = drafted(&school, xlsx("0", "", sheet.as_bytes()), &[]);
+    assert_eq!(report["notes"][0], "A: `50` was read as it is shown, but the cell holds 49.99", "{report}");
 }
 
 #[test]

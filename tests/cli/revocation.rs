@@ -59,6 +59,17 @@ fn a_batch_skips_and_names_revoked_and_suspended_people() {
 }
 
 #[test]
+fn a_badge_that_a_corrected_did_leaves_valid_is_named() {
+    let school = school();
+    let first = batch(&school, &format!("{},ada@example.org,Ada", did(1)), &[]);
+    assert_eq!(first["notes"], serde_json::json!([]));
+    let again = batch(&school, &format!("{},ada@example.org,Ada", did(2)), &["--reissue"]);
+    let advice =
+        format!("stays valid; `knack revoke {}`", first["credentials"][0]["id"].as_str().expect("an id"));
+    assert!(again["notes"][0].as_str().is_some_and(|note| note.contains(&advice)), "{again:#}");
+}
+
+#[test]
 fn a_restored_home_does_not_repeat_badges_issued_after_its_backup() {
     let school = school();
     let new = restored(&backup(&school));

@@ -31,7 +31,7 @@ const LINKS: &[u8] = br#"<Relationships><Relationship Id="1" Type="x/worksheet" 
     </Relationships>"#;
 
 /// A workbook with one number format and one shared string.
-fn xlsx(format: &str, string: &str, sheet: &[u8]) -> Vec<u8> {
+pub fn xlsx(format: &str, string: &str, sheet: &[u8]) -> Vec<u8> {
     let id = if format.is_empty() { 14 } else { 164 };
     let styles = format!(
         "<s><numFmts><numFmt numFmtId='164' formatCode='{format}'/></numFmts><cellXfs><xf numFmtId='{id}'/></cellXfs></s>"
