@@ -30,10 +30,12 @@ use tempfile::TempDir;
 
 pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
-    control::{Exit, ImportOrder, IssueOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder},
+    api::{
+        Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, Refusal, Reply,
+        Request, StatusReport, TrustOrder,
+    },
     home::{Config, Home},
     node::{Node, Running},
-    report::{LogRow, QueryReport, StatusReport},
     store::{KeptCredential, Store},
 };
 

@@ -4,6 +4,7 @@
 //! Modules stand in order of dependency; a blank line is a layer, and code uses only layers above its own.
 
 pub mod backup;
+mod clock;
 pub mod descriptors;
 pub mod files;
 pub mod home;
@@ -16,19 +17,19 @@ pub mod network;
 pub mod settings;
 pub mod store;
 
-pub mod report;
-
-pub mod control;
+pub mod api;
 
 pub mod batch;
+mod socket;
+pub mod verify;
+
+mod service;
+
 pub mod node;
 
-pub mod growth;
+pub mod client;
 
-mod awards;
-pub mod diagnosis;
 pub mod metrics;
-pub mod shortlist;
 pub mod webhook;
 
 pub mod demo;
@@ -43,4 +44,5 @@ mod compat;
 pub mod cli;
 
 #[allow(deprecated)]
-pub use compat::vc_api;
+pub use self::compat::{control, diagnosis, growth, report, shortlist, vc_api};
+pub use self::{api::Error, client::Client};

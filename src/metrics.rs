@@ -12,7 +12,10 @@ use tokio::{
     time::timeout,
 };
 
-use crate::control::{Handle, Reply, Request};
+use crate::{
+    api::{Reply, Request},
+    socket::Handle,
+};
 
 /// Listens, and serves until the returned task is dropped or aborted. Also where it listens.
 ///

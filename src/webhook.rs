@@ -12,14 +12,15 @@ use sha2::Sha256;
 use tokio::{sync::watch, task::JoinSet};
 
 use crate::{
-    control::{
-        Handle, Refusal,
-        delivery::{AcknowledgeEvent, Event, ListEvents},
+    api::{
+        Error,
+        inquiry::delivery::{AcknowledgeEvent, Event, ListEvents},
         method::{self, Call, Method},
     },
+    clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
     home::{Config, Home, HomeError, write_new},
-    node::now,
+    socket::Handle,
 };
 
 /// What each secret begins with.
@@ -91,7 +92,7 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, no
     }
 }
 
-async fn call<M: Method>(node: &Handle, params: &M) -> Result<M::Output, Refusal> {
+async fn call<M: Method>(node: &Handle, params: &M) -> Result<M::Output, Error> {
     method::decode(node.call(Call::of(params)?).await?)
 }
 

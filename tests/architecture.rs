@@ -273,7 +273,7 @@ fn made_up(files: &[(&str, &str)]) -> Vec<Source> {
 fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
     let layers = layers(&read("src/lib.rs"));
     let at = |module: &str| layers.iter().position(|l| l.contains(&module.to_owned())).unwrap_or(usize::MAX);
-    let order = ["home", "store", "report", "control", "node", "demo", "sim", "http", "cli"];
+    let order = ["home", "store", "api", "verify", "service", "node", "client", "demo", "sim", "http", "cli"];
     assert!(order.is_sorted_by_key(|module| at(module)), "{layers:?}");
     let adapters = ["store", "index", "network", "fetch"];
     assert!(adapters.iter().all(|adapter| at(adapter) == at("store")), "{layers:?}");

@@ -5,7 +5,7 @@ use std::{ops::Deref, sync::Arc};
 use knackmesh_protocol::time::Timestamp;
 
 use super::{Batch, Fault, Row, Table, Template};
-use crate::control::IssueOrder;
+use crate::api::IssueOrder;
 
 /// A [`Row`] that holds its order.
 #[derive(Clone, Debug)]

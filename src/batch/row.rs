@@ -19,7 +19,7 @@ use super::{
     table::Missing,
     template::{DID, EMAIL, Pattern},
 };
-use crate::control::{IssueOrder, Registered};
+use crate::api::{IssueOrder, Registered};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;

@@ -29,9 +29,10 @@ use serde::{Deserialize, Serialize};
 
 use super::retrieval::{Bm25, Quality};
 use crate::{
-    control::{Exit, Refusal},
+    api::{Exit, Refusal},
+    clock::now,
     files::{document, encoding},
-    node::{now, read_query},
+    node::read_query,
 };
 
 /// Texts by id, and the relevant CVs of each job.

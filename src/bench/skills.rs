@@ -12,7 +12,7 @@ use std::{
 use knackmesh_protocol::linking::Linker;
 use serde::Serialize;
 
-use crate::control::{Exit, Refusal};
+use crate::api::{Exit, Refusal};
 
 /// How many of those found count.
 const FIRST: usize = 10;

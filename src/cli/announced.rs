@@ -5,24 +5,21 @@ use std::process::ExitCode;
 use knackmesh_protocol::{notice::Announced, role::Role, text::shown, vocabulary::Vocabulary};
 
 use super::{
-    Outcome, Screen, Session, ask, mismatch,
+    Outcome, Screen, ask, client, mismatch,
     screen::{WEAK, counted, instant, short, table},
 };
 use crate::{
-    control::{NoticeRow, Refusal, Reply, Request},
-    growth::{Answering, Board, Noted, RoleFile, read_noted},
+    api::{Error, NoticeRow, Reply, Request},
+    client::jobs::{
+        postings::Board,
+        roles::{Noted, RoleFile, read_noted},
+    },
     home::Home,
 };
 
-impl Answering for Session {
-    async fn answer(&mut self, request: Request) -> Result<Reply, Refusal> {
-        self.ask(&request).await
-    }
-}
-
 /// Everything that is announced now, as far as this home knows.
-pub(super) async fn board(home: &Home) -> Result<Board, Refusal> {
-    if home.dir().exists() { Board::read(Session::new(home)).await } else { Ok(Board::default()) }
+pub(super) async fn board(home: &Home) -> Result<Board, Error> {
+    if home.dir().exists() { Ok(Board::read(&client(home)).await?) } else { Ok(Board::default()) }
 }
 
 /// The role that `named` is, and the same as it is written: a file, an occupation, or one that is announced, by its title or the
@@ -32,7 +29,7 @@ pub(super) async fn role(
     named: &str,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(Role, RoleFile), Refusal> {
+) -> Result<(Role, RoleFile), Error> {
     let read = read_noted(named, vocabulary);
     if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
         // A home that cannot be asked knows none.
@@ -46,7 +43,7 @@ pub(super) async fn role(
 }
 
 /// Reads a role from a file or a job title, and prints what was left out or assumed.
-pub(super) fn read_role(named: &str, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Refusal> {
+pub(super) fn read_role(named: &str, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Error> {
     Ok(print_notes(read_noted(named, vocabulary)?, screen))
 }
 

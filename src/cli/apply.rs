@@ -6,13 +6,13 @@ use knackmesh_protocol::text::shown;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, Session, announced,
+    Outcome, Screen, announced, client,
     having::Having,
     screen::{STRONG, counted},
     writing::write_new,
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     home::Home,
     taxonomies,
 };
@@ -59,17 +59,17 @@ impl Args {
         let board = announced::board(home).await?;
         let Some(job) = board.job(&self.role)? else {
             let message = format!("no job is announced that is called `{}`", shown(&self.role));
-            return Err(Refusal::new(Exit::Usage, message, "see what is announced: `knack matches`"));
+            return Err(Error::new(Exit::Usage, message, "see what is announced: `knack matches`"));
         };
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = job.application(&holdings, &vocabulary)?;
         let shows = match &self.out {
             Some(out) => {
-                let row = application.present(Session::new(home)).await?;
+                let row = application.present(&client(home)).await?;
                 write_new(out, format!("{}\n", row.presentation).as_bytes())?;
                 row.credentials
             }
-            None => application.preview(Session::new(home)).await?,
+            None => application.preview(&client(home)).await?,
         };
         let report = Report {
             title: shown(job.role.title()),

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, ask, issue::PromiseFile, mismatch, screen::instant};
 use crate::{
-    control::{AttestOrder, Exit, Refusal, Reply, Request},
+    api::{AttestOrder, Error, Exit, Reply, Request},
     home::Home,
     taxonomies,
 };
@@ -45,7 +45,7 @@ struct Shown {
     assessor: String,
     skills: Vec<String>,
     criteria: String,
-    #[serde(with = "crate::report::rfc3339")]
+    #[serde(with = "crate::api::rfc3339")]
     attest_by: knackmesh_protocol::time::Timestamp,
 }
 
@@ -98,10 +98,10 @@ fn describe(promise: &Promise, vocabulary: &Vocabulary) -> Shown {
 }
 
 /// The promise in a file, as it travels and as it reads.
-pub(super) fn read(file: &std::path::Path) -> Result<(String, Signed<Promise>), Refusal> {
+pub(super) fn read(file: &std::path::Path) -> Result<(String, Signed<Promise>), Error> {
     let refuse = |why: String| {
         let message = format!("{}: {why}", file.display());
-        Refusal::new(Exit::Usage, message, "name a file that `knack issue --if-attested-by` wrote")
+        Error::new(Exit::Usage, message, "name a file that `knack issue --if-attested-by` wrote")
     };
     let size = fs::metadata(file).map_err(|e| refuse(e.to_string()))?.len();
     if size > 3 * PROMISE_BYTES_MAX as u64 {

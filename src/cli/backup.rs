@@ -4,10 +4,10 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde::Serialize;
 
-use super::{Outcome, Screen, Session, mismatch, secret::passphrase};
+use super::{Outcome, Screen, client, mismatch, secret::passphrase};
 use crate::{
+    api::{Error, Exit, Reply, Request},
     backup,
-    control::{Exit, Refusal, Reply, Request},
     home::Home,
 };
 
@@ -54,8 +54,9 @@ impl Args {
             Report { file: None, did, bytes: None, credentials: None, issued: None, recovery_words };
         if let Some(file) = &self.file {
             let phrase = passphrase(self.passphrase_file.as_deref(), true)?;
-            let mut session = Session::new(home);
-            let Reply::Archived { path, credentials, issued } = session.ask(&Request::Archive).await? else {
+            let session = client(home);
+            let Reply::Archived { path, credentials, issued } = session.request(Request::Archive).await?
+            else {
                 return Err(mismatch());
             };
             let bar = screen.progress("encrypting");
@@ -66,7 +67,7 @@ impl Args {
             report.bytes = Some(sealed?);
             (report.credentials, report.issued) = (Some(credentials), Some(issued));
             report.file = Some(file.display().to_string());
-            let Reply::BackedUp = session.ask(&Request::BackedUp).await? else { return Err(mismatch()) };
+            let Reply::BackedUp = session.request(Request::BackedUp).await? else { return Err(mismatch()) };
         }
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
@@ -83,9 +84,9 @@ impl Args {
 }
 
 /// Encrypts the file at `plain` into `file`: whole, or not at all. Returns its size.
-fn seal(plain: &std::path::Path, file: &std::path::Path, phrase: String) -> Result<u64, Refusal> {
+fn seal(plain: &std::path::Path, file: &std::path::Path, phrase: String) -> Result<u64, Error> {
     let refused = |e: &dyn std::fmt::Display| {
-        Refusal::new(
+        Error::new(
             Exit::Failed,
             format!("{}: {e}", file.display()),
             "name a place where you may write and that has room",

@@ -6,7 +6,7 @@ use clap::Subcommand;
 
 use super::{Outcome, Screen};
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     home::Home,
     settings::{self, SettingError},
 };
@@ -44,16 +44,22 @@ enum Order {
     },
 }
 
-impl From<SettingError> for Refusal {
+impl From<SettingError> for Error {
     fn from(e: SettingError) -> Self {
         match e {
             SettingError::Home(e) => e.into(),
-            SettingError::Refused(why) => Refusal::new(
+            SettingError::Refused(why) => Error::new(
                 Exit::Usage,
                 format!("the settings stay as they are: {why}"),
                 "see `knack config show` for the keys that there are, and docs/configuration.md",
             ),
         }
+    }
+}
+
+impl From<SettingError> for crate::api::Refusal {
+    fn from(e: SettingError) -> Self {
+        Error::from(e).into()
     }
 }
 

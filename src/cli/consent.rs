@@ -8,12 +8,12 @@ use clap::Subcommand;
 use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
-    Outcome, Screen, Session, ask, mismatch,
+    Outcome, Screen, ask, client, mismatch,
     screen::{instant, short, table},
     writing::{Written, write_new},
 };
 use crate::{
-    control::{ConsentOrder, ConsentReply, ConsentRow, Refusal, Reply, Request, exports::ConsentRecords},
+    api::{ConsentOrder, ConsentReply, ConsentRow, Error, Reply, Request, exports::ConsentRecords},
     home::Home,
     store::NETWORK,
 };
@@ -77,14 +77,14 @@ pub struct SeenBy {
     newest: usize,
 }
 
-pub(super) async fn order(home: &Home, order: ConsentOrder) -> Result<ConsentReply, Refusal> {
+pub(super) async fn order(home: &Home, order: ConsentOrder) -> Result<ConsentReply, Error> {
     match ask(home, Request::Consent(order)).await? {
         Reply::Consent(reply) => Ok(reply),
         _ => Err(mismatch()),
     }
 }
 
-async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<Vec<ConsentRow>, Refusal> {
+async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<Vec<ConsentRow>, Error> {
     let ConsentReply::Rows(mut rows) =
         order(home, ConsentOrder::List { most: most.saturating_add(1), shown }).await?
     else {
@@ -100,8 +100,8 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
     Ok(rows)
 }
 
-async fn records(home: &Home) -> Result<Vec<serde_json::Value>, Refusal> {
-    let (mut session, mut records) = (Session::new(home), Vec::new());
+async fn records(home: &Home) -> Result<Vec<serde_json::Value>, Error> {
+    let (session, mut records) = (client(home), Vec::new());
     loop {
         let page = session.call(&ConsentRecords { skip: records.len() }).await?;
         if page.is_empty() {
@@ -113,7 +113,7 @@ async fn records(home: &Home) -> Result<Vec<serde_json::Value>, Refusal> {
     }
 }
 
-async fn one(home: &Home, number: u64) -> Result<ConsentRow, Refusal> {
+async fn one(home: &Home, number: u64) -> Result<ConsentRow, Error> {
     match order(home, ConsentOrder::Show { number }).await? {
         ConsentReply::One(row) => Ok(*row),
         _ => Err(mismatch()),

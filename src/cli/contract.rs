@@ -9,18 +9,18 @@ use std::{
 use knackmesh_protocol::{id::Id, key::Did, team::State, text::shown};
 
 use super::{
-    Outcome, Screen, Session, mismatch,
+    Client, Outcome, Screen, client, mismatch,
     screen::{BAD, GOOD, STRONG, WEAK, instant, short, table},
     sound_did, source,
 };
 use crate::{
-    control::{
-        ContractOrder, ContractReply, ContractReport, Exit, Invitation, Named, Position, Refusal, Reply,
+    api::{
+        ContractOrder, ContractReply, ContractReport, Error, Exit, Invitation, Named, Position, Reply,
         Request, TrustOrder,
     },
-    growth::read_contract,
+    client::team::proposal::read_contract,
+    clock::now,
     home::Home,
-    node::now,
     taxonomies,
 };
 
@@ -150,26 +150,26 @@ fn seat(text: &str) -> Result<(String, Option<Did>), String> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
+        let session = client(home);
         let order = match self.action {
             Action::New { file } => {
-                let Reply::Trust(trusted) = session.ask(&Request::Trust(TrustOrder::List)).await? else {
+                let Reply::Trust(trusted) = session.request(Request::Trust(TrustOrder::List)).await? else {
                     return Err(mismatch());
                 };
                 let vocabulary = taxonomies::vocabulary(home);
                 let order = ContractOrder::New(read_contract(&file, &trusted.entries, now(), &vocabulary)?);
-                let report = one(&mut session, order).await?;
-                return invite(&mut session, &report, screen).await;
+                let report = one(&session, order).await?;
+                return invite(&session, &report, screen).await;
             }
             Action::Carry { contract } => {
-                let report = read_here(&mut session, &contract, screen).await?;
+                let report = read_here(&session, &contract, screen).await?;
                 screen.say(
                     "your node carries this contract; people can join through it while the sponsor is away",
                 );
-                return invite(&mut session, &report, screen).await;
+                return invite(&session, &report, screen).await;
             }
             Action::Join { contract, seat } => {
-                let found = read_here(&mut session, &contract, screen).await?;
+                let found = read_here(&session, &contract, screen).await?;
                 let Some(seat) = seat else {
                     screen.show(&found, || print(&found));
                     screen.say(&format!("{WEAK}nothing was signed; ask for a seat with --seat NAME{WEAK:#}"));
@@ -179,19 +179,19 @@ impl Args {
                     .say("members, delegates and all who were invited see your DID, and of your credentials those that the seat needs");
                 ContractOrder::Join { contract, seat }
             }
-            Action::Status { contract: None, .. } => return list(&mut session, screen).await,
+            Action::Status { contract: None, .. } => return list(&session, screen).await,
             Action::Status { contract: Some(contract), fetch } => {
                 if fetch {
-                    ask_issuers(&mut session, &contract, home, screen).await?;
+                    ask_issuers(&session, &contract, home, screen).await?;
                 }
-                let found = one(&mut session, ContractOrder::Show { contract }).await?;
+                let found = one(&session, ContractOrder::Show { contract }).await?;
                 screen.show(&found, || print(&found));
                 return Ok(ExitCode::SUCCESS);
             }
             Action::Forget { contract } => {
                 let contract = contract.unwrap_or_default();
                 let order = Request::Contract(Box::new(ContractOrder::Forget { contract }));
-                session.ask(&order).await?;
+                session.request(order).await?;
                 screen.show(&serde_json::json!({"forgotten": true}), || data!("forgotten"));
                 return Ok(ExitCode::SUCCESS);
             }
@@ -203,7 +203,7 @@ impl Args {
                 };
                 if let Some(first) = first {
                     let first = seat(&first)
-                        .map_err(|e| Refusal::new(Exit::Usage, e, "see `knack contract assign --help`"))?;
+                        .map_err(|e| Error::new(Exit::Usage, e, "see `knack contract assign --help`"))?;
                     seats.insert(0, first);
                 }
                 ContractOrder::Assign { contract, seats }
@@ -211,20 +211,20 @@ impl Args {
             Action::Finish { contract } => ContractOrder::Finish { contract: contract.unwrap_or_default() },
             Action::Agree { contract } => ContractOrder::Agree { contract: contract.unwrap_or_default() },
         };
-        let report = one(&mut session, order).await?;
+        let report = one(&session, order).await?;
         screen.show(&report, || print(&report));
-        say_when(&mut session, screen).await
+        say_when(&session, screen).await
     }
 }
 
-async fn ask(session: &mut Session, order: ContractOrder) -> Result<ContractReply, Refusal> {
-    match session.ask(&Request::Contract(Box::new(order))).await? {
+async fn ask(session: &Client, order: ContractOrder) -> Result<ContractReply, Error> {
+    match session.request(Request::Contract(Box::new(order))).await? {
         Reply::Contract(reply) => Ok(reply),
         _ => Err(mismatch()),
     }
 }
 
-async fn one(session: &mut Session, order: ContractOrder) -> Result<ContractReport, Refusal> {
+async fn one(session: &Client, order: ContractOrder) -> Result<ContractReport, Error> {
     match ask(session, order).await? {
         ContractReply::One(report) => Ok(*report),
         ContractReply::Awaited => Err(not_here()),
@@ -232,20 +232,20 @@ async fn one(session: &mut Session, order: ContractOrder) -> Result<ContractRepo
     }
 }
 
-fn not_here() -> Refusal {
+fn not_here() -> Error {
     let hint = "check that your node runs (`knack up`) and the sponsor's, too, and that both are in one network; then try again";
-    Refusal::new(Exit::Network, "the contract has not come yet", hint)
+    Error::new(Exit::Network, "the contract has not come yet", hint)
 }
 
-async fn runs(session: &mut Session) -> Result<bool, Refusal> {
-    match session.ask(&Request::Status).await? {
+async fn runs(session: &Client) -> Result<bool, Error> {
+    match session.request(Request::Status).await? {
         Reply::Status(status) => Ok(status.running),
         _ => Err(mismatch()),
     }
 }
 
 /// Prints by what people join through this home's node.
-async fn invite(session: &mut Session, report: &ContractReport, screen: &Screen) -> Outcome {
+async fn invite(session: &Client, report: &ContractReport, screen: &Screen) -> Outcome {
     screen.show(report, || {
         data!("{STRONG}{}{STRONG:#}", report.row.title);
         data!("knack contract join {}", report.invitation);
@@ -256,7 +256,7 @@ async fn invite(session: &mut Session, report: &ContractReport, screen: &Screen)
 }
 
 /// Whether what was signed can leave now.
-async fn say_when(session: &mut Session, screen: &Screen) -> Outcome {
+async fn say_when(session: &Client, screen: &Screen) -> Outcome {
     if !runs(session).await? {
         screen.say("no node runs for this home: others learn of it when you start one with `knack up`");
     }
@@ -264,16 +264,12 @@ async fn say_when(session: &mut Session, screen: &Screen) -> Outcome {
 }
 
 /// The contract, once it has come.
-async fn read_here(
-    session: &mut Session,
-    contract: &str,
-    screen: &Screen,
-) -> Result<ContractReport, Refusal> {
+async fn read_here(session: &Client, contract: &str, screen: &Screen) -> Result<ContractReport, Error> {
     if !contract.contains('@') {
         return one(session, ContractOrder::Show { contract: contract.to_owned() }).await;
     }
-    let invitation: Invitation = contract.parse().map_err(|e: crate::control::NotAnInvitation| {
-        Refusal::new(Exit::Usage, e.to_string(), "copy the line once more")
+    let invitation: Invitation = contract.parse().map_err(|e: crate::api::NotAnInvitation| {
+        Error::new(Exit::Usage, e.to_string(), "copy the line once more")
     })?;
     ask(session, ContractOrder::Follow(invitation)).await?;
     let progress = screen.progress("asking for the contract");
@@ -293,19 +289,14 @@ async fn read_here(
 }
 
 /// Fetches how the credentials stand that were shown. The node reads what came of it when it is asked next.
-async fn ask_issuers(
-    session: &mut Session,
-    contract: &str,
-    home: &Home,
-    screen: &Screen,
-) -> Result<(), Refusal> {
+async fn ask_issuers(session: &Client, contract: &str, home: &Home, screen: &Screen) -> Result<(), Error> {
     let order = ContractOrder::Shown { contract: contract.to_owned() };
     let ContractReply::Shown(texts) = ask(session, order).await? else { return Err(mismatch()) };
     source::fetch_all(&texts, &source::fetcher(Some(home), false)?, screen).await;
     Ok(())
 }
 
-async fn list(session: &mut Session, screen: &Screen) -> Outcome {
+async fn list(session: &Client, screen: &Screen) -> Outcome {
     let ContractReply::Rows(rows) = ask(session, ContractOrder::List).await? else { return Err(mismatch()) };
     screen.show(&rows, || {
         if rows.is_empty() {
@@ -358,7 +349,7 @@ fn print(report: &ContractReport) {
     let is_yours = row.own != Position::Sponsor;
     let mut seats = table(["seat", "needs", "gives", "has it", "because"]);
     for seat in &report.places {
-        let need = |need: &crate::control::NeedRow| match (&need.yours, is_yours) {
+        let need = |need: &crate::api::NeedRow| match (&need.yours, is_yours) {
             (Some(credential), true) => format!("{} (yours: {})", need.need, shown(credential)),
             (None, true) => format!("{} (not yours)", need.need),
             _ => need.need.clone(),

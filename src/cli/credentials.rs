@@ -3,14 +3,13 @@
 use std::process::ExitCode;
 
 use super::{
-    Outcome, Screen, Session, mismatch,
+    Client, Outcome, Screen, client, mismatch,
     screen::{short, table, yes},
     source,
 };
 use crate::{
-    control::{Refusal, Reply, Request},
+    api::{CredentialRow, Error, Reply, Request},
     home::Home,
-    report::CredentialRow,
 };
 
 /// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.
@@ -36,11 +35,11 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
+        let session = client(home);
         if self.fetch {
-            ask_issuers(&mut session, home, screen).await?;
+            ask_issuers(&session, home, screen).await?;
         }
-        let credentials = self.listed(&mut session).await?;
+        let credentials = self.listed(&session).await?;
         screen.show(&credentials, || {
             if credentials.is_empty() {
                 screen.say("no credential yet: `knack import FILE` takes one in");
@@ -69,13 +68,13 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn listed(&self, session: &mut Session) -> Result<Vec<CredentialRow>, Refusal> {
+    async fn listed(&self, session: &Client) -> Result<Vec<CredentialRow>, Error> {
         let mut rows = Vec::new();
         loop {
             let (names, skip) = (self.ids.clone(), rows.len());
             let most = names.is_empty().then_some(AT_ONCE);
             let request = Request::Credentials { names, skip, most };
-            let Reply::Credentials(some) = session.ask(&request).await? else { return Err(mismatch()) };
+            let Reply::Credentials(some) = session.request(request).await? else { return Err(mismatch()) };
             let is_last = most.is_none_or(|most| some.len() < most);
             rows.extend(some);
             if is_last {
@@ -85,12 +84,12 @@ impl Args {
     }
 }
 
-async fn ask_issuers(session: &mut Session, home: &Home, screen: &Screen) -> Result<(), Refusal> {
+async fn ask_issuers(session: &Client, home: &Home, screen: &Screen) -> Result<(), Error> {
     let fetcher = source::fetcher(Some(home), false)?;
     let mut skip = 0;
     loop {
         let request = Request::Texts { skip, most: Some(AT_ONCE) };
-        let Reply::Texts(texts) = session.ask(&request).await? else { return Err(mismatch()) };
+        let Reply::Texts(texts) = session.request(request).await? else { return Err(mismatch()) };
         source::fetch_all(&texts, &fetcher, screen).await;
         skip += texts.len();
         if texts.len() < AT_ONCE {

@@ -10,8 +10,8 @@ use super::{
     screen::{STRONG, WEAK, counted, table, yes},
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::DemandReport,
+    api::{Error, Exit},
+    client::jobs::report::DemandReport,
     home::Home,
     taxonomies,
 };
@@ -56,7 +56,7 @@ impl Args {
         let region = self.region.as_ref();
         if board.as_ref().is_some_and(|board| !board.jobs(region).iter().any(|job| job.notice.vouched)) {
             let hint = "name occupations, or files with jobs' texts: knack demand jobs/*.txt";
-            return Err(Refusal::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
+            return Err(Error::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
         }
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let mut report = match &board {

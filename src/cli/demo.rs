@@ -6,12 +6,9 @@ use super::{
     Outcome, Screen,
     screen::{STRONG, print_query, print_why, short},
 };
-use crate::{
-    control::Refusal,
-    demo::{
-        self, Progress, WholeReport,
-        team::{self, TeamReport},
-    },
+use crate::demo::{
+    self, Progress, WholeReport,
+    team::{self, TeamReport},
 };
 
 /// The whole job on this machine: issuers, professionals, an employer, each a real node
@@ -43,7 +40,7 @@ impl Args {
             Progress::Doing { what, done, parts } => bar.set_message(format!("{what}: {done} of {parts}")),
             Progress::Done(line) => bar.suspend(|| screen.say(&format!("- {line}"))),
         };
-        let shown: Result<(), Refusal> = match self.story {
+        let shown: Result<(), _> = match self.story {
             None => demo::run_with_advert(say).await.map(|report| {
                 bar.finish_and_clear();
                 screen.show(&report, || print(&report));
@@ -54,7 +51,8 @@ impl Args {
             }),
         };
         bar.finish_and_clear();
-        shown.map(|()| ExitCode::SUCCESS)
+        shown?;
+        Ok(ExitCode::SUCCESS)
     }
 }
 

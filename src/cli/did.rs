@@ -28,9 +28,10 @@ use super::{
     writing::{folder, write_whole},
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
+    clock::now,
     home::{Home, IssuerSettings},
-    node::{now, signer},
+    node::signer,
 };
 
 /// How long the statement that a domain and a DID are in the same hands holds: a year.
@@ -165,7 +166,7 @@ fn is_none(others: &usize) -> bool {
 }
 
 /// The document of `did` that is there. What is another is not replaced.
-fn found_document(file: &Path, did: &Did) -> Result<Option<Map<String, Value>>, Refusal> {
+fn found_document(file: &Path, did: &Did) -> Result<Option<Map<String, Value>>, Error> {
     let Some(text) = found(file)? else { return Ok(None) };
     let document = json::parse(&text, DID_DOCUMENT_BYTES_MAX).ok();
     let document = document.and_then(|document| document.as_object().cloned());
@@ -178,11 +179,7 @@ fn found_document(file: &Path, did: &Did) -> Result<Option<Map<String, Value>>, 
 
 /// Adds to a document what the one in `file` has besides: without the keys of other homes, nothing that these signed is verified any
 /// more. Returns how many keys that are.
-fn join(
-    document: &mut Map<String, Value>,
-    there: &Map<String, Value>,
-    file: &Path,
-) -> Result<usize, Refusal> {
+fn join(document: &mut Map<String, Value>, there: &Map<String, Value>, file: &Path) -> Result<usize, Error> {
     let id = |entry: &Value| entry.as_str().or_else(|| entry.get("id")?.as_str()).map(str::to_owned);
     let mut others = 0;
     for (name, value) in there {
@@ -204,7 +201,7 @@ fn join(
                         shown(&id(entry).unwrap_or_default())
                     );
                     let hint = "give this home's key another name: `key` and `p256_key` under [issuer] in config.toml";
-                    return Err(Refusal::new(Exit::Refused, message, hint));
+                    return Err(Error::new(Exit::Refused, message, hint));
                 }
                 Some(_) => {}
             }
@@ -214,7 +211,7 @@ fn join(
 }
 
 /// The configuration with the entries of other DIDs that the file has; with `replace`, what is no configuration goes.
-fn merged(file: &Path, web: &Web, replace: bool) -> Result<Map<String, Value>, Refusal> {
+fn merged(file: &Path, web: &Web, replace: bool) -> Result<Map<String, Value>, Error> {
     let Some(text) = found(file)? else { return Ok(web.did_configuration.content.clone()) };
     let own = web.did_configuration.content.get("linked_dids").and_then(Value::as_array);
     let own = own
@@ -226,7 +223,7 @@ fn merged(file: &Path, web: &Web, replace: bool) -> Result<Map<String, Value>, R
         Ok(merged) => Ok(merged),
         Err(e @ ConfigurationError::TooMany) => {
             let message = format!("{}: {e}", file.display());
-            Err(Refusal::new(Exit::Refused, message, "remove entries of DIDs that are no longer in use"))
+            Err(Error::new(Exit::Refused, message, "remove entries of DIDs that are no longer in use"))
         }
         Err(_) if replace => Ok(web.did_configuration.content.clone()),
         Err(e) => Err(not_replaced(file, &format!("no list of linked DIDs ({e})"))),
@@ -234,16 +231,16 @@ fn merged(file: &Path, web: &Web, replace: bool) -> Result<Map<String, Value>, R
 }
 
 /// What a file holds; nothing when there is none, or nothing in it.
-fn found(file: &Path) -> Result<Option<String>, Refusal> {
+fn found(file: &Path) -> Result<Option<String>, Error> {
     match file.exists() {
         true => Ok(Some(source::read(file)?).filter(|text| !text.trim().is_empty())),
         false => Ok(None),
     }
 }
 
-fn not_replaced(file: &Path, what: &str) -> Refusal {
+fn not_replaced(file: &Path, what: &str) -> Error {
     let message = format!("{} is {what}, and is not replaced", file.display());
-    Refusal::new(Exit::Refused, message, "name another folder with --out DIR, or add --replace")
+    Error::new(Exit::Refused, message, "name another folder with --out DIR, or add --replace")
 }
 
 fn print(web: &Web, named: bool, screen: &Screen) {
@@ -268,10 +265,10 @@ fn print(web: &Web, named: bool, screen: &Screen) {
 }
 
 /// The DID that a person means by a domain.
-fn did_of(domain: &str) -> Result<Did, Refusal> {
+fn did_of(domain: &str) -> Result<Did, Error> {
     let refuse = |e: String| {
         let hint = "name a host that you control, such as school.example, or school.example/department";
-        Refusal::new(Exit::Usage, format!("`{}`: {e}", knackmesh_protocol::text::shown(domain)), hint)
+        Error::new(Exit::Usage, format!("`{}`: {e}", knackmesh_protocol::text::shown(domain)), hint)
     };
     let text = if domain.starts_with("did:") {
         domain.to_owned()
@@ -284,12 +281,12 @@ fn did_of(domain: &str) -> Result<Did, Refusal> {
     Ok(did)
 }
 
-fn refuse(e: web::WebError) -> Refusal {
-    Refusal::new(Exit::Usage, e.to_string(), "name a host that you control")
+fn refuse(e: web::WebError) -> Error {
+    Error::new(Exit::Usage, e.to_string(), "name a host that you control")
 }
 
 /// The document of `did` with the keys of `signers`.
-pub(super) fn document(did: &Did, signers: &[Signer]) -> Result<Map<String, Value>, Refusal> {
+pub(super) fn document(did: &Did, signers: &[Signer]) -> Result<Map<String, Value>, Error> {
     let origin = web::origin_of(did).map_err(refuse)?;
     let keys: Vec<_> = signers.iter().map(|signer| signer.key().public()).collect();
     let mut document = web::document(did, &keys, std::slice::from_ref(&origin)).map_err(refuse)?;
@@ -299,7 +296,7 @@ pub(super) fn document(did: &Did, signers: &[Signer]) -> Result<Map<String, Valu
     Ok(document)
 }
 
-fn documents(did: &Did, signers: &[Signer]) -> Result<Web, Refusal> {
+fn documents(did: &Did, signers: &[Signer]) -> Result<Web, Error> {
     let origin = web::origin_of(did).map_err(refuse)?;
     let document = document(did, signers)?;
     let statement = Statement {

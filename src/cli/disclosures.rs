@@ -11,7 +11,7 @@ use super::{
     screen::{instant, short, table},
 };
 use crate::{
-    control::{Reply, Request},
+    api::{Reply, Request},
     home::Home,
 };
 

@@ -2,12 +2,11 @@
 
 use std::process::ExitCode;
 
-use super::{Outcome, Screen, Session, screen};
+use super::{Outcome, Screen, client, screen};
 use crate::{
-    control::{Reply, Request},
-    diagnosis,
+    api::{DoctorReport, State},
+    client::admin::diagnosis,
     home::Home,
-    report::{DoctorReport, State},
 };
 
 /// Say what is wrong with this home and its node, and what to do
@@ -22,11 +21,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let mut checks = diagnosis::of_home(home);
         if checks[0].state != State::Wrong {
-            let condition = match Session::new(home).ask(&Request::Condition).await {
-                Ok(Reply::Condition(report)) => Ok(*report),
-                Ok(_) => Err(super::mismatch()),
-                Err(refusal) => Err(refusal),
-            };
+            let condition = client(home).admin().condition().await.map_err(Into::into);
             checks.extend(diagnosis::of_node(&condition));
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);

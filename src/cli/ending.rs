@@ -2,7 +2,7 @@
 
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::control::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// The signals that end it, each as cleanly as the others.
 pub(super) struct Ending {
@@ -13,10 +13,9 @@ pub(super) struct Ending {
 }
 
 impl Ending {
-    pub fn new() -> Result<Self, Refusal> {
+    pub fn new() -> Result<Self, Error> {
         let listen = |kind| {
-            signal(kind)
-                .map_err(|e| Refusal::new(Exit::Failed, format!("no signals: {e}"), "check the system"))
+            signal(kind).map_err(|e| Error::new(Exit::Failed, format!("no signals: {e}"), "check the system"))
         };
         let hang_up = (!outlives_its_terminal()).then(|| listen(SignalKind::hangup())).transpose()?;
         Ok(Ending {

@@ -10,8 +10,8 @@ use super::{
     screen::{WEAK, table},
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{EvidenceReport, Scan, read_policy},
+    api::{Error, Exit},
+    client::issuer::evidence::{EvidenceReport, Scan, read_policy},
     home::Home,
     taxonomies,
 };
@@ -64,7 +64,7 @@ impl Args {
             Action::Policy => {
                 let policy = Policy::default();
                 let text = toml::to_string(&policy)
-                    .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))?;
+                    .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
                 screen.show(&policy, || data!("{}", text.trim_end()));
             }
         }

@@ -18,9 +18,8 @@ use super::{
     writing::write_new,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request, ScoreFile},
+    api::{Error, Exit, Reply, Request, ScoreFile, grouped},
     home::Home,
-    report::grouped,
     taxonomies,
 };
 
@@ -52,7 +51,7 @@ struct Report {
     /// The pseudonym of whom it is about.
     view: String,
     query: String,
-    #[serde(with = "crate::report::rfc3339")]
+    #[serde(with = "crate::api::rfc3339")]
     time: Timestamp,
     points: u64,
     /// What comes out here.
@@ -78,7 +77,7 @@ impl Args {
         let summary: Signed<Summary> = decoded(&file.summary)?;
         let stated = statement.body();
         let recomputed = stated.recompute(&summary, &taxonomies::vocabulary(home)).map_err(|e| {
-            Refusal::new(
+            Error::new(
                 Exit::Failed,
                 e.to_string(),
                 "ask for the taxonomy and the version by which it was made",
@@ -118,9 +117,9 @@ fn print(report: &Report) {
     }
 }
 
-fn read(path: &str) -> Result<ScoreFile, Refusal> {
+fn read(path: &str) -> Result<ScoreFile, Error> {
     let refuse = |why: String| {
-        Refusal::new(
+        Error::new(
             Exit::Usage,
             format!("{path}: {why}"),
             "name a rank, or a file of `knack explain RANK --out FILE`",
@@ -134,8 +133,8 @@ fn read(path: &str) -> Result<ScoreFile, Refusal> {
     serde_json::from_str(&text).map_err(|e| refuse(e.to_string()))
 }
 
-fn decoded<T: Statement>(hex: &str) -> Result<Signed<T>, Refusal> {
-    let refuse = |why: String| Refusal::new(Exit::NotVerified, why, "ask for the file again");
+fn decoded<T: Statement>(hex: &str) -> Result<Signed<T>, Error> {
+    let refuse = |why: String| Error::new(Exit::NotVerified, why, "ask for the file again");
     let bytes = wire::unhex(hex).ok_or_else(|| refuse("the file is damaged".to_owned()))?;
     Signed::decode(&bytes).map_err(|e| refuse(format!("a part of the file is not signed as it says: {e}")))
 }

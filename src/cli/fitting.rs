@@ -6,8 +6,8 @@ use knackmesh_protocol::{growth::Coverage, key::Did, text::shown};
 
 use super::{Screen, announced, ask, screen::counted};
 use crate::{
-    control::{Refusal, Reply, Request},
-    growth::Job,
+    api::{Error, Reply, Request},
+    client::jobs::postings::Job,
     home::Home,
     taxonomies,
 };
@@ -45,7 +45,7 @@ pub(super) async fn tell(home: &Home, screen: &Screen) {
 type Name = (Did, String);
 
 /// Titles of the fitting roles of others that are not `seen` yet.
-async fn fitting(home: &Home, seen: &mut BTreeSet<Name>) -> Result<Vec<String>, Refusal> {
+async fn fitting(home: &Home, seen: &mut BTreeSet<Name>) -> Result<Vec<String>, Error> {
     let board = announced::board(home).await?;
     let mut roles = board.jobs(None);
     let name = |Job { notice, role }: &Job<'_>| (notice.by.clone(), role.title().to_owned());

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use super::{Outcome, Screen, ask, mismatch};
 use crate::{
-    control::{Reply, Request},
+    api::{Reply, Request},
     home::Home,
 };
 

@@ -13,7 +13,7 @@ use super::{
     screen::{BAD, GOOD, STRONG, WEAK, table},
 };
 use crate::{
-    growth::{GapReport, GapRow},
+    client::jobs::report::{GapReport, GapRow},
     home::Home,
     taxonomies,
 };

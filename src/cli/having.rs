@@ -4,8 +4,11 @@ use knackmesh_protocol::{growth::Holding, skill::Level, vocabulary::Vocabulary};
 
 use super::{Screen, ask, mismatch, profile::claim};
 use crate::{
-    control::{Exit, Refusal, Reply, Request},
-    growth::{holding, holdings_of, occupation},
+    api::{Error, Exit, Reply, Request},
+    client::jobs::{
+        inputs::{holding, holdings_of},
+        roles::occupation,
+    },
     home::Home,
 };
 
@@ -27,7 +30,7 @@ impl Having {
         home: &Home,
         vocabulary: &Vocabulary,
         screen: &Screen,
-    ) -> Result<Vec<Holding>, Refusal> {
+    ) -> Result<Vec<Holding>, Error> {
         let mut found = match &self.occupation {
             Some(title) => {
                 let (meant, note) = occupation(title, vocabulary)?;
@@ -44,12 +47,12 @@ impl Having {
         if found.is_empty() {
             let message = "nothing is known of what you can";
             let hint = "claim skills (`knack profile --claim NAME=LEVEL`), import credentials, or say what you do: --as nurse";
-            return Err(Refusal::new(Exit::Usage, message, hint));
+            return Err(Error::new(Exit::Usage, message, hint));
         }
         Ok(found)
     }
 
-    async fn kept(&self, home: &Home, screen: &Screen) -> Result<Vec<Holding>, Refusal> {
+    async fn kept(&self, home: &Home, screen: &Screen) -> Result<Vec<Holding>, Error> {
         let is_set_up = home.dir().exists();
         if !is_set_up {
             return Ok(Vec::new());

@@ -20,7 +20,7 @@ use serde::Serialize;
 
 use self::claims::{Claims, command};
 use super::{
-    Outcome, Screen, Session,
+    Client, Outcome, Screen, client,
     log::beside,
     mismatch,
     screen::{BAD, GOOD, WEAK, print_checks, short},
@@ -28,18 +28,16 @@ use super::{
     source,
 };
 use crate::{
-    control::{Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Refusal, Reply, Request},
+    api::{Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Reply, Request},
+    clock::now,
     fetch::Fetcher,
     files::{
         Found,
         pieces::{Piece, Unread, pieces},
     },
     home::Home,
-    node::{
-        now,
-        verifying::{Asker, Logs, Question},
-    },
     taxonomies,
+    verify::{Asker, Logs, Question},
 };
 
 /// Take in credentials and badges about you
@@ -91,7 +89,7 @@ enum Row {
     /// A curriculum vitae claims skills.
     Claims(Claims),
     /// Nothing is kept.
-    Refused { file: String, reason: Refusal },
+    Refused { file: String, reason: Error },
 }
 
 #[derive(Serialize)]
@@ -107,7 +105,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let fetcher = if self.fetch { Some(source::fetcher(Some(home), false)?) } else { None };
         // The home is opened once for all of them.
-        let (mut session, mut rows) = (Session::new(home), Vec::new());
+        let (session, mut rows) = (client(home), Vec::new());
         let (logs, files) = self.logs()?;
         let bar = screen.counter("importing", files.len());
         for path in files {
@@ -125,7 +123,7 @@ impl Args {
                 match part.opened {
                     Ok(opened) => {
                         rows.extend(
-                            self.opened(&name, opened, (fetcher.as_ref(), &logs), &mut session, screen).await,
+                            self.opened(&name, opened, (fetcher.as_ref(), &logs), &session, screen).await,
                         );
                     }
                     Err(e) => rows.push(Row::Refused { reason: source::refusal(&name, &e), file: name }),
@@ -147,7 +145,7 @@ impl Args {
     }
 
     /// The proofs that were named or lie beside a credential, and the other files.
-    fn logs(&self) -> Result<(Logs, Vec<&PathBuf>), Refusal> {
+    fn logs(&self) -> Result<(Logs, Vec<&PathBuf>), Error> {
         let is_proof = |path: &Path| path.extension().is_some_and(|extension| extension == "tlog-proof");
         let (mut named, files): (Vec<PathBuf>, Vec<&PathBuf>) =
             self.files.iter().fold((Vec::new(), Vec::new()), |(mut proofs, mut files), path| {
@@ -170,7 +168,7 @@ impl Args {
         file: &str,
         opened: Opened,
         given: (Option<&Fetcher>, &Logs),
-        session: &mut Session,
+        session: &Client,
         screen: &Screen,
     ) -> Vec<Row> {
         if let Form::Curriculum(format) = opened.form {
@@ -182,7 +180,7 @@ impl Args {
         let (pieces, unread) = pieces(file, opened);
         let refused = |unread: Unread| Row::Refused {
             file: file.to_owned(),
-            reason: Refusal::new(Exit::NotVerified, format!("{file}: {}", unread.reason), unread.hint),
+            reason: Error::new(Exit::NotVerified, format!("{file}: {}", unread.reason), unread.hint),
         };
         let mut rows: Vec<Row> = unread.into_iter().map(refused).collect();
         for part in pieces {
@@ -200,9 +198,9 @@ impl Args {
         &self,
         part: &Piece,
         (fetcher, logs): (Option<&Fetcher>, &Logs),
-        session: &mut Session,
+        session: &Client,
         screen: &Screen,
-    ) -> Result<Box<ImportedRow>, Refusal> {
+    ) -> Result<Box<ImportedRow>, Error> {
         if let Some(fetcher) = fetcher {
             let tell = |question: &Question<'_>| source::announce(question, screen);
             let asker = Asker::new(fetcher, &tell);
@@ -213,7 +211,7 @@ impl Args {
         }
         let order =
             ImportOrder { name: part.name.clone(), text: part.text.clone(), email: self.email.clone() };
-        match session.ask(&Request::Import(order)).await? {
+        match session.request(Request::Import(order)).await? {
             Reply::Imported(mut row) => {
                 keep_proof(session, &part.text, &mut row, logs).await?;
                 Ok(row)
@@ -227,25 +225,25 @@ impl Args {
         file: &str,
         format: CvFormat,
         text: &str,
-        session: &mut Session,
-    ) -> Result<Claims, Refusal> {
-        let vocabulary = taxonomies::vocabulary(&session.home);
+        session: &Client,
+    ) -> Result<Claims, Error> {
+        let vocabulary = taxonomies::vocabulary(session.home()?);
         let review = cv::review(format, text, &vocabulary).map_err(|e| {
-            Refusal::new(Exit::NotVerified, format!("{file}: {e}"), "export the curriculum again")
+            Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the curriculum again")
         })?;
         if format == CvFormat::Text && review.curriculum.skills.is_empty() {
             let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();
             let message = format!("{file}: it is a text that names no skill, and no credential{note}");
             let hint = "claim skills with `knack profile --claim NAME=LEVEL`; a credential is JSON, a token, or in an image";
-            return Err(Refusal::new(Exit::NotVerified, message, hint));
+            return Err(Error::new(Exit::NotVerified, message, hint));
         }
         let mut claims = Claims::new(file, review, &vocabulary);
         if self.claim_all {
-            let Reply::Profile(profile) = session.ask(&Request::Profile(ProfileOrder::default())).await?
+            let Reply::Profile(profile) = session.request(Request::Profile(ProfileOrder::default())).await?
             else {
                 return Err(mismatch());
             };
-            match session.ask(&Request::Profile(claims.order(&profile))).await? {
+            match session.request(Request::Profile(claims.order(&profile))).await? {
                 Reply::Profile(_) => claims.claimed = true,
                 _ => return Err(mismatch()),
             }
@@ -255,20 +253,15 @@ impl Args {
 }
 
 /// Keeps with a credential that was imported the proof that it is in its issuer's log, if it came with one.
-async fn keep_proof(
-    session: &mut Session,
-    text: &str,
-    row: &mut ImportedRow,
-    logs: &Logs,
-) -> Result<(), Refusal> {
+async fn keep_proof(session: &Client, text: &str, row: &mut ImportedRow, logs: &Logs) -> Result<(), Error> {
     let Ok(credential) = Credential::parse(text) else { return Ok(()) };
     let Some(log) = credential.log() else { return Ok(()) };
     row.credential.checks.log = logs.find(&credential, now());
     if let Some(proof) = logs.proofs.iter().find(|proof| proof.check(credential.id(), &log).is_ok()) {
         let order = LogOrder::Keep { credential: credential.id(), proof: proof.to_string() };
-        session.ask(&Request::Log(order)).await?;
+        session.request(Request::Log(order)).await?;
         if let Some(state) = logs.state_of(&log.to_string()) {
-            session.ask(&Request::Log(LogOrder::Seen { log: log.to_string(), state })).await?;
+            session.request(Request::Log(LogOrder::Seen { log: log.to_string(), state })).await?;
         }
     }
     Ok(())

@@ -23,14 +23,14 @@ pub use self::{
     sent::Args as Sent,
 };
 use super::{
-    Outcome, Screen, Session, ask, mismatch,
+    Outcome, Screen, ask, client, mismatch,
     screen::{instant, print_checks, short, table, yes},
 };
 use crate::{
-    control::{
-        InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Refusal, Reply, Request,
+    api::{
+        Error, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Reply, Request,
         RulesReport,
-        delivery::{Delivery, Track, Tracked, Tracking},
+        inquiry::delivery::{Delivery, Track, Tracked, Tracking},
     },
     home::Home,
 };
@@ -38,7 +38,7 @@ use crate::{
 /// How long a command waits for the other node before it reports an item as queued.
 const DELIVERY_WAIT: Duration = Duration::from_secs(3);
 
-async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Refusal> {
+async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Error> {
     match ask(home, Request::Inquiries(Box::new(order))).await? {
         Reply::Inquiries(reply) => Ok(reply),
         _ => Err(mismatch()),
@@ -46,11 +46,11 @@ async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Refusal
 }
 
 /// The delivery state of what was just sent, after a short wait for the other node.
-async fn await_delivery(home: &Home, screen: &Screen, sent: &InquiryReply) -> Result<Tracked, Refusal> {
+async fn await_delivery(home: &Home, screen: &Screen, sent: &InquiryReply) -> Result<Tracked, Error> {
     let Reply::Status(status) = ask(home, Request::Status).await? else { return Err(mismatch()) };
     let end = Instant::now() + DELIVERY_WAIT;
     loop {
-        let tracked = Session::new(home).call_if_known(&Track::of(sent)).await?;
+        let tracked = client(home).call_if_known(&Track::of(sent)).await?;
         if tracked.latest().all(|delivery| *delivery != Delivery::Queued) {
             return Ok(tracked);
         }
@@ -74,7 +74,7 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     let reply = order(home, InquiryOrder::List { sent }).await?;
     let InquiryReply::Rows(rows) = &reply else { return Err(mismatch()) };
-    let tracked = Session::new(home).call_if_known(&Track::of(&reply)).await?;
+    let tracked = client(home).call_if_known(&Track::of(&reply)).await?;
     screen.show(&tracked.to_json(&reply), || {
         if rows.is_empty() {
             screen.say(if sent {
@@ -119,7 +119,7 @@ async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
     let InquiryReply::One(report) = order(home, InquiryOrder::Show { number, quietly: false }).await? else {
         return Err(mismatch());
     };
-    let tracked = Session::new(home).call_if_known(&Track(vec![number])).await?;
+    let tracked = client(home).call_if_known(&Track(vec![number])).await?;
     let tracking = tracked.of(number);
     screen.show(&tracking.annotate(&report), || print_one(&report, tracking));
     Ok(ExitCode::SUCCESS)

@@ -5,9 +5,9 @@ use std::process::ExitCode;
 use qrcode::{QrCode, render::unicode::Dense1x2};
 use serde::Serialize;
 
-use super::{Outcome, Screen, Session, mismatch};
+use super::{Outcome, Screen, client, mismatch};
 use crate::{
-    control::{Exit, Refusal, Reply, Request},
+    api::{Error, Exit, Reply, Request},
     home::Home,
     network::Audience,
 };
@@ -34,18 +34,18 @@ struct Report {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Condition(condition) = Session::new(home).ask(&Request::Condition).await? else {
+        let Reply::Condition(condition) = client(home).request(Request::Condition).await? else {
             return Err(mismatch());
         };
         let Some(network) = condition.network else {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Failed,
                 "no node runs for this home, so there is nobody to be joined",
                 "start one with `knack up`, and run this beside it",
             ));
         };
         let Some((reach, addresses)) = network.invitation() else {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Network,
                 "this node has no address that others could dial",
                 "name addresses with `listen` in config.toml; `knack doctor` says more",
@@ -59,7 +59,7 @@ impl Args {
         let report = Report { invite: format!("knack join {}", addresses.join(" ")), addresses, works_for };
         let code = match self.qr {
             true => Some(QrCode::new(&report.invite).map_err(|e| {
-                Refusal::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr")
+                Error::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr")
             })?),
             false => None,
         };

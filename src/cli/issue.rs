@@ -23,11 +23,12 @@ use super::{
     writing::{self, Reserved},
 };
 use crate::{
+    api::{Error, Exit, IssueOrder, PromiseOrder, Reply, Request, rfc3339},
     batch::valid_for_ms,
-    control::{Exit, IssueOrder, PromiseOrder, Refusal, Reply, Request},
+    clock::now,
     home::Home,
-    node::{id_of, names, now},
-    report::rfc3339,
+    node::id_of,
+    service::names,
     taxonomies,
 };
 
@@ -150,12 +151,7 @@ pub(super) struct Written {
 
 impl Written {
     /// A credential that was issued as `text`.
-    pub(super) fn new(
-        path: &Path,
-        text: &str,
-        format: Format,
-        algorithm: Algorithm,
-    ) -> Result<Self, Refusal> {
+    pub(super) fn new(path: &Path, text: &str, format: Format, algorithm: Algorithm) -> Result<Self, Error> {
         let credential = Credential::parse(text).map_err(|_| mismatch())?;
         Ok(Written {
             file: path.display().to_string(),
@@ -186,14 +182,14 @@ impl Args {
         match (self.many, self.one) {
             (Some(Many::Batch(args)), _) => args.run(home, screen).await,
             (None, Some(one)) => one.run(home, screen).await,
-            (None, None) => Err(Refusal::new(Exit::Usage, "nobody is named", "see `knack issue --help`")),
+            (None, None) => Err(Error::new(Exit::Usage, "nobody is named", "see `knack issue --help`")),
         }
     }
 }
 
 impl One {
     /// The skills and their level. A credential without skills states its own name.
-    fn awarded(&self, home: &Home) -> Result<(Vec<String>, Level), Refusal> {
+    fn awarded(&self, home: &Home) -> Result<(Vec<String>, Level), Error> {
         let mut skills = self.skill.clone();
         if skills.is_empty() {
             skills.extend(self.achievement.iter().map(|name| format!("credential:{name}")));
@@ -205,7 +201,7 @@ impl One {
         for name in &mut skills {
             let read = names::concept(name, &vocabulary)?;
             let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
-                Refusal::new(
+                Error::new(
                     Exit::Usage,
                     format!("the skill `{name}` needs --level"),
                     "add --level N, from 1 to 5",
@@ -295,7 +291,7 @@ pub(super) fn absolute(path: &Path) -> String {
 }
 
 /// A credential as it is written into a file: JSON in lines, a token as it is.
-pub(super) fn printed(text: &str) -> Result<String, Refusal> {
+pub(super) fn printed(text: &str) -> Result<String, Error> {
     if is_token(text) {
         return Ok(text.to_owned());
     }

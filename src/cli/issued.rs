@@ -6,15 +6,13 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use knackmesh_protocol::text::shown;
 
 use super::{
-    Outcome, Screen, Session,
+    Outcome, Screen, client,
     screen::{counted, instant, short, table},
 };
 use crate::{
-    awards::register,
-    control::Registered,
-    control::{Exit, Refusal},
+    api::{Error, Exit, IssuedRow, Registered, Standing},
+    client::issuer::awards::register,
     home::Home,
-    report::{IssuedRow, Standing},
 };
 
 /// List the credentials that this home has issued, and how they stand
@@ -45,8 +43,8 @@ fn standings() -> impl TypedValueParser<Value = Standing> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
-        let mut rows = register::issued(&mut session).await?;
+        let session = client(home);
+        let mut rows = register::issued(&mut &session.clone()).await?;
         let all = rows.len();
         rows.retain(|row| self.has(row));
         screen.show(&rows, || {
@@ -74,8 +72,8 @@ impl Args {
             }
             data!("{lines}");
         });
-        if let Err(doubt @ Refusal { exit: Exit::Refused, .. }) =
-            register::require_current_status(&mut session).await
+        if let Err(doubt @ crate::api::Refusal { exit: Exit::Refused, .. }) =
+            register::require_current_status(&mut &session.clone()).await
         {
             screen.say(&format!("{}; {}", doubt.message, doubt.hint));
         }

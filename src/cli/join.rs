@@ -9,12 +9,12 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, mismatch};
 use crate::{
-    control::{self, Exit, Handle, Refusal, Reply, Request},
+    api::{Error, Exit, NetworkReport, Reply, Request},
     home::Home,
     network::{NetworkError, check_entry},
     node::Node,
-    report::NetworkReport,
     settings,
+    socket::{self, Handle},
 };
 
 /// For how long somebody may take to answer: a connection through a relay takes seconds.
@@ -56,11 +56,11 @@ enum Dialler {
 }
 
 impl Dialler {
-    async fn ask(&self, request: Request) -> Result<NetworkReport, Refusal> {
+    async fn ask(&self, request: Request) -> Result<NetworkReport, Error> {
         let answer = match self {
-            Dialler::Own(handle) => handle.ask(request).await,
-            Dialler::Running(home) => control::ask(&home.socket(), &request).await.unwrap_or_else(|| {
-                Err(Refusal::new(Exit::Failed, "the node has stopped", "start it again with `knack up`"))
+            Dialler::Own(handle) => handle.request(request).await,
+            Dialler::Running(home) => socket::request(&home.socket(), &request).await.unwrap_or_else(|| {
+                Err(Error::new(Exit::Failed, "the node has stopped", "start it again with `knack up`"))
             }),
         };
         match answer? {
@@ -70,7 +70,7 @@ impl Dialler {
     }
 
     /// Waits until one of the addresses answers, and a little longer for others that are met there.
-    async fn company(&self, addresses: &[String]) -> Result<usize, Refusal> {
+    async fn company(&self, addresses: &[String]) -> Result<usize, Error> {
         let began = Instant::now();
         let mut until = began + PATIENCE;
         let mut nodes = 0;
@@ -95,16 +95,12 @@ impl Args {
         home.keys()?;
         let entries = self.to.iter().map(|text| check_entry(text)).collect::<Result<Vec<_>, _>>();
         let addresses = entries.map_err(|e: NetworkError| {
-            Refusal::new(
-                Exit::Usage,
-                e.to_string(),
-                "paste what `knack invite` printed for your friend, whole",
-            )
+            Error::new(Exit::Usage, e.to_string(), "paste what `knack invite` printed for your friend, whole")
         })?;
         settings::add_bootstrap(home, &addresses)?;
         let progress = screen.progress("dialling");
         let request = Request::Join { addresses: addresses.clone() };
-        let (nodes, running) = match control::ask(&home.socket(), &request).await {
+        let (nodes, running) = match socket::request(&home.socket(), &request).await {
             Some(answer) => {
                 answer?;
                 (Dialler::Running(home.clone()).company(&addresses).await?, true)
@@ -118,7 +114,7 @@ impl Args {
         };
         progress.finish_and_clear();
         if nodes == 0 {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Network,
                 format!("nobody answers at {}", self.to.join(" ")),
                 "check that their node runs and this machine is online; the address is kept, and a running node tries it again",

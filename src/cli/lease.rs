@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use super::{Screen, Session, screen::instant};
+use super::{Client, Screen, client, screen::instant};
 use crate::{
-    control::{
+    api::{
         ClaimsOrder, Exit, ProofsOrder, Reply, Request,
-        publication::{GetPublication, PublicationState},
+        publication::state::{GetPublication, PublicationState},
     },
     home::Home,
 };
@@ -29,12 +29,12 @@ pub(super) fn notice(state: &PublicationState) -> Option<String> {
 }
 
 /// What to say if the profile or its credentials have changed since they were published.
-pub(super) async fn draft_notice(session: &mut Session, state: &PublicationState) -> Option<&'static str> {
+pub(super) async fn draft_notice(session: &Client, state: &PublicationState) -> Option<&'static str> {
     // A preview without proofs would lack the claims of single-use copies.
     state.published.as_ref().filter(|published| published.proofs().is_empty())?;
     let preview =
         Request::Preview { present: None, proofs: ProofsOrder::default(), claims: ClaimsOrder::default() };
-    let differs = match session.ask(&preview).await {
+    let differs = match session.request(preview).await {
         Ok(Reply::Preview(draft)) => state.differs_from(&draft.content),
         other => other.is_err_and(|refusal| refusal.exit == Exit::NoConsent),
     };
@@ -46,7 +46,7 @@ pub(super) async fn announce(home: &Home, screen: &Screen) {
     let mut last = None;
     loop {
         // A node that cannot answer now is asked again.
-        if let Ok(state) = Session::new(home).call(&GetPublication).await {
+        if let Ok(state) = client(home).call(&GetPublication).await {
             let current = notice(&state);
             current.iter().filter(|_| current != last).for_each(|line| screen.say(line));
             last = current;

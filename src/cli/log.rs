@@ -24,11 +24,11 @@ use self::{
     entries::Entries,
 };
 use super::{
-    Outcome, Screen, Session, mismatch, source,
+    Client, Outcome, Screen, client, mismatch, source,
     writing::{Written, write_whole},
 };
 use crate::{
-    control::{Exit, LogOrder, LogReply, LogState, Refusal, Reply, Request},
+    api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request},
     files::Found,
     home::Home,
     node::id_of,
@@ -128,53 +128,47 @@ fn cosigner(text: &str) -> Result<(VerifierKey, Option<String>), String> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
+        let session = client(home);
         match self.action {
             Action::Start { name, cosigner, quorum, after } => {
                 let least = quorum.unwrap_or(cosigner.len() / 2 + 1);
                 let policy = Policy::any_of(least, &cosigner).map_err(|e| {
-                    Refusal::new(
+                    Error::new(
                         Exit::Usage,
                         e.to_string(),
                         "name each cosigner once, and a quorum that they can reach",
                     )
                 })?;
-                start(&mut session, name, &policy, after, screen).await
+                start(&session, name, &policy, after, screen).await
             }
-            Action::Publish(args) => args.run(&mut session, home, screen).await,
-            Action::Check => check(&mut session, home, screen).await,
-            Action::Proof { files } => proofs(&mut session, &files, screen).await,
-            Action::Erase { file } => erase(&mut session, &file, screen).await,
-            Action::Recover(args) => args.run(&mut session, home, screen).await,
-            Action::Disavow(args) => args.run(&mut session, home, screen).await,
-            Action::Cosign { log, name, copy } => cosign(&mut session, log, name, copy, screen).await,
-            Action::Export(args) => args.run(&mut session, screen).await,
+            Action::Publish(args) => args.run(&session, home, screen).await,
+            Action::Check => check(&session, home, screen).await,
+            Action::Proof { files } => proofs(&session, &files, screen).await,
+            Action::Erase { file } => erase(&session, &file, screen).await,
+            Action::Recover(args) => args.run(&session, home, screen).await,
+            Action::Disavow(args) => args.run(&session, home, screen).await,
+            Action::Cosign { log, name, copy } => cosign(&session, log, name, copy, screen).await,
+            Action::Export(args) => args.run(&session, screen).await,
             Action::Serve(args) => args.run(home, screen).await,
         }
     }
 }
 
-async fn ask(session: &mut Session, order: LogOrder) -> Result<LogReply, Refusal> {
-    match session.ask(&Request::Log(order)).await? {
+async fn ask(session: &Client, order: LogOrder) -> Result<LogReply, Error> {
+    match session.request(Request::Log(order)).await? {
         Reply::Log(reply) => Ok(reply),
         _ => Err(mismatch()),
     }
 }
 
-async fn state(session: &mut Session, order: LogOrder) -> Result<LogState, Refusal> {
+async fn state(session: &Client, order: LogOrder) -> Result<LogState, Error> {
     match ask(session, order).await? {
         LogReply::State(state) => Ok(*state),
         _ => Err(mismatch()),
     }
 }
 
-async fn start(
-    session: &mut Session,
-    name: String,
-    policy: &Policy,
-    after: bool,
-    screen: &Screen,
-) -> Outcome {
+async fn start(session: &Client, name: String, policy: &Policy, after: bool, screen: &Screen) -> Outcome {
     let reply = ask(session, LogOrder::Start { name, policy: policy.to_string(), after }).await?;
     let LogReply::Started { key, recovery_words } = reply else { return Err(mismatch()) };
     #[derive(Serialize)]
@@ -197,7 +191,7 @@ async fn start(
 }
 
 async fn cosign(
-    session: &mut Session,
+    session: &Client,
     log: Option<VerifierKey>,
     name: Option<String>,
     copy: bool,
@@ -228,7 +222,7 @@ async fn cosign(
     Ok(ExitCode::SUCCESS)
 }
 
-async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
+async fn check(session: &Client, home: &Home, screen: &Screen) -> Outcome {
     let LogReply::Checked { mut wrong, unrecorded } = ask(session, LogOrder::Check).await? else {
         return Err(mismatch());
     };
@@ -273,10 +267,10 @@ async fn check(session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
 }
 
 /// The one credential in a file.
-fn credential(file: &str) -> Result<Credential, Refusal> {
+fn credential(file: &str) -> Result<Credential, Error> {
     let Found { mut parts, .. } = source::open_file(file.as_ref())?;
     let refuse = |why: String| {
-        Refusal::new(Exit::Usage, format!("{file}: {why}"), "name a file with one credential that you issued")
+        Error::new(Exit::Usage, format!("{file}: {why}"), "name a file with one credential that you issued")
     };
     let part = parts
         .pop()
@@ -286,7 +280,7 @@ fn credential(file: &str) -> Result<Credential, Refusal> {
     Credential::parse(&opened.text).map_err(|e| refuse(e.to_string()))
 }
 
-async fn proofs(session: &mut Session, files: &[String], screen: &Screen) -> Outcome {
+async fn proofs(session: &Client, files: &[String], screen: &Screen) -> Outcome {
     let size = state(session, LogOrder::State).await?.size;
     let tree = Entries::own(session, size).await?.tree;
     let mut written = Vec::new();
@@ -296,7 +290,7 @@ async fn proofs(session: &mut Session, files: &[String], screen: &Screen) -> Out
         else {
             return Err(mismatch());
         };
-        let refuse = |what: &str, hint: &str| Refusal::new(Exit::Failed, format!("{file}: {what}"), hint);
+        let refuse = |what: &str, hint: &str| Error::new(Exit::Failed, format!("{file}: {what}"), hint);
         let opening = opening
             .ok_or_else(|| refuse("it has no entry in the log", "issue it, then `knack log publish`"))?;
         let checkpoint = checkpoint.ok_or_else(|| {
@@ -318,7 +312,7 @@ fn prove(
     salt: &Id,
     checkpoint: &str,
     tree: &knackmesh_protocol::log::Tree,
-) -> Result<Proof, Refusal> {
+) -> Result<Proof, Error> {
     let checkpoint = SignedCheckpoint::parse(checkpoint).map_err(|_| mismatch())?;
     let path = tree.inclusion(entry, checkpoint.state().size).ok_or_else(mismatch)?;
     Ok(Proof { salt: salt.0, index: entry, path, checkpoint })
@@ -329,7 +323,7 @@ pub(super) fn beside(file: &str) -> String {
     format!("{file}.tlog-proof")
 }
 
-async fn erase(session: &mut Session, file: &str, screen: &Screen) -> Outcome {
+async fn erase(session: &Client, file: &str, screen: &Screen) -> Outcome {
     let credential = credential(file)?;
     let order = LogOrder::Erase { credential: credential.id(), id: id_of(&credential) };
     let LogReply::Erased(erased) = ask(session, order).await? else { return Err(mismatch()) };

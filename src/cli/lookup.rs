@@ -6,7 +6,7 @@ use knackmesh_protocol::key::Did;
 
 use super::{Outcome, Screen, ask, mismatch, screen::instant};
 use crate::{
-    control::{Exit, Reply, Request},
+    api::{Exit, Reply, Request},
     home::Home,
 };
 

@@ -9,7 +9,7 @@ use clap::{Command, CommandFactory};
 use serde::Serialize;
 
 use super::{Cli, Outcome, Screen};
-use crate::control::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// Write manual pages, one for each command
 #[derive(Debug, clap::Args)]
@@ -31,7 +31,7 @@ impl Args {
         let mut command = Cli::command();
         command.build();
         write(&command, &self.out, &mut written).map_err(|e| {
-            Refusal::new(
+            Error::new(
                 Exit::Failed,
                 format!("{}: {e}", self.out.display()),
                 "name a folder that you can write to",

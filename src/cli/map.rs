@@ -5,14 +5,14 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{key::Did, text::shown};
 
 use super::{
-    Outcome, Screen, Session, lasting_ms, mismatch,
+    Client, Outcome, Screen, client, lasting_ms, mismatch,
     screen::{STRONG, WEAK, counted, instant, table},
     sound_did,
     writing::write_whole,
 };
 use crate::{
-    control::{JoinedReport, Refusal, Reply, Request, SurveyCode, SurveyOrder, SurveyReply},
-    growth::{MapReport, map_of, read_map},
+    api::{Error, JoinedReport, Reply, Request, SurveyCode, SurveyOrder, SurveyReply},
+    client::workforce::maps::{MapReport, map_of, read_map},
     home::Home,
     taxonomies,
 };
@@ -111,11 +111,10 @@ Examples:
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
+        let session = client(home);
         match self.action {
             Action::Survey { organisation, k } => {
-                let SurveyReply::Open(report) =
-                    ask(&mut session, SurveyOrder::Open { organisation, k }).await?
+                let SurveyReply::Open(report) = ask(&session, SurveyOrder::Open { organisation, k }).await?
                 else {
                     return Err(mismatch());
                 };
@@ -132,17 +131,16 @@ impl Args {
             }
             Action::Consent { survey, lease, leave_out, dry_run } => {
                 let order = SurveyOrder::Join { survey, lease_ms: lease, leave_out, dry: dry_run };
-                let SurveyReply::Joined(report) = ask(&mut session, order).await? else {
+                let SurveyReply::Joined(report) = ask(&session, order).await? else {
                     return Err(mismatch());
                 };
                 screen.show(&report, || print_joined(&report, dry_run));
                 if !dry_run {
-                    say_when(&mut session, screen).await?;
+                    say_when(&session, screen).await?;
                 }
             }
             Action::Leave { organisation } => {
-                let SurveyReply::Joined(report) =
-                    ask(&mut session, SurveyOrder::Leave { organisation }).await?
+                let SurveyReply::Joined(report) = ask(&session, SurveyOrder::Leave { organisation }).await?
                 else {
                     return Err(mismatch());
                 };
@@ -152,16 +150,16 @@ impl Args {
                         report.organisation
                     );
                 });
-                say_when(&mut session, screen).await?;
+                say_when(&session, screen).await?;
             }
             Action::Build { organisation } => {
-                let report = signed(&mut session, SurveyOrder::Build { organisation }, home).await?.1;
+                let report = signed(&session, SurveyOrder::Build { organisation }, home).await?.1;
                 screen.show(&report, || print(&report));
             }
             Action::Show { file, organisation, csv } => {
                 let report = match file {
                     Some(file) => MapReport::new(read_map(&file)?.body(), &taxonomies::vocabulary(home)),
-                    None => signed(&mut session, SurveyOrder::Map { organisation }, home).await?.1,
+                    None => signed(&session, SurveyOrder::Map { organisation }, home).await?.1,
                 };
                 if let Some(csv) = &csv {
                     write_whole(csv, report.csv().as_bytes())?;
@@ -170,7 +168,7 @@ impl Args {
                 csv.iter().for_each(|csv| screen.say(&format!("written to {}", csv.display())));
             }
             Action::Export { out, organisation } => {
-                let (bytes, report) = signed(&mut session, SurveyOrder::Map { organisation }, home).await?;
+                let (bytes, report) = signed(&session, SurveyOrder::Map { organisation }, home).await?;
                 write_whole(&out, &bytes)?;
                 let written = serde_json::json!({"file": out.display().to_string(), "people": report.people});
                 screen.show(&written, || data!("{}: the map, signed", out.display()));
@@ -180,26 +178,22 @@ impl Args {
     }
 }
 
-async fn ask(session: &mut Session, order: SurveyOrder) -> Result<SurveyReply, Refusal> {
-    match session.ask(&Request::Survey(Box::new(order))).await? {
+async fn ask(session: &Client, order: SurveyOrder) -> Result<SurveyReply, Error> {
+    match session.request(Request::Survey(Box::new(order))).await? {
         Reply::Survey(reply) => Ok(reply),
         _ => Err(mismatch()),
     }
 }
 
 /// A map of this home: as it is signed, and as it is shown.
-async fn signed(
-    session: &mut Session,
-    order: SurveyOrder,
-    home: &Home,
-) -> Result<(Vec<u8>, MapReport), Refusal> {
+async fn signed(session: &Client, order: SurveyOrder, home: &Home) -> Result<(Vec<u8>, MapReport), Error> {
     let SurveyReply::Map(digits) = ask(session, order).await? else { return Err(mismatch()) };
     let map = map_of(&digits)?;
     Ok((map.encode(), MapReport::new(map.body(), &taxonomies::vocabulary(home))))
 }
 
-async fn say_when(session: &mut Session, screen: &Screen) -> Result<(), Refusal> {
-    let Reply::Status(status) = session.ask(&Request::Status).await? else { return Err(mismatch()) };
+async fn say_when(session: &Client, screen: &Screen) -> Result<(), Error> {
+    let Reply::Status(status) = session.request(Request::Status).await? else { return Err(mismatch()) };
     if !status.running {
         screen.say("no node runs for this home: the surveyor is told when you start one with `knack up`");
     }

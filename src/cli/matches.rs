@@ -9,7 +9,7 @@ use super::{
     having::Having,
     screen::{WEAK, counted, table},
 };
-use crate::{growth::Fit, home::Home, taxonomies};
+use crate::{client::jobs::postings::Fit, home::Home, taxonomies};
 
 /// Skills that are named as lacking in a line.
 const NAMED: usize = 3;

@@ -6,13 +6,16 @@ use knackmesh_protocol::{key::Did, skill::Tier};
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, Session,
+    Outcome, Screen, client,
     screen::{counted, table},
     sound_did,
     writing::{folder, write_new},
 };
 use crate::{
-    growth::{Minting, Scan, read_policy},
+    client::issuer::{
+        evidence::{Scan, read_policy},
+        minting::Minting,
+    },
     home::Home,
     taxonomies,
 };
@@ -68,7 +71,7 @@ impl Args {
         let minting = Minting::new(scan.report, &self.dir, self.to, &self.skill)?;
         folder(&self.out)?;
         let mut minted = Vec::new();
-        for one in minting.sign(Session::new(home)).await? {
+        for one in minting.sign(&client(home)).await? {
             let path = self.out.join(&one.file);
             write_new(&path, format!("{}\n", one.text).as_bytes())?;
             minted.push(Minted {

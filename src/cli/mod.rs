@@ -81,25 +81,17 @@ mod why;
 mod withdraw;
 mod writing;
 
-use std::{
-    path::PathBuf,
-    process::ExitCode,
-    time::{Duration, Instant},
-};
+use std::{path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use knackmesh_protocol::key::{Did, NotADid};
 
 use self::screen::Screen;
 use crate::{
-    control::{
-        self, Exit, Refusal, Reply, Request,
-        method::{self, Call, Method},
-    },
+    api::{Error, Exit, Reply, Request},
+    client::{Client, PATIENCE, mismatch},
     descriptors,
     home::Home,
-    node::{NodeError, Opened, ShelfError},
-    store::StoreError,
 };
 
 /// Find people by skills that can be checked, with no operator in the middle.
@@ -215,7 +207,7 @@ enum Command {
 }
 
 /// What a command came to: its exit code, when it did what was asked.
-type Outcome = Result<ExitCode, Refusal>;
+type Outcome = Result<ExitCode, Error>;
 
 /// Runs the command line.
 pub fn main() -> ExitCode {
@@ -258,7 +250,7 @@ fn misunderstood(e: &clap::Error) -> ExitCode {
 }
 
 /// A usage error in words, from the text that a terminal gets: what is wrong, with what is named below it; tips; the usage.
-fn usage(text: &str) -> Refusal {
+fn usage(text: &str) -> Error {
     let line = |line: &str| line.trim().to_owned();
     let text = text.split("\nFor more information").next().unwrap_or_default();
     let (said, rest) = text.split_once("\nUsage: ").unwrap_or((text, ""));
@@ -271,13 +263,13 @@ fn usage(text: &str) -> Refusal {
     let usage = (!usage.is_empty()).then(|| format!("usage: {usage}"));
     let hints: Vec<String> = tips.chain(usage).collect();
     let hint = if hints.is_empty() { "see `knack --help`".to_owned() } else { hints.join("; ") };
-    Refusal::new(Exit::Usage, message, hint)
+    Error::new(Exit::Usage, message, hint)
 }
 
 fn run(cli: Cli, screen: &Screen) -> Outcome {
-    let home = || Home::find(cli.home.clone()).map_err(Refusal::from);
+    let home = || Home::find(cli.home.clone()).map_err(Error::from);
     let runtime = tokio::runtime::Runtime::new()
-        .map_err(|e| Refusal::new(Exit::Failed, format!("no threads: {e}"), "free some memory"))?;
+        .map_err(|e| Error::new(Exit::Failed, format!("no threads: {e}"), "free some memory"))?;
     runtime.block_on(async {
         match cli.command {
             Command::Demo(args) => args.run(screen).await,
@@ -357,87 +349,13 @@ fn run(cli: Cli, screen: &Screen) -> Outcome {
     })
 }
 
-/// Asks the home's running node, or carries the request out here when none runs.
-async fn ask(home: &Home, request: Request) -> Result<Reply, Refusal> {
-    Session::new(home).ask(&request).await
+/// The client of a command. Without a running node it holds the home's lock from its first request until it is dropped.
+fn client(home: &Home) -> Client {
+    Client::lazy(home, |repair| Screen { json: false }.say(repair))
 }
 
-/// How long a command waits for others that have the home open.
-const PATIENCE: Duration = Duration::from_secs(60);
-
-/// Several requests to one home. Where no node runs, the home is opened once and kept until the session ends.
-struct Session {
-    home: Home,
-    own: Option<Opened>,
-}
-
-impl Session {
-    fn new(home: &Home) -> Self {
-        Session { home: home.clone(), own: None }
-    }
-
-    async fn ask(&mut self, request: &Request) -> Result<Reply, Refusal> {
-        let end = Instant::now() + PATIENCE;
-        loop {
-            if let Some(home) = &mut self.own {
-                let answer = home.execute(request.clone()).await;
-                if let Some(notice) = home.notice() {
-                    Screen { json: false }.say(notice);
-                }
-                return answer;
-            }
-            if let Some(answer) = control::ask(&self.home.socket(), request).await {
-                return answer;
-            }
-            self.open_or_wait(end).await?;
-        }
-    }
-
-    async fn call<M: Method>(&mut self, params: &M) -> Result<M::Output, Refusal> {
-        let (call, end) = (Call::of(params)?, Instant::now() + PATIENCE);
-        loop {
-            if let Some(home) = &mut self.own {
-                return method::decode(home.call(call).await?);
-            }
-            if let Some(result) = control::call(&self.home.socket(), &call).await {
-                return method::decode(result?);
-            }
-            self.open_or_wait(end).await?;
-        }
-    }
-
-    /// For details that a command can do without: a node that was started before an upgrade lacks the method.
-    async fn call_if_known<M: Method<Output: Default>>(&mut self, params: &M) -> Result<M::Output, Refusal> {
-        match self.call(params).await {
-            Err(refusal) if refusal.message.starts_with(&method::not_understood("").message) => {
-                Ok(M::Output::default())
-            }
-            result => result,
-        }
-    }
-
-    async fn open_or_wait(&mut self, end: Instant) -> Result<(), Refusal> {
-        match Opened::open(&self.home) {
-            Ok(home) => self.own = Some(home),
-            // A node is starting or other commands are at work: its socket will be there, or their lock gone.
-            Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
-                // Of many that wait, another one comes first each time.
-                let pause = 10 + getrandom::u64().unwrap_or(0) % 90;
-                tokio::time::sleep(Duration::from_millis(pause)).await;
-            }
-            Err(e) => return Err(e.into()),
-        }
-        Ok(())
-    }
-}
-
-/// The node answered another kind of question: our own mistake.
-fn mismatch() -> Refusal {
-    Refusal::new(
-        Exit::Failed,
-        "the node's answer does not fit the command",
-        "use the same version of knack for the node and the command",
-    )
+async fn ask(home: &Home, request: Request) -> Result<Reply, Error> {
+    client(home).request(request).await
 }
 
 /// A duration such as `24h`, `7d` or `500ms`, in milliseconds.

@@ -10,8 +10,8 @@ use super::{
     writing::{write_new, write_whole},
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{OfferDrafts, Stated},
+    api::{Error, Exit},
+    client::jobs::offer_drafts::{OfferDrafts, Stated},
     home::Home,
     taxonomies,
 };
@@ -108,7 +108,7 @@ impl Args {
                 say_skipped(&drafts, screen);
                 if found.is_empty() {
                     let hint = "`knack offer new --from FILE` shows what is read from a file";
-                    return Err(Refusal::new(Exit::Usage, "no offer can be announced", hint));
+                    return Err(Error::new(Exit::Usage, "no offer can be announced", hint));
                 }
                 return announced::publish(home, found, lease, screen).await;
             }
@@ -124,7 +124,7 @@ impl Args {
         let skipped = (std::mem::take(&mut file.left_out), std::mem::take(&mut file.notes));
         if let Some(out) = &out {
             let mut text = serde_json::to_string_pretty(&file)
-                .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))?;
+                .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
             text.push('\n');
             let write = if *out == from { write_whole } else { write_new };
             write(out, text.as_bytes())?;

@@ -11,9 +11,10 @@ use serde::Serialize;
 
 use super::{Outcome, PATIENCE, Screen};
 use crate::{
-    control::{self, Exit, Refusal, Reply, Request},
+    api::{Error, Exit, Reply, Request},
     home::{Home, HomeError},
     http::page::Door,
+    socket,
 };
 
 /// Open your page in the browser
@@ -57,7 +58,7 @@ impl Args {
         let door = Door::of(home).ok_or_else(|| {
             let hint =
                 "end it, and start it again without --no-page; its first lines say when the page has no port";
-            Refusal::new(Exit::Failed, "the node that runs for this home serves no page", hint)
+            Error::new(Exit::Failed, "the node that runs for this home serves no page", hint)
         })?;
         let report = Report { url: door.link()?, started };
         screen.show(&report, || data!("{}", report.url));
@@ -69,8 +70,8 @@ impl Args {
 }
 
 /// Whether a node runs for the home.
-async fn is_up(home: &Home) -> Result<bool, Refusal> {
-    match control::ask(&home.socket(), &Request::Status).await {
+async fn is_up(home: &Home) -> Result<bool, Error> {
+    match socket::request(&home.socket(), &Request::Status).await {
         None => Ok(false),
         Some(Ok(Reply::Status(status))) => Ok(status.running),
         Some(Ok(_)) => Err(super::mismatch()),
@@ -79,12 +80,12 @@ async fn is_up(home: &Home) -> Result<bool, Refusal> {
 }
 
 /// Starts a node that outlives this command, and waits until it answers and has its page.
-async fn start(home: &Home, screen: &Screen) -> Result<u32, Refusal> {
+async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
     // What an earlier node left would lead to a page that is gone.
     Door::forget(home);
     let log = home.dir().join("page.log");
     let failed = |e: std::io::Error| {
-        Refusal::new(Exit::Failed, format!("no node could be started: {e}"), "start one with `knack up`")
+        Error::new(Exit::Failed, format!("no node could be started: {e}"), "start one with `knack up`")
     };
     let file =
         OpenOptions::new().create(true).write(true).truncate(true).mode(0o600).open(&log).map_err(failed)?;
@@ -110,7 +111,7 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Refusal> {
             let said = std::fs::read_to_string(&log).unwrap_or_default();
             let last = said.lines().rfind(|line| !line.trim().is_empty()).unwrap_or("it said nothing");
             let hint = format!("see {}, or start it with `knack up`", log.display());
-            break Err(Refusal::new(Exit::Failed, format!("the node did not start: {last}"), hint));
+            break Err(Error::new(Exit::Failed, format!("the node did not start: {last}"), hint));
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     };

@@ -9,13 +9,14 @@ use serde_json::Value;
 
 use super::{ask, did, mismatch};
 use crate::{
-    control::{Refusal, Reply, Request},
+    api::{Error, Reply, Request},
+    clock::now,
     home::Home,
-    node::{now, signer},
+    node::signer,
 };
 
 /// The home's DID document and status lists, to verify `credential` by; nothing where another signed it.
-pub(super) async fn known(home: Option<&Home>, credential: &Credential) -> Result<Known, Refusal> {
+pub(super) async fn known(home: Option<&Home>, credential: &Credential) -> Result<Known, Error> {
     let mut known = Known::new();
     let Some(home) = home else { return Ok(known) };
     let signers = signers(home)?;
@@ -40,11 +41,11 @@ pub(super) async fn known(home: Option<&Home>, credential: &Credential) -> Resul
 }
 
 /// Whether `credential` names a key of the home as the one that signed it.
-pub(super) fn has_signed(home: &Home, credential: &Credential) -> Result<bool, Refusal> {
+pub(super) fn has_signed(home: &Home, credential: &Credential) -> Result<bool, Error> {
     Ok(is_by(credential, &signers(home)?))
 }
 
-fn signers(home: &Home) -> Result<Vec<Signer>, Refusal> {
+fn signers(home: &Home) -> Result<Vec<Signer>, Error> {
     let (root, settings) = (home.keys()?.root, home.config()?.issuer);
     // A home whose settings name another's DID has issued nothing under it.
     let signers = [Algorithm::EdDsa, Algorithm::Es256].map(|kind| signer(&root, &settings, None, kind));

@@ -15,8 +15,12 @@ use super::{
     screen::{BAD, STRONG, WEAK, counted, short, table},
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{OfferDrafts, Offered, PathReport, currency_or_default},
+    api::{Error, Exit},
+    client::jobs::{
+        offer_drafts::{OfferDrafts, currency_or_default},
+        offers::Offered,
+        report::PathReport,
+    },
     home::Home,
     taxonomies,
 };
@@ -94,7 +98,7 @@ impl Args {
         role: &Role,
         vocabulary: &Vocabulary,
         screen: &Screen,
-    ) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
+    ) -> Result<(Vec<Offered>, Vec<String>), Error> {
         let (mut found, mut left_out) = read_files(&self.offers, self.currency.as_ref(), vocabulary, screen)?;
         if self.offers.is_empty() {
             let (announced, unlisted) = announced::board(home).await?.offered(role, self.any_issuer, short);
@@ -122,7 +126,7 @@ pub(super) fn offered(
     currency: Option<&Currency>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Currency), Refusal> {
+) -> Result<(Vec<Offered>, Currency), Error> {
     let (found, left_out) = read_files(files, currency, vocabulary, screen)?;
     in_currency(found, left_out, currency, screen)
 }
@@ -133,7 +137,7 @@ fn read_files(
     currency: Option<&Currency>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Vec<String>), Refusal> {
+) -> Result<(Vec<Offered>, Vec<String>), Error> {
     let (mut found, mut left_out) = (Vec::new(), Vec::new());
     for file in files {
         let drafts = OfferDrafts::read_complete(file, currency, vocabulary)?;
@@ -151,7 +155,7 @@ fn in_currency(
     mut left_out: Vec<String>,
     currency: Option<&Currency>,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Currency), Refusal> {
+) -> Result<(Vec<Offered>, Currency), Error> {
     let currency = currency_or_default(currency.or(common_currency(&found).as_ref()))?;
     let is_counted = |offered: &Offered| offered.offer.cost().currency == currency;
     let (offers, others): (Vec<Offered>, Vec<Offered>) = found.into_iter().partition(is_counted);
@@ -164,7 +168,7 @@ fn in_currency(
     }
     if offers.is_empty() {
         let hint = "name a file with offers: --offers FILE; `knack offer new --from FILE` shows what is read from it";
-        return Err(Refusal::new(Exit::Usage, "no offer counts", hint));
+        return Err(Error::new(Exit::Usage, "no offer counts", hint));
     }
     Ok((offers, currency))
 }

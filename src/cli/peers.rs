@@ -4,9 +4,8 @@ use std::{process::ExitCode, time::Duration};
 
 use super::{Outcome, Screen, ask, mismatch, screen::table};
 use crate::{
-    control::{Reply, Request},
+    api::{PeerRow, Reply, Request},
     home::Home,
-    report::PeerRow,
 };
 
 /// List the connected nodes

@@ -20,7 +20,7 @@ use super::{
     writing::{folder, write_copy},
 };
 use crate::{
-    control::{Refusal, Reply, Request, ShowOrder, ShownRow},
+    api::{Error, Reply, Request, ShowOrder, ShownRow},
     home::Home,
 };
 
@@ -137,7 +137,7 @@ impl Args {
 }
 
 /// Writes each presentation into a file of its own.
-fn write_each(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Refusal> {
+fn write_each(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Error> {
     folder(dir)?;
     for (row, number) in rows.iter().zip(1..) {
         let path = dir.join(format!("presentation-{number}"));
@@ -164,7 +164,7 @@ fn name_of(list: &str) -> String {
 }
 
 /// Writes the status lists of `rows` into the folder `dir`, each once.
-fn staple(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Refusal> {
+fn staple(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Error> {
     let lists: BTreeSet<&String> = rows.iter().flat_map(|row| &row.status_lists).collect();
     let proofs: BTreeSet<&str> = rows.iter().flat_map(|row| &row.log_proofs).map(String::as_str).collect();
     if !proofs.is_empty() {

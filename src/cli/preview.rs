@@ -8,14 +8,13 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, Session, ask, mismatch,
+    Outcome, Screen, ask, client, mismatch,
     publish::Chosen,
     screen::{STRONG, WEAK},
 };
 use crate::{
-    control::{ProofsOrder, Reply, Request, publication::GetPublication},
+    api::{PreviewReport, ProofsOrder, Reply, Request, publication::state::GetPublication},
     home::Home,
-    report::PreviewReport,
     taxonomies,
 };
 
@@ -47,7 +46,7 @@ impl Args {
         let request = Request::Preview { present: self.present, proofs, claims: self.claims.into() };
         let Reply::Preview(preview) = ask(home, request).await? else { return Err(mismatch()) };
         screen.show(&preview, || print(&preview, &taxonomies::vocabulary(home)));
-        if Session::new(home).call_if_known(&GetPublication).await?.differs_from(&preview.content) {
+        if client(home).call_if_known(&GetPublication).await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
         }
         Ok(ExitCode::SUCCESS)

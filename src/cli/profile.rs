@@ -12,9 +12,9 @@ use knackmesh_protocol::{
 
 use super::{Outcome, Screen, ask, level, mismatch};
 use crate::{
-    control::{Exit, ProfileOrder, Refusal, Reply, Request},
+    api::{Error, Exit, ProfileOrder, Reply, Request},
     home::Home,
-    node::names,
+    service::names,
     taxonomies,
 };
 
@@ -81,12 +81,12 @@ fn read(
     level: Option<Level>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(String, Level), Refusal> {
+) -> Result<(String, Level), Error> {
     let id = names::claim(name, vocabulary)?;
     let (id, level) = match level {
         Some(level) => (id, level),
         None => names::without_level(name, id).ok_or_else(|| {
-            Refusal::new(Exit::Usage, format!("the skill `{}` needs a level", shown(name)), LEVEL_HINT)
+            Error::new(Exit::Usage, format!("the skill `{}` needs a level", shown(name)), LEVEL_HINT)
         })?,
     };
     let kind = if id.is_occupation() {
@@ -129,22 +129,22 @@ impl Args {
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
         });
-        let mut session = super::Session::new(home);
-        let publication = session.call_if_known(&crate::control::publication::GetPublication).await?;
-        if let Some(notice) = super::lease::draft_notice(&mut session, &publication).await {
+        let session = super::client(home);
+        let publication = session.call_if_known(&crate::api::publication::state::GetPublication).await?;
+        if let Some(notice) = super::lease::draft_notice(&session, &publication).await {
             screen.say(notice);
         }
         Ok(ExitCode::SUCCESS)
     }
 
-    fn terms(&self, mut terms: Terms) -> Result<Terms, Refusal> {
+    fn terms(&self, mut terms: Terms) -> Result<Terms, Error> {
         match self.region.as_deref() {
             None => {}
             Some("none") => terms.region = None,
             Some(region) => {
                 terms.region = Some(region.parse::<Region>().map_err(|e| {
                     let hint = "write a country code such as DE, or a part of a country such as DE-BE";
-                    Refusal::new(Exit::Usage, e.to_string(), hint)
+                    Error::new(Exit::Usage, e.to_string(), hint)
                 })?);
             }
         }

@@ -13,9 +13,8 @@ use super::{
     screen::{self, counted, instant},
 };
 use crate::{
-    control::{ClaimsOrder, InquiryOrder, ProofsOrder, Refusal, Reply, Request},
+    api::{ClaimsOrder, ClockRow, Error, InquiryOrder, PlacementRow, ProofsOrder, Reply, Request},
     home::Home,
-    report::{ClockRow, PlacementRow},
 };
 
 /// Publish what `knack preview` shows, for a limited time
@@ -79,7 +78,7 @@ const PLACING: Duration = Duration::from_secs(5);
 #[derive(Serialize)]
 struct Report {
     view: String,
-    #[serde(with = "crate::report::rfc3339")]
+    #[serde(with = "crate::api::rfc3339")]
     published_until: knackmesh_protocol::time::Timestamp,
     present: Present,
     claims: usize,
@@ -183,7 +182,7 @@ impl Args {
 }
 
 /// How well the summary is placed when that is done, or has taken long enough.
-async fn placed(home: &Home, screen: &Screen) -> Result<Option<PlacementRow>, Refusal> {
+async fn placed(home: &Home, screen: &Screen) -> Result<Option<PlacementRow>, Error> {
     let bar = screen.progress("asking nodes to keep it");
     let until = Instant::now() + PLACING;
     let placement = loop {

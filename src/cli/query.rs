@@ -7,8 +7,8 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, ask, duration_ms, mismatch, screen::print_query};
 use crate::{
-    control::{Exit, QueryOrder, Refusal, Reply, Request},
-    growth::{JobQuery, people_meeting},
+    api::{Error, Exit, QueryOrder, Reply, Request},
+    client::jobs::{adverts::JobQuery, roles::people_meeting},
     home::Home,
     node::read_query,
     taxonomies,
@@ -128,7 +128,7 @@ impl Args {
 
 impl Args {
     /// The query as it was typed, after what `--role` asks for; and notes on how that file was read.
-    fn asked(&self, home: &Home) -> Result<JobQuery, Refusal> {
+    fn asked(&self, home: &Home) -> Result<JobQuery, Error> {
         let typed = self.query.clone().unwrap_or_default();
         let vocabulary = taxonomies::vocabulary(home);
         let (role, notes) = match &self.role {

@@ -6,7 +6,7 @@ use knackmesh_protocol::{promise::PromiseError, wire};
 
 use super::{Outcome, Screen, ask, attest::read, mismatch};
 use crate::{
-    control::{Exit, ImportOrder, Refusal, Reply, Request},
+    api::{Error, Exit, ImportOrder, Reply, Request},
     home::Home,
 };
 
@@ -30,7 +30,7 @@ impl Args {
         let (_, promise) = read(&self.file)?;
         let key: Option<[u8; 32]> = wire::unhex(self.key.trim()).and_then(|key| key.try_into().ok());
         let key = key.ok_or_else(|| {
-            Refusal::new(
+            Error::new(
                 Exit::Usage,
                 "this is no key: it has 64 digits",
                 "copy all that `knack attest` printed",
@@ -41,7 +41,7 @@ impl Args {
                 PromiseError::Broken => "show its issuer, and others, that the promise was broken",
                 _ => "ask your assessor for the key of this promise",
             };
-            Refusal::new(Exit::NotVerified, e.to_string(), hint)
+            Error::new(Exit::NotVerified, e.to_string(), hint)
         })?;
         let name = self.file.display().to_string();
         let order = ImportOrder { name, text: credential.text().to_owned(), email: None };

@@ -16,7 +16,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{
-    Outcome, Screen, Session,
+    Client, Outcome, Screen, client,
     issue::{PUBLISH, ROOM_BYTES, Written, printed},
     mismatch, own,
     screen::short,
@@ -24,17 +24,16 @@ use super::{
     writing::{Reserved, vacant},
 };
 use crate::{
-    awards::{
+    api::{Error, Exit, IssuedRow, Registered, Reply, Request, SignOrder, Standing, StatusOrder},
+    client::issuer::awards::{
         SkipReason,
         register::{Register, require_current_status},
     },
-    control::{Exit, Refusal, Registered, Reply, Request, SignOrder, StatusOrder},
+    clock::now,
     home::Home,
-    node::{
-        id_of, now, random_id, signer,
-        verifying::{Asker, Award, Question, listed},
-    },
-    report::{IssuedRow, Standing},
+    node::{id_of, signer},
+    service::random_id,
+    verify::{Asker, Award, Question, listed},
 };
 
 /// Issue a badge anew, to a DID
@@ -113,8 +112,8 @@ impl Args {
             return self.renew(home, screen, credential, &award).await;
         }
         let warnings: Vec<&'static str> = self.check(&award)?.into_iter().collect();
-        let mut session = Session::new(home);
-        let register = Register::read(&mut session).await?;
+        let session = client(home);
+        let register = Register::read(&mut &session.clone()).await?;
         let own = match &opened.form {
             Form::Credential(credential) if own::has_signed(home, credential)? => {
                 register.get(&id_of(credential))
@@ -124,7 +123,7 @@ impl Args {
         let by_address = || Registered { email: self.email.clone(), ..Registered::default() };
         let registered = own.map_or_else(by_address, |row| row.registered.clone());
         if let Some(earlier) = register.latest(Some(&self.to), &registered, award.original.name()) {
-            self.check_standing(&mut session, earlier).await?;
+            self.check_standing(&session, earlier).await?;
         }
         warnings.iter().for_each(|warning| screen.say(warning));
         let mut document = award.original.document(&self.to, &random_id()?, now);
@@ -138,7 +137,7 @@ impl Args {
             registered,
         };
         let original_issuer = award.original.issuer().to_owned();
-        self.sign(&mut session, screen, order, |written| Reissued {
+        self.sign(&session, screen, order, |written| Reissued {
             written,
             original_issuer,
             replaced: None,
@@ -156,16 +155,16 @@ impl Args {
 
     /// Issues a badge of this home to another DID, and revokes the old one.
     async fn renew(&self, home: &Home, screen: &Screen, credential: &Credential, award: &Award) -> Outcome {
-        let refuse = |message: &str, hint: &str| Err(Refusal::new(Exit::Refused, message, hint));
+        let refuse = |message: &str, hint: &str| Err(Error::new(Exit::Refused, message, hint));
         if award.checks.untampered != Check::Pass {
             return refuse("the badge is not as you signed it", "name the file that you issued");
         }
-        let (id, mut session) = (id_of(credential), Session::new(home));
-        let register = Register::read(&mut session).await?;
+        let (id, session) = (id_of(credential), client(home));
+        let register = Register::read(&mut &session.clone()).await?;
         let Some(row) = register.get(&id) else {
             return refuse("this home's register lacks the badge", "issue a new one with `knack issue`");
         };
-        self.check_standing(&mut session, row).await?;
+        self.check_standing(&session, row).await?;
         let mut document = award.original.document(&self.to, &random_id()?, now());
         // It is the same award, and not evidence for another.
         document.shift_remove("evidence");
@@ -186,7 +185,7 @@ impl Args {
         };
         let original_issuer = award.original.issuer().to_owned();
         let replaced = Some(id.clone());
-        self.sign(&mut session, screen, order, |written| Reissued {
+        self.sign(&session, screen, order, |written| Reissued {
             written,
             original_issuer,
             replaced,
@@ -196,7 +195,7 @@ impl Args {
         if had_status {
             let reason = Some("issued anew to another DID of its holder".to_owned());
             let order = StatusOrder { id, purpose: Purpose::Revocation, set: true, reason };
-            session.ask(&Request::SetStatus(order)).await?;
+            session.request(Request::SetStatus(order)).await?;
             screen.say("the old badge is revoked");
             screen.say(PUBLISH);
         } else {
@@ -206,24 +205,26 @@ impl Args {
     }
 
     /// Refuses to undo the revocation or suspension of an earlier badge.
-    async fn check_standing(&self, session: &mut Session, earlier: &IssuedRow) -> Result<(), Refusal> {
+    async fn check_standing(&self, session: &Client, earlier: &IssuedRow) -> Result<(), Error> {
         match SkipReason::of(earlier, self.award_revoked).map(SkipReason::explain) {
-            Some((why, advice)) => Err(Refusal::new(Exit::Refused, format!("{why}: {}", earlier.id), advice)),
+            Some((why, advice)) => Err(Error::new(Exit::Refused, format!("{why}: {}", earlier.id), advice)),
             None if earlier.standing == Standing::NoStatus => Ok(()),
-            None => require_current_status(session).await,
+            None => Ok(require_current_status(&mut &session.clone()).await?),
         }
     }
 
     /// Signs the new badge, and prints it or writes it to its file.
     async fn sign(
         &self,
-        session: &mut Session,
+        session: &Client,
         screen: &Screen,
         order: SignOrder,
         report: impl FnOnce(Written) -> Reissued,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Error> {
         let file = self.out.as_deref().map(|path| Reserved::new(path, ROOM_BYTES)).transpose()?;
-        let Reply::Issued(text) = session.ask(&Request::Sign(order)).await? else { return Err(mismatch()) };
+        let Reply::Issued(text) = session.request(Request::Sign(order)).await? else {
+            return Err(mismatch());
+        };
         let printed = printed(&text)?;
         match self.out.as_deref().zip(file) {
             None => data!("{printed}"),
@@ -237,8 +238,8 @@ impl Args {
     }
 
     /// Whether the badge is one to vouch for; what remains unknown.
-    fn check(&self, award: &Award) -> Result<Option<&'static str>, Refusal> {
-        let refuse = |exit, message: &str, hint: &str| Err(Refusal::new(exit, message, hint));
+    fn check(&self, award: &Award) -> Result<Option<&'static str>, Error> {
+        let refuse = |exit, message: &str, hint: &str| Err(Error::new(exit, message, hint));
         if let Some(subject) = &award.subject {
             let message = format!("the badge is bound to {subject} already, which can prove to hold it");
             return refuse(Exit::Refused, &message, "its holder can use it as it is");
@@ -283,7 +284,7 @@ impl Args {
 }
 
 /// This home as the issuer, with the name that it has in its settings.
-fn issuer(home: &Home) -> Result<Value, Refusal> {
+fn issuer(home: &Home) -> Result<Value, Error> {
     let (root, settings) = (home.keys()?.root, home.config()?.issuer);
     let signer = signer(&root, &settings, None, Algorithm::EdDsa)?;
     let mut issuer = json!({"id": signer.controller(), "type": ["Profile"]});

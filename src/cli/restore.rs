@@ -15,11 +15,11 @@ use super::{
     secret::{passphrase, words},
 };
 use crate::{
+    api::{Error, Exit, rfc3339},
     backup::{self, BackupError},
-    control::{Exit, Refusal},
+    clock::now,
     home::{Home, HomeError},
-    node::{now, random_number},
-    report::rfc3339,
+    node::random_number,
     store::{Store, unpack},
 };
 
@@ -97,7 +97,7 @@ impl Args {
 }
 
 /// Makes room in a home in which nothing was done yet, and refuses to replace another.
-pub(super) fn vacate(home: &Home) -> Result<(), Refusal> {
+pub(super) fn vacate(home: &Home) -> Result<(), Error> {
     if home.is_kept() {
         if !Store::open(home)?.is_blank()? {
             return Err(HomeError::Occupied(home.dir().to_owned()).into());
@@ -112,13 +112,13 @@ fn place(home: &Home) -> String {
     home.dir().display().to_string()
 }
 
-fn did(home: &Home) -> Result<String, Refusal> {
+fn did(home: &Home) -> Result<String, Error> {
     Ok(home.keys()?.root.did().to_string())
 }
 
-fn restore(home: &Home, file: &Path, phrase: String) -> Result<Report, Refusal> {
+fn restore(home: &Home, file: &Path, phrase: String) -> Result<Report, Error> {
     let refused = |e: &dyn std::fmt::Display, hint: &str| {
-        Refusal::new(Exit::Failed, format!("{}: {e}", file.display()), hint)
+        Error::new(Exit::Failed, format!("{}: {e}", file.display()), hint)
     };
     home.make()?;
     let mut plain = tempfile::Builder::new()
@@ -146,11 +146,11 @@ fn restore(home: &Home, file: &Path, phrase: String) -> Result<Report, Refusal> 
 }
 
 /// Makes a home of an archive that lies in its folder, decrypted.
-pub(super) fn adopt(home: &Home, plain: NamedTempFile) -> Result<(), Refusal> {
+pub(super) fn adopt(home: &Home, plain: NamedTempFile) -> Result<(), Error> {
     let files = unpack(plain.path(), now(), random_number()?)?;
     home.put(&files)?;
     // With this file the home is one.
-    let refused = |e: io::Error, hint: &str| Refusal::new(Exit::Failed, e.to_string(), hint);
+    let refused = |e: io::Error, hint: &str| Error::new(Exit::Failed, e.to_string(), hint);
     plain.as_file().sync_all().map_err(|e| refused(e, "check the disk"))?;
     plain.persist_noclobber(home.own()).map_err(|e| refused(e.error, "restore into an empty home"))?;
     home.init()?;

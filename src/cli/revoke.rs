@@ -8,11 +8,10 @@ use knackmesh_protocol::credential::status::Purpose;
 use serde::Serialize;
 
 pub(super) use self::which::Which;
-use super::{Outcome, Screen, Session, mismatch, screen::counted};
+use super::{Outcome, Screen, client, mismatch, screen::counted};
 use crate::{
-    control::{Exit, Refusal, Reply, Request, StatusOrder},
+    api::{Error, Exit, IssuedRow, Reply, Request, StatusOrder},
     home::Home,
-    report::IssuedRow,
 };
 
 /// Revoke credentials that this home issued, for good
@@ -49,7 +48,7 @@ struct Report {
 #[serde(untagged)]
 enum One {
     Changed(Box<Report>),
-    Refused { id: String, error: Refusal },
+    Refused { id: String, error: Error },
 }
 
 impl Args {
@@ -66,14 +65,14 @@ pub(super) async fn change(
     (purpose, set): (Purpose, bool),
     reason: Option<String>,
 ) -> Outcome {
-    let mut session = Session::new(home);
+    let session = client(home);
     let names_one = which.names_one();
-    let ids = which.ids(&mut session, screen).await?;
+    let ids = which.ids(&session, screen).await?;
     let is_one = names_one && ids.len() == 1;
     let mut all = Vec::new();
     for id in ids {
         let order = StatusOrder { id: id.clone(), purpose: purpose.clone(), set, reason: reason.clone() };
-        match session.ask(&Request::SetStatus(order)).await {
+        match session.request(Request::SetStatus(order)).await {
             Ok(Reply::StatusSet { changed, row, list }) => {
                 all.push(One::Changed(Box::new(Report { changed, row: *row, list })));
             }

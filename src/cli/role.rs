@@ -19,8 +19,8 @@ use super::{
     writing::{write_new, write_whole},
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{NeedLine, RoleFile},
+    api::{Error, Exit},
+    client::jobs::roles::{NeedLine, RoleFile},
     home::Home,
     taxonomies,
 };
@@ -160,7 +160,7 @@ impl Args {
         warn(&role.title, screen);
         if let Some(out) = &out {
             let mut text = serde_json::to_string_pretty(&role)
-                .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))?;
+                .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
             text.push('\n');
             // A role that is changed takes the place of the one that it was; no other file does.
             let write = if is_changed { write_whole } else { write_new };
@@ -185,13 +185,13 @@ fn warn(title: &str, screen: &Screen) {
 }
 
 impl New {
-    fn role(&self, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Refusal> {
+    fn role(&self, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Error> {
         let named = match (&self.from, &self.occupation) {
             (Some(file), _) => {
                 let is_there = file.as_os_str() == "-" || file.exists();
                 if !is_there {
                     let message = format!("{} is not there", file.display());
-                    return Err(Refusal::new(
+                    return Err(Error::new(
                         Exit::Usage,
                         message,
                         "name a file, or an occupation with --occupation",

@@ -8,9 +8,8 @@ use indicatif::{ProgressBar, ProgressStyle};
 use knackmesh_protocol::{credential::Check, skill::Tier, text::shown, time::Timestamp, vocabulary::licence};
 use serde::Serialize;
 
-use crate::{
-    control::Refusal,
-    report::{ChecksRow, CoverageRow, FetchedRow, LogFound, PlacementRow, QueryReport, ResultRow, grouped},
+use crate::api::{
+    ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, QueryReport, ResultRow, grouped,
 };
 
 /// Good.
@@ -42,11 +41,11 @@ impl Screen {
     }
 
     /// Prints why a command failed, and what to try.
-    pub fn refuse(&self, refusal: &Refusal) {
+    pub fn refuse(&self, refusal: &Error) {
         if self.json {
             #[derive(Serialize)]
             struct Envelope<'a> {
-                error: &'a Refusal,
+                error: &'a Error,
             }
             self.show(&Envelope { error: refusal }, || {});
         }
@@ -54,7 +53,7 @@ impl Screen {
     }
 
     /// Why, and what to try, on stderr.
-    pub fn advise(&self, refusal: &Refusal) {
+    pub fn advise(&self, refusal: &Error) {
         self.say(&format!("{BAD}error:{BAD:#} {}", refusal.message));
         self.say(&format!("{STRONG}try:{STRONG:#} {}", refusal.hint));
     }
@@ -362,7 +361,7 @@ pub fn print_why(result: &ResultRow) {
 }
 
 fn skills(result: &ResultRow) -> String {
-    let one = |c: &crate::report::ClaimRow| match (c.proven, c.own_level) {
+    let one = |c: &crate::api::ClaimRow| match (c.proven, c.own_level) {
         (proven, _) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
             format!("{}{}", c.label, if proven { "" } else { "?" })
         }
@@ -372,7 +371,7 @@ fn skills(result: &ResultRow) -> String {
         (true, false) => format!("{} {}", c.label, c.level),
         (false, _) => format!("{} {}?", c.label, c.level),
     };
-    let tier = |c: &crate::report::ClaimRow| if c.tier == Tier::Evidence { " (evidence)" } else { "" };
+    let tier = |c: &crate::api::ClaimRow| if c.tier == Tier::Evidence { " (evidence)" } else { "" };
     // Of a long profile, show what earned the most.
     let mut claims: Vec<_> = result.claims.iter().collect();
     if claims.len() > 4 {

@@ -9,8 +9,8 @@ use std::{
 use knackmesh_protocol::key::SecretKey;
 
 use crate::{
+    api::{Error, Exit},
     backup::{self, PASSPHRASE_CHARACTERS_MIN as CHARACTERS_MIN},
-    control::{Exit, Refusal},
     descriptors,
     files::encoding,
 };
@@ -19,28 +19,28 @@ use crate::{
 pub(super) const VARIABLE: &str = "KNACK_PASSPHRASE";
 
 /// The passphrase in `file`, in the environment, or as it is typed: twice, where it is `new`.
-pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Refusal> {
+pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error> {
     let phrase = match (file, std::env::var(VARIABLE)) {
         (Some(file), _) => first_line(file)?,
         (None, Ok(phrase)) if !phrase.is_empty() => phrase,
         _ => {
             let phrase = typed("passphrase: ")?;
             if new && typed("once more: ")? != phrase {
-                return Err(Refusal::new(Exit::Usage, "the two differ", "try again"));
+                return Err(Error::new(Exit::Usage, "the two differ", "try again"));
             }
             phrase
         }
     };
     if new && backup::normalised(&phrase).chars().count() < CHARACTERS_MIN {
         let message = format!("a passphrase has at least {CHARACTERS_MIN} characters");
-        return Err(Refusal::new(Exit::Usage, message, "take five or six words that do not belong together"));
+        return Err(Error::new(Exit::Usage, message, "take five or six words that do not belong together"));
     }
     Ok(phrase)
 }
 
-fn first_line(file: &Path) -> Result<String, Refusal> {
+fn first_line(file: &Path) -> Result<String, Error> {
     let refuse = |why: &str| {
-        Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), "name a file with the passphrase")
+        Error::new(Exit::Usage, format!("{}: {why}", file.display()), "name a file with the passphrase")
     };
     let text = String::from_utf8(fs::read(file).map_err(|e| refuse(&e.to_string()))?).or_else(|other| {
         // A guessed code page could seal the backup with letters that nobody typed.
@@ -52,7 +52,7 @@ fn first_line(file: &Path) -> Result<String, Refusal> {
 }
 
 /// A line from the terminal, unseen.
-pub(super) fn typed(prompt: &str) -> Result<String, Refusal> {
+pub(super) fn typed(prompt: &str) -> Result<String, Error> {
     let asked = || {
         let mut terminal = File::options().read(true).write(true).open("/dev/tty")?;
         terminal.write_all(prompt.as_bytes())?;
@@ -63,23 +63,23 @@ pub(super) fn typed(prompt: &str) -> Result<String, Refusal> {
     };
     asked().map_err(|_| {
         let hint = format!("name a file that has it with --passphrase-file, or set {VARIABLE}");
-        Refusal::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
+        Error::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
     })
 }
 
 /// The key that the words say, which are typed unseen or come on stdin.
-pub(super) fn words(printed_by: &str) -> Result<SecretKey, Refusal> {
+pub(super) fn words(printed_by: &str) -> Result<SecretKey, Error> {
     let text = match io::stdin().is_terminal() {
         true => typed("the 24 words: ")?,
         false => {
             let mut text = String::new();
             let read = io::stdin().take(4096).read_to_string(&mut text);
-            read.map_err(|e| Refusal::new(Exit::Usage, format!("stdin: {e}"), "write the 24 words to it"))?;
+            read.map_err(|e| Error::new(Exit::Usage, format!("stdin: {e}"), "write the 24 words to it"))?;
             text
         }
     };
     backup::root(&text).map_err(|e| {
-        Refusal::new(
+        Error::new(
             Exit::Usage,
             e.to_string(),
             format!("write all 24, in their order, as `{printed_by}` printed them"),

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, ending::Ending};
 use crate::{
-    control::{self, Exit, Refusal, Request},
+    api::{Error, Exit, Request},
     fetch::{FetchConfig, Fetcher},
     home::Home,
     http::{
@@ -19,6 +19,7 @@ use crate::{
         vc_api::{self, ServeError},
     },
     node::{Node, NodeError, Running, ShelfError},
+    socket,
     store::StoreError,
 };
 
@@ -99,7 +100,7 @@ impl VcApi {
             false => None,
         };
         let fetcher = fetcher.transpose().map_err(|e| {
-            Refusal::new(Exit::Failed, e.to_string(), "mend `ca` under [fetch] in the home's config.toml")
+            Error::new(Exit::Failed, e.to_string(), "mend `ca` under [fetch] in the home's config.toml")
         })?;
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
@@ -139,7 +140,7 @@ impl VcApi {
         }
         let served = server.run_until(ending.asked()).await;
         stop(node).await?;
-        served.map_err(|e| Refusal::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
+        served.map_err(|e| Error::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
         screen.say("stopped");
         Ok(ExitCode::SUCCESS)
     }
@@ -159,9 +160,9 @@ fn of_this_machine(url: &str) -> bool {
 }
 
 /// The node that runs for this home, or one that is started here, which has to be stopped.
-pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Refusal> {
+pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Error> {
     for _ in 0..20 {
-        if control::ask(&home.socket(), &Request::Status).await.is_some() {
+        if socket::request(&home.socket(), &Request::Status).await.is_some() {
             return Ok((Keeper::Socket(home.socket()), None));
         }
         match Node::open(home) {
@@ -176,23 +177,23 @@ pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Ref
             Err(e) => return Err(e.into()),
         }
     }
-    Err(Refusal::new(Exit::Failed, "the home is in use", "wait for the other command to end"))
+    Err(Error::new(Exit::Failed, "the home is in use", "wait for the other command to end"))
 }
 
-pub(super) async fn stop(node: Option<Running>) -> Result<(), Refusal> {
+pub(super) async fn stop(node: Option<Running>) -> Result<(), Error> {
     match node {
         Some(node) => Ok(node.stop().await?),
         None => Ok(()),
     }
 }
 
-fn refusal(e: &ServeError) -> Refusal {
+fn refusal(e: &ServeError) -> Error {
     let (exit, hint) = match e {
         ServeError::Listen(..) => (Exit::Failed, "name another address and port with --listen"),
         ServeError::PublicUrl(_) => (Exit::Usage, "write --public-url https://issuer.example"),
         ServeError::Certificate(_) => (Exit::Failed, "leave --tls-self-signed out"),
     };
-    Refusal::new(exit, e.to_string(), hint)
+    Error::new(exit, e.to_string(), hint)
 }
 
 #[cfg(test)]

@@ -10,9 +10,9 @@ use super::{
     writing::{Written, write_whole},
 };
 use crate::{
-    control::{ListedRow, Reply, Request, ShortlistOrder},
+    api::{ListedRow, Reply, Request, ShortlistOrder},
+    client::search::export::{consent, csv, html, skills},
     home::Home,
-    shortlist::{consent, csv, html, skills},
 };
 
 /// Keep candidates in view, as long as you undertook to keep what they showed

@@ -19,13 +19,12 @@ use super::{
     screen::{STRONG, WEAK, table},
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit, LinkedReport, skills::ExtractionReport},
     files::{
         document::{self, Document, DocumentError, Format},
         encoding,
     },
     home::Home,
-    report::{ExtractionReport, LinkedReport},
     taxonomies,
 };
 
@@ -194,24 +193,24 @@ pub(super) fn language_note(language: &str) -> Option<String> {
     (language != "en").then(|| format!("the text is not in English ({language}): {read}"))
 }
 
-fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Refusal> {
+fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     input.take(DOCUMENT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes).map_err(|e| unreadable(file, &e))?;
     if bytes.len() > DOCUMENT_BYTES_MAX { Err(refused(file, DocumentError::TooLarge)) } else { Ok(bytes) }
 }
 
-fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Refusal> {
+fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Error> {
     let document = document::read(bytes).map_err(|e| refused(file, e))?;
-    crate::growth::warn_of_omission(&document, file);
+    crate::client::jobs::inputs::warn_of_omission(&document, file);
     Ok(document)
 }
 
-fn refused(file: &Path, e: DocumentError) -> Refusal {
-    Refusal::new(Exit::Usage, format!("{}: {e}", file.display()), e.advice())
+fn refused(file: &Path, e: DocumentError) -> Error {
+    Error::new(Exit::Usage, format!("{}: {e}", file.display()), e.advice())
 }
 
 /// The lines of a file in UTF-8. Text keeps its own line breaks, and is streamed if it needs no decoding.
-fn open_lines(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {
+fn open_lines(file: &Path) -> Result<Box<dyn BufRead>, Error> {
     let mut input = open(file)?;
     if document::starts_as_text(input.fill_buf().map_err(|e| unreadable(file, &e))?) {
         return Ok(input);
@@ -222,7 +221,7 @@ fn open_lines(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {
     Ok(Box::new(io::Cursor::new(source.map_or(document.text, |source| source.text))))
 }
 
-fn open(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {
+fn open(file: &Path) -> Result<Box<dyn BufRead>, Error> {
     if file == Path::new("-") {
         return Ok(Box::new(BufReader::new(io::stdin())));
     }
@@ -230,12 +229,12 @@ fn open(file: &Path) -> Result<Box<dyn BufRead>, Refusal> {
     Ok(Box::new(BufReader::new(opened)))
 }
 
-fn unreadable(file: &Path, e: &io::Error) -> Refusal {
+fn unreadable(file: &Path, e: &io::Error) -> Error {
     let message = format!("{} could not be read: {e}", file.display());
-    Refusal::new(Exit::Usage, message, "name a text file, or - for standard input")
+    Error::new(Exit::Usage, message, "name a text file, or - for standard input")
 }
 
-fn too_long(what: &str) -> Refusal {
+fn too_long(what: &str) -> Error {
     let message = format!("{what} has more than {} MiB", TEXT_BYTES_MAX / 1024 / 1024);
-    Refusal::new(Exit::Usage, message, "cut it into several texts")
+    Error::new(Exit::Usage, message, "cut it into several texts")
 }

@@ -11,15 +11,14 @@ use knackmesh_protocol::{
 
 use super::{Screen, ask, mismatch};
 use crate::{
-    control::{Exit, Refusal, Reply, Request, TrustOrder},
+    api::{Error, Exit, Reply, Request, TrustOrder, TrustRow},
     fetch::{FetchConfig, FetchError, Fetcher, Kind},
     files::{
         self, Found, encoding,
         pieces::{advice, reason},
     },
     home::{Home, HomeError},
-    node::verifying::{Asker, Badge, Question, prefetch},
-    report::TrustRow,
+    verify::{Asker, Badge, Question, prefetch},
 };
 
 /// A home that is set up; `None` when there is none, and nothing that is asked of it is known.
@@ -28,7 +27,7 @@ pub(super) fn settled(home: &Home) -> Option<&Home> {
 }
 
 /// The trust list of a home; nobody is on that of none.
-pub(super) async fn trust_of(home: Option<&Home>) -> Result<Vec<TrustRow>, Refusal> {
+pub(super) async fn trust_of(home: Option<&Home>) -> Result<Vec<TrustRow>, Error> {
     let Some(home) = home else { return Ok(Vec::new()) };
     let Reply::Trust(report) = ask(home, Request::Trust(TrustOrder::List)).await? else {
         return Err(mismatch());
@@ -37,7 +36,7 @@ pub(super) async fn trust_of(home: Option<&Home>) -> Result<Vec<TrustRow>, Refus
 }
 
 /// Fetches as a home's settings allow, and keeps copies in it; with no home, by default settings and without copies.
-pub(super) fn fetcher(home: Option<&Home>, offline: bool) -> Result<Fetcher, Refusal> {
+pub(super) fn fetcher(home: Option<&Home>, offline: bool) -> Result<Fetcher, Error> {
     let settings = match home {
         Some(home) => FetchConfig::from(&home.config()?.fetch),
         None => FetchConfig::default(),
@@ -60,35 +59,35 @@ pub(super) fn announce(question: &Question<'_>, screen: &Screen) {
 }
 
 /// What a command could not be had.
-pub(super) fn not_fetched(e: &FetchError) -> Refusal {
+pub(super) fn not_fetched(e: &FetchError) -> Error {
     let exit = match e {
         FetchError::Url { .. } => Exit::Usage,
         FetchError::Authorities { .. } => Exit::Failed,
         _ => Exit::Network,
     };
-    Refusal::new(exit, e.to_string(), e.hint())
+    Error::new(exit, e.to_string(), e.hint())
 }
 
 /// Opens a file, or what is served at an address, that holds one thing.
-pub(super) async fn open(source: &str, asker: &Asker<'_>) -> Result<Opened, Refusal> {
+pub(super) async fn open(source: &str, asker: &Asker<'_>) -> Result<Opened, Error> {
     let Found { mut parts, .. } = open_all(source, asker).await?;
     match (parts.pop(), parts.len()) {
         (Some(part), 0) => part.opened.map_err(|e| refusal(source, &e)),
         (_, more) => {
             let message = format!("{source}: it holds {} credentials", more + 1);
-            Err(Refusal::new(Exit::Usage, message, "name a file with one of them"))
+            Err(Error::new(Exit::Usage, message, "name a file with one of them"))
         }
     }
 }
 
 /// Opens a file, or what is served at an address, with all that it holds.
-pub(super) async fn open_all(source: &str, asker: &Asker<'_>) -> Result<Found, Refusal> {
+pub(super) async fn open_all(source: &str, asker: &Asker<'_>) -> Result<Found, Error> {
     let bytes = if source.starts_with("https://") || source.starts_with("http://") {
         let fetched = asker.get(source, Kind::Credential, 0).await.map_err(|e| not_fetched(&e))?;
         fetched.bytes
     } else if let Some((scheme, _)) = source.split_once("://").filter(|_| !Path::new(source).exists()) {
         let message = format!("{}: {} is not fetched, https is", shown(source), shown(scheme));
-        return Err(Refusal::new(Exit::Usage, message, "give an https URL, or a file"));
+        return Err(Error::new(Exit::Usage, message, "give an https URL, or a file"));
     } else {
         bytes_of(Path::new(source))?
     };
@@ -96,7 +95,7 @@ pub(super) async fn open_all(source: &str, asker: &Asker<'_>) -> Result<Found, R
 }
 
 /// Fetches what the verification of a credential or a badge needs, for the node to find it: status lists of at most this age.
-pub(super) async fn fetch(text: &str, status_age_max_ms: u64, asker: &Asker<'_>) -> Result<(), Refusal> {
+pub(super) async fn fetch(text: &str, status_age_max_ms: u64, asker: &Asker<'_>) -> Result<(), Error> {
     match import::form(text) {
         Ok(Form::Credential(credential)) => prefetch(&[*credential], status_age_max_ms, asker).await,
         Ok(form @ (Form::Assertion(_) | Form::SignedAssertion(_) | Form::HostedAt(_))) => {
@@ -123,44 +122,44 @@ pub(super) async fn fetch_all(texts: &[String], fetcher: &Fetcher, screen: &Scre
 }
 
 /// Opens a file.
-pub(super) fn open_file(path: &Path) -> Result<Found, Refusal> {
+pub(super) fn open_file(path: &Path) -> Result<Found, Error> {
     let bytes = bytes_of(path)?;
     files::open(&bytes).map_err(|e| refusal(&path.display().to_string(), &e))
 }
 
 /// Reads a text file.
-pub(super) fn read(path: &Path) -> Result<String, Refusal> {
+pub(super) fn read(path: &Path) -> Result<String, Error> {
     let bytes = bytes_of(path)?;
     if bytes.len() > FETCH_STATUS_LIST_BYTES_MAX {
         let message = format!("{}: too large for a document of its kind", path.display());
-        return Err(Refusal::new(Exit::Failed, message, "name another file"));
+        return Err(Error::new(Exit::Failed, message, "name another file"));
     }
     encoding::decode(&bytes, None).map(|decoded| decoded.text).map_err(|_| {
-        Refusal::new(Exit::Failed, format!("{}: not a text file", path.display()), "name another file")
+        Error::new(Exit::Failed, format!("{}: not a text file", path.display()), "name another file")
     })
 }
 
 /// Reads a policy that names cosigners.
-pub(super) fn policy(path: &Path) -> Result<Policy, Refusal> {
+pub(super) fn policy(path: &Path) -> Result<Policy, Error> {
     read(path)?.parse().map_err(|e| {
         let hint =
             "write a line `witness NAME VKEY` for each cosigner, `group NAME K NAME..` and `quorum NAME`";
-        Refusal::new(Exit::Usage, format!("{}: {e}", path.display()), hint)
+        Error::new(Exit::Usage, format!("{}: {e}", path.display()), hint)
     })
 }
 
 /// Reads proofs that credentials are in logs: one, or several after each other.
-pub(super) fn proofs(path: &Path) -> Result<Vec<Proof>, Refusal> {
+pub(super) fn proofs(path: &Path) -> Result<Vec<Proof>, Error> {
     Proof::parse_all(&signed_lines(path)?).map_err(|e| {
         let hint = "ask the issuer for the proof again: `knack log proof` writes it";
-        Refusal::new(Exit::NotVerified, format!("{}: {e}", path.display()), hint)
+        Error::new(Exit::NotVerified, format!("{}: {e}", path.display()), hint)
     })
 }
 
 /// Reads what the owner of a log wrote after a theft.
-pub(super) fn disavowal(path: &Path) -> Result<Disavowal, Refusal> {
+pub(super) fn disavowal(path: &Path) -> Result<Disavowal, Error> {
     Disavowal::parse(&signed_lines(path)?).map_err(|e| {
-        Refusal::new(
+        Error::new(
             Exit::Usage,
             format!("{}: {e}", path.display()),
             "name the file that `knack log disavow` wrote",
@@ -169,14 +168,14 @@ pub(super) fn disavowal(path: &Path) -> Result<Disavowal, Refusal> {
 }
 
 /// Reads a text of a log as it was signed, whatever mail or an editor did to the ends of its lines.
-pub(super) fn signed_lines(path: &Path) -> Result<String, Refusal> {
+pub(super) fn signed_lines(path: &Path) -> Result<String, Error> {
     Ok(read(path)?.trim().lines().flat_map(|line| [line.trim_end(), "\n"]).collect())
 }
 
 /// Reads a file of at most the bound of what is read of any.
-fn bytes_of(path: &Path) -> Result<Vec<u8>, Refusal> {
+fn bytes_of(path: &Path) -> Result<Vec<u8>, Error> {
     let fail = |e: std::io::Error| {
-        Refusal::new(Exit::Failed, format!("{}: {e}", path.display()), "name a file that you may read")
+        Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a file that you may read")
     };
     let mut bytes = Vec::new();
     let file = File::open(path).map_err(fail)?;
@@ -184,12 +183,12 @@ fn bytes_of(path: &Path) -> Result<Vec<u8>, Refusal> {
     if bytes.len() > BAKED_BYTES_MAX {
         let message =
             format!("{}: more than {} MiB, which is not read", path.display(), BAKED_BYTES_MAX >> 20);
-        return Err(Refusal::new(Exit::NotVerified, message, "name a credential alone, not a bundle"));
+        return Err(Error::new(Exit::NotVerified, message, "name a credential alone, not a bundle"));
     }
     Ok(bytes)
 }
 
 /// Why a file holds nothing that knack reads, and what to do.
-pub(super) fn refusal(name: &str, e: &ImportError) -> Refusal {
-    Refusal::new(Exit::NotVerified, format!("{name}: {}", reason(e)), advice(e))
+pub(super) fn refusal(name: &str, e: &ImportError) -> Error {
+    Error::new(Exit::NotVerified, format!("{name}: {}", reason(e)), advice(e))
 }

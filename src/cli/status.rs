@@ -5,13 +5,13 @@ use std::process::ExitCode;
 use knackmesh_protocol::message::Replica;
 
 use super::{
-    Outcome, Screen, Session, lease, mismatch,
+    Outcome, Screen, client, lease, mismatch,
     screen::{self, counted},
 };
 use crate::{
-    control::{
+    api::{
         Reply, Request,
-        publication::{FullStatus, GetPublication},
+        publication::state::{FullStatus, GetPublication},
     },
     home::Home,
     taxonomies,
@@ -26,8 +26,8 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut session = Session::new(home);
-        let Reply::Status(status) = session.ask(&Request::Status).await? else { return Err(mismatch()) };
+        let session = client(home);
+        let Reply::Status(status) = session.request(Request::Status).await? else { return Err(mismatch()) };
         let publication = session.call_if_known(&GetPublication).await?;
         screen.show(&FullStatus { node: &status, publication: &publication }, || {
             let until = status
@@ -82,7 +82,7 @@ impl Args {
             }
         });
         if !screen.json
-            && let Some(notice) = lease::draft_notice(&mut session, &publication).await
+            && let Some(notice) = lease::draft_notice(&session, &publication).await
         {
             screen.say(notice);
         }

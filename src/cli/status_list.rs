@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, Session,
+    Client, Outcome, Screen, client,
     issue::{absolute, formats},
     mismatch,
     screen::table,
@@ -22,12 +22,10 @@ use super::{
     writing::{folder, write_whole},
 };
 use crate::{
-    control::{
-        Exit, LogOrder, PublishedList, Refusal, Reply, Request, StatusListRow, exports::ExportedLists,
-    },
+    api::{Error, Exit, LogOrder, PublishedList, Reply, Request, StatusListRow, exports::ExportedLists},
     fetch::{FetchError, Kind},
     home::Home,
-    node::verifying::{Asker, Question},
+    verify::{Asker, Question},
 };
 
 /// How lists are signed.
@@ -85,9 +83,9 @@ struct Row {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Action::Export { out, published, format } = self.action;
-        let mut session = Session::new(home);
+        let session = client(home);
         let bar = screen.progress("signing status lists");
-        let lists = lists(&mut session, &out, &published, format, home, screen).await;
+        let lists = lists(&session, &out, &published, format, home, screen).await;
         bar.finish_and_clear();
         let lists = lists?;
         if !lists.is_empty() {
@@ -100,7 +98,7 @@ impl Args {
             // So a revocation that is taken back later shows: the list that had it has an entry.
             if let Ok(signed) = Credential::parse(&list.text) {
                 let order = LogOrder::Enter { credential: signed.id(), file: absolute(&file) };
-                session.ask(&Request::Log(order)).await?;
+                session.request(Request::Log(order)).await?;
             }
             let file = file.display().to_string();
             let (name, url, purpose) = (list.name, list.url, list.purpose);
@@ -131,13 +129,13 @@ impl Args {
 
 /// The lists, signed after what is published now was read: what `out` has, and what is at `from`.
 async fn lists(
-    session: &mut Session,
+    session: &Client,
     out: &Path,
     Published { from, allow_missing }: &Published,
     format: Format,
     home: &Home,
     screen: &Screen,
-) -> Result<Vec<StatusListRow>, Refusal> {
+) -> Result<Vec<StatusListRow>, Error> {
     let mut lists = signed(session, format, Vec::new()).await?;
     let exported = session.call_if_known(&ExportedLists::default()).await?;
     let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
@@ -177,7 +175,7 @@ async fn lists(
     Ok(lists)
 }
 
-fn not_found(urls: &[&str], from: &[String]) -> Refusal {
+fn not_found(urls: &[&str], from: &[String]) -> Error {
     let urls = urls.join(", ");
     let message = match from {
         [] => format!(
@@ -188,32 +186,27 @@ fn not_found(urls: &[&str], from: &[String]) -> Refusal {
         }
     };
     let hint = "name the folder that holds the lists themselves with --from DIR|URL; if they were never published, add --allow-missing";
-    Refusal::new(Exit::Refused, message, hint)
+    Error::new(Exit::Refused, message, hint)
 }
 
 async fn signed(
-    session: &mut Session,
+    session: &Client,
     format: Format,
     published: Vec<PublishedList>,
-) -> Result<Vec<StatusListRow>, Refusal> {
-    match session.ask(&Request::StatusLists { format, published }).await? {
+) -> Result<Vec<StatusListRow>, Error> {
+    match session.request(Request::StatusLists { format, published }).await? {
         Reply::StatusLists(lists) => Ok(lists),
         _ => Err(mismatch()),
     }
 }
 
 /// The list of that name in a folder or below a URL; `None` where there is none.
-async fn published_at(
-    from: &str,
-    name: &str,
-    home: &Home,
-    screen: &Screen,
-) -> Result<Option<String>, Refusal> {
+async fn published_at(from: &str, name: &str, home: &Home, screen: &Screen) -> Result<Option<String>, Error> {
     if !from.starts_with("https://") && !from.starts_with("http://") {
         return match Path::new(from).is_dir() {
             true => found(&Path::new(from).join(name)),
             false => {
-                Err(Refusal::new(Exit::Usage, format!("{from} is no folder"), "name one, or an https URL"))
+                Err(Error::new(Exit::Usage, format!("{from} is no folder"), "name one, or an https URL"))
             }
         };
     }
@@ -227,7 +220,7 @@ async fn published_at(
     }
 }
 
-fn found(file: &Path) -> Result<Option<String>, Refusal> {
+fn found(file: &Path) -> Result<Option<String>, Error> {
     let text = file.exists().then(|| source::read(file)).transpose()?;
     Ok(text.filter(|text| !text.trim().is_empty()))
 }

@@ -19,10 +19,9 @@ use super::{
     screen::{STRONG, WEAK, counted, instant, table},
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{ConceptReport, ConceptRow, Error, Exit},
+    clock::now,
     home::Home,
-    node::now,
-    report::{ConceptReport, ConceptRow},
     taxonomies::{self, Changes, Imported, TaxonomyError},
 };
 
@@ -152,9 +151,15 @@ struct ChangesRow {
     replaced: usize,
 }
 
-impl From<TaxonomyError> for Refusal {
-    fn from(e: TaxonomyError) -> Refusal {
-        Refusal::new(Exit::Usage, e.message, e.hint)
+impl From<TaxonomyError> for Error {
+    fn from(e: TaxonomyError) -> Error {
+        Error::new(Exit::Usage, e.message, e.hint)
+    }
+}
+
+impl From<TaxonomyError> for crate::api::Refusal {
+    fn from(e: TaxonomyError) -> Self {
+        Error::from(e).into()
     }
 }
 
@@ -255,14 +260,14 @@ fn update(home: &Home, name: &str, path: Option<PathBuf>, version: Option<&str>,
     import(home, &path.unwrap_or(known.source), Some(name), version, screen)
 }
 
-fn not_imported(home: &Home, name: &str) -> Refusal {
+fn not_imported(home: &Home, name: &str) -> Error {
     let mut names: Vec<String> = taxonomies::all(home).into_iter().map(|known| known.name).collect();
     names.dedup();
     let hint = match names.as_slice() {
         [] => "none was: `knack taxonomy import PATH` does it".to_owned(),
         names => format!("there is {}", names.join(", ")),
     };
-    Refusal::new(Exit::Usage, format!("no taxonomy called `{}` was imported", shown(name)), hint)
+    Error::new(Exit::Usage, format!("no taxonomy called `{}` was imported", shown(name)), hint)
 }
 
 fn search(words: &str, top: usize, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
@@ -299,7 +304,7 @@ fn show(name: &str, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
     let occupation = by_id.as_ref().and_then(|id| vocabulary.occupation(id)).map(Meaning::Occupation);
     let several = |labels: Vec<&str>| {
         let message = format!("`{name}` means {}", labels.join(", or "));
-        Err(Refusal::new(Exit::Usage, message, "name one of these"))
+        Err(Error::new(Exit::Usage, message, "name one of these"))
     };
     let report = match skill.or(occupation).or_else(|| vocabulary.meaning(name)) {
         Some(Meaning::Skill(skill)) => ConceptReport::skill(skill, vocabulary),
@@ -339,12 +344,12 @@ fn print<'a>(title: &str, names: impl Iterator<Item = &'a str>) {
     }
 }
 
-fn unknown(name: &str, vocabulary: &Vocabulary) -> Refusal {
+fn unknown(name: &str, vocabulary: &Vocabulary) -> Error {
     let message = format!("nothing is called `{}`", shown(name));
     let similar = vocabulary.similar(name);
     let hint = match similar.is_empty() {
         true => "use other words, or fewer of them".to_owned(),
         false => format!("did you mean {}?", similar.join(", ")),
     };
-    Refusal::new(Exit::Usage, message, hint)
+    Error::new(Exit::Usage, message, hint)
 }

@@ -7,8 +7,8 @@ use super::{
     writing::{Written, write_new},
 };
 use crate::{
+    api::{Error, Exit},
     batch::template_text,
-    control::{Exit, Refusal},
 };
 use clap::Subcommand;
 
@@ -51,7 +51,7 @@ impl Args {
             (None, Some(name)) if !name.contains(['/', '\0']) => PathBuf::from(format!("{name}.toml")),
             (None, _) => {
                 let message = "that name cannot be the name of a file";
-                return Err(Refusal::new(Exit::Usage, message, "name the file with --out FILE"));
+                return Err(Error::new(Exit::Usage, message, "name the file with --out FILE"));
             }
         };
         let name = name.as_deref().unwrap_or("Name of the achievement");

@@ -10,7 +10,7 @@ use super::{
     screen::{instant, table},
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     home::Home,
     http::page::tokens::{self, May},
     webhook,
@@ -111,7 +111,7 @@ impl Args {
             }
             Action::Remove { name } => {
                 if !tokens::remove(home, &name)? {
-                    return Err(Refusal::new(
+                    return Err(Error::new(
                         Exit::Usage,
                         format!("no token is called {name}"),
                         "see `knack token list`",

@@ -26,10 +26,11 @@ use super::{
     writing::{Written, write_whole},
 };
 use crate::{
-    control::{Change, Exit, FollowOrder, FollowReport, Refusal, Reply, Request, TrustOrder},
+    api::{
+        Change, Error, Exit, FollowOrder, FollowReport, Reply, Request, TrustOrder, TrustReport, TrustRow,
+    },
     home::Home,
-    node::verifying::{Asker, Question},
-    report::{TrustReport, TrustRow},
+    verify::{Asker, Question},
 };
 
 /// How lists are signed: their entries are plain JSON, of which RDF would say less.
@@ -151,7 +152,7 @@ impl Args {
             Action::Remove { issuer: Some(issuer), .. } => TrustOrder::Remove { issuer },
             Action::Remove { from: Some(keeper), .. } => TrustOrder::Unfollow { keeper },
             Action::Remove { .. } => {
-                return Err(Refusal::new(Exit::Usage, "nobody is named", "see `knack trust remove --help`"));
+                return Err(Error::new(Exit::Usage, "nobody is named", "see `knack trust remove --help`"));
             }
             Action::Witnesses(args) => return args.run(home, screen).await,
             Action::List => TrustOrder::List,
@@ -265,7 +266,7 @@ async fn follow(
     let asker = Asker::new(&source::fetcher(Some(home), offline)?, &tell);
     const HINT: &str = "name a list as `knack trust export` signs it";
     let opened = source::open(file, &asker).await.map_err(|refusal| match refusal.exit {
-        Exit::NotVerified => Refusal { hint: HINT.into(), ..refusal },
+        Exit::NotVerified => Error { hint: HINT.into(), ..refusal },
         _ => refusal,
     })?;
     // Nobody is asked about what is no list.
@@ -273,7 +274,7 @@ async fn follow(
         Form::Credential(credential) if trust_document::is_one(credential) => {}
         _ => {
             let message = format!("{file}: {}", TrustDocumentError::Type);
-            return Err(Refusal::new(Exit::NotVerified, message, HINT));
+            return Err(Error::new(Exit::NotVerified, message, HINT));
         }
     }
     source::fetch(&opened.text, STATUS_AGE_DEFAULT_MS, &asker).await?;
@@ -284,7 +285,7 @@ async fn follow(
     if report.followed || dry {
         return Ok(ExitCode::SUCCESS);
     }
-    screen.advise(&Refusal::new(
+    screen.advise(&Error::new(
         Exit::Refused,
         "nothing was changed: you follow no list of who signed this one",
         format!(

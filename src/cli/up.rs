@@ -18,7 +18,7 @@ use super::{
     restore::{adopt, vacate},
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     descriptors,
     home::{Config, Home},
     http::{
@@ -147,7 +147,7 @@ async fn tell(mut news: watch::Receiver<usize>, notify: Option<&str>, screen: &S
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if let Some(at) = self.metrics.filter(|at| !at.ip().is_loopback() && !self.metrics_public) {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Usage,
                 format!("{at} can be reached by others"),
                 "name 127.0.0.1 with --metrics, or add --metrics-public",
@@ -166,7 +166,7 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    fn config(&self, home: &Home) -> Result<Config, Refusal> {
+    fn config(&self, home: &Home) -> Result<Config, Error> {
         let mut config = home.config()?;
         if !self.listen.is_empty() {
             config.listen.clone_from(&self.listen);
@@ -185,7 +185,7 @@ impl Args {
         screen: &Screen,
         ending: &mut Ending,
         door: Option<Door>,
-    ) -> Result<Option<(NamedTempFile, Door)>, Refusal> {
+    ) -> Result<Option<(NamedTempFile, Door)>, Error> {
         let (config, is_first) = (self.config(home)?, door.is_none());
         let node = open(home).await?;
         if let Some(notice) = node.notice() {
@@ -204,7 +204,7 @@ impl Args {
                 Err(e) => {
                     running.stop().await?;
                     let message = format!("metrics cannot be served at {at}: {e}");
-                    return Err(Refusal::new(
+                    return Err(Error::new(
                         Exit::Failed,
                         message,
                         "name another port with --metrics, 0 for any",
@@ -301,13 +301,13 @@ fn page(
 }
 
 /// Opens the home. It waits for commands that are at work there, and not for another node.
-async fn open(home: &Home) -> Result<Node, Refusal> {
+async fn open(home: &Home) -> Result<Node, Error> {
     let end = Instant::now() + PATIENCE;
     loop {
         match Node::open(home) {
             Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) => {
                 if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
-                    return Err(Refusal::new(
+                    return Err(Error::new(
                         Exit::Failed,
                         "a node already runs for this home, or a command is at work in it",
                         "see `knack status`; another home is named with --home DIR",

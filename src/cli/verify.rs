@@ -22,14 +22,14 @@ use super::{
     trust::{scope, whose},
 };
 use crate::{
-    control::{Exit, LogOrder, LogReply, Refusal, Reply, Request, verification::Witnesses},
+    api::{
+        ChecksRow, Error, Exit, LogOrder, LogReply, OrganisationRow, PresentationRow, Reply, Request,
+        SourcesReport, TrustRow, VerificationReport, trust::witnesses::Witnesses,
+    },
+    clock::now,
     files::Found,
     home::Home,
-    node::{
-        now,
-        verifying::{Asker, Examination, Logs, Wanted, listed, trust_list},
-    },
-    report::{ChecksRow, OrganisationRow, PresentationRow, SourcesReport, TrustRow, VerificationReport},
+    verify::{Asker, Examination, Logs, Wanted, listed, trust_list},
 };
 
 /// Verify a credential, a badge, a learner record or a presentation
@@ -120,7 +120,7 @@ impl Args {
             "the default that is shown is that of the protocol"
         );
         let home = source::settled(home);
-        let tell = |question: &crate::node::verifying::Question<'_>| source::announce(question, screen);
+        let tell = |question: &crate::verify::Question<'_>| source::announce(question, screen);
         let asker = Asker::new(&source::fetcher(home, self.offline)?, &tell);
         let now = now();
         let Found { parts, passed_over } = source::open_all(&self.file, &asker)
@@ -132,11 +132,11 @@ impl Args {
         };
         let trust = listed(rows.clone())?;
         let named = |path: &PathBuf| Ok((path.display().to_string(), source::read(path)?));
-        let status_lists = self.status_list.iter().map(named).collect::<Result<Vec<_>, Refusal>>()?;
+        let status_lists = self.status_list.iter().map(named).collect::<Result<Vec<_>, Error>>()?;
         let nothing = Known::new();
         let mut logs = self.logs()?;
         if let Some(home) = home.filter(|_| self.cosigners.is_none())
-            && let Some(stored) = super::Session::new(home).call_if_known(&Witnesses::Get).await?
+            && let Some(stored) = super::client(home).call_if_known(&Witnesses::Get).await?
         {
             logs = Logs { proofs: logs.proofs, disavowals: logs.disavowals, ..stored.logs()? };
         }
@@ -166,7 +166,10 @@ impl Args {
                         Form::Credential(credential) => own::known(home, credential).await?,
                         _ => Known::new(),
                     };
-                    Examination { known: &known, ..examination }.examine(&opened, &asker).await
+                    Examination { known: &known, ..examination }
+                        .examine(&opened, &asker)
+                        .await
+                        .map_err(Error::from)
                 }
                 Err(e) => Err(source::refusal(&file, &e)),
             };
@@ -204,7 +207,7 @@ impl Args {
 
 impl Args {
     /// What the verifier wants of logs, with the proofs that were named or lie beside the file.
-    fn logs(&self) -> Result<Logs, Refusal> {
+    fn logs(&self) -> Result<Logs, Error> {
         let policy = match &self.cosigners {
             Some(path) => source::policy(path)?,
             None => Policy::default(),
@@ -258,7 +261,7 @@ enum Examined {
     },
     Refused {
         file: String,
-        error: Refusal,
+        error: Error,
     },
 }
 

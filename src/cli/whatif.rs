@@ -15,8 +15,11 @@ use super::{
     writing::write_whole,
 };
 use crate::{
-    control::Refusal,
-    growth::{Planned, WhatIfReport, currency_or_default, read_map},
+    api::Error,
+    client::{
+        jobs::offer_drafts::currency_or_default,
+        workforce::maps::{Planned, WhatIfReport, read_map},
+    },
     home::Home,
     taxonomies,
 };
@@ -82,7 +85,7 @@ impl Args {
             let role = announced::read_role(named, &vocabulary, screen)?.role(&vocabulary)?;
             Ok((role.title().to_owned(), role.must().to_vec(), *people))
         });
-        let planned = planned.collect::<Result<Vec<Planned>, Refusal>>()?;
+        let planned = planned.collect::<Result<Vec<Planned>, Error>>()?;
         let (offers, currency) = match self.offers.is_empty() {
             true => (Vec::new(), currency_or_default(self.currency.as_ref())?),
             false => offered(&self.offers, self.currency.as_ref(), &vocabulary, screen)?,

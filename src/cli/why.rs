@@ -6,9 +6,8 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, ask, mismatch, screen::print_why};
 use crate::{
-    control::{Reply, Request},
+    api::{Reply, Request, ResultRow},
     home::Home,
-    report::ResultRow,
 };
 
 /// Explain a result of the last query

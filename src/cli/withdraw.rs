@@ -7,18 +7,18 @@ use knackmesh_protocol::time::Timestamp;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, Session, ask,
+    Outcome, Screen, ask, client,
     consent::order,
     mismatch,
     screen::{counted, instant, short, table},
 };
 use crate::{
-    control::{
-        ConsentOrder, ConsentReply, ConsentRow, DeletionRow, DeletionsReport, Refusal, Reply, Request,
-        delivery::{Delivery, GetRecordGap},
+    api::{
+        ConsentOrder, ConsentReply, ConsentRow, DeletionRow, DeletionsReport, Error, Reply, Request,
+        inquiry::delivery::{Delivery, GetRecordGap},
+        rfc3339,
     },
     home::Home,
-    report::rfc3339,
 };
 
 /// End your publication everywhere
@@ -108,7 +108,7 @@ impl Args {
         let Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } = answer? else {
             return Err(mismatch());
         };
-        let partly = |e: Refusal| Refusal {
+        let partly = |e: Error| Error {
             message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
             hint: "fix that, then run `knack withdraw --all` again".to_owned(),
             ..e
@@ -145,8 +145,8 @@ impl Args {
     }
 }
 
-async fn recall(home: &Home, from: Option<String>) -> Result<Recalled, Refusal> {
-    let unrecorded_since = Session::new(home).call_if_known(&GetRecordGap).await?.filter(|_| from.is_none());
+async fn recall(home: &Home, from: Option<String>) -> Result<Recalled, Error> {
+    let unrecorded_since = client(home).call_if_known(&GetRecordGap).await?.filter(|_| from.is_none());
     match order(home, ConsentOrder::Recall { from }).await? {
         ConsentReply::Recalled { asked, not_reached } => {
             Ok(Recalled { asked, not_reached, unrecorded_since })

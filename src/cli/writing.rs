@@ -9,7 +9,7 @@ use std::{
 
 use tempfile::NamedTempFile;
 
-use crate::control::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// What `--json` prints of one file.
 #[derive(serde::Serialize)]
@@ -21,22 +21,22 @@ pub(super) struct Written {
 pub(super) const PARTIAL: &str = ".new-";
 
 /// Makes a folder, and those above it.
-pub(super) fn folder(dir: &Path) -> Result<(), Refusal> {
+pub(super) fn folder(dir: &Path) -> Result<(), Error> {
     fs::create_dir_all(dir).map_err(|e| refusal(dir, &e))
 }
 
 /// Writes a file, in place of what there was, and waits until it is on the disk.
-pub(super) fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), Refusal> {
+pub(super) fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     write(path, bytes, true).map_err(|e| refusal(path, &e))
 }
 
 /// Writes a file that can be written again from what is kept elsewhere, and does not wait for the disk.
-pub(super) fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), Refusal> {
+pub(super) fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     write(path, bytes, false).map_err(|e| refusal(path, &e))
 }
 
 /// Writes a file in which there must be nothing yet.
-pub(super) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Refusal> {
+pub(super) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     vacant(path)?;
     // What is there is empty, or a device, and stays what it is.
     if path.exists() {
@@ -55,7 +55,7 @@ pub(super) struct Reserved {
 
 impl Reserved {
     /// Takes room for a file in which there must be nothing yet.
-    pub fn new(path: &Path, bytes: usize) -> Result<Self, Refusal> {
+    pub fn new(path: &Path, bytes: usize) -> Result<Self, Error> {
         vacant(path)?;
         let reserved = || {
             let mut file = partial(path)?;
@@ -68,7 +68,7 @@ impl Reserved {
     }
 
     /// Writes it, and waits until it is on the disk.
-    pub fn write(self, bytes: &[u8]) -> Result<(), Refusal> {
+    pub fn write(self, bytes: &[u8]) -> Result<(), Error> {
         let path = self.path;
         let written = match self.file {
             None => fs::write(&path, bytes),
@@ -85,15 +85,11 @@ impl Reserved {
 }
 
 /// Whether [`write_new`] would find nothing in the file, for commands that must know before they act.
-pub(super) fn vacant(path: &Path) -> Result<(), Refusal> {
+pub(super) fn vacant(path: &Path) -> Result<(), Error> {
     match fs::metadata(path) {
         Ok(found) if found.is_file() && found.len() > 0 => {
             let message = format!("{} is there already", path.display());
-            Err(Refusal::new(
-                Exit::Failed,
-                message,
-                "name another file with --out FILE, or move that one away",
-            ))
+            Err(Error::new(Exit::Failed, message, "name another file with --out FILE, or move that one away"))
         }
         _ => Ok(()),
     }
@@ -119,6 +115,6 @@ fn partial(path: &Path) -> io::Result<NamedTempFile> {
         .tempfile_in(dir)
 }
 
-fn refusal(path: &Path, e: &io::Error) -> Refusal {
-    Refusal::new(Exit::Failed, format!("{}: {e}", path.display()), "name a place where you may write")
+fn refusal(path: &Path, e: &io::Error) -> Error {
+    Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a place where you may write")
 }

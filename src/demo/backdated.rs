@@ -15,9 +15,8 @@ use knackmesh_protocol::{
 
 use super::{Actor, broken};
 use crate::{
-    control::{IssueOrder, LogOrder, LogReply, LogState, Refusal, Reply, Request},
-    node::now,
-    report::LogRow,
+    api::{IssueOrder, LogOrder, LogReply, LogRow, LogState, Refusal, Reply, Request},
+    clock::now,
 };
 
 /// The date that it bears.

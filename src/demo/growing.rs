@@ -19,9 +19,15 @@ use super::{
     question,
 };
 use crate::{
-    control::{ImportOrder, InquiryOrder, InquiryReply, InquiryState, IssueOrder, Refusal, Reply, Request},
-    growth::{Offered, PathReport, holding, readiness},
-    report::QueryReport,
+    api::{
+        ImportOrder, InquiryOrder, InquiryReply, InquiryState, IssueOrder, QueryReport, Refusal, Reply,
+        Request,
+    },
+    client::jobs::{
+        inputs::holding,
+        offers::Offered,
+        report::{PathReport, readiness},
+    },
 };
 
 /// The job that is announced.

@@ -13,10 +13,7 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{Actor, broken, question};
-use crate::{
-    control::{ProfileOrder, Refusal, Reply, Request},
-    report::QueryReport,
-};
+use crate::api::{ProfileOrder, QueryReport, Refusal, Reply, Request};
 
 const ADVERT: &str = "\
 Staff Nurse, Surgical Ward

@@ -5,11 +5,9 @@ use std::time::{Duration, Instant};
 use serde::Serialize;
 
 use super::{Actor, PATIENCE, broken};
-use crate::{
-    control::{
-        InquiryOrder, InquiryReply, InquiryReport, InquiryState, InviteOrder, Refusal, Reply, Request,
-    },
-    report::QueryReport,
+use crate::api::{
+    InquiryOrder, InquiryReply, InquiryReport, InquiryState, InviteOrder, QueryReport, Refusal, Reply,
+    Request,
 };
 
 /// For which work the employer asks.

@@ -20,12 +20,12 @@ use tempfile::TempDir;
 
 use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{
-    control::{
+    api::{
         ContractOrder, ContractReply, ContractReport, Exit, ImportOrder, Invitation, IssueOrder, Proposal,
-        QueryOrder, Refusal, Reply, Request, TrustOrder,
+        QueryOrder, QueryReport, Refusal, Reply, Request, TrustOrder,
     },
-    node::{now, skill_named},
-    report::QueryReport,
+    clock::now,
+    node::skill_named,
 };
 
 /// What another employer asks afterwards.
@@ -115,7 +115,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     let invitation: Invitation = contract
         .invitation
         .parse()
-        .map_err(|e: crate::control::NotAnInvitation| broken("Mill", &e.to_string()))?;
+        .map_err(|e: crate::api::NotAnInvitation| broken("Mill", &e.to_string()))?;
     let id = contract.row.id.to_string();
     steps.done("propose", &format!("Mill needs people for: {TITLE}; what City College says counts"));
 

@@ -21,7 +21,7 @@ use knackmesh_protocol::{
 };
 
 use super::{Keeper, listener::Serving};
-use crate::control::{LogOrder, LogReply, Reply, Request};
+use crate::api::{LogOrder, LogReply, Reply, Request};
 
 /// A cosigner that listens.
 #[derive(Debug)]

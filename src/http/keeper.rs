@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use knackmesh_protocol::credential::TrustList;
 
 use crate::{
-    control::{
-        self, Exit, Handle, Refusal, Reply, Request, TrustOrder,
-        method::{self, Call, Method},
-    },
-    node::verifying::listed,
+    api::{Refusal, Reply, Request},
+    client::{Client, Connection},
+    home::Home,
+    socket::Handle,
+    verify::listed,
 };
 
 /// The home's node.
@@ -27,19 +27,7 @@ impl Keeper {
     /// # Errors
     /// What the node refuses, or that it has stopped.
     pub async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
-        match self {
-            Keeper::Here(handle) => handle.ask(request).await,
-            Keeper::Socket(path) => control::ask(path, &request).await.ok_or_else(control::stopped)?,
-        }
-    }
-
-    /// Calls a typed method.
-    pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Refusal> {
-        let call = Call::of(params)?;
-        method::decode(match self {
-            Keeper::Here(handle) => handle.call(call).await?,
-            Keeper::Socket(path) => control::call(path, &call).await.ok_or_else(control::stopped)??,
-        })
+        Ok(self.client(None).request(request).await?)
     }
 
     /// The home's trust list, as it is now.
@@ -47,20 +35,16 @@ impl Keeper {
     /// # Errors
     /// As [`Keeper::ask`].
     pub async fn trust(&self) -> Result<TrustList, Refusal> {
-        let Reply::Trust(report) = self.ask(Request::Trust(TrustOrder::List)).await? else {
-            return Err(mismatch());
-        };
-        listed(report.entries)
+        listed(self.client(None).trust().list().await?.entries)
     }
-}
 
-/// The node answered another kind of question: our own mistake.
-pub(super) fn mismatch() -> Refusal {
-    Refusal::new(
-        Exit::Failed,
-        "the node's answer does not fit the question",
-        "use the same version of knack for the node and the server",
-    )
+    pub(crate) fn client(&self, home: Option<&Home>) -> Client {
+        let connection = match self {
+            Keeper::Here(handle) => Connection::Node(handle.clone()),
+            Keeper::Socket(path) => Connection::Socket(path.clone()),
+        };
+        Client::connected(home, connection)
+    }
 }
 
 #[cfg(test)]
@@ -70,7 +54,7 @@ mod tests {
     use knackmesh_protocol::credential::Recognition;
 
     use super::*;
-    use crate::report::{TrustReport, TrustRow};
+    use crate::api::{TrustReport, TrustRow};
 
     #[tokio::test]
     async fn whom_the_home_recognises_for_some_skills_the_server_does_for_no_more() {

@@ -23,7 +23,12 @@ use libp2p::{
     upnp,
 };
 
-use crate::network::{Reach, address, address::Scope, swarm::Driver, wrapping::passes_connections};
+use crate::network::{
+    Reach,
+    address::{self, Scope},
+    swarm::Driver,
+    wrapping::passes_connections,
+};
 
 /// Pause between two looks at where the machine is.
 const LOOK_EVERY: Duration = Duration::from_secs(5);

@@ -24,8 +24,7 @@ use libp2p::{
 };
 
 use crate::network::{
-    address,
-    address::Scope,
+    address::{self, Scope},
     wrapping::{Dials, TooClose, passes_connections},
 };
 

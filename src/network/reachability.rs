@@ -16,7 +16,11 @@ use libp2p::{
     relay, upnp,
 };
 
-use crate::network::{Reach, Reachability, address, address::Scope, swarm::Driver};
+use crate::network::{
+    Reach, Reachability,
+    address::{self, Scope},
+    swarm::Driver,
+};
 
 /// A relay that refused or was lost is not asked again for this time.
 const RELAY_AGAIN: Duration = Duration::from_secs(60);

@@ -18,7 +18,11 @@ use libp2p::{
     },
 };
 
-use crate::network::{Effort, Event, address, groups, swarm::Driver, whereabouts, whereabouts::Whereabouts};
+use crate::network::{
+    Effort, Event, address, groups,
+    swarm::Driver,
+    whereabouts::{self, Whereabouts},
+};
 
 /// A put that reached nobody is tried again after this time.
 const RETRY: Duration = Duration::from_secs(10);

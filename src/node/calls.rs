@@ -13,9 +13,9 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use super::{Node, NodeError, service::Sender};
+use super::{Node, NodeError, requests::Sender};
 use crate::{
-    control::{Exit, LogOrder, LogReply, Refusal, Reply, Request},
+    api::{Error, Exit, LogOrder, LogReply, Reply, Request},
     network::{self, RequestFailure},
 };
 
@@ -41,13 +41,13 @@ impl Calls {
         let answer = match result.map(|bytes| Response::decode(&bytes)) {
             Ok(Ok(Response::Log(answer))) => Ok(answer),
             Ok(Ok(Response::Refused(message::Refusal::Busy))) => Ok(Answer::said(429, "its node is busy")),
-            Ok(_) => Err(Refusal::new(
+            Ok(_) => Err(Error::new(
                 Exit::Network,
                 "its node answers nothing about logs",
                 "ask its owner to upgrade knack",
             )),
             Err(failure) => {
-                Err(Refusal::new(Exit::Network, failure.to_string(), "ask its owner whether `knack up` runs"))
+                Err(Error::new(Exit::Network, failure.to_string(), "ask its owner whether `knack up` runs"))
             }
         };
         // An operator who hung up does not want the answer.

@@ -6,8 +6,9 @@ use knackmesh_protocol::{id::NodeId, time::Timestamp};
 use tokio::time::Instant;
 use tracing::warn;
 
-use super::{Node, now};
+use super::Node;
 use crate::{
+    clock::now,
     home::{NetworkSettings, Reachable},
     network::{Contact, Crowding, Reach},
     store::KnownNode,

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 
 use super::Node;
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     store::StoreError,
 };
 
@@ -61,7 +61,7 @@ impl Node {
             _ if self.peer.publication().is_none() && is_withdrawal(&output) => return Some(output),
             Output::Reply(id, _) => {
                 if let Some(wait) = self.waiting.remove(&id) {
-                    wait.refuse(Refusal::new(Exit::Failed, error.to_string(), error.hint()));
+                    wait.refuse(Error::new(Exit::Failed, error.to_string(), error.hint()));
                 }
             }
             Output::Respond { channel, .. } => drop(self.channels.remove(&channel)),

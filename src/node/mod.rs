@@ -4,60 +4,35 @@
 //! flushed. When the disk refuses, the node stops with an error rather than confirm what it cannot keep.
 
 mod calls;
-mod consent_record;
-mod consenting;
-mod contracts;
-mod drafting;
-mod erasure;
 mod events;
-mod growing;
-mod histories;
-mod importing;
-mod inquiring;
-mod issued;
-mod issuing;
 mod joining;
 mod keeping;
-mod knowledge;
-mod logging;
-mod methods;
-pub(crate) mod names;
-mod noticing;
 mod obtaining;
-mod open_home;
-mod post;
-mod presented;
-mod presenting;
-mod promising;
-mod proofs;
+mod opened;
+mod outbox;
+mod postings;
 mod publication;
-mod service;
+mod requests;
+mod search;
 mod shelf;
-mod shortlisting;
-mod showing;
-mod surveys;
-mod teams;
-mod tracking;
-mod trusting;
-pub mod verifying;
+mod team;
 mod watching;
 mod witness;
-mod witness_policy;
+mod workforce;
 
 use std::{
     collections::{BTreeMap, VecDeque},
-    time::{Duration, SystemTime, UNIX_EPOCH},
+    time::Duration,
 };
 
 use knackmesh_protocol::{
-    id::{Id, NodeId},
+    id::NodeId,
     log::rumour,
     notice,
     peer::{
         Change, ChannelId, Command, CommandId, Failure, GossipId, Input, Lent, LookUpId, Notices, Output,
         Peer, Reach, Reply, RequestId, Verdict,
     },
-    time::Timestamp,
 };
 use tokio::{
     sync::{mpsc, oneshot, watch},
@@ -68,26 +43,29 @@ use tracing::{debug, info, warn};
 use self::{
     calls::Calls,
     obtaining::{Obtaining, Refresh},
-    open_home::OpenHome,
-    post::Post,
-    service::Wait,
+    outbox::Post,
+    requests::Wait,
     shelf::Shelf,
-    teams::Rounds,
+    team::Rounds,
 };
-pub use self::{
-    issuing::{id_of, random_number, signer},
-    names::resolve as skill_named,
-    open_home::Opened,
-    service::read_query,
-    shelf::ShelfError,
-    witness::Witness,
-};
+pub use self::{opened::Opened, requests::read_query, shelf::ShelfError, witness::Witness};
+// Released under these paths.
 use crate::{
-    control::{self, Errand, Exit, Handle, Refusal, Request},
+    api::{self, Error, Exit, IndexReport, Refusal, Request, error::as_refusal},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkConfig, NetworkError, Protocols, Trial},
-    report::IndexReport,
+    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, open_home::OpenError},
+    socket::{self, Handle, Pending},
     store::{Mended, Store, StoreError},
+};
+pub use crate::{
+    clock::now,
+    service::{
+        issuer::issuance::{id_of, random_number, signer},
+        names::resolve as skill_named,
+        random_id,
+    },
+    verify as verifying,
 };
 
 /// How long uncommitted summaries wait for company before the index commits them. Until then they are found all the same,
@@ -120,6 +98,15 @@ impl From<StoreError> for NodeError {
     }
 }
 
+impl From<OpenError> for NodeError {
+    fn from(e: OpenError) -> Self {
+        match e {
+            OpenError::Home(e) => e.into(),
+            OpenError::Store(e) => e.into(),
+        }
+    }
+}
+
 impl From<NodeError> for Refusal {
     fn from(e: NodeError) -> Self {
         let hint = match &e {
@@ -141,6 +128,8 @@ impl From<NodeError> for Refusal {
     }
 }
 
+as_refusal!(NodeError);
+
 /// One home's node, with or without a network.
 pub struct Node {
     obtaining: Obtaining,
@@ -152,7 +141,7 @@ pub struct Node {
     network: Option<Network>,
     inputs: VecDeque<Input>,
     waiting: BTreeMap<CommandId, Wait>,
-    lookups: BTreeMap<u64, service::Lookup>,
+    lookups: BTreeMap<u64, requests::Lookup>,
     next_command: u64,
     channels: BTreeMap<ChannelId, network::ReplyTo>,
     next_channel: u64,
@@ -297,16 +286,20 @@ impl Node {
     ///
     /// # Errors
     /// What the node refuses.
-    pub async fn execute(&mut self, request: Request) -> Result<control::Reply, Refusal> {
+    pub async fn execute(&mut self, request: Request) -> Result<api::Reply, Refusal> {
+        Ok(self.answer(request).await?)
+    }
+
+    async fn answer(&mut self, request: Request) -> Result<api::Reply, Error> {
         let (sender, mut receiver) = oneshot::channel();
-        self.errand((request, sender)).await.map_err(Refusal::from)?;
+        self.errand(request, sender).await?;
         loop {
             self.settle().await?;
             if let Ok(answer) = receiver.try_recv() {
                 return answer;
             }
             let Some(at) = self.peer.wake_at() else {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     "the command came to no end",
                     "start a node with `knack up`",
@@ -324,7 +317,7 @@ impl Node {
     /// # Errors
     /// When an address cannot be listened on, or the control socket cannot be opened.
     pub async fn start(mut self, config: &Config) -> Result<Running, NodeError> {
-        let listener = control::listen(&self.own.home)?;
+        let listener = socket::listen(&self.own.home)?;
         self.peer = self.peer.keeping(config.keeping.keeping());
         let remembered = joining::contacts(self.shelf.items.nodes()?);
         if let Some(until) = joining::expected(&config.bootstrap, &remembered) {
@@ -350,11 +343,10 @@ impl Node {
         let listen = network.snapshot().await?.listen;
         self.network = Some(network.clone());
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
-        let (mut handle, errands) = Handle::new();
-        let calls = handle.open_calls();
+        let (handle, pending) = Handle::of_node();
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
-        let task = tokio::spawn(self.run(listener, handle.clone(), errands, calls, events, stopped));
+        let task = tokio::spawn(self.run(listener, handle.clone(), pending, events, stopped));
         Ok(Running { handle, listen, summaries, news, network: Some(network), stop, task })
     }
 
@@ -363,13 +355,12 @@ impl Node {
     /// # Errors
     /// When the control socket cannot be opened.
     pub fn start_alone(self) -> Result<Running, NodeError> {
-        let listener = control::listen(&self.own.home)?;
-        let (mut handle, errands) = Handle::new();
-        let calls = handle.open_calls();
+        let listener = socket::listen(&self.own.home)?;
+        let (handle, pending) = Handle::of_node();
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
         let (silence, events) = mpsc::channel(1);
-        let node = self.run(listener, handle.clone(), errands, calls, events, stopped);
+        let node = self.run(listener, handle.clone(), pending, events, stopped);
         let task = tokio::spawn(async move {
             // There is no network to tell anything; a closed channel would say that it had stopped.
             let _silence = silence;
@@ -382,14 +373,13 @@ impl Node {
         mut self,
         listener: tokio::net::UnixListener,
         handle: Handle,
-        mut errands: mpsc::Receiver<Errand>,
-        mut calls: mpsc::Receiver<control::PendingCall>,
+        mut pending: mpsc::Receiver<Pending>,
         mut events: mpsc::Receiver<network::Event>,
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
         self.own.recall_kept().await;
         self.own.enforce_retention();
-        let mut sweep = tokio::time::interval(erasure::SWEEP_INTERVAL);
+        let mut sweep = tokio::time::interval(SWEEP_INTERVAL);
         sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         self.tell_news();
         self.inputs.push_back(Input::Wake);
@@ -425,20 +415,22 @@ impl Node {
                     },
                     None => break Err(NetworkError::Stopped.into()),
                 },
-                Some(errand) = errands.recv() => {
-                    if let Err(e) = self.errand(errand).await {
-                        break Err(e);
+                Some(next) = pending.recv() => match next {
+                    Pending::Request(request, sender) => {
+                        if let Err(e) = self.errand(request, sender).await {
+                            break Err(e);
+                        }
                     }
-                }
-                Some((call, sender)) = calls.recv() => {
-                    let _ = sender.send(self.own.invoke(call).await);
-                    self.tell_news();
-                }
+                    Pending::Call(call, sender) => {
+                        let _ = sender.send(self.own.invoke(call).await);
+                        self.tell_news();
+                    }
+                },
                 accepted = listener.accept(), if !is_pausing => match accepted {
                     Ok((stream, _)) => {
                         let handle = handle.clone();
                         tokio::spawn(async move {
-                            if let Err(e) = control::serve(stream, handle).await {
+                            if let Err(e) = socket::serve(stream, handle).await {
                                 debug!(error = %e, "a command hung up");
                             }
                         });
@@ -641,25 +633,4 @@ impl Node {
 fn with_others(mut topics: Vec<String>) -> Vec<String> {
     topics.extend([rumour::TOPIC, rumour::DISAVOWALS_TOPIC, notice::TOPIC].map(str::to_owned));
     topics
-}
-
-/// The time, from the system's clock; before 1970 it is 1970.
-pub fn now() -> Timestamp {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    Timestamp::from_unix_ms(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
-}
-
-/// Sixteen random bytes, for the id of a credential.
-///
-/// # Errors
-/// When the system gives none.
-pub fn random_id() -> Result<[u8; 16], HomeError> {
-    let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
-    Ok(bytes)
-}
-
-/// A credential's id in short, for messages.
-fn short(id: Id) -> String {
-    id.short()
 }

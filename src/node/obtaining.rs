@@ -19,14 +19,12 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use super::{
-    Node, now,
-    service::Wait,
-    verifying::{Asker, Question, gather, lacking, needs_of},
-};
+use super::{Node, requests::Wait};
 use crate::{
+    api::{FetchedRow, ReasonRow},
+    clock::now,
     fetch::{FetchConfig, Kind},
-    report::{FetchedRow, ReasonRow},
+    verify::{Asker, Question, gather, lacking, needs_of},
 };
 
 /// The code of what has not come yet.

@@ -4,16 +4,14 @@ use std::fmt::Write;
 
 use knackmesh_protocol::peer::ClockDifference;
 
-use super::{
-    Node,
-    service::{Answer, Wait},
-};
+use super::{Node, requests::Wait};
 use crate::{
-    control::Reply,
-    network::{self, Snapshot},
-    report::{
+    api::{
         BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, NetworkReport, PeerRow, ReachabilityRow,
+        Reply,
     },
+    network::{self, Snapshot},
+    service::Answer,
 };
 
 /// The end of a text in the OpenMetrics format.

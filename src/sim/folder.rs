@@ -10,7 +10,7 @@ use knackmesh_simulations::plan::File;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::record::{Manifest, RUN_FORMAT, Record, SWEEP_FORMAT, Sweep};
-use crate::control::{Exit, Refusal};
+use crate::api::{Exit, Refusal, error::as_refusal};
 
 /// The list of plots.
 const PLOTS: &str = "plots/index.json";
@@ -74,6 +74,8 @@ impl From<FolderError> for Refusal {
         Refusal::new(Exit::Failed, error.to_string(), error.advice())
     }
 }
+
+as_refusal!(FolderError);
 
 /// A plot of a folder: `plots/NAME.svg` and `plots/NAME.png`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,7 +12,7 @@ use super::{
     folder::{Folder, FolderError},
     inputs,
 };
-use crate::control::{Exit, Refusal};
+use crate::api::{Exit, Refusal, error::as_refusal};
 
 /// A text that was found, and what it is called.
 #[derive(Clone, Debug)]
@@ -104,6 +104,8 @@ impl From<ScenarioError> for Refusal {
         Refusal::new(exit, error.to_string(), error.advice())
     }
 }
+
+as_refusal!(ScenarioError);
 
 /// The text behind a file's path or a shipped scenario's name.
 ///

@@ -24,6 +24,7 @@ mod joining;
 mod logging;
 mod offers;
 mod opening;
+mod parity;
 mod presenting;
 mod proofs;
 mod reissuing;

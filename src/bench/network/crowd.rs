@@ -26,9 +26,9 @@ use tokio::{
 
 use super::{Mode, Progress, Settings, Started, failed, questions};
 use crate::{
-    control::Refusal,
+    api::Refusal,
+    clock::now,
     network::{Command, Event, Network, NetworkConfig, Reach as NetworkReach},
-    node::now,
     sim::streams::{bytes, stream},
 };
 

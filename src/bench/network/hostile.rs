@@ -33,10 +33,11 @@ use super::{
     stages,
 };
 use crate::{
-    control::Refusal,
+    api::Refusal,
+    clock::now,
     home::Home,
     network::Command,
-    node::{Node, Running, now},
+    node::{Node, Running},
     sim::{
         attacks::{Around, Attack},
         streams::{bytes, stream},

@@ -36,7 +36,7 @@ use self::{
 };
 use super::process::{Memory, Taken};
 use crate::{
-    control::{Exit, Refusal},
+    api::{Exit, Refusal},
     home::{Config, Home, ReplicaSetting},
     node::Node,
     sim::{Count, Kind, machine, validating::counters},
@@ -231,7 +231,7 @@ pub async fn run(settings: &Settings, progress: &Progress<'_>) -> Result<Report,
 
 /// Whether cells have the places of two days now.
 fn days_overlap() -> bool {
-    let now = crate::node::now();
+    let now = crate::clock::now();
     Epoch::of(now).is_ending(now)
 }
 

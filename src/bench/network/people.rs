@@ -12,11 +12,12 @@ use knackmesh_protocol::{
 
 use super::{Settings, mismatch};
 use crate::{
-    control::{self, Exit, ImportOrder, IssueOrder, ProfileOrder, Refusal, Reply, Request},
+    api::{Exit, ImportOrder, IssueOrder, ProfileOrder, Refusal, Reply, Request},
     home::{Config, Home},
     network::Trial,
     node::{Node, Running},
     sim::streams::{below, place, stream},
+    socket,
 };
 
 /// Skills that people have, besides the one of the crowd.
@@ -113,7 +114,7 @@ pub fn trial(settings: &Settings) -> Trial {
 impl Person {
     /// Asks the running node through its control socket.
     pub async fn ask(&self, request: &Request) -> Result<Reply, Refusal> {
-        control::ask(&self.home.socket(), request)
+        socket::ask(&self.home.socket(), request)
             .await
             .unwrap_or_else(|| Err(Refusal::new(Exit::Failed, "a node has stopped", "look at RUST_LOG=info")))
     }

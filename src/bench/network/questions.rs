@@ -13,9 +13,8 @@ use super::{
     watch::Watch,
 };
 use crate::{
-    control::{Exit, QueryOrder, Refusal, Reply, Request},
-    node::now,
-    report::QueryReport,
+    api::{Exit, QueryOrder, QueryReport, Refusal, Reply, Request},
+    clock::now,
 };
 
 /// Kinds of query.

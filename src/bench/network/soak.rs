@@ -14,8 +14,8 @@ use super::{
     stages,
 };
 use crate::{
+    api::Refusal,
     bench::process::{Memory, Taken, resident_bytes},
-    control::Refusal,
     node::Node,
     sim::{
         machine::{Machine, Program},

@@ -13,8 +13,8 @@ use super::{
     questions::{self, Answer},
 };
 use crate::{
+    api::{Refusal, Reply, Request},
     bench::process::{Taken, cpu_percent},
-    control::{Refusal, Reply, Request},
     sim::{
         statistics::mean,
         streams::{place, stream},

@@ -4,9 +4,9 @@ use std::{fs, path::PathBuf, process::ExitCode};
 
 use super::{Outcome, Screen};
 use crate::{
+    api::{Error, Exit},
     bench::network::{Asked, Attacked, Hostile, Mode, PerDeed, Report, Settings, Spread, Transport, run},
     cli::screen::table,
-    control::{Exit, Refusal},
     sim::Folder,
 };
 
@@ -91,7 +91,7 @@ impl Args {
             let json = serde_json::to_string_pretty(&report).unwrap_or_default();
             fs::write(&path, json + "\n").map_err(|e| {
                 let message = format!("{}: {e}", path.display());
-                Refusal::new(Exit::Failed, message, "free some space, and run it again")
+                Error::new(Exit::Failed, message, "free some space, and run it again")
             })?;
         }
         screen.show(&report, || print(&report));
@@ -99,7 +99,7 @@ impl Args {
         if faults.is_empty() {
             return Ok(ExitCode::SUCCESS);
         }
-        Err(Refusal::new(
+        Err(Error::new(
             Exit::NotVerified,
             faults.join("; "),
             "fewer nodes with --nodes, or a machine that has less to do",

@@ -4,12 +4,12 @@ use std::{process::ExitCode, time::Duration};
 
 use super::{Outcome, Screen};
 use crate::{
+    api::{Error, Exit},
     bench::network::{
         Mode, Settings, Transport,
         soak::{Soak, run},
     },
     cli::screen::table,
-    control::{Exit, Refusal},
 };
 
 /// A network that lives on: nodes stop and start, people search; in the end nobody may be lost and memory must be flat
@@ -45,7 +45,7 @@ impl Args {
     pub async fn run(self, screen: &Screen) -> Outcome {
         if self.nodes < 4 || self.minutes == 0 {
             let message = "a soak has four nodes at least, and takes a minute at least";
-            return Err(Refusal::new(Exit::Usage, message, "name more with --nodes and --minutes"));
+            return Err(Error::new(Exit::Usage, message, "name more with --nodes and --minutes"));
         }
         let settings = Settings {
             nodes: self.nodes,
@@ -66,7 +66,7 @@ impl Args {
             return Ok(ExitCode::SUCCESS);
         }
         let hint = "run it again on a machine that has less to do; RUST_LOG=info shows what nodes say";
-        Err(Refusal::new(Exit::NotVerified, faults.join("; "), hint))
+        Err(Error::new(Exit::NotVerified, faults.join("; "), hint))
     }
 }
 

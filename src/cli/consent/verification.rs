@@ -15,8 +15,8 @@ use serde::Serialize;
 use serde_json::{Value, value::RawValue};
 
 use crate::{
+    api::{Error, Exit},
     cli::{Outcome, Screen, source},
-    control::{Exit, Refusal},
 };
 
 const TYPE: &str = "dpv:ConsentRecord";
@@ -75,14 +75,14 @@ fn describe(record: &Value) -> String {
 }
 
 /// Points to this command when another one refused a consent export.
-pub(in crate::cli) fn redirect(file: &str, refusal: Refusal) -> Refusal {
+pub(in crate::cli) fn redirect(file: &str, refusal: Error) -> Error {
     let mut head = Vec::new();
     let is_read = Path::new(file).is_file()
         && File::open(file).and_then(|file| file.take(1024).read_to_end(&mut head)).is_ok();
     if !is_read || !String::from_utf8_lossy(&head).contains(TYPE) {
         return refusal;
     }
-    Refusal::new(
+    Error::new(
         refusal.exit,
         format!("{file} holds consent records, not credentials"),
         "check it with `knack consent verify FILE`",

@@ -11,13 +11,12 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use crate::{
+    api::{Label, ProfileOrder, ProfileReport},
     cli::{
         screen::{GOOD, STRONG, WEAK},
         skills::language_note,
     },
-    control::{ProfileOrder, ProfileReport},
-    node::names,
-    report::Label,
+    service::names,
 };
 
 /// The skills that a file claims.

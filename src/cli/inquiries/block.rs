@@ -4,8 +4,8 @@ use std::process::ExitCode;
 
 use super::{order, print_rules};
 use crate::{
+    api::{InquiryOrder, InquiryReply},
     cli::{Outcome, Screen, mismatch},
-    control::{InquiryOrder, InquiryReply},
     home::Home,
 };
 

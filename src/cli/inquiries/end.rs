@@ -2,8 +2,8 @@
 
 use super::{answered, order};
 use crate::{
+    api::InquiryOrder,
     cli::{Outcome, Screen},
-    control::InquiryOrder,
     home::Home,
 };
 

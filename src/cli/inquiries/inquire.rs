@@ -6,8 +6,8 @@ use knackmesh_protocol::limits::ORGANISATION_BYTES_MAX;
 
 use super::{await_delivery, exit_code, order, print_rows, written};
 use crate::{
+    api::{Error, Exit, InquiryOrder, InquiryReply, InquiryState, InviteOrder, inquiry::delivery::Delivery},
     cli::{Outcome, Screen, lasting_ms, mismatch},
-    control::{Exit, InquiryOrder, InquiryReply, InquiryState, InviteOrder, Refusal, delivery::Delivery},
     home::Home,
 };
 
@@ -87,27 +87,27 @@ impl Args {
 }
 
 /// The name of the work and, from a file, its description.
-fn role(given: &str) -> Result<(String, Option<String>), Refusal> {
+fn role(given: &str) -> Result<(String, Option<String>), Error> {
     let path = PathBuf::from(given);
     if !path.is_file() {
         return Ok((given.trim().to_owned(), None));
     }
     let refuse = |why: String| {
-        Refusal::new(
+        Error::new(
             Exit::Usage,
             format!("{}: {why}", path.display()),
             "shorten the advert, or give its title with --role and a link to it with --message",
         )
     };
-    let text = written(&crate::growth::document_text(&path)?).map_err(refuse)?;
+    let text = written(&crate::client::jobs::inputs::document_text(&path)?).map_err(refuse)?;
     let (name, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok((name.trim().to_owned(), Some(rest.trim().to_owned()).filter(|rest| !rest.is_empty())))
 }
 
-fn credential(path: &std::path::Path) -> Result<String, Refusal> {
+fn credential(path: &std::path::Path) -> Result<String, Error> {
     let refuse = |why: &str| {
         let message = format!("{}: {why}", path.display());
-        Refusal::new(Exit::Usage, message, "name a credential about your DID: `knack status` shows it")
+        Error::new(Exit::Usage, message, "name a credential about your DID: `knack status` shows it")
     };
     let text = fs::read_to_string(path).map_err(|e| refuse(&e.to_string()))?;
     if text.len() > ORGANISATION_BYTES_MAX {

@@ -6,8 +6,8 @@ use clap::ValueEnum;
 
 use super::{order, print_rules};
 use crate::{
+    api::{InquiryOrder, InquiryReply},
     cli::{Outcome, Screen, mismatch},
-    control::{InquiryOrder, InquiryReply},
     home::Home,
     store::Askers,
 };

@@ -2,10 +2,10 @@
 
 use super::{list, one};
 use crate::{
-    cli::{Outcome, Screen, Session, source},
-    control::verification::GetPresented,
+    api::trust::witnesses::GetPresented,
+    cli::{Outcome, Screen, client, source},
     home::Home,
-    node::verifying::{Asker, Question, recheck},
+    verify::{Asker, Question, recheck},
 };
 
 /// See what became of your inquiries
@@ -24,7 +24,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if let Some(inquiry) = self.number.filter(|_| self.fetch) {
-            let texts = Session::new(home).call(&GetPresented { inquiry }).await?;
+            let texts = client(home).call(&GetPresented { inquiry }).await?;
             let tell = |question: &Question<'_>| source::announce(question, screen);
             let asker = Asker::new(&source::fetcher(Some(home), false)?, &tell);
             recheck(&texts, &asker).await.iter().for_each(|problem| screen.say(problem));

@@ -19,7 +19,7 @@ use serde_json::{Map, Value};
 
 use super::{
     super::{
-        Outcome, Screen, Session,
+        Outcome, Screen, client,
         screen::{short, table},
     },
     PUBLISH, absolute,
@@ -27,12 +27,12 @@ use super::{
     printed,
 };
 use crate::{
-    awards::{Award, Awards, Repeat, Skipped, ask_some},
+    api::{Error, Exit, IssueOrder},
     batch::{Batch, Fault, Row, Table, Template},
-    control::{Exit, IssueOrder, Refusal},
+    client::issuer::awards::{Award, Awards, Repeat, Skipped, ask_some},
+    clock::now,
     files::encoding,
     home::Home,
-    node::now,
 };
 
 /// Issue credentials to everybody in a table
@@ -133,7 +133,7 @@ struct Line {
 /// A table that will not do, as `--json` tells it.
 #[derive(Serialize)]
 struct Faulty<'a> {
-    error: &'a Refusal,
+    error: &'a Error,
     faults: &'a [Fault],
 }
 
@@ -154,11 +154,11 @@ impl Args {
             .notes()
             .iter()
             .for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
-        let mut session = Session::new(home);
+        let session = client(home);
         let repeat = Repeat { reissue: self.reissue, award_revoked: self.award_revoked };
         let bar = screen.counter("checking", rows.len());
         let (mut awards, found) =
-            Awards::look(&mut session, &batch, &rows, repeat, |rows| bar.inc(rows)).await?;
+            Awards::look(&mut &session.clone(), &batch, &rows, repeat, |rows| bar.inc(rows)).await?;
         bar.finish_and_clear();
         faults.extend(found);
         if !faults.is_empty() {
@@ -178,7 +178,7 @@ impl Args {
         let mut report = report(&out, &batch, &awards, &names, self.dry_run);
         report.skipped = std::mem::take(&mut awards.skipped);
         if self.dry_run {
-            let first = awards.first_new(&mut session, &batch).await?;
+            let first = awards.first_new(&mut &session.clone(), &batch).await?;
             screen.show(&report, || preview(&report, first.as_ref(), screen));
             evaded(&names, screen);
             return Ok(ExitCode::SUCCESS);
@@ -192,13 +192,13 @@ impl Args {
                 ..award.order(&batch, row)
             };
             let orders = some.iter().map(order).collect();
-            for ((_, name), one) in some.iter().zip(ask_some(&mut session, orders, false).await?) {
+            for ((_, name), one) in some.iter().zip(ask_some(&mut &session.clone(), orders, false).await?) {
                 folder.write(&name.file, &(printed(&one?.text)? + "\n"))?;
             }
             bar.inc(some.len() as u64);
         }
         bar.finish_and_clear();
-        let kept = awards.revoke_replaced(&mut session, &mut report.replaced).await?;
+        let kept = awards.revoke_replaced(&mut &session.clone(), &mut report.replaced).await?;
         folder.finish()?;
         report.manifest = Some(out.join(MANIFEST).display().to_string());
         screen.show(&report, || tell(&report, &out, kept, batch.template().has_status(), screen));
@@ -213,16 +213,12 @@ impl Args {
         }
     }
 
-    fn template(&self) -> Result<Template, Refusal> {
+    fn template(&self) -> Result<Template, Error> {
         let text = read(&self.template, TEMPLATE_BYTES_MAX)?;
         let text = String::from_utf8(text).map_err(|_| "not UTF-8".to_owned());
         text.and_then(|text| Template::read(&text).map_err(|e| e.to_string())).map_err(|e| {
             let message = format!("{}: {e}", self.template.display());
-            Refusal::new(
-                Exit::Usage,
-                message,
-                "`knack template new NAME` writes a template with explanations",
-            )
+            Error::new(Exit::Usage, message, "`knack template new NAME` writes a template with explanations")
         })
     }
 
@@ -260,7 +256,7 @@ impl Args {
                 "mend the lines named, and run the command again",
             ),
         };
-        let error = Refusal::new(Exit::Failed, message, hint);
+        let error = Error::new(Exit::Failed, message, hint);
         screen.show(&Faulty { error: &error, faults }, || {});
         for Fault { line, column, message } in faults {
             let column = column.as_ref().map_or_else(String::new, |column| format!("{column}: "));
@@ -399,11 +395,11 @@ fn extension(format: Format) -> &'static str {
 }
 
 /// Reads a file, up to one byte over the bound, which the reader of its content refuses.
-fn read(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Refusal> {
+fn read(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes));
     read.map_err(|e| {
-        Refusal::new(Exit::Failed, format!("{}: {e}", path.display()), "name a file that you may read")
+        Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a file that you may read")
     })?;
     Ok(bytes)
 }

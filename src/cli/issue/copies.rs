@@ -13,14 +13,14 @@ use knackmesh_protocol::{
 
 use super::{ROOM_BYTES, Written, absolute, printed};
 use crate::{
+    api::{Error, Exit, IssueOrder, Reply, Request},
     cli::{Outcome, Screen, ask, mismatch, source, writing::Reserved},
-    control::{Exit, IssueOrder, Refusal, Reply, Request},
     home::Home,
 };
 
 /// The first `copies` keys in a file, each once.
-pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Result<Vec<Did>, Refusal> {
-    let refuse = |message: String, hint: &str| Err(Refusal::new(Exit::Usage, message, hint));
+pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Result<Vec<Did>, Error> {
+    let refuse = |message: String, hint: &str| Err(Error::new(Exit::Usage, message, hint));
     if format != Format::SdJwt {
         return refuse("copies are SD-JWT VCs".into(), "add --format sd-jwt");
     }
@@ -75,8 +75,7 @@ pub(super) async fn issue(
     let Reply::IssuedMany(issued) = ask(home, Request::IssueMany { orders, dry: false }).await? else {
         return Err(mismatch());
     };
-    let texts =
-        issued.into_iter().map(|one| printed(&one?.text)).collect::<Result<Vec<String>, Refusal>>()?;
+    let texts = issued.into_iter().map(|one| printed(&one?.text)).collect::<Result<Vec<String>, Error>>()?;
     let Some((path, files)) = out.zip(files) else {
         screen.show(&texts, || texts.iter().for_each(|text| data!("{text}")));
         return Ok(ExitCode::SUCCESS);

@@ -17,9 +17,9 @@ use knackmesh_protocol::{credential::Credential, id::Id, limits::CREDENTIAL_BYTE
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    api::{Error, Exit},
     batch::is_same_achievement,
     cli::writing::{PARTIAL, write_copy, write_whole},
-    control::{Exit, Refusal},
     home::private_dir,
     node::id_of,
 };
@@ -93,7 +93,7 @@ impl Folder {
         (template, award): (&str, &[String; 2]),
         table: &[u8],
         resume: bool,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, Error> {
         let hash = |bytes: &[u8]| Id::of(bytes).to_string();
         let (template, table) = (hash(template.as_bytes()), hash(table));
         let journal = Journal { template, award: Some(award.clone()), table, rows: 0, finished: false };
@@ -101,35 +101,35 @@ impl Folder {
         let shown = dir.display();
         match &found {
             Some(found) if found.template != journal.template && !found.awards(award) => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     format!("{shown} is of another batch: its template awards something else"),
                     "name another folder with --out DIR",
                 ));
             }
             Some(found) if resume && found.table != journal.table => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     format!("the table is not the one of the batch in {shown}"),
                     "without --resume, the rows that are new are issued as well",
                 ));
             }
             None if resume => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     format!("no batch was begun in {shown}"),
                     "leave --resume out to begin it, or name its folder with --out DIR",
                 ));
             }
             None if dir.exists() && !dir.is_dir() => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     format!("{shown} is no folder"),
                     "name a new or an empty folder with --out DIR",
                 ));
             }
             None if fs::read_dir(dir).is_ok_and(|mut entries| entries.next().is_some()) => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::Failed,
                     format!("{shown} holds other files"),
                     "name a new or an empty folder with --out DIR",
@@ -169,7 +169,7 @@ impl Folder {
     }
 
     /// Begins the batch, or goes on with it.
-    pub fn begin(&mut self) -> Result<(), Refusal> {
+    pub fn begin(&mut self) -> Result<(), Error> {
         // What is in it is about people.
         private_dir(&self.dir)?;
         self.journal.rows = self.files.len();
@@ -177,7 +177,7 @@ impl Folder {
     }
 
     /// Writes a credential. The home can give it out again.
-    pub fn write(&self, name: &str, text: &str) -> Result<(), Refusal> {
+    pub fn write(&self, name: &str, text: &str) -> Result<(), Error> {
         let path = self.dir.join(name);
         match fs::read(&path) {
             Ok(written) if written == text.as_bytes() => Ok(()),
@@ -186,7 +186,7 @@ impl Folder {
     }
 
     /// Ends the batch: the list of all that the folder holds, and no half-written files.
-    pub fn finish(mut self) -> Result<(), Refusal> {
+    pub fn finish(mut self) -> Result<(), Error> {
         write_whole(&self.dir.join(MANIFEST), self.manifest()?.as_bytes())?;
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
             if entry.file_name().to_string_lossy().starts_with(PARTIAL) {
@@ -198,8 +198,8 @@ impl Folder {
     }
 
     /// The lines of this table first, in their order.
-    fn manifest(&self) -> Result<String, Refusal> {
-        let failed = |e: String| Refusal::new(Exit::Failed, format!("{MANIFEST}: {e}"), "report this");
+    fn manifest(&self) -> Result<String, Error> {
+        let failed = |e: String| Error::new(Exit::Failed, format!("{MANIFEST}: {e}"), "report this");
         let mut rows: Vec<(&String, &Held)> = self.files.iter().collect();
         rows.sort_by_key(|(_, held)| held.line.unwrap_or(u64::MAX));
         let mut writer = csv::Writer::from_writer(Vec::new());
@@ -212,29 +212,29 @@ impl Folder {
         String::from_utf8(bytes).map_err(|e| failed(e.to_string()))
     }
 
-    fn write_journal(&self) -> Result<(), Refusal> {
+    fn write_journal(&self) -> Result<(), Error> {
         let text = serde_json::to_string_pretty(&self.journal).unwrap_or_default();
         write_whole(&self.dir.join(JOURNAL), text.as_bytes())
     }
 }
 
-fn read(dir: &Path) -> Result<Option<Journal>, Refusal> {
+fn read(dir: &Path) -> Result<Option<Journal>, Error> {
     let path = dir.join(JOURNAL);
     let Ok(text) = fs::read_to_string(&path) else { return Ok(None) };
     let journal = serde_json::from_str(&text).map_err(|_| {
         let message = format!("{} is not the journal of a batch", path.display());
-        Refusal::new(Exit::Failed, message, "name another folder with --out DIR")
+        Error::new(Exit::Failed, message, "name another folder with --out DIR")
     })?;
     Ok(Some(journal))
 }
 
 /// What the list says that earlier runs wrote.
-fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Refusal> {
+fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Error> {
     let path = dir.join(MANIFEST);
     let Ok(bytes) = fs::read(&path) else { return Ok(BTreeMap::new()) };
     let refuse = || {
         let message = format!("{} is not as it was written, and would be replaced", path.display());
-        Refusal::new(Exit::Failed, message, "move it out of the folder, and run the command again")
+        Error::new(Exit::Failed, message, "move it out of the folder, and run the command again")
     };
     let mut reader = csv::Reader::from_reader(bytes.as_slice());
     if reader.headers().map_err(|_| refuse())? != COLUMNS.as_slice() {

@@ -17,11 +17,11 @@ use knackmesh_protocol::{
 
 use super::{entries::Entries, mismatch, source};
 use crate::{
+    api::{Error, LogOrder, LogReply, LogState, Reply, Request},
     cli::Screen,
-    control::{self, LogOrder, LogReply, LogState, Refusal, Reply, Request},
     fetch::Fetcher,
     home::Home,
-    network,
+    network, socket,
 };
 
 /// How long a node is left alone that says that it is busy: a long copy uses up its budget.
@@ -89,14 +89,14 @@ enum Said {
 }
 
 impl Cosigners {
-    pub fn new(home: &Home, state: &LogState) -> Result<Self, Refusal> {
+    pub fn new(home: &Home, state: &LogState) -> Result<Self, Error> {
         let log = state.key.parse().map_err(|_| mismatch())?;
         let policy: Policy = state.policy.parse().map_err(|_| mismatch())?;
         let cosigner = |(key, place): (&VerifierKey, Option<&str>)| {
             let place = place.map_or_else(|| format!("https://{}", key.name()).parse(), str::parse);
             Ok(Cosigner { key: key.clone(), place: place.map_err(|_| mismatch())?, name: shown(key.name()) })
         };
-        let all = policy.cosigners().map(cosigner).collect::<Result<_, Refusal>>()?;
+        let all = policy.cosigners().map(cosigner).collect::<Result<_, Error>>()?;
         Ok(Cosigners {
             fetcher: source::fetcher(Some(home), false)?,
             socket: home.socket(),
@@ -130,7 +130,7 @@ impl Cosigners {
     }
 
     async fn order(&self, order: &Request) -> Result<Answer, String> {
-        match control::ask(&self.socket, order).await {
+        match socket::request(&self.socket, order).await {
             Some(Ok(Reply::Log(LogReply::Answered(answer)))) => Ok(answer),
             Some(Ok(_)) => Err(mismatch().message),
             Some(Err(refusal)) => Err(format!("{}; {}", refusal.message, refusal.hint)),

@@ -21,14 +21,13 @@ use super::{
     mismatch, state,
 };
 use crate::{
+    api::{Error, Exit, LogOrder, LogReply, rfc3339},
     cli::{
-        Outcome, Screen, Session, secret, source,
+        Client, Outcome, Screen, secret, source,
         writing::{vacant, write_new},
     },
-    control::{Exit, LogOrder, LogReply, Refusal},
+    clock::now,
     home::Home,
-    node::now,
-    report::rfc3339,
 };
 
 /// After a theft: say from which entry on the log is not yours, and end it
@@ -75,7 +74,7 @@ struct Report {
 }
 
 impl Args {
-    pub async fn run(self, session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
+    pub async fn run(self, session: &Client, home: &Home, screen: &Screen) -> Outcome {
         let log = state(session, LogOrder::State).await?;
         let cosigners = Cosigners::new(home, &log)?;
         let last = self.last_state(session, &cosigners).await?;
@@ -83,7 +82,7 @@ impl Args {
         let judged = cosigners.policy.judge(&last.note, now());
         if last.check(&cosigners.log).is_err() || !judged.is_enough || !entries.hold(&last) {
             let message = "that is no state of this home's log that enough cosigners signed";
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Refused,
                 message,
                 "name another; a restored home runs `knack log recover` first",
@@ -102,7 +101,7 @@ impl Args {
             let disavowal = Disavowal::sign(&secret::words("knack log start")?, last, path);
             disavowal.check(&cosigners.log).map_err(|_| {
                 let hint = "take those that `knack log start` printed, and not those of `knack backup`";
-                Refusal::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
+                Error::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
             })?;
             write_new(&out, disavowal.to_string().as_bytes())?;
             ask(session, LogOrder::Disavow(disavowal.to_string())).await?;
@@ -131,17 +130,13 @@ impl Args {
     }
 
     /// The last state that is the owner's.
-    async fn last_state(
-        &self,
-        session: &mut Session,
-        cosigners: &Cosigners,
-    ) -> Result<SignedCheckpoint, Refusal> {
+    async fn last_state(&self, session: &Client, cosigners: &Cosigners) -> Result<SignedCheckpoint, Error> {
         let name_it = "name the last state that is yours: --last FILE";
         if let Some(file) = &self.last {
             return state_in(file);
         }
         if self.since.is_some() && cosigners.policy.cosigners().next().is_none() {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Usage,
                 "nobody cosigns this log, so its states have no dates",
                 name_it,
@@ -150,14 +145,12 @@ impl Args {
         let since = self.since.unwrap_or(Timestamp::from_unix_ms(u64::MAX));
         match ask(session, LogOrder::CosignedBefore(since)).await? {
             LogReply::Checkpoint(Some(state)) => SignedCheckpoint::parse(&state).map_err(|_| mismatch()),
-            _ => {
-                Err(Refusal::new(Exit::Refused, "this home has no state that was cosigned by then", name_it))
-            }
+            _ => Err(Error::new(Exit::Refused, "this home has no state that was cosigned by then", name_it)),
         }
     }
 }
 
-fn state_in(file: &Path) -> Result<SignedCheckpoint, Refusal> {
+fn state_in(file: &Path) -> Result<SignedCheckpoint, Error> {
     let text = source::signed_lines(file)?;
     let state = if Proof::is_one(&text) {
         Proof::parse(&text).map(|proof| proof.checkpoint)
@@ -165,10 +158,6 @@ fn state_in(file: &Path) -> Result<SignedCheckpoint, Refusal> {
         SignedCheckpoint::parse(&text)
     };
     state.map_err(|e| {
-        Refusal::new(
-            Exit::Usage,
-            format!("{}: {e}", file.display()),
-            "name a `checkpoint` or a `.tlog-proof`",
-        )
+        Error::new(Exit::Usage, format!("{}: {e}", file.display()), "name a `checkpoint` or a `.tlog-proof`")
     })
 }

@@ -6,11 +6,11 @@ use knackmesh_protocol::log::{Hash, SignedCheckpoint, Tree, VerifierKey, copy::P
 
 use super::{ask, mismatch, source};
 use crate::{
+    api::{Error, Exit, LogOrder, LogReply},
     cli::{
-        Session,
+        Client,
         writing::{folder, write_copy, write_whole},
     },
-    control::{Exit, LogOrder, LogReply, Refusal},
 };
 
 /// The name of the file with the signed state.
@@ -25,14 +25,14 @@ pub(super) struct Entries {
 
 impl Entries {
     /// The first `size` of the home's log.
-    pub async fn own(session: &mut Session, size: u64) -> Result<Self, Refusal> {
+    pub async fn own(session: &Client, size: u64) -> Result<Self, Error> {
         let mut entries = Entries::default();
         entries.read(session, size).await?;
         Ok(entries)
     }
 
     /// Reads those of the home's log up to `size` that are not here yet.
-    pub async fn read(&mut self, session: &mut Session, size: u64) -> Result<(), Refusal> {
+    pub async fn read(&mut self, session: &Client, size: u64) -> Result<(), Error> {
         while self.size() < size {
             match ask(session, LogOrder::Entries { from: self.size() }).await? {
                 LogReply::Entries(page) if !page.0.is_empty() => self.extend(&page.0, size),
@@ -65,7 +65,7 @@ impl Entries {
     }
 
     /// Writes what is new since `old` entries; the signed state last, so that whoever reads it finds the rest.
-    pub fn write(&self, out: &Path, old: u64, state: &SignedCheckpoint) -> Result<(), Refusal> {
+    pub fn write(&self, out: &Path, old: u64, state: &SignedCheckpoint) -> Result<(), Error> {
         for tile in tiles::hashes(&self.tree, old).chain(tiles::entries(&self.all, old)) {
             let file = out.join(tile.path);
             folder(file.parent().unwrap_or(out))?;
@@ -77,17 +77,13 @@ impl Entries {
 }
 
 /// The state that is published in a folder, which must be this log's.
-pub(super) fn published(folder: &Path, log: &VerifierKey) -> Result<Option<SignedCheckpoint>, Refusal> {
+pub(super) fn published(folder: &Path, log: &VerifierKey) -> Result<Option<SignedCheckpoint>, Error> {
     let file = folder.join(CHECKPOINT);
     if !file.exists() {
         return Ok(None);
     }
     let there = SignedCheckpoint::parse(&source::signed_lines(&file)?);
     there.and_then(|there| there.check(log).map(|()| Some(there))).map_err(|e| {
-        Refusal::new(
-            Exit::Refused,
-            format!("{}: {e}", file.display()),
-            "name a folder of its own for each log",
-        )
+        Error::new(Exit::Refused, format!("{}: {e}", file.display()), "name a folder of its own for each log")
     })
 }

@@ -17,8 +17,8 @@ use super::{
     mismatch,
 };
 use crate::{
-    cli::{Outcome, Screen, Session},
-    control::{Exit, LogOrder, LogReply, Refusal},
+    api::{Error, Exit, LogOrder, LogReply},
+    cli::{Client, Outcome, Screen},
 };
 
 /// Write your copy of another's log as files for any web server
@@ -40,12 +40,12 @@ struct Report {
 }
 
 impl Args {
-    pub async fn run(self, session: &mut Session, screen: &Screen) -> Outcome {
+    pub async fn run(self, session: &Client, screen: &Screen) -> Outcome {
         let (log, name) = (self.log.to_string(), shown(self.log.name()));
         let LogReply::Checkpoint(Some(state)) = ask(session, LogOrder::Copied { log: log.clone() }).await?
         else {
             let hint = "after `knack log cosign VKEY --copy`, one comes with the log's next publication";
-            return Err(Refusal::new(Exit::Failed, format!("this home has no copy of {name}"), hint));
+            return Err(Error::new(Exit::Failed, format!("this home has no copy of {name}"), hint));
         };
         let state = SignedCheckpoint::parse(&state).map_err(|_| mismatch())?;
         let (size, mut entries) = (state.state().size, Entries::default());
@@ -61,7 +61,7 @@ impl Args {
         let there = published(&self.out, &self.log)?;
         if there.as_ref().is_some_and(|there| !entries.hold(there)) {
             let message = format!("{} has entries that this copy has not", self.out.display());
-            return Err(Refusal::new(Exit::Refused, message, "name another folder"));
+            return Err(Error::new(Exit::Refused, message, "name another folder"));
         }
         entries.write(&self.out, there.map_or(0, |there| there.state().size), &state)?;
         let report = Report { log: name, entries: size };

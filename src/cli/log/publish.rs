@@ -16,11 +16,10 @@ use super::{
     mismatch, prove, state,
 };
 use crate::{
-    cli::{Outcome, Screen, Session, source, writing::write_copy},
-    control::{Exit, LogOrder, LogReply, LogState, Refusal},
+    api::{Error, Exit, LogOrder, LogReply, LogState, rfc3339},
+    cli::{Client, Outcome, Screen, source, writing::write_copy},
+    clock::now,
     home::Home,
-    node::now,
-    report::rfc3339,
 };
 
 /// Sign the log with what was issued since, have it cosigned, and write it as files for any web server
@@ -53,7 +52,7 @@ struct Report {
 }
 
 impl Args {
-    pub async fn run(self, session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
+    pub async fn run(self, session: &Client, home: &Home, screen: &Screen) -> Outcome {
         let mut log = state(session, LogOrder::State).await?;
         let cosigners = Cosigners::new(home, &log)?;
         let published = published(&self.out, &cosigners.log)?.map_or(0, |there| there.state().size);
@@ -63,7 +62,7 @@ impl Args {
                 self.out.display(),
                 log.size
             );
-            return Err(Refusal::new(Exit::Refused, message, LogState::BEHIND));
+            return Err(Error::new(Exit::Refused, message, LogState::BEHIND));
         }
         let mut entries = Entries::own(session, log.size).await?;
         // Nothing new is signed before enough cosigners said that they know of nothing newer.
@@ -88,7 +87,7 @@ impl Args {
             );
             let hint =
                 "run the command again once they can be reached; nothing was published, and nothing is lost";
-            return Err(Refusal::new(Exit::Network, message, hint));
+            return Err(Error::new(Exit::Network, message, hint));
         }
         entries.write(&self.out, published, &checkpoint)?;
         let (proofs, moved) = prove_new(session, &log, &checkpoint, &entries.tree).await?;
@@ -124,25 +123,25 @@ impl Args {
     }
 }
 
-pub(super) fn signed(log: &LogState) -> Result<SignedCheckpoint, Refusal> {
+pub(super) fn signed(log: &LogState) -> Result<SignedCheckpoint, Error> {
     SignedCheckpoint::parse(&log.checkpoint).map_err(|_| mismatch())
 }
 
 /// Keeps what cosigners signed, unless one of them knows of more than this home.
-async fn cosigned(session: &mut Session, collected: &Collected) -> Result<LogState, Refusal> {
+async fn cosigned(session: &Client, collected: &Collected) -> Result<LogState, Error> {
     if let Some(ahead) = collected.ahead.first() {
-        return Err(Refusal::new(Exit::Refused, ahead, LogState::BEHIND));
+        return Err(Error::new(Exit::Refused, ahead, LogState::BEHIND));
     }
     state(session, LogOrder::Cosigned { lines: collected.lines.clone() }).await
 }
 
 /// Writes a proof beside each credential that has none. Returns how many are not there any more.
 async fn prove_new(
-    session: &mut Session,
+    session: &Client,
     log: &LogState,
     checkpoint: &SignedCheckpoint,
     tree: &Tree,
-) -> Result<(Vec<String>, usize), Refusal> {
+) -> Result<(Vec<String>, usize), Error> {
     let (mut proofs, mut moved, mut from) = (Vec::new(), 0, Some(log.proven));
     let (checkpoint, key) = (checkpoint.to_string(), log.key.parse().map_err(|_| mismatch())?);
     while let Some(next) = from {

@@ -23,8 +23,8 @@ use super::{
     mismatch, state,
 };
 use crate::{
-    cli::{Outcome, Screen, Session},
-    control::{Exit, LogOrder, Refusal},
+    api::{Error, Exit, LogOrder},
+    cli::{Client, Outcome, Screen},
     home::Home,
 };
 
@@ -60,7 +60,7 @@ const OR_END: &str = "name the folder in which the log is published with --from 
                       `knack log start NAME --after`. Proofs that were given out stay good";
 
 impl Args {
-    pub async fn run(self, session: &mut Session, home: &Home, screen: &Screen) -> Outcome {
+    pub async fn run(self, session: &Client, home: &Home, screen: &Screen) -> Outcome {
         let log = state(session, LogOrder::State).await?;
         let cosigners = Cosigners::new(home, &log)?;
         let (newest, sources) = self.look(&cosigners, screen).await?;
@@ -72,7 +72,7 @@ impl Args {
             let message = format!(
                 "the log signed a state of {size} entries that contradicts this home: it has two histories"
             );
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Refused,
                 message,
                 "end it and begin another: `knack log start NAME --after`",
@@ -100,7 +100,7 @@ impl Args {
         &'a self,
         cosigners: &'a Cosigners,
         screen: &Screen,
-    ) -> Result<(SignedCheckpoint, Vec<Source<'a>>), Refusal> {
+    ) -> Result<(SignedCheckpoint, Vec<Source<'a>>), Error> {
         let (mut states, mut sources) = (Vec::new(), Vec::new());
         for (cosigner, answer) in cosigners.call_all(&Call::Held(cosigners.log.to_string())).await {
             match answer {
@@ -119,13 +119,13 @@ impl Args {
         }
         if let Some(folder) = &self.from {
             let missing =
-                || Refusal::new(Exit::Usage, format!("no log is published in {}", folder.display()), OR_END);
+                || Error::new(Exit::Usage, format!("no log is published in {}", folder.display()), OR_END);
             // Of equals the last one counts, and this one has the times of its cosigners.
             states.push(published(folder, &cosigners.log)?.ok_or_else(missing)?);
             sources.insert(0, Source::Folder(folder));
         }
         let newest = states.into_iter().max_by_key(|state| state.state().size);
-        let nobody = || Refusal::new(Exit::Network, "no cosigner has shown a state of the log", OR_END);
+        let nobody = || Error::new(Exit::Network, "no cosigner has shown a state of the log", OR_END);
         Ok((newest.ok_or_else(nobody)?, sources))
     }
 }
@@ -137,11 +137,11 @@ async fn fetch(
     sources: &[Source<'_>],
     cosigners: &Cosigners,
     screen: &Screen,
-) -> Result<Entries, Refusal> {
+) -> Result<Entries, Error> {
     let size = state.state().size;
     if size > LOG_COPY_ENTRIES_MAX {
         let message = format!("the log has {size} entries, and at most {LOG_COPY_ENTRIES_MAX} are recovered");
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::Refused,
             message,
             "end it and begin another: `knack log start NAME --after`",
@@ -163,7 +163,7 @@ async fn fetch(
     }
     let message =
         format!("the log has {size} entries, this home has {}, and nobody gave the rest", own.size());
-    Err(Refusal::new(Exit::Refused, message, OR_END))
+    Err(Error::new(Exit::Refused, message, OR_END))
 }
 
 fn read_folder(entries: &mut Entries, size: u64, folder: &Path) -> Result<(), String> {

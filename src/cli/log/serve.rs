@@ -5,12 +5,12 @@ use std::{net::SocketAddr, process::ExitCode};
 use serde::Serialize;
 
 use crate::{
+    api::{Error, Exit},
     cli::{
         Outcome, Screen,
         ending::Ending,
         serve::{keeper, stop},
     },
-    control::{Exit, Refusal},
     home::Home,
     http::cosigner,
 };
@@ -32,7 +32,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let refused = |e: std::io::Error| {
             let message = format!("cannot listen on {}: {e}", self.listen);
-            Refusal::new(Exit::Failed, message, "name another address and port with --listen")
+            Error::new(Exit::Failed, message, "name another address and port with --listen")
         };
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
@@ -56,7 +56,7 @@ impl Args {
         }
         let served = server.run_until(ending.asked()).await;
         stop(node).await?;
-        served.map_err(|e| Refusal::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
+        served.map_err(|e| Error::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
         screen.say("stopped");
         Ok(ExitCode::SUCCESS)
     }

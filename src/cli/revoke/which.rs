@@ -4,14 +4,13 @@ use std::{fs, path::Path};
 
 use knackmesh_protocol::{credential::import::Form, limits::CSV_BYTES_MAX, text::shown};
 
-use super::super::{Screen, Session};
+use super::super::{Client, Screen};
 use crate::{
-    awards::register,
+    api::{Error, Exit, IssuedRow},
     batch::Table,
-    control::{Exit, Refusal},
+    client::issuer::awards::register,
     files,
     node::id_of,
-    report::IssuedRow,
 };
 
 /// Credentials that this home issued.
@@ -47,8 +46,8 @@ impl Which {
     /// Their ids, each once.
     ///
     /// # Errors
-    /// [`Refusal`] when one of them is none of this home's, or it is not clear which is meant.
-    pub async fn ids(self, session: &mut Session, screen: &Screen) -> Result<Vec<String>, Refusal> {
+    /// [`Error`] when one of them is none of this home's, or it is not clear which is meant.
+    pub async fn ids(self, session: &Client, screen: &Screen) -> Result<Vec<String>, Error> {
         let mut named = Vec::new();
         for text in &self.credentials {
             match fs::metadata(text).is_ok_and(|file| file.is_file()) {
@@ -59,12 +58,12 @@ impl Which {
         if let ([Named::Id(id)], None) = (named.as_slice(), &self.batch) {
             return Ok(vec![id.clone()]);
         }
-        let mut rows = register::issued(session).await?;
+        let mut rows = register::issued(&mut &session.clone()).await?;
         if let Some(batch) = &self.batch {
             rows.retain(|row| row.registered.batch.as_ref() == Some(batch));
             if rows.is_empty() {
                 let message = format!("nothing was issued in a batch called `{}`", shown(batch));
-                return Err(Refusal::new(Exit::Failed, message, "`knack issued` lists what was issued"));
+                return Err(Error::new(Exit::Failed, message, "`knack issued` lists what was issued"));
             }
         }
         choose(&rows, &named, self.all)
@@ -83,10 +82,10 @@ fn of_text(text: &str) -> Named {
 }
 
 /// The credentials in a file, or those that a table names.
-fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Refusal> {
+fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Error> {
     let refuse = |message: String| {
         let message = format!("{}: {message}", path.display());
-        Refusal::new(Exit::Failed, message, "name the credential by its id, which `knack issued` lists")
+        Error::new(Exit::Failed, message, "name the credential by its id, which `knack issued` lists")
     };
     let bytes = fs::read(path).map_err(|e| refuse(e.to_string()))?;
     if is_table(path) && bytes.len() <= CSV_BYTES_MAX {
@@ -136,7 +135,7 @@ fn of_table(table: &Table, skip: impl Fn(u64)) -> Result<Vec<Named>, &'static st
 }
 
 /// Those of `rows` that are named, or all when nobody is.
-fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>, Refusal> {
+fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>, Error> {
     let mut ids: Vec<String> = Vec::new();
     if named.is_empty() {
         ids.extend(rows.iter().map(|row| row.id.clone()));
@@ -151,13 +150,13 @@ fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>,
             [] => {
                 let message =
                     format!("this home has issued nothing to or called {}; nothing was changed", shown(text));
-                return Err(Refusal::new(Exit::Failed, message, "see `knack issued`"));
+                return Err(Error::new(Exit::Failed, message, "see `knack issued`"));
             }
             [_, _, ..] if !all => {
                 let held: Vec<&str> = found.iter().map(|row| row.id.as_str()).take(5).collect();
                 let message = format!("{} has {} credentials: {}", shown(text), found.len(), held.join(", "));
                 let hint = "name one of them, or all with --all, or those of one batch with --batch NAME";
-                return Err(Refusal::new(Exit::Usage, message, hint));
+                return Err(Error::new(Exit::Usage, message, hint));
             }
             _ => ids.extend(found.iter().map(|row| row.id.clone())),
         }
@@ -177,7 +176,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
-    use crate::{report::Standing, store::Registered};
+    use crate::{api::Standing, store::Registered};
 
     fn row(id: &str, subject: &str, email: &str) -> IssuedRow {
         IssuedRow {

@@ -21,7 +21,7 @@ use clap::Subcommand;
 
 use super::{Outcome, Screen};
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     sim::{Assignment, Duration, Ending, Folder},
 };
 
@@ -95,18 +95,18 @@ fn stop_on_interrupt() -> Arc<AtomicBool> {
 }
 
 /// Runs what takes long on a thread of its own.
-async fn apart<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Refusal> {
-    tokio::task::spawn_blocking(work).await.map_err(|e| {
-        Refusal::new(Exit::Failed, format!("the run ended early: {e}"), "report this as a fault")
-    })
+async fn apart<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Error> {
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|e| Error::new(Exit::Failed, format!("the run ended early: {e}"), "report this as a fault"))
 }
 
 /// Why a run that did not end well failed, and the command that shows the moment before.
-fn fault(ending: &Ending, seed: u64, reached_ms: u64, duration_ms: u64, folder: &Folder) -> Option<Refusal> {
+fn fault(ending: &Ending, seed: u64, reached_ms: u64, duration_ms: u64, folder: &Folder) -> Option<Error> {
     let folder = folder.path().display();
     match ending {
         Ending::Whole => None,
-        Ending::Interrupted => Some(Refusal::new(
+        Ending::Interrupted => Some(Error::new(
             Exit::Failed,
             format!(
                 "interrupted {} into {}: {folder} holds what was measured until then, marked as partial",
@@ -115,7 +115,7 @@ fn fault(ending: &Ending, seed: u64, reached_ms: u64, duration_ms: u64, folder: 
             ),
             format!("`knack sim report {folder}` to see it, or run it again into another folder"),
         )),
-        Ending::Violation { check, at_ms, detail } => Some(Refusal::new(
+        Ending::Violation { check, at_ms, detail } => Some(Error::new(
             Exit::Failed,
             format!("seed {seed}, time {at_ms} ms: {check}: {detail}"),
             format!("knack sim replay {folder} --until {}ms", at_ms.saturating_sub(1)),
@@ -124,14 +124,14 @@ fn fault(ending: &Ending, seed: u64, reached_ms: u64, duration_ms: u64, folder: 
 }
 
 /// Opens a file with whatever opens such files here.
-fn open(path: &std::path::Path) -> Result<(), Refusal> {
+fn open(path: &std::path::Path) -> Result<(), Error> {
     let opener = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
     let opened = Command::new(opener).arg(path).status();
     if opened.is_ok_and(|status| status.success()) {
         return Ok(());
     }
     let message = format!("{opener} does not open {}", path.display());
-    Err(Refusal::new(Exit::Failed, message, "open the file with a browser"))
+    Err(Error::new(Exit::Failed, message, "open the file with a browser"))
 }
 
 /// Where results go when nobody says.

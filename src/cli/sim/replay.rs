@@ -4,8 +4,8 @@ use std::{path::Path, process::ExitCode};
 
 use super::{Outcome, Screen, Source};
 use crate::{
+    api::{Error, Exit},
     cli::screen::{short, table, yes},
-    control::{Exit, Refusal},
     sim::{Duration, Ending, File, Folder, Replayed, replay, scenario},
 };
 
@@ -59,11 +59,11 @@ impl Args {
                 replayed.trace_hash, manifest.trace_hash
             );
             let hint = "use the version of knack, and the Cargo.lock, that the result's manifest names";
-            return Err(Refusal::new(Exit::Failed, message, hint));
+            return Err(Error::new(Exit::Failed, message, hint));
         }
         if let Ending::Violation { check, at_ms, detail } = &replayed.ending {
             let before = at_ms.saturating_sub(1);
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::Failed,
                 format!("seed {seed}, time {at_ms} ms: {check}: {detail}"),
                 format!("knack sim replay {} --seed {seed} --until {before}ms", self.source.scenario),

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, stop_on_interrupt};
 use crate::{
-    control::Refusal,
+    api::Error,
     sim::{self, Duration, Folder, METRICS, Progress, Record, scenario, write_report},
 };
 
@@ -89,7 +89,7 @@ fn conclude(record: &Record, folder: &Folder, screen: &Screen) -> Outcome {
     if let Some(refusal) =
         fault(&manifest.ending, manifest.seed, manifest.reached_ms, manifest.duration_ms, folder)
     {
-        return Err::<ExitCode, Refusal>(refusal);
+        return Err::<ExitCode, Error>(refusal);
     }
     let report = Report {
         out: folder.path().display().to_string(),

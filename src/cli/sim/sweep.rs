@@ -11,8 +11,8 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, run::number, stop_on_interrupt};
 use crate::{
+    api::{Error, Exit},
     cli::screen::{counted, table},
-    control::{Exit, Refusal},
     sim::{Folder, Seeds, Swept, jobs, scenario, sweep, write_report},
 };
 
@@ -113,7 +113,7 @@ impl Args {
                 counted(all, "run")
             );
             let hint = format!("`knack sim report {out}` to see it, or sweep again into another folder");
-            return Err(Refusal::new(Exit::Failed, message, hint));
+            return Err(Error::new(Exit::Failed, message, hint));
         }
         let report = Report {
             out: folder.path().display().to_string(),

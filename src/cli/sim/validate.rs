@@ -4,8 +4,8 @@ use std::{path::PathBuf, process::ExitCode};
 
 use super::{Outcome, Screen, out_or, run::number};
 use crate::{
+    api::{Error, Exit},
     cli::screen::table,
-    control::{Exit, Refusal},
     sim::{
         Assignment, Folder, Seeds, scenario,
         validating::{Row, Validation, Verdict, can_be_validated, validate},
@@ -88,7 +88,7 @@ impl Args {
         if differing.is_empty() {
             return Ok(ExitCode::SUCCESS);
         }
-        Err(Refusal::new(
+        Err(Error::new(
             Exit::NotVerified,
             format!("the model differs from real nodes: {}", differing.join("; ")),
             "run it again on a machine that has nothing else to do",

@@ -3,10 +3,10 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use crate::{
-    cli::{Outcome, Screen, Session, source, verify::logged},
-    control::verification::{WitnessPolicy, Witnesses},
+    api::trust::witnesses::{WitnessPolicy, Witnesses},
+    cli::{Outcome, Screen, client, source, verify::logged},
     home::Home,
-    node::verifying::Wanted,
+    verify::Wanted,
 };
 
 /// Store or show the witness policy for issuers' transparency logs
@@ -49,7 +49,7 @@ impl Args {
             None if self.clear => Witnesses::Set(None),
             None => Witnesses::Get,
         };
-        let stored = Session::new(home).call(&order).await?;
+        let stored = client(home).call(&order).await?;
         screen.show(&stored, || {
             let Some(stored) = &stored else { return screen.say("no witness policy is stored") };
             stored.policy.lines().for_each(|line| data!("{line}"));

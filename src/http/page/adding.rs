@@ -19,19 +19,19 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, ImportOrder, ImportedRow, ProfileOrder, Refusal, Reply, Request},
+    api::{Error, Exit, ImportOrder, ImportedRow, ProfileOrder, Reply, Request},
+    client::mismatch,
     files::{
         self,
         pieces::{self, Piece},
     },
-    http::keeper::mismatch,
 };
 
 /// What became of a file, or of a thing in it.
 enum Became {
     Added(Box<ImportedRow>),
     Claims(Review),
-    Refused(Refusal),
+    Refused(Error),
     PassedOver(Vec<String>),
 }
 
@@ -39,7 +39,7 @@ enum Became {
 enum Held {
     Piece(Piece),
     Claims(String, Review),
-    Refused(String, Refusal),
+    Refused(String, Error),
     PassedOver(String, Vec<String>),
 }
 
@@ -109,7 +109,7 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
 
 fn open(site: &Site, file: &Upload) -> Vec<Held> {
     let refused = |name: &str, message: String, hint: &str| {
-        Held::Refused(name.to_owned(), Refusal::new(Exit::NotVerified, message, hint))
+        Held::Refused(name.to_owned(), Error::new(Exit::NotVerified, message, hint))
     };
     let found = match files::open(&file.bytes) {
         Ok(found) => found,
@@ -252,7 +252,7 @@ pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
         };
         Some((skill.parse().ok()?, level))
     });
-    let wrong = || Refusal::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
+    let wrong = || Error::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
     let ticked: Vec<_> = ticked.collect::<Option<_>>().ok_or_else(wrong)?;
     let Reply::Profile(profile) = site.ask(Request::Profile(ProfileOrder::default())).await? else {
         return Err(mismatch());
@@ -263,7 +263,7 @@ pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
         let message = format!(
             "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
         );
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::Usage,
             message,
             format!("go back and tick {excess} fewer, or remove skills that you added earlier"),

@@ -12,8 +12,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, NoticeRow, Refusal, Request},
-    growth::Board,
+    api::{Error, Exit, NoticeRow, Request},
+    client::jobs::postings::Board,
 };
 
 pub(super) const PLACE: &str = "/announce";
@@ -95,14 +95,14 @@ pub(super) fn lease(language: Language, sent: &Sent) -> Markup {
 }
 
 /// Announces for as long as that field says.
-pub(super) async fn announce(site: &Site, contents: Vec<Announced>, sent: &Sent) -> Result<(), Refusal> {
+pub(super) async fn announce(site: &Site, contents: Vec<Announced>, sent: &Sent) -> Result<(), Error> {
     let days = sent.get("for").parse().ok().filter(|days| DAYS.contains(days)).ok_or_else(damaged)?;
     site.ask(Request::Announce { contents, lease_ms: days * DAY_MS }).await.map(drop)
 }
 
 /// A form came back with what it does not offer.
-pub(super) fn damaged() -> Refusal {
-    Refusal::new(Exit::Usage, "the draft is damaged", "go back, and begin it again")
+pub(super) fn damaged() -> Error {
+    Error::new(Exit::Usage, "the draft is damaged", "go back, and begin it again")
 }
 
 /// Whose a notice is, how sure that is, and when it ends.

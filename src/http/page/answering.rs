@@ -12,12 +12,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{
-        Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryState, Refusal, RulesReport, ShowableRow,
-        delivery::Tracking,
+    api::{
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryState, RulesReport, ShowableRow,
+        inquiry::delivery::Tracking,
     },
-    http::keeper::mismatch,
-    node::now,
+    client::mismatch,
+    clock::now,
     store::Askers,
 };
 
@@ -32,7 +32,7 @@ pub(super) async fn asked(
     language: Language,
     report: &InquiryReport,
     tracking: &Tracking,
-) -> Result<Markup, Refusal> {
+) -> Result<Markup, Error> {
     let (row, names) = (&report.row, Names::read(site).await?);
     let other = who(language, row);
     Ok(html! {
@@ -177,7 +177,7 @@ const fn rule(from: Option<Askers>, a_day: Option<u32>) -> InquiryOrder {
 }
 
 /// Who may ask the owner, and how often.
-pub(super) async fn rules(site: &Site, language: Language) -> Result<Markup, Refusal> {
+pub(super) async fn rules(site: &Site, language: Language) -> Result<Markup, Error> {
     let order = rule(None, None);
     let InquiryReply::Rules(RulesReport { from, a_day, blocked, hidden_from }) =
         inbox::order(site, order).await?
@@ -276,11 +276,7 @@ pub(super) async fn change_rules(site: &Site, sent: &Sent) -> Outcome {
                 "nobody" => Askers::Nobody,
                 "anyone" => Askers::Anyone,
                 _ => {
-                    return Err(Refusal::new(
-                        Exit::Usage,
-                        "the form is incomplete",
-                        "choose who may ask you",
-                    ));
+                    return Err(Error::new(Exit::Usage, "the form is incomplete", "choose who may ask you"));
                 }
             }),
             a_day: Some(sent.get("a-day"))
@@ -288,7 +284,7 @@ pub(super) async fn change_rules(site: &Site, sent: &Sent) -> Outcome {
                 .map(str::parse)
                 .transpose()
                 .map_err(|_| {
-                    Refusal::new(Exit::Usage, "the daily limit is not a number", "choose one from the list")
+                    Error::new(Exit::Usage, "the daily limit is not a number", "choose one from the list")
                 })?,
             hide_from: sent
                 .get("hide-from")

@@ -20,13 +20,13 @@ use super::{
     tokens::{self, May},
 };
 use crate::{
-    control::{
-        ClaimsOrder, ConsentOrder, ConsentReply, Exit, ProfileOrder, ProofsOrder, QueryOrder, Refusal, Reply,
+    api::{
+        ClaimsOrder, ConsentOrder, ConsentReply, Error, Exit, ProfileOrder, ProofsOrder, QueryOrder, Reply,
         Request as Order, ShortlistOrder, TrustOrder,
-        publication::{FullStatus, GetPublication},
+        publication::state::{FullStatus, GetPublication},
     },
+    client::mismatch,
     home::Home,
-    http::keeper::mismatch,
 };
 
 /// What all paths begin with.
@@ -154,18 +154,18 @@ pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Respon
 }
 
 fn refused(status: StatusCode, message: &str, hint: &str) -> Response {
-    let error = json!({ "error": Refusal::new(Exit::Refused, message, hint) });
+    let error = json!({ "error": Error::new(Exit::Refused, message, hint) });
     (status, [(header::CONTENT_TYPE, "application/json")], error.to_string()).into_response()
 }
 
-fn value(of: impl Serialize) -> Result<Option<Value>, Refusal> {
+fn value(of: impl Serialize) -> Result<Option<Value>, Error> {
     let value = serde_json::to_value(of);
     value
         .map(Some)
-        .map_err(|e| Refusal::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))
+        .map_err(|e| Error::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))
 }
 
-async fn read(site: &Site, path: &str, query: &str) -> Result<Option<Value>, Refusal> {
+async fn read(site: &Site, path: &str, query: &str) -> Result<Option<Value>, Error> {
     let asked = Sent::of(query.as_bytes())?;
     if let Some(order) = inquiring::read(path) {
         return inquiring::answer(site, order).await;
@@ -208,7 +208,7 @@ async fn read(site: &Site, path: &str, query: &str) -> Result<Option<Value>, Ref
     }
 }
 
-async fn act(site: &Site, path: &str, request: Request) -> Result<Option<Value>, Refusal> {
+async fn act(site: &Site, path: &str, request: Request) -> Result<Option<Value>, Error> {
     match path {
         "query" => {
             let Search { query, top, deadline_ms, purpose, retention_days, contact } = body(request).await?;
@@ -252,11 +252,11 @@ async fn act(site: &Site, path: &str, request: Request) -> Result<Option<Value>,
     }
 }
 
-async fn body<T: DeserializeOwned>(request: Request) -> Result<T, Refusal> {
+async fn body<T: DeserializeOwned>(request: Request) -> Result<T, Error> {
     let bytes = Bytes::from_request(request, &()).await.map_err(|e| wrong(&e))?;
     serde_json::from_slice(if bytes.is_empty() { b"{}" } else { &bytes }).map_err(|e| wrong(&e))
 }
 
-fn wrong(e: &dyn std::fmt::Display) -> Refusal {
-    Refusal::new(Exit::Usage, format!("the body will not do: {e}"), "see /api/v1/openapi.json")
+fn wrong(e: &dyn std::fmt::Display) -> Error {
+    Error::new(Exit::Usage, format!("the body will not do: {e}"), "see /api/v1/openapi.json")
 }

@@ -17,17 +17,14 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{
-        Exit, InquiryOrder, InquiryReport, InquiryState, InviteOrder, PresentedReport, Refusal, Reply,
-        Request, delivery::Tracking, verification::GetPresented,
+    api::{
+        Error, Exit, InquiryOrder, InquiryReport, InquiryState, InviteOrder, PresentedReport, Reply, Request,
+        ResultRow, inquiry::delivery::Tracking, trust::witnesses::GetPresented,
     },
+    client::mismatch,
+    clock::now,
     fetch::{FetchConfig, Fetcher},
-    http::keeper::mismatch,
-    node::{
-        now,
-        verifying::{Asker, recheck},
-    },
-    report::ResultRow,
+    verify::{Asker, recheck},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -42,7 +39,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let report = asked.get("search").parse().ok().and_then(|number| site.searches().report(number));
     let gone = || {
         let message = "what that search found is no longer known";
-        Refusal::new(Exit::Usage, message, "search again, and tick whom you want to ask")
+        Error::new(Exit::Usage, message, "search again, and tick whom you want to ask")
     };
     let report = report.ok_or_else(gone)?;
     let ticked: Vec<&str> = asked.all("person").collect();
@@ -53,7 +50,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let people: Vec<(String, String)> = report.results.iter().map(listed).chain(others).collect();
     let people: Vec<_> = people.iter().filter(|(view, _)| ticked.contains(&view.as_str())).collect();
     if people.is_empty() {
-        return Err(Refusal::new(Exit::Usage, "nobody was ticked", "go back, and tick whom you want to ask"));
+        return Err(Error::new(Exit::Usage, "nobody was ticked", "go back, and tick whom you want to ask"));
     }
     let acting = acting(site).await?;
     let title = language.with("ask", [("people", people.len().into())]);
@@ -91,7 +88,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 }
 
 /// Credentials by which the owner may act for somebody: their ids and names.
-async fn acting(site: &Site) -> Result<Vec<(String, String)>, Refusal> {
+async fn acting(site: &Site) -> Result<Vec<(String, String)>, Error> {
     let order = Request::Credentials { names: Vec::new(), skip: 0, most: Some(OWN_MAX) };
     let Reply::Credentials(rows) = site.ask(order).await? else { return Err(mismatch()) };
     let verified = rows.into_iter().filter(|row| row.checks.verified);
@@ -151,7 +148,7 @@ fn message(language: Language, acting: &[(String, String)]) -> Markup {
 }
 
 /// The text of an own credential, to be sent along.
-async fn credential(site: &Site, id: &str) -> Result<Option<String>, Refusal> {
+async fn credential(site: &Site, id: &str) -> Result<Option<String>, Error> {
     if id.is_empty() {
         return Ok(None);
     }
@@ -160,7 +157,7 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Refusal> {
     };
     let is_it =
         |text: &String| Credential::parse(text).is_ok_and(|credential| credential.id().to_string() == id);
-    let wrong = |message| Refusal::new(Exit::Usage, message, "go back, and ask without it");
+    let wrong = |message| Error::new(Exit::Usage, message, "go back, and ask without it");
     let text = texts.into_iter().find(is_it).ok_or_else(|| wrong("that badge is not here any more"))?;
     match text.len() <= ORGANISATION_BYTES_MAX {
         true => Ok(Some(text)),
@@ -170,7 +167,7 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Refusal> {
 
 /// Asks them.
 pub(super) async fn send(site: &Site, sent: &Sent) -> Outcome {
-    let wrong = || Refusal::new(Exit::Usage, "the form is incomplete", "go back, and choose from the lists");
+    let wrong = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose from the lists");
     let reply = sent.get("reply").parse().ok().filter(|days| REPLY_DAYS.contains(days)).ok_or_else(wrong)?;
     let order = InviteOrder {
         ranks: Vec::new(),
@@ -197,7 +194,7 @@ pub(super) async fn answered(
     language: Language,
     report: &InquiryReport,
     tracking: &Tracking,
-) -> Result<Markup, Refusal> {
+) -> Result<Markup, Error> {
     let (row, names) = (&report.row, Names::read(site).await?);
     let days = language.with("days", [("days", report.retention_days.into())]);
     Ok(html! {
@@ -256,10 +253,10 @@ pub(super) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
     let Ok(inquiry) = sent.get("inquiry").parse() else { return Ok(Answer::Nothing) };
     let texts = site.call(&GetPresented { inquiry }).await?;
     let fetcher = Fetcher::new(&FetchConfig::from(&site.home().config()?.fetch), Some(site.home().cache()))
-        .map_err(|e| Refusal::new(Exit::Failed, e.to_string(), e.hint()))?;
+        .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
     match recheck(&texts, &Asker::new(&fetcher, &|_| {})).await.as_slice() {
         [] => Ok(Answer::Go(format!("/inbox/{inquiry}"))),
-        problems => Err(Refusal::new(Exit::Network, problems.join("; "), "try again later")),
+        problems => Err(Error::new(Exit::Network, problems.join("; "), "try again later")),
     }
 }
 

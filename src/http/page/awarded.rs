@@ -12,16 +12,15 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request, StatusListRow, StatusOrder},
-    http::keeper::mismatch,
-    report::{IssuedRow, Standing},
+    api::{Error, Exit, IssuedRow, Reply, Request, Standing, StatusListRow, StatusOrder},
+    client::mismatch,
 };
 
 /// The newest that are listed.
 const NEWEST: usize = 100;
 
 /// What was issued and has `sought` in it, the newest first; and how many there are.
-async fn rows(site: &Site, sought: &str) -> Result<(Vec<IssuedRow>, usize), Refusal> {
+async fn rows(site: &Site, sought: &str) -> Result<(Vec<IssuedRow>, usize), Error> {
     let sought = sought.to_lowercase();
     let has = |row: &IssuedRow| {
         let registered = &row.registered;
@@ -47,7 +46,7 @@ async fn rows(site: &Site, sought: &str) -> Result<(Vec<IssuedRow>, usize), Refu
 }
 
 /// The status lists, signed now.
-async fn lists(site: &Site) -> Result<Vec<StatusListRow>, Refusal> {
+async fn lists(site: &Site) -> Result<Vec<StatusListRow>, Error> {
     match site.ask(Request::StatusLists { format: Format::Jcs, published: Vec::new() }).await? {
         Reply::StatusLists(lists) => Ok(lists),
         _ => Err(mismatch()),
@@ -191,11 +190,7 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
         "suspend" => (Purpose::Suspension, true),
         "reinstate" => (Purpose::Suspension, false),
         _ => {
-            return Err(Refusal::new(
-                Exit::Usage,
-                "the form is incomplete",
-                "go back, and choose what to do",
-            ));
+            return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do"));
         }
     };
     let reason = Some(sent.get("why")).filter(|why| !why.is_empty()).map(str::to_owned);

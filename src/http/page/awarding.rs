@@ -15,11 +15,11 @@ use super::{
     words::Language,
 };
 use crate::{
-    awards::{Awards, Repeat, SkipReason, Skipped, ask_some},
+    api::{Error, Exit, IssueOrder},
     batch::{Batch, Fault, Table, Template},
-    control::{Exit, IssueOrder, Refusal},
+    client::issuer::awards::{Awards, Repeat, SkipReason, Skipped, ask_some},
+    clock::now,
     files::pack,
-    node::now,
 };
 
 /// People who are listed before the badges are signed.
@@ -60,7 +60,7 @@ impl Tables {
 }
 
 /// The template that a form stands for. Braces in it are braces: only the level can come from the table.
-fn template(sent: &Sent, has_status: bool) -> Result<Template, Refusal> {
+fn template(sent: &Sent, has_status: bool) -> Result<Template, Error> {
     let plain = |name: &str| sent.get(name).replace('{', "{{").replace('}', "}}");
     let mut written = toml::Table::new();
     for (key, value) in [
@@ -84,7 +84,7 @@ fn template(sent: &Sent, has_status: bool) -> Result<Template, Refusal> {
         written.insert("expires".to_owned(), sent.get("valid").into());
     }
     written.insert("status".to_owned(), (has_status && !sent.get("cancel").is_empty()).into());
-    let wrong = |e: String| Refusal::new(Exit::Usage, e, "go back, and mend what is named");
+    let wrong = |e: String| Error::new(Exit::Usage, e, "go back, and mend what is named");
     let text = toml::to_string(&written).map_err(|e| wrong(e.to_string()))?;
     Template::read(&text).map_err(|e| wrong(e.to_string()))
 }
@@ -151,7 +151,7 @@ pub(super) fn show(site: &Site, language: Language) -> Outcome {
 pub(super) async fn check(mut site: &Site, language: Language, sent: Sent) -> Outcome {
     let template = template(&sent, site.has_status_lists()?)?;
     let Some(file) = sent.files.first() else {
-        return Err(Refusal::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
+        return Err(Error::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
     };
     let bytes = file.bytes.clone();
     let read = move |_: &Site| {
@@ -336,14 +336,14 @@ pub(super) async fn sign(mut site: &Site, sent: &Sent) -> Outcome {
             let issued = issued?;
             if issued.revoked {
                 let message = format!("the badge of {} was revoked after the table was checked", who(order));
-                return Err(Refusal::new(Exit::Refused, message, "check the table again"));
+                return Err(Error::new(Exit::Refused, message, "check the table again"));
             }
             badges.push((name.clone(), issued.text));
         }
     }
     let packed = site.work(move |_| pack(&badges)).await?;
     let packed =
-        packed.map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "free some memory, and sign again"))?;
+        packed.map_err(|e| Error::new(Exit::Failed, e.to_string(), "free some memory, and sign again"))?;
     *table.signed.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(packed));
     Ok(Answer::Go(format!("/award/{number}")))
 }

@@ -13,9 +13,8 @@ use super::{
     working,
 };
 use crate::{
-    control::{Exit, ProfileOrder, Refusal, Reply, Request},
-    http::keeper::mismatch,
-    report::{CredentialRow, SkillRow},
+    api::{CredentialRow, Error, Exit, ProfileOrder, Reply, Request, SkillRow},
+    client::mismatch,
 };
 
 /// Credentials on one screen.
@@ -159,7 +158,7 @@ pub(super) async fn claim(site: &Site, sent: &Sent) -> Outcome {
             level => level,
         };
         let level = level.parse::<u8>().ok().and_then(|number| Level::try_from(number).ok());
-        let wrong = || Refusal::new(Exit::Usage, "a level is a number from 1 to 5", "choose one of the list");
+        let wrong = || Error::new(Exit::Usage, "a level is a number from 1 to 5", "choose one of the list");
         claim.push((skill.to_owned(), level.ok_or_else(wrong)?));
     }
     let drop = sent.all("drop").map(str::to_owned).collect();

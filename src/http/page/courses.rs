@@ -19,8 +19,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{Board, NeedLine, OfferFile, OfferLine},
+    api::{Error, Exit},
+    client::jobs::{
+        offers::{OfferFile, OfferLine},
+        postings::Board,
+        roles::NeedLine,
+    },
 };
 
 const PLACE: &str = "/courses";
@@ -141,7 +145,7 @@ pub(super) async fn announce(site: &Site, language: Language, sent: Sent) -> Out
     let (contents, left_out) = file.announced(Some(sent.get("register")), site.vocabulary());
     if contents.is_empty() {
         let message = left_out.first().map_or("no course is in it", String::as_str);
-        return Err(Refusal::new(Exit::Usage, message, "go back: each course needs a skill and a page"));
+        return Err(Error::new(Exit::Usage, message, "go back: each course needs a skill and a page"));
     }
     announcing::announce(site, contents, &sent).await?;
     match left_out.is_empty() {

@@ -4,7 +4,7 @@ use jiff::{ZonedDateTime, tz::TimeZone};
 use knackmesh_protocol::time::Timestamp;
 
 use super::words::Language;
-use crate::node::now;
+use crate::clock::now;
 
 /// Days that the window on the first page has: nothing is published for longer.
 pub(super) const PANES: usize = 7;

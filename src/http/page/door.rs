@@ -19,8 +19,8 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    clock::now,
     home::{Home, HomeError, write_new},
-    node::now,
 };
 
 /// Where a running node's page is, and how links to it are made.

@@ -14,9 +14,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
+    client::issuer::{
+        evidence::{EvidenceRow, NAMED_IN, Scan, policy_in},
+        minting::Minting,
+    },
     files::pack,
-    growth::{EvidenceRow, Minting, NAMED_IN, Scan, policy_in},
 };
 
 const PLACE: &str = "/evidence";
@@ -71,22 +74,22 @@ pub(super) async fn sign(site: &Site, language: Language, sent: Sent) -> Outcome
     let work = site.work(move |site| {
         let (policy, scan) = read(site, &sent)?;
         let counted = Counted { sent, policy, scan };
-        Ok::<_, Refusal>((counted.minting(&own), counted))
+        Ok::<_, Error>((counted.minting(&own), counted))
     });
     let minted = match work.await?? {
         (Ok(minting), _) => minting.sign(site).await?,
         (Err(refusal), counted) => return counted.show(language, Some(&refusal)),
     };
     let files: Vec<_> = minted.into_iter().map(|one| (one.file, one.text)).collect();
-    let packed = pack(&files).map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "sign again"))?;
+    let packed = pack(&files).map_err(|e| Error::new(Exit::Failed, e.to_string(), "sign again"))?;
     Ok(Answer::File("application/zip", "evidence.zip".to_owned(), packed))
 }
 
-fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Refusal> {
+fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Error> {
     let folder = Path::new(sent.get("folder"));
     // Where the node was started means nothing to whoever is at the browser.
     if !folder.is_absolute() {
-        return Err(Refusal::new(Exit::Usage, "this is not the whole path of a folder", "begin it with /"));
+        return Err(Error::new(Exit::Usage, "this is not the whole path of a folder", "begin it with /"));
     }
     let policy = match sent.get("policy") {
         "" => Policy::default(),
@@ -97,8 +100,8 @@ fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Refusal> {
 }
 
 impl Counted {
-    fn minting(&self, own: &str) -> Result<Minting, Refusal> {
-        let refuse = |message, hint| Err(Refusal::new(Exit::Usage, message, hint));
+    fn minting(&self, own: &str) -> Result<Minting, Error> {
+        let refuse = |message, hint| Err(Error::new(Exit::Usage, message, hint));
         let sent = &self.sent;
         let skills: Vec<String> = sent.all("skill").map(str::to_owned).collect();
         let Some(to) = sent.get("to").parse::<Did>().ok().filter(|to| did::check(to).is_ok()) else {
@@ -113,14 +116,14 @@ impl Counted {
         if sent.get("seen") != self.digest() {
             return refuse("the folder changed since you looked", "read the counts once more");
         }
-        Minting::new(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)
+        Ok(Minting::new(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)?)
     }
 
     fn digest(&self) -> String {
         blake3::hash(&serde_json::to_vec(&self.scan.report).unwrap_or_default()).to_string()
     }
 
-    fn show(&self, language: Language, fault: Option<&Refusal>) -> Outcome {
+    fn show(&self, language: Language, fault: Option<&Error>) -> Outcome {
         let rows = &self.scan.report.rows;
         let found = html! {
             @if let Some(refusal) = fault { (frame::fault(language, refusal)) }

@@ -20,9 +20,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, QueryOrder, Refusal, Reply, Request},
-    http::keeper::mismatch,
-    report::{ClaimRow, CoverageRow, QueryReport, ResultRow, grouped},
+    api::{ClaimRow, CoverageRow, Error, Exit, QueryOrder, QueryReport, Reply, Request, ResultRow, grouped},
+    client::mismatch,
 };
 
 /// People on one screen.
@@ -41,7 +40,7 @@ pub(super) struct Wanted {
     spoken: String,
 }
 
-type Result<T> = std::result::Result<T, Refusal>;
+type Result<T> = std::result::Result<T, Error>;
 
 /// A search that was begun.
 #[derive(Clone, Debug)]
@@ -176,7 +175,7 @@ pub(super) fn find(site: &Site, language: Language, sent: &Sent) -> Outcome {
         return show(language, &wanted, None);
     }
     if wanted.skills.is_empty() {
-        return Err(Refusal::new(Exit::Usage, "no skill is named", "name a skill or an occupation"));
+        return Err(Error::new(Exit::Usage, "no skill is named", "name a skill or an occupation"));
     }
     let order = QueryOrder {
         query: wanted.query(),

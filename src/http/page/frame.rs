@@ -7,7 +7,7 @@ use axum::{
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::{dates, site::Screen, words::Language};
-use crate::{control::Refusal, report::StatusReport};
+use crate::api::{Error, StatusReport};
 
 /// The lines of the menu: an address and the name of its words.
 const HOLDER: [(&str, &str); 9] = [
@@ -116,7 +116,7 @@ pub(super) fn nothing(language: Language) -> Screen {
 }
 
 /// What was refused, and what to do.
-pub(super) fn trouble(language: Language, refusal: &Refusal) -> Screen {
+pub(super) fn trouble(language: Language, refusal: &Error) -> Screen {
     let body = html! {
         div.trouble role="alert" tabindex="-1" autofocus {
             // The program's own words are English.
@@ -129,7 +129,7 @@ pub(super) fn trouble(language: Language, refusal: &Refusal) -> Screen {
 }
 
 /// The same above a form that keeps what was entered.
-pub(super) fn fault(language: Language, refusal: &Refusal) -> Markup {
+pub(super) fn fault(language: Language, refusal: &Error) -> Markup {
     html! {
         div.trouble role="alert" tabindex="-1" autofocus {
             h2 lang="en" { (sentence(&refusal.message)) }

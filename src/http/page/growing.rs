@@ -18,12 +18,18 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request},
-    growth::{DemandReport, GapReport, GapRow, Noted, OfferDrafts, PathReport, read_noted, titled_role},
-    http::keeper::mismatch,
+    api::{Error, Exit, Reply, Request},
+    client::{
+        jobs::{
+            offer_drafts::OfferDrafts,
+            report::{DemandReport, GapReport, GapRow, PathReport},
+            roles::{Noted, read_noted, titled_role},
+        },
+        mismatch,
+    },
 };
 
-type Result<T> = std::result::Result<T, Refusal>;
+type Result<T> = std::result::Result<T, Error>;
 
 /// Skills that are listed as asked for most.
 const ASKED: usize = 10;
@@ -125,13 +131,13 @@ fn file(bytes: &[u8], name: &str) -> Result<tempfile::NamedTempFile> {
     let ending: String = ending.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '.').collect();
     let made = tempfile::Builder::new().suffix(&ending).tempfile();
     let written = made.and_then(|mut file| file.write_all(bytes).map(|()| file));
-    written.map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "free some space on this computer"))
+    written.map_err(|e| Error::new(Exit::Failed, e.to_string(), "free some space on this computer"))
 }
 
 /// Says of a file what it is called on the reader's machine.
-fn named(refusal: Refusal, file: &tempfile::NamedTempFile, name: &str) -> Refusal {
+fn named(refusal: Error, file: &tempfile::NamedTempFile, name: &str) -> Error {
     let message = refusal.message.replace(&file.path().display().to_string(), &shown(name));
-    Refusal { message, ..refusal }
+    Error { message, ..refusal }
 }
 
 /// The roles of a form, one at least, each after the name of its organisation: an occupation, a text, files.
@@ -151,12 +157,12 @@ pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
     for job in typed.iter().chain(sent.files.iter().filter(|file| file.field == "jobs")) {
         let text = file(&job.bytes, &job.name)?;
         let read = read_noted(&text.path().display().to_string(), vocabulary);
-        let noted = read.map_err(|refusal| named(refusal, &text, &job.name))?;
+        let noted = read.map_err(|refusal| named(refusal.into(), &text, &job.name))?;
         roles.push((noted.role.by.clone().unwrap_or_else(|| job.name.clone()), noted));
     }
     if roles.is_empty() {
         let hint = "name an occupation, or choose a file with a job's text";
-        return Err(Refusal::new(Exit::Usage, "no job is named", hint));
+        return Err(Error::new(Exit::Usage, "no job is named", hint));
     }
     Ok(roles)
 }
@@ -167,7 +173,7 @@ pub(super) fn courses(site: &Site, sent: &Sent) -> Result<OfferDrafts> {
     for courses in sent.files.iter().filter(|file| file.field == "courses") {
         let table = file(&courses.bytes, &courses.name)?;
         let read = OfferDrafts::read_complete(table.path(), None, site.vocabulary());
-        let read = read.map_err(|refusal| named(refusal, &table, &courses.name))?;
+        let read = read.map_err(|refusal| named(refusal.into(), &table, &courses.name))?;
         all.offers.extend(read.offers);
         all.left_out.extend(read.left_out);
         all.notes.extend(read.notes);

@@ -6,7 +6,7 @@
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 
 use super::door::{Door, For};
-use crate::node::now;
+use crate::clock::now;
 
 /// What a browser may load for the page: its own style, script and pictures.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \

@@ -18,8 +18,8 @@ use super::{
     working,
 };
 use crate::{
-    control::Refusal,
-    growth::{NeedLine, RoleFile},
+    api::Error,
+    client::jobs::roles::{NeedLine, RoleFile},
 };
 
 /// The first draft: of a file rather than of a text, and of a text rather than of an occupation.
@@ -44,14 +44,14 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     }
 }
 
-async fn announce(site: &Site, role: &RoleFile, sent: &Sent) -> Result<(), Refusal> {
-    let here = |refusal| Refusal { hint: "change the draft below".to_owned(), ..refusal };
+async fn announce(site: &Site, role: &RoleFile, sent: &Sent) -> Result<(), Error> {
+    let here = |refusal| Error { hint: "change the draft below".to_owned(), ..Error::from(refusal) };
     let role = role.role(site.vocabulary()).map_err(here)?;
     announcing::announce(site, vec![Announced::Role(Box::new(role))], sent).await
 }
 
 /// What can be refused comes last, so that all else is kept.
-fn edit(role: &mut RoleFile, sent: &Sent, vocabulary: &Vocabulary) -> Result<(), Refusal> {
+fn edit(role: &mut RoleFile, sent: &Sent, vocabulary: &Vocabulary) -> Result<(), Error> {
     let level = |name: &str| Level::try_from(sent.get(name).parse::<u8>().ok()?).ok();
     role.title = sent.get("title").to_owned();
     role.apply = Some(sent.get("apply").to_owned()).filter(|page| !page.is_empty());
@@ -86,7 +86,7 @@ fn show(
     role: &RoleFile,
     notes: &[String],
     sent: &Sent,
-    fault: Option<Refusal>,
+    fault: Option<Error>,
 ) -> Outcome {
     let title = language.say("announce-new-job");
     let body = html! {

@@ -11,15 +11,15 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{
-        Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Refusal, Reply, Request,
-        delivery::{Delivery, Track, Tracking},
+    api::{
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Reply, Request,
+        inquiry::delivery::{Delivery, Track, Tracking},
     },
-    http::keeper::mismatch,
+    client::mismatch,
 };
 
 /// What the node says to an order about inquiries.
-pub(super) async fn order(site: &Site, order: InquiryOrder) -> Result<InquiryReply, Refusal> {
+pub(super) async fn order(site: &Site, order: InquiryOrder) -> Result<InquiryReply, Error> {
     match site.ask(Request::Inquiries(Box::new(order))).await? {
         Reply::Inquiries(reply) => Ok(reply),
         _ => Err(mismatch()),
@@ -27,7 +27,7 @@ pub(super) async fn order(site: &Site, order: InquiryOrder) -> Result<InquiryRep
 }
 
 /// Those sent or those received, the newest first.
-async fn rows(site: &Site, sent: bool) -> Result<Vec<InquiryRow>, Refusal> {
+async fn rows(site: &Site, sent: bool) -> Result<Vec<InquiryRow>, Error> {
     let InquiryReply::Rows(mut rows) = order(site, InquiryOrder::List { sent }).await? else {
         return Err(mismatch());
     };
@@ -197,7 +197,7 @@ pub(super) fn end(language: Language, report: &InquiryReport) -> Markup {
 
 /// Answers an inquiry, or goes on with one.
 pub(super) async fn act(site: &Site, sent: &Sent) -> Outcome {
-    let incomplete = || Refusal::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
+    let incomplete = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
     let number: u64 = sent.get("number").parse().map_err(|_| incomplete())?;
     let text = |name: &str| sent.get(name).replace("\r\n", "\n").replace('\t', " ");
     let (wanted, to) = match sent.get("do") {

@@ -21,8 +21,11 @@ use super::{
     working,
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{Application, Board, GapReport, Job, PathReport},
+    api::{Error, Exit},
+    client::jobs::{
+        postings::{Application, Board, Job},
+        report::{GapReport, PathReport},
+    },
 };
 
 const PLACE: &str = "/jobs";
@@ -66,7 +69,7 @@ pub(super) async fn one(site: &Site, language: Language, asked: Sent) -> Outcome
 pub(super) async fn apply(site: &Site, sent: &Sent) -> Outcome {
     let changed = || {
         let message = "the job or your badges changed since you looked";
-        Refusal::new(Exit::Refused, message, "look at the job once more")
+        Error::new(Exit::Refused, message, "look at the job once more")
     };
     let (board, holdings) = (Board::read(site).await?, growing::holdings(site).await?);
     let application = find(&board, sent).ok_or_else(changed)?.application(&holdings, site.vocabulary())?;
@@ -100,7 +103,7 @@ fn digest(credentials: &[String]) -> String {
 }
 
 impl Market {
-    async fn read(site: &Site, language: Language) -> Result<Self, Refusal> {
+    async fn read(site: &Site, language: Language) -> Result<Self, Error> {
         let (board, holdings) = (Board::read(site).await?, growing::holdings(site).await?);
         Ok(Market { site: site.clone(), language, board, holdings, names: Names::read(site).await? })
     }

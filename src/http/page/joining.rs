@@ -12,11 +12,10 @@ use super::{
     words::Language,
 };
 use crate::{
+    api::{ConditionReport, Error, Exit, Reply, Request, StatusReport},
     backup,
-    control::{Exit, Refusal, Reply, Request},
-    http::keeper::mismatch,
+    client::mismatch,
     network::check_entry,
-    report::{ConditionReport, StatusReport},
     settings,
 };
 
@@ -57,10 +56,10 @@ pub(super) async fn join(site: &Site, sent: &Sent) -> Outcome {
     let invitation = sent.get("invitation");
     let entries = invitation.strip_prefix(COMMAND).unwrap_or(invitation).split_whitespace().map(check_entry);
     let addresses = entries.collect::<Result<Vec<String>, _>>().map_err(|e| {
-        Refusal::new(Exit::Usage, e.to_string(), "go back, and paste the whole line that you were sent")
+        Error::new(Exit::Usage, e.to_string(), "go back, and paste the whole line that you were sent")
     })?;
     let failed = |e: settings::SettingError| {
-        Refusal::new(Exit::Failed, e.to_string(), "mend config.toml in the home, and join again")
+        Error::new(Exit::Failed, e.to_string(), "mend config.toml in the home, and join again")
     };
     settings::add_bootstrap(site.home(), &addresses).map_err(failed)?;
     site.ask(Request::Join { addresses }).await?;
@@ -105,7 +104,7 @@ pub(super) fn offer(language: Language, status: &StatusReport) -> Markup {
 /// The whole home in one encrypted file, for the browser to save.
 pub(super) async fn backup(site: &Site, sent: &Sent) -> Outcome {
     let phrase = sent.get("phrase").to_owned();
-    let wrong = |message: &str| Refusal::new(Exit::Usage, message, "go back, and write it twice");
+    let wrong = |message: &str| Error::new(Exit::Usage, message, "go back, and write it twice");
     if phrase != sent.get("again") {
         return Err(wrong("the two passphrases differ"));
     }
@@ -121,7 +120,7 @@ pub(super) async fn backup(site: &Site, sent: &Sent) -> Outcome {
     });
     let bytes = sealed
         .await?
-        .map_err(|e| Refusal::new(Exit::Failed, e, "free some space on this computer, and try again"))?;
+        .map_err(|e| Error::new(Exit::Failed, e, "free some space on this computer, and try again"))?;
     let Reply::BackedUp = site.ask(Request::BackedUp).await? else { return Err(mismatch()) };
     Ok(Answer::File("application/octet-stream", "knack-backup.age".to_owned(), bytes))
 }

@@ -10,8 +10,11 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal},
-    growth::{MapReport, Planned, WhatIfReport, map_in, usual_role},
+    api::{Error, Exit},
+    client::{
+        jobs::roles::usual_role,
+        workforce::maps::{MapReport, Planned, WhatIfReport, map_in},
+    },
 };
 
 const PLACE: &str = "/organisation";
@@ -56,7 +59,7 @@ pub(super) async fn look(site: &Site, language: Language, sent: Sent) -> Outcome
     screen(language, &found)
 }
 
-fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Refusal> {
+fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Error> {
     let maps =
         sent.files.iter().map(|file| map_in(&file.bytes, &file.name)).collect::<Result<Vec<_>, _>>()?;
     let vocabulary = site.vocabulary();
@@ -74,14 +77,12 @@ fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Refu
                 amount: 0,
                 currency: "EUR"
                     .parse()
-                    .map_err(|_| Refusal::new(Exit::Failed, "no currency", "report this"))?,
+                    .map_err(|_| Error::new(Exit::Failed, "no currency", "report this"))?,
             };
             let maps = [first.body(), second.body()];
             Ok(both(language, &WhatIfReport::new(maps, level, &planned, &[], nothing, vocabulary)))
         }
-        _ => {
-            Err(Refusal::new(Exit::Usage, "one map is shown, or two are compared", "choose one or two files"))
-        }
+        _ => Err(Error::new(Exit::Usage, "one map is shown, or two are compared", "choose one or two files")),
     }
 }
 

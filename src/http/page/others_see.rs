@@ -17,10 +17,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{ClaimsOrder, Exit, ProofsOrder, Refusal, Reply, Request, publication::GetPublication},
-    http::keeper::mismatch,
-    node::now,
-    report::PreviewReport,
+    api::{
+        ClaimsOrder, Error, Exit, PreviewReport, ProofsOrder, Reply, Request,
+        publication::state::GetPublication,
+    },
+    client::mismatch,
+    clock::now,
 };
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -44,11 +46,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     draw(site, language, asked, false).await
 }
 
-async fn preview(
-    site: &Site,
-    present: Option<Present>,
-    claims: ClaimsOrder,
-) -> Result<PreviewReport, Refusal> {
+async fn preview(site: &Site, present: Option<Present>, claims: ClaimsOrder) -> Result<PreviewReport, Error> {
     let order = Request::Preview { present, proofs: ProofsOrder::default(), claims };
     match site.ask(order).await? {
         Reply::Preview(preview) => Ok(*preview),
@@ -261,9 +259,8 @@ fn stays(language: Language, preview: &PreviewReport) -> Markup {
 
 /// Publishes what the screen showed. What changed since is shown first.
 pub(super) async fn publish(site: &Site, language: Language, sent: &Sent) -> Outcome {
-    let unclear = || {
-        Refusal::new(Exit::Usage, "the form is incomplete", "choose for how long, and who gets your badges")
-    };
+    let unclear =
+        || Error::new(Exit::Usage, "the form is incomplete", "choose for how long, and who gets your badges");
     let present: Present = sent.get("present").parse().map_err(|_| unclear())?;
     let all = preview(site, Some(present), everything()).await?;
     if digest(&all.content) != sent.get("seen") {
@@ -271,7 +268,7 @@ pub(super) async fn publish(site: &Site, language: Language, sent: &Sent) -> Out
     }
     let claims = ticked(sent, &all.content);
     if claims.leave_out.len() == all.content.claims().len() {
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::NoConsent,
             "no skill is ticked",
             "go back, and tick what others may see",

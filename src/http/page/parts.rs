@@ -9,9 +9,8 @@ use maud::{Markup, html};
 
 use super::{dates, recognising, site::Site, words::Language};
 use crate::{
-    control::Refusal,
-    node::now,
-    report::{ChecksRow, TrustReport},
+    api::{ChecksRow, Error, TrustReport},
+    clock::now,
 };
 
 /// Days before its end from which on a credential needs its holder.
@@ -54,7 +53,7 @@ pub(super) fn place(language: Language, terms: &Terms) -> String {
 pub(super) struct Names(BTreeMap<String, String>);
 
 impl Names {
-    pub(super) async fn read(site: &Site) -> Result<Self, Refusal> {
+    pub(super) async fn read(site: &Site) -> Result<Self, Error> {
         Ok(Names::of_report(&recognising::list(site).await?))
     }
 

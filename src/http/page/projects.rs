@@ -11,16 +11,16 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{
-        ContractOrder, ContractReply, ContractReport, ContractRow, Exit, Invitation, NeedRow, Position,
-        Refusal, Reply, Request, Seating,
+    api::{
+        ContractOrder, ContractReply, ContractReport, ContractRow, Error, Exit, Invitation, NeedRow,
+        Position, Reply, Request, Seating,
     },
-    http::keeper::mismatch,
+    client::mismatch,
 };
 
 const PLACE: &str = "/projects";
 
-async fn ask(site: &Site, order: ContractOrder) -> Result<ContractReply, Refusal> {
+async fn ask(site: &Site, order: ContractOrder) -> Result<ContractReply, Error> {
     match site.ask(Request::Contract(Box::new(order))).await? {
         Reply::Contract(reply) => Ok(reply),
         _ => Err(mismatch()),
@@ -231,8 +231,8 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let order = match sent.get("what") {
         "read" => {
             let line = sent.get("line").rsplit(' ').next().unwrap_or_default();
-            let invitation: Invitation = line.parse().map_err(|e: crate::control::NotAnInvitation| {
-                Refusal::new(Exit::Usage, e.to_string(), "copy the line once more, whole")
+            let invitation: Invitation = line.parse().map_err(|e: crate::api::NotAnInvitation| {
+                Error::new(Exit::Usage, e.to_string(), "copy the line once more, whole")
             })?;
             let to = format!("{PLACE}/{}", invitation.contract);
             ask(site, ContractOrder::Follow(invitation)).await?;
@@ -248,7 +248,7 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
         }
         "assign" => {
             let who = sent.get("who").parse().map_err(|_| {
-                Refusal::new(Exit::Usage, "nobody is named for the seat", "choose somebody of the list")
+                Error::new(Exit::Usage, "nobody is named for the seat", "choose somebody of the list")
             })?;
             ContractOrder::Assign {
                 contract: contract.clone(),

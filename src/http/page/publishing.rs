@@ -7,10 +7,10 @@ use serde_json::Value;
 
 use super::{dates, parts::tag, site::Site, words::Language};
 use crate::{
-    control::{Exit, LogOrder, LogReply, LogState, Refusal, Reply, Request, StatusListRow},
+    api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request, StatusListRow},
+    clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     home::Home,
-    node::now,
 };
 
 /// Days before its end from which on a published list should be replaced.
@@ -55,13 +55,13 @@ fn judge(own: &str, published: &str, now: Timestamp) -> Health {
     }
 }
 
-fn fetcher(home: &Home) -> Result<Fetcher, Refusal> {
-    let failed = |e: FetchError| Refusal::new(Exit::Failed, e.to_string(), "mend config.toml in the home");
+fn fetcher(home: &Home) -> Result<Fetcher, Error> {
+    let failed = |e: FetchError| Error::new(Exit::Failed, e.to_string(), "mend config.toml in the home");
     Fetcher::new(&FetchConfig::from(&home.config()?.fetch), None).map_err(failed)
 }
 
 /// Asks the issuer's website for each of its lists.
-pub(super) async fn look(site: &Site, lists: &[StatusListRow]) -> Result<Vec<Health>, Refusal> {
+pub(super) async fn look(site: &Site, lists: &[StatusListRow]) -> Result<Vec<Health>, Error> {
     let fetcher = fetcher(site.home())?;
     let mut found = Vec::new();
     for list in lists {

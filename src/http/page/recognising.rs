@@ -10,13 +10,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request, TrustOrder},
-    http::keeper::mismatch,
-    report::{ChecksRow, TrustReport, TrustRow},
+    api::{ChecksRow, Error, Exit, Reply, Request, TrustOrder, TrustReport, TrustRow},
+    client::mismatch,
 };
 
 /// The trust list, as it counts now.
-pub(super) async fn list(site: &Site) -> Result<TrustReport, Refusal> {
+pub(super) async fn list(site: &Site) -> Result<TrustReport, Error> {
     match site.ask(Request::Trust(TrustOrder::List)).await? {
         Reply::Trust(report) => Ok(report),
         _ => Err(mismatch()),
@@ -98,13 +97,13 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
 }
 
 /// A DID, or the name of a website that stands for one.
-fn issuer(text: &str) -> Result<Did, Refusal> {
+fn issuer(text: &str) -> Result<Did, Error> {
     let text = match text.contains(':') {
         true => text.to_owned(),
         false => format!("did:web:{text}"),
     };
     let wrong =
-        |e: String| Refusal::new(Exit::Usage, e, "ask the issuer for its badge address, or for its website");
+        |e: String| Error::new(Exit::Usage, e, "ask the issuer for its badge address, or for its website");
     let did: Did = text.parse().map_err(|_| wrong("this is no badge address and no website".to_owned()))?;
     did::check(&did).map_err(|e| wrong(e.to_string()))?;
     Ok(did)

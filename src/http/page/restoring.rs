@@ -9,8 +9,8 @@ use super::{
     words::Language,
 };
 use crate::{
+    api::{Error, Exit},
     backup::{self, BackupError},
-    control::{Exit, Refusal},
     home::Home,
 };
 
@@ -36,9 +36,9 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// Decrypts a backup into the home's folder.
-fn open(home: &Home, sealed: &[u8], phrase: String) -> Result<NamedTempFile, Refusal> {
+fn open(home: &Home, sealed: &[u8], phrase: String) -> Result<NamedTempFile, Error> {
     let room =
-        |e: std::io::Error| Refusal::new(Exit::Failed, e.to_string(), "free some space on this computer");
+        |e: std::io::Error| Error::new(Exit::Failed, e.to_string(), "free some space on this computer");
     let mut file = NamedTempFile::new_in(home.dir()).map_err(room)?;
     std::io::Write::write_all(&mut file, sealed).map_err(room)?;
     let mut plain = tempfile::Builder::new().prefix("restoring-").tempfile_in(home.dir()).map_err(room)?;
@@ -48,7 +48,7 @@ fn open(home: &Home, sealed: &[u8], phrase: String) -> Result<NamedTempFile, Ref
             BackupError::Io(_) => "free some space on this computer, and try again",
             _ => "go back, and choose a file that Knack saved as a backup",
         };
-        Refusal::new(Exit::Usage, e.to_string(), hint)
+        Error::new(Exit::Usage, e.to_string(), hint)
     })?;
     Ok(plain)
 }
@@ -57,7 +57,7 @@ fn open(home: &Home, sealed: &[u8], phrase: String) -> Result<NamedTempFile, Ref
 pub(super) async fn restore(site: &Site, language: Language, sent: Sent) -> Outcome {
     if !site.status().await?.blank {
         let message = "this home has been used already";
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::Refused,
             message,
             "restore the backup into a new home: `knack restore`",
@@ -66,11 +66,11 @@ pub(super) async fn restore(site: &Site, language: Language, sent: Sent) -> Outc
     let plain = site
         .work(move |site| match sent.files.first() {
             Some(file) => open(site.home(), &file.bytes, sent.verbatim("phrase").to_owned()),
-            None => Err(Refusal::new(Exit::Usage, "no file was chosen", "go back, and choose your backup")),
+            None => Err(Error::new(Exit::Usage, "no file was chosen", "go back, and choose your backup")),
         })
         .await??;
     if !site.restore(plain) {
-        return Err(Refusal::new(Exit::Refused, "a backup is being restored", "wait for a moment"));
+        return Err(Error::new(Exit::Refused, "a backup is being restored", "wait for a moment"));
     }
     let title = language.say("restoring");
     let body = html! {

@@ -12,17 +12,17 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{
-        ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionsReport, Refusal, Reply, Request,
-        delivery::GetRecordGap,
+    api::{
+        ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionsReport, Error, Reply, Request,
+        inquiry::delivery::GetRecordGap,
     },
-    http::keeper::mismatch,
+    client::mismatch,
 };
 
 /// The newest that are listed.
 const NEWEST: usize = 100;
 
-async fn order(site: &Site, order: ConsentOrder) -> Result<ConsentReply, Refusal> {
+async fn order(site: &Site, order: ConsentOrder) -> Result<ConsentReply, Error> {
     match site.ask(Request::Consent(order)).await? {
         Reply::Consent(reply) => Ok(reply),
         _ => Err(mismatch()),
@@ -30,7 +30,7 @@ async fn order(site: &Site, order: ConsentOrder) -> Result<ConsentReply, Refusal
 }
 
 /// Who was asked to delete something since the last withdrawal, and who has.
-pub(super) async fn deletions(site: &Site) -> Result<DeletionsReport, Refusal> {
+pub(super) async fn deletions(site: &Site) -> Result<DeletionsReport, Error> {
     match order(site, ConsentOrder::Deletions).await? {
         ConsentReply::Deletions(report) => Ok(report),
         _ => Err(mismatch()),

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     text::shown,
 };
 
-use crate::control::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// A file.
 #[derive(Debug)]
@@ -31,17 +31,17 @@ pub(super) struct Sent {
 
 impl Sent {
     /// Reads fields as they stand in an address or in the body of a form.
-    pub(super) fn of(text: &[u8]) -> Result<Self, Refusal> {
+    pub(super) fn of(text: &[u8]) -> Result<Self, Error> {
         let fields: Vec<_> = form_urlencoded::parse(text).into_owned().take(PAGE_FIELDS_MAX + 1).collect();
         if fields.len() > PAGE_FIELDS_MAX {
             let message = format!("the form has more than {PAGE_FIELDS_MAX} fields, so nothing was done");
-            return Err(Refusal::new(Exit::Usage, message, "choose fewer items at once"));
+            return Err(Error::new(Exit::Usage, message, "choose fewer items at once"));
         }
         Ok(Sent { fields, files: Vec::new() })
     }
 
     /// Reads the body of a request.
-    pub(super) async fn read(request: Request) -> Result<Self, Refusal> {
+    pub(super) async fn read(request: Request) -> Result<Self, Error> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
         if !kind.unwrap_or_default().starts_with("multipart/form-data") {
             let body = Bytes::from_request(request, &()).await.map_err(|_| too_much())?;
@@ -77,10 +77,10 @@ impl Sent {
     }
 
     /// The value of an optional field. One that is filled in must be valid.
-    pub(super) fn parsed<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, Refusal> {
+    pub(super) fn parsed<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, Error> {
         let text = self.get(name);
         let invalid = |_| {
-            Refusal::new(
+            Error::new(
                 Exit::Usage,
                 format!("`{}` is not valid for `{name}`", shown(text)),
                 "correct it, or leave it out",
@@ -95,9 +95,9 @@ impl Sent {
     }
 }
 
-fn too_much() -> Refusal {
+fn too_much() -> Error {
     let most = PAGE_BODY_BYTES_MAX >> 20;
-    Refusal::new(
+    Error::new(
         Exit::Usage,
         format!("what was sent is damaged, or more than {most} MiB or {PAGE_FIELDS_MAX} files at once"),
         "send fewer files at once",

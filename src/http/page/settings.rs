@@ -10,10 +10,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Reply, Request},
-    diagnosis,
-    http::keeper::mismatch,
-    report::{CheckRow, ConditionReport, NetworkReport, State},
+    api::{CheckRow, ConditionReport, NetworkReport, Reply, Request, State},
+    client::{admin::diagnosis, mismatch},
 };
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {

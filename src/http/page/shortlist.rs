@@ -12,12 +12,14 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, ListedRow, Refusal, Reply, Request, ShortlistOrder},
-    http::keeper::mismatch,
-    shortlist::{csv, html as to_print},
+    api::{Error, Exit, ListedRow, Reply, Request, ShortlistOrder},
+    client::{
+        mismatch,
+        search::export::{csv, html as to_print},
+    },
 };
 
-async fn order(site: &Site, order: ShortlistOrder) -> Result<Vec<ListedRow>, Refusal> {
+async fn order(site: &Site, order: ShortlistOrder) -> Result<Vec<ListedRow>, Error> {
     match site.ask(Request::Shortlist(order)).await? {
         Reply::Shortlist(rows) => Ok(rows),
         _ => Err(mismatch()),
@@ -94,7 +96,7 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let wanted = match (number("inquiry"), number("remove")) {
         (Some(inquiry), _) => ShortlistOrder::AddAccepted { inquiry, note: sent.get("note").to_owned() },
         (None, Some(number)) => ShortlistOrder::Remove { number },
-        _ => return Err(Refusal::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
+        _ => return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
     };
     order(site, wanted).await?;
     Ok(Answer::Go("/shortlist".to_owned()))

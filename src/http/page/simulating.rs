@@ -25,7 +25,7 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, Refusal},
+    api::{Error, Exit},
     sim::{
         self, Assignment, Folder, METRICS, Named, Plan, Plot, SHIPPED, Seeds, Shipped, scenario,
         statistics::{Mean, mean},
@@ -33,7 +33,7 @@ use crate::{
     },
 };
 
-type Result<T> = std::result::Result<T, Refusal>;
+type Result<T> = std::result::Result<T, Error>;
 
 /// Earlier results that are listed.
 const LISTED: usize = 50;
@@ -55,15 +55,15 @@ struct Going {
 
 /// The simulation at work, or why the last one came to nothing.
 #[derive(Debug, Default)]
-pub(super) struct Runs(Mutex<(Option<Going>, Option<Refusal>)>);
+pub(super) struct Runs(Mutex<(Option<Going>, Option<Error>)>);
 
 impl Runs {
     /// Looks at them, once what has ended is put away.
-    fn look<T>(&self, look: impl FnOnce(Option<&Going>, Option<&Refusal>) -> T) -> T {
+    fn look<T>(&self, look: impl FnOnce(Option<&Going>, Option<&Error>) -> T) -> T {
         let mut runs = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(going) = runs.0.take_if(|going| going.work.is_finished()) {
             let broken =
-                || Refusal::new(Exit::Failed, "the simulation ended by a fault", "report this scenario");
+                || Error::new(Exit::Failed, "the simulation ended by a fault", "report this scenario");
             runs.1 = going.work.join().unwrap_or_else(|_| Err(broken())).err();
         }
         look(runs.0.as_ref(), runs.1.as_ref())
@@ -148,7 +148,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 fn going_on(
     language: Language,
     going: Option<&Going>,
-    trouble: Option<&Refusal>,
+    trouble: Option<&Error>,
     last: Option<&Row>,
 ) -> Markup {
     match (going, trouble) {
@@ -244,7 +244,7 @@ pub(super) async fn act(site: &Site, sent: Sent) -> Outcome {
             let is_going = site.runs().look(|going, _| going.is_some_and(|going| going.number == number));
             if !is_going && numbers(site).contains(&number) {
                 let failed = |e: std::io::Error| {
-                    Refusal::new(Exit::Failed, e.to_string(), "look at the folder simulations")
+                    Error::new(Exit::Failed, e.to_string(), "look at the folder simulations")
                 };
                 fs::remove_dir_all(folder(site, number).path()).map_err(failed)?;
             }
@@ -256,7 +256,7 @@ pub(super) async fn act(site: &Site, sent: Sent) -> Outcome {
 
 async fn start(site: &Site, sent: Sent) -> Result<()> {
     if site.runs().look(|going, _| going.is_some()) {
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::Refused,
             "a simulation is going on",
             "wait until it has ended, or stop it",
@@ -271,7 +271,7 @@ async fn start(site: &Site, sent: Sent) -> Result<()> {
 fn begin(site: &Site, sent: &Sent) -> Result<Going> {
     let lines = sent.get("settings").lines().map(str::trim).filter(|line| !line.is_empty());
     let settings = lines.map(str::parse).collect::<std::result::Result<Vec<Assignment>, _>>();
-    let wrong = |e: &dyn std::fmt::Display, hint: &str| Refusal::new(Exit::Usage, e.to_string(), hint);
+    let wrong = |e: &dyn std::fmt::Display, hint: &str| Error::new(Exit::Usage, e.to_string(), hint);
     let settings = settings.map_err(|e| wrong(&e, "go back, and write KEY = VALUE, one a line"))?;
     let runs = sent.get("runs").parse().ok().filter(|runs| (1..=PAGE_SEEDS_MAX).contains(runs));
     let runs =
@@ -303,7 +303,7 @@ fn begin(site: &Site, sent: &Sent) -> Result<Going> {
     let work = thread::Builder::new().name("simulation".to_owned());
     let work = work.spawn(move || job.carry_out(&stopping, &telling));
     let work =
-        work.map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "end other programs, and try again"))?;
+        work.map_err(|e| Error::new(Exit::Failed, e.to_string(), "end other programs, and try again"))?;
     Ok(Going { number, title, stop, done, work })
 }
 

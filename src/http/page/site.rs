@@ -38,16 +38,14 @@ use super::{
     working,
 };
 use crate::{
-    control::{Exit, Refusal, Reply, Request as Order},
-    growth::Answering,
+    api::{Error, Exit, Reply, Request as Order, StatusReport},
+    client::{Client, jobs::inputs::Answering},
+    clock::now,
     home::Home,
     http::{
         Keeper,
         guard::{Hosts, seal},
-        keeper::mismatch,
     },
-    node::now,
-    report::StatusReport,
     taxonomies,
 };
 
@@ -61,7 +59,7 @@ pub(super) struct Site(Arc<Known>);
 #[derive(Debug)]
 struct Known {
     home: Home,
-    keeper: Keeper,
+    client: Client,
     door: Door,
     used: Used,
     vocabulary: OnceLock<Vocabulary>,
@@ -102,7 +100,7 @@ pub(super) struct Screen {
 }
 
 /// An answer, or why there is none and what to do.
-pub(super) type Outcome = Result<Answer, Refusal>;
+pub(super) type Outcome = Result<Answer, Error>;
 
 impl Screen {
     pub(super) fn of(title: String, place: &'static str, body: Markup) -> Outcome {
@@ -122,8 +120,8 @@ impl Site {
         let (vocabulary, hiding, runs) = (OnceLock::new(), Mutex::new(None), simulating::Runs::default());
         let is_leaving = AtomicBool::new(false);
         Site(Arc::new(Known {
+            client: keeper.client(Some(&home)),
             home,
-            keeper,
             door,
             used,
             vocabulary,
@@ -138,24 +136,22 @@ impl Site {
     }
 
     /// Asks the node and waits.
-    pub(super) async fn ask(&self, order: Order) -> Result<Reply, Refusal> {
-        self.0.keeper.ask(order).await
+    pub(super) async fn ask(&self, order: Order) -> Result<Reply, Error> {
+        self.0.client.request(order).await
     }
 
     /// Calls a typed method of the node.
-    pub(super) async fn call<M: crate::control::method::Method>(
-        &self,
-        params: &M,
-    ) -> Result<M::Output, Refusal> {
-        self.0.keeper.call(params).await
+    pub(super) async fn call<M: crate::api::method::Method>(&self, params: &M) -> Result<M::Output, Error> {
+        self.0.client.call(params).await
     }
 
     /// How the node is.
-    pub(super) async fn status(&self) -> Result<StatusReport, Refusal> {
-        match self.ask(Order::Status).await? {
-            Reply::Status(status) => Ok(*status),
-            _ => Err(mismatch()),
-        }
+    pub(super) async fn status(&self) -> Result<StatusReport, Error> {
+        self.client().admin().status().await
+    }
+
+    pub(super) fn client(&self) -> &Client {
+        &self.0.client
     }
 
     pub(super) fn home(&self) -> &Home {
@@ -194,7 +190,7 @@ impl Site {
     }
 
     /// Whether credentials can have a status that can be revoked.
-    pub(super) fn has_status_lists(&self) -> Result<bool, Refusal> {
+    pub(super) fn has_status_lists(&self) -> Result<bool, Error> {
         Ok(self.0.home.config()?.issuer.status_url.is_some())
     }
 
@@ -207,16 +203,16 @@ impl Site {
     pub(super) async fn work<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Site) -> T + Send + 'static,
-    ) -> Result<T, Refusal> {
+    ) -> Result<T, Error> {
         let site = self.clone();
         let done = tokio::task::spawn_blocking(move || work(&site)).await;
-        done.map_err(|_| Refusal::new(Exit::Failed, "something in it made the page fail", "leave it out"))
+        done.map_err(|_| Error::new(Exit::Failed, "something in it made the page fail", "leave it out"))
     }
 }
 
 impl Answering for &Site {
-    async fn answer(&mut self, request: Order) -> Result<Reply, Refusal> {
-        self.ask(request).await
+    async fn answer(&mut self, request: Order) -> Result<Reply, crate::api::Refusal> {
+        Ok(self.ask(request).await?)
     }
 }
 
@@ -304,14 +300,14 @@ async fn carry_out(site: &Site, language: Language, path: String, request: Reque
     let work = tokio::spawn(async move { route(&site, language, &path, request).await });
     match tokio::time::timeout(limit, work).await {
         Ok(Ok(outcome)) => outcome,
-        Ok(Err(_)) => Err(Refusal::new(
+        Ok(Err(_)) => Err(Error::new(
             Exit::Failed,
             "something in it made the page fail",
             "leave out what you sent last",
         )),
         Err(_) => {
             let message = format!("it takes longer than {} s", limit.as_secs());
-            Err(Refusal::new(Exit::Failed, message, "look again in a while: what was begun goes on"))
+            Err(Error::new(Exit::Failed, message, "look again in a while: what was begun goes on"))
         }
     }
 }

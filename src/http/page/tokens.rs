@@ -6,9 +6,9 @@ use knackmesh_protocol::{time::Timestamp, wire::hex};
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    api::rfc3339,
+    clock::now,
     home::{Home, HomeError, write_new},
-    node::now,
-    report::rfc3339,
 };
 
 /// What a script may do.

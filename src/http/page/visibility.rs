@@ -11,10 +11,9 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{DeletionRow, Refusal, Reply, Request, publication::GetPublication},
-    http::keeper::mismatch,
-    node::now,
-    report::StatusReport,
+    api::{DeletionRow, Error, Reply, Request, StatusReport, publication::state::GetPublication},
+    client::mismatch,
+    clock::now,
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -65,7 +64,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// What became of the last withdrawal: what this page did, and who has confirmed since.
-async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Refusal> {
+async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     let own = *site.hiding().lock().unwrap_or_else(PoisonError::into_inner);
     let deletions = seen_by::deletions(site).await?;
     let of = |rows: &[DeletionRow]| {

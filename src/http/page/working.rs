@@ -12,8 +12,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    control::{Exit, ProfileOrder, Refusal, Reply, Request},
-    http::keeper::mismatch,
+    api::{Error, Exit, ProfileOrder, Reply, Request},
+    client::mismatch,
 };
 
 pub(super) fn show(language: Language, terms: &Terms) -> Markup {
@@ -66,9 +66,9 @@ pub(super) fn fields(language: Language, terms: &Terms) -> Markup {
 }
 
 /// Reads the form. What is empty is not stated.
-pub(super) fn terms(sent: &Sent) -> Result<Terms, Refusal> {
+pub(super) fn terms(sent: &Sent) -> Result<Terms, Error> {
     let wrong = |e: &dyn std::fmt::Display| {
-        Refusal::new(Exit::Usage, e.to_string(), "go back, and write it as the hint says")
+        Error::new(Exit::Usage, e.to_string(), "go back, and write it as the hint says")
     };
     let stated = |name: &str| Some(sent.get(name).to_owned()).filter(|text| !text.is_empty());
     let languages = sent.get("languages").split([',', ' ']).filter(|tag| !tag.is_empty());

@@ -16,8 +16,8 @@ use super::{
     server::{Api, Profile, json_answer},
 };
 use crate::{
-    control::{PresentOrder, Registered, Reply, Request, SignOrder},
-    http::keeper::mismatch,
+    api::{PresentOrder, Registered, Reply, Request, SignOrder},
+    client::mismatch,
 };
 
 /// Signs `credential`.

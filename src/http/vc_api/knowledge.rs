@@ -13,13 +13,11 @@ use knackmesh_protocol::{
 use tracing::{debug, info};
 
 use crate::{
-    control::{Reply, Request},
+    api::{Reply, Request},
+    clock::now,
     fetch::Fetcher,
     http::Keeper,
-    node::{
-        now,
-        verifying::{Asker, Question, gather, signers},
-    },
+    verify::{Asker, Question, gather, signers},
 };
 
 /// What is to be verified.

@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 use serde_json::{Map, Value, json};
 use tracing::{error, info};
 
-use crate::control::{Exit, Refusal};
+use crate::api::{Error, Exit, Refusal};
 
 const DATA_MODEL: &str = "https://www.w3.org/TR/vc-data-model#";
 const DATA_INTEGRITY: &str = "https://w3id.org/security#";
@@ -164,8 +164,14 @@ impl From<PresentationError> for Problem {
 }
 
 impl From<Refusal> for Problem {
-    /// What the node refuses is the asker's mistake, but for what failed.
     fn from(refusal: Refusal) -> Self {
+        Error::from(refusal).into()
+    }
+}
+
+impl From<Error> for Problem {
+    /// What the node refuses is the asker's mistake, but for what failed.
+    fn from(refusal: Error) -> Self {
         let detail = format!("{}: {}", refusal.message, refusal.hint);
         match refusal.exit {
             Exit::Failed | Exit::Network => {

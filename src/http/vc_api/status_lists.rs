@@ -9,8 +9,8 @@ use knackmesh_protocol::credential::Format;
 
 use super::{problem::Problem, server::Api};
 use crate::{
-    control::{Exit, Reply, Request},
-    http::keeper::mismatch,
+    api::{Exit, Reply, Request},
+    client::mismatch,
 };
 
 /// A status list, in the form that Open Badges certification and JSON-LD processors read.

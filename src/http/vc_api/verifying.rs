@@ -25,7 +25,7 @@ use super::{
     problem::Problem,
     server::{Api, json_answer},
 };
-use crate::node::now;
+use crate::clock::now;
 
 /// Verifies `verifiableCredential`.
 pub(super) async fn verify_credential(State(api): State<Api>, body: Body) -> Result<Response, Problem> {

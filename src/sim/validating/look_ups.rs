@@ -18,7 +18,7 @@ use tokio::{
 
 use super::{failed, measured::Measured};
 use crate::{
-    control::{Exit, Refusal},
+    api::{Exit, Refusal},
     network::{Command, Effort, Event, Lag, Network, NetworkConfig, Trial},
 };
 

@@ -21,8 +21,8 @@ use super::{
     plots::{Chart, overlaid},
 };
 use crate::{
-    control::{Exit, Refusal},
-    node::now,
+    api::{Exit, Refusal},
+    clock::now,
 };
 
 /// What one plan showed, in both worlds.

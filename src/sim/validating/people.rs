@@ -42,12 +42,11 @@ use super::{
     measured::{Measured, SETTLED_MS},
 };
 use crate::{
-    control::{
-        ClaimsOrder, Exit, ImportOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder,
-    },
+    api::{ClaimsOrder, Exit, ImportOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder},
+    clock::now,
     home::{Config, Home},
     network::{Lag, Trial},
-    node::{Node, Running, Witness, now},
+    node::{Node, Running, Witness},
 };
 
 /// Time between the starts of two nodes, as in the model.

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::{value, wrong};
 use crate::{
-    control::{InquiryOrder, InviteOrder, Refusal, delivery::Track},
+    api::{Error, InquiryOrder, InviteOrder, inquiry::delivery::Track},
     http::page::{inbox, site::Site},
     store::Askers,
 };
@@ -116,12 +116,12 @@ pub(super) fn read(path: &str) -> Option<InquiryOrder> {
     }
 }
 
-fn fields<T: DeserializeOwned>(body: &Value) -> Result<T, Refusal> {
+fn fields<T: DeserializeOwned>(body: &Value) -> Result<T, Error> {
     T::deserialize(body).map_err(|e| wrong(&e))
 }
 
 /// What a body posted to one of [`PATHS`] orders.
-pub(super) fn order(path: &str, body: &Value) -> Result<InquiryOrder, Refusal> {
+pub(super) fn order(path: &str, body: &Value) -> Result<InquiryOrder, Error> {
     Ok(match path {
         "inquire" => {
             let asked: Question = fields(body)?;
@@ -161,7 +161,7 @@ pub(super) fn order(path: &str, body: &Value) -> Result<InquiryOrder, Refusal> {
     })
 }
 
-pub(super) async fn answer(site: &Site, order: InquiryOrder) -> Result<Option<Value>, Refusal> {
+pub(super) async fn answer(site: &Site, order: InquiryOrder) -> Result<Option<Value>, Error> {
     let reply = inbox::order(site, order).await?;
     value(site.call(&Track::of(&reply)).await?.to_json(&reply))
 }

@@ -1,0 +1,152 @@
+//! The delivery state of outgoing items, and the events of the webhook.
+
+use std::{collections::BTreeMap, fmt};
+
+use knackmesh_protocol::{id::Id, time::Timestamp};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::api::{DeletionRow, InquiryReply, method::Method, rfc3339};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "state", rename_all = "snake_case")]
+pub(crate) enum Delivery {
+    Queued,
+    /// The other node acknowledged it. Earlier releases did not record when.
+    Delivered {
+        #[serde(with = "rfc3339::optional")]
+        at: Option<Timestamp>,
+    },
+    Failed {
+        reason: String,
+    },
+}
+
+impl fmt::Display for Delivery {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Delivery::Queued => f.write_str("queued, not delivered yet"),
+            Delivery::Delivered { .. } => f.write_str("delivered"),
+            Delivery::Failed { reason } => write!(f, "failed: {reason}"),
+        }
+    }
+}
+
+impl DeletionRow {
+    pub(crate) fn delivery(&self) -> Delivery {
+        match (self.confirmed, &self.trouble) {
+            (at @ Some(_), _) => Delivery::Delivered { at },
+            (None, Some(reason)) => Delivery::Failed { reason: reason.clone() },
+            (None, None) => Delivery::Queued,
+        }
+    }
+}
+
+/// The outgoing items of one inquiry.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Tracking {
+    /// The last item sent. Items leave in order, so none is queued unless this one is.
+    pub latest: Option<Delivery>,
+    /// One entry for each letter; `None` for those of the other party.
+    pub letters: Vec<Option<Delivery>>,
+    /// When the candidate's data was erased.
+    pub erased: Option<Timestamp>,
+}
+
+impl Tracking {
+    pub fn letter(&self, index: usize) -> Option<&Delivery> {
+        self.letters.get(index)?.as_ref()
+    }
+
+    /// The JSON of an inquiry, with the fields that its public type cannot gain.
+    pub fn annotate(&self, inquiry: &impl Serialize) -> Value {
+        let mut value = json!(inquiry);
+        if let Some(delivery) = &self.latest {
+            value["delivery"] = json!(delivery);
+        }
+        if let Some(at) = self.erased {
+            value["erased"] = json!(at.to_string());
+        }
+        let letters = value.get_mut("letters").and_then(Value::as_array_mut).into_iter().flatten();
+        for (letter, delivery) in letters.zip(&self.letters).filter(|(_, delivery)| delivery.is_some()) {
+            letter["delivery"] = json!(delivery);
+        }
+        value
+    }
+}
+
+/// Asks for the delivery state of inquiries, by number.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Track(pub Vec<u64>);
+
+impl Method for Track {
+    const NAME: &'static str = "track";
+    type Output = Tracked;
+}
+
+impl Track {
+    pub fn of(reply: &InquiryReply) -> Self {
+        Track(match reply {
+            InquiryReply::Rows(rows) => rows.iter().map(|row| row.number).collect(),
+            InquiryReply::One(report) => vec![report.row.number],
+            InquiryReply::Rules(_) => Vec::new(),
+        })
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Tracked(pub BTreeMap<u64, Tracking>);
+
+impl Tracked {
+    pub fn of(&self, number: u64) -> &Tracking {
+        static NOTHING: Tracking = Tracking { latest: None, letters: Vec::new(), erased: None };
+        self.0.get(&number).unwrap_or(&NOTHING)
+    }
+
+    pub fn latest(&self) -> impl Iterator<Item = &Delivery> {
+        self.0.values().filter_map(|tracking| tracking.latest.as_ref())
+    }
+
+    /// What `--json` prints and the API returns.
+    pub fn to_json(&self, reply: &InquiryReply) -> Value {
+        match reply {
+            InquiryReply::Rows(rows) => rows.iter().map(|row| self.of(row.number).annotate(row)).collect(),
+            InquiryReply::One(report) => self.of(report.row.number).annotate(report),
+            InquiryReply::Rules(rules) => json!(rules),
+        }
+    }
+}
+
+/// Asks for the date of the backup that this home was restored from, while recipients unknown to it may hold data.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetRecordGap;
+
+impl Method for GetRecordGap {
+    const NAME: &'static str = "record_gap";
+    type Output = Option<Timestamp>;
+}
+
+/// A webhook event. Its id is the same however often it is sent.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Event {
+    pub id: Id,
+    pub body: Value,
+}
+
+/// Asks for unseen inquiries and unreported erasures.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListEvents;
+
+impl Method for ListEvents {
+    const NAME: &'static str = "list_events";
+    type Output = Vec<Event>;
+}
+
+/// Records that the webhook accepted an event.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct AcknowledgeEvent(pub Id);
+
+impl Method for AcknowledgeEvent {
+    const NAME: &'static str = "acknowledge_event";
+    type Output = ();
+}

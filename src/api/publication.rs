@@ -1,0 +1,27 @@
+//! Publishing a summary, and the consent behind it.
+
+pub(crate) mod consent;
+pub(crate) mod preview;
+pub(crate) mod state;
+
+use serde::{Deserialize, Serialize};
+
+/// Whether proofs are attached to what is published.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProofsOrder {
+    /// Whether any are.
+    pub attach: bool,
+    /// Whether by such as link the pseudonym to the home's DID, or to an earlier publication.
+    pub linkable: bool,
+}
+
+/// Which claims are published. Where nothing is said, as in the last publication.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClaimsOrder {
+    /// These alone, by URI or name; all of them where `all` is the only one.
+    #[serde(default)]
+    pub show: Vec<String>,
+    /// All but these, by URI, name or number in the preview.
+    #[serde(default)]
+    pub leave_out: Vec<String>,
+}

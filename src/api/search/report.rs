@@ -1,0 +1,344 @@
+//! The results of a search.
+
+use knackmesh_protocol::{
+    cell::Path,
+    consent::Present,
+    credential::Shown,
+    message::Replica,
+    peer::{CellCoverage, Coverage, Found, Outcome, Proof, Withheld},
+    ranking::Term,
+    skill::{Level, SkillId, Tier},
+    summary::{Summary, Terms},
+    time::Timestamp,
+    vocabulary::Vocabulary,
+    wire,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::api::{ChecksRow, ClockRow, FetchedRow, rfc3339};
+
+/// The outcome of a query.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct QueryReport {
+    /// The query as the seeker wrote it.
+    pub query: String,
+    /// How each of its terms was understood.
+    pub understood: Vec<String>,
+    /// Candidates, best first.
+    pub results: Vec<ResultRow>,
+    /// Candidates who matched as stated but not as proven, and why they are not among the results.
+    pub withheld: Vec<WithheldRow>,
+    /// What was reached.
+    pub coverage: CoverageRow,
+    /// From command to end, in milliseconds.
+    pub elapsed_ms: u64,
+    /// For how many days the seeker keeps what was presented.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<u32>,
+    /// What verifications needed of others: what was fetched, now or earlier, and what was not had.
+    #[serde(default)]
+    pub fetched: Vec<FetchedRow>,
+    /// How far this machine's clock is from those of others, where that keeps people from being found.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock: Option<ClockRow>,
+}
+
+impl QueryReport {
+    /// The query for people to read. That of an advert is a list of URIs, so its reading stands in for it.
+    pub(crate) fn wording(&self) -> String {
+        if self.query.starts_with("~<urn:knackmesh:role:job:") {
+            self.understood.join("; ")
+        } else {
+            self.query.clone()
+        }
+    }
+}
+
+/// One candidate.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ResultRow {
+    /// 1 is best.
+    pub rank: usize,
+    /// The holder's DID when a presentation proved it, else the view's pseudonym.
+    pub holder: String,
+    /// The view's pseudonym.
+    pub view: String,
+    /// The score, the sum of the explanation.
+    pub score: i64,
+    /// Every skill that earned points was proven by a verified credential.
+    pub verified: bool,
+    /// Verified, and every issuer is on the seeker's trust list.
+    pub recognised: bool,
+    /// How the request for a presentation ended.
+    pub presentation: String,
+    /// Whether the holder decides on each inquiry, and names issuers for what is asked: `knack inquire` asks.
+    #[serde(default)]
+    pub can_be_asked: bool,
+    /// Claims as they count.
+    pub claims: Vec<ClaimRow>,
+    /// The six checks of each credential presented.
+    pub checks: Vec<ChecksRow>,
+    /// Terms that sum to the score.
+    pub explanation: Vec<Term>,
+    /// On which terms the holder can be engaged.
+    pub terms: Terms,
+    /// When the lease ends.
+    #[serde(with = "rfc3339")]
+    pub expires: Timestamp,
+    /// The signed score statement, hexadecimal CBOR, for the candidate.
+    pub statement: String,
+}
+
+/// A claim.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ClaimRow {
+    /// The skill's URI.
+    pub skill: SkillId,
+    /// Its label here.
+    pub label: String,
+    /// The level that counts.
+    pub level: Level,
+    /// Whether the level is the holder's word, though the skill is proven: the badge states none.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub own_level: bool,
+    /// The tier that counts: *claimed* until proven.
+    pub tier: Tier,
+    /// Whether a presentation or a published proof proved it.
+    pub proven: bool,
+    /// How far the published proof goes, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub published: Option<String>,
+    /// The tier that the holder stated.
+    pub stated_tier: Tier,
+    /// The issuer, once proven.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub issuer: Option<String>,
+    /// The month of award, once proven.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub awarded: Option<String>,
+}
+
+/// A candidate who is not among the results.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct WithheldRow {
+    /// The view's pseudonym.
+    pub view: String,
+    /// Why.
+    pub reason: String,
+    /// The number by which `knack inquire` asks them, where they decide on each inquiry and can prove what is lacking.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rank: Option<usize>,
+}
+
+/// What a query reached.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CoverageRow {
+    /// Nodes asked for leads.
+    pub asked: usize,
+    /// Those that answered.
+    pub answered: usize,
+    /// Those that could not be reached in time.
+    pub unreachable: usize,
+    /// Those that refused.
+    pub refused: usize,
+    /// Seconds since the own index was last compared with another node's to the end; null when never.
+    pub index_age_seconds: Option<u64>,
+    /// Summaries in the own index.
+    pub index_summaries: usize,
+    /// The largest index among those that answered.
+    pub largest_index: usize,
+    /// Leads that matched as stated.
+    pub matched: usize,
+    /// Holders asked for a presentation.
+    pub inquired: usize,
+    /// Presentations that came.
+    pub presented: usize,
+    /// How much of the network this node keeps: `full`, `cells` or `none`.
+    pub replica: Replica,
+    /// How many of the nodes that answered keep everything they learn of.
+    pub full_replicas: usize,
+    /// What was reached of the cells that the query needs; null when it needed none.
+    pub cells: Option<CellsRow>,
+}
+
+/// What a query reached of the cells that it needs.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CellsRow {
+    /// Cells asked.
+    pub asked: usize,
+    /// Those for which somebody answered.
+    pub answered: usize,
+    /// Those for which both halves answered, so that they could be compared.
+    pub compared: usize,
+    /// Those of them whose halves named different people.
+    pub differing: usize,
+    /// Those around which more nodes crowd than chance explains, so that others were asked as well: somebody may want to hide who is
+    /// there.
+    pub crowded: usize,
+    /// Skills, with the part of their cell where it is split, for which nobody answered.
+    pub unreached: Vec<String>,
+    /// Cells that were not asked, since there were too many.
+    pub cut: usize,
+    /// Requests that it took.
+    pub requests: usize,
+    /// An estimate of how many people neither half of a cell named; null where that cannot be told.
+    pub missing_estimate: Option<usize>,
+}
+
+impl QueryReport {
+    /// Reports an outcome.
+    pub fn new(query: &str, understood: Vec<String>, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
+        let results = outcome.results.iter().enumerate();
+        // Those who can be asked are numbered after the results.
+        let mut last = outcome.results.len();
+        let withheld = |w: &Withheld| WithheldRow {
+            view: w.view.to_string(),
+            reason: w.reason.clone(),
+            rank: w.can_be_asked.as_ref().map(|_| {
+                last += 1;
+                last
+            }),
+        };
+        QueryReport {
+            query: query.to_owned(),
+            understood,
+            results: results.map(|(at, found)| ResultRow::new(at + 1, found, vocabulary)).collect(),
+            withheld: outcome.withheld.iter().map(withheld).collect(),
+            coverage: CoverageRow::new(&outcome.coverage),
+            elapsed_ms: outcome.elapsed_ms,
+            fetched: Vec::new(),
+            retention_days: None,
+            clock: None,
+        }
+    }
+}
+
+impl ResultRow {
+    fn new(rank: usize, found: &Found, vocabulary: &Vocabulary) -> Self {
+        let summary = found.summary.body();
+        let view = summary.view().to_string();
+        let (presentation, checks) = match &found.proof {
+            Proof::Presented(proven) => {
+                let rows = proven.credentials.iter();
+                let rows = rows.map(|(c, checks)| ChecksRow::new(c, checks, Shown::Presentation)).collect();
+                let mismatches = if proven.mismatches.is_empty() {
+                    String::new()
+                } else {
+                    format!("; {}", proven.mismatches.join("; "))
+                };
+                (format!("presented{mismatches}"), rows)
+            }
+            Proof::NotAsked(reason) | Proof::Awaited(reason) => ((*reason).to_owned(), Vec::new()),
+            Proof::Refused(reason) => (format!("refused: {reason}"), Vec::new()),
+        };
+        ResultRow {
+            rank,
+            holder: found.holder.as_ref().map_or_else(|| view.clone(), ToString::to_string),
+            view,
+            score: found.score.points,
+            verified: found.verified,
+            recognised: found.recognised,
+            presentation,
+            can_be_asked: !found.verified && can_be_asked(found, summary),
+            claims: claims(found, summary, vocabulary),
+            checks,
+            explanation: found.score.terms.clone(),
+            terms: summary.content().terms().clone(),
+            expires: summary.expires(),
+            statement: wire::hex(&found.statement.encode()),
+        }
+    }
+}
+
+/// Whether an inquiry can bring the proof that is lacking.
+fn can_be_asked(found: &Found, summary: &Summary) -> bool {
+    let is_backed = |s: &knackmesh_protocol::ranking::Standing| {
+        summary.content().claim(&s.skill).is_some_and(|claim| claim.backing().is_some())
+    };
+    summary.present() != Present::Anyone && found.standing.iter().any(is_backed)
+}
+
+fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<ClaimRow> {
+    let stated = |skill: &SkillId| summary.content().claim(skill).map_or(Tier::Claimed, |c| c.tier());
+    let published = |skill: &SkillId| {
+        let claim = found.published.claims().iter().find(|claim| claim.skill == *skill)?;
+        Some(claim.state.text().to_owned())
+    };
+    let label = |skill: &SkillId| summary.content().label(skill, vocabulary);
+    let own_level = |skill: &SkillId| match &found.proof {
+        Proof::Presented(proven) => proven.leaves_level_open(skill),
+        _ => false,
+    };
+    let row = |s: &knackmesh_protocol::ranking::Standing| ClaimRow {
+        skill: s.skill.clone(),
+        label: label(&s.skill),
+        level: summary
+            .content()
+            .claim(&s.skill)
+            .filter(|_| own_level(&s.skill))
+            .map_or(s.level, |claim| claim.level()),
+        own_level: own_level(&s.skill),
+        tier: s.tier,
+        proven: s.award.is_some(),
+        published: published(&s.skill),
+        stated_tier: stated(&s.skill),
+        issuer: s.award.as_ref().map(|a| a.issuer.to_string()),
+        awarded: s.award.as_ref().map(|a| a.awarded.to_string()),
+    };
+    // The holder's word beside a proof of the same skill is said in its row.
+    let is_told = |s: &&knackmesh_protocol::ranking::Standing| s.award.is_some() || !own_level(&s.skill);
+    found.standing.iter().filter(is_told).map(row).collect()
+}
+
+impl CoverageRow {
+    fn new(c: &Coverage) -> Self {
+        CoverageRow {
+            asked: c.asked,
+            answered: c.answered,
+            unreachable: c.unreachable,
+            refused: c.refused,
+            index_age_seconds: c.index_age_ms.map(|ms| ms / 1000),
+            index_summaries: c.held,
+            largest_index: c.largest_index,
+            matched: c.matched,
+            inquired: c.inquired,
+            presented: c.presented,
+            replica: c.replica,
+            full_replicas: c.full_replicas,
+            cells: c.cells.as_ref().map(CellsRow::new),
+        }
+    }
+}
+
+impl CellsRow {
+    fn new(c: &CellCoverage) -> Self {
+        let named = |(skill, path): &(SkillId, Path)| match path.depth() {
+            0 => skill.to_string(),
+            _ => format!("{skill} in {path}"),
+        };
+        CellsRow {
+            asked: c.asked,
+            answered: c.answered,
+            compared: c.compared,
+            differing: c.differing,
+            crowded: c.crowded,
+            unreached: c.unreached.iter().map(named).collect(),
+            cut: c.cut,
+            requests: c.requests,
+            missing_estimate: c.missing,
+        }
+    }
+}
+
+/// Points with a sign for what takes away, in groups of three digits.
+pub fn grouped(points: i64) -> String {
+    let digits = points.unsigned_abs().to_string();
+    let mut grouped = String::new();
+    for (at, digit) in digits.chars().enumerate() {
+        if at > 0 && (digits.len() - at).is_multiple_of(3) {
+            grouped.push(',');
+        }
+        grouped.push(digit);
+    }
+    if points < 0 { format!("-{grouped}") } else { grouped }
+}

@@ -1,0 +1,52 @@
+//! What a recruiter must be told about a credential beside its verdict.
+
+use knackmesh_protocol::{credential::Check, peer::Objection, time::Timestamp};
+
+use crate::api::ChecksRow;
+
+impl ChecksRow {
+    /// Whether a check failed, as opposed to being open or out of date. A distrusted issuer's credential still verifies.
+    pub(crate) fn has_failed(&self) -> bool {
+        [self.untampered, self.trusted_holder, self.unrevoked, self.unexpired, self.fresh]
+            .contains(&Check::Fail)
+    }
+
+    /// The date of its status list, where only the age of that list keeps it from verifying.
+    pub(crate) fn unrevoked_as_of(&self) -> Option<Timestamp> {
+        let is_only_stale =
+            self.unrevoked == Check::Stale && self.untampered == Check::Pass && !self.has_failed();
+        let reason = self.reasons.iter().find(|reason| is_only_stale && reason.check == "unrevoked")?;
+        reason.reason.split([' ', ',']).find_map(|word| word.parse().ok())
+    }
+
+    /// What the witness policy holds against it.
+    pub(crate) fn log_objection(&self) -> Option<&str> {
+        let found =
+            self.reasons.iter().find(|r| [Objection::DOUBT, Objection::REJECTION].contains(&r.code.as_str()));
+        found.map(|reason| reason.reason.as_str())
+    }
+
+    /// The caveat in a line; `None` for a credential that verifies without one.
+    pub(crate) fn caveat(&self) -> Option<String> {
+        let status = match self.unrevoked_as_of() {
+            Some(at) => Some(format!("not revoked as of {}; check again", at.to_rfc3339_seconds())),
+            None if self.verified => None,
+            None => {
+                let is_cause = |check: &str| match check {
+                    "untampered" => self.untampered != Check::Pass,
+                    "trusted_holder" => self.trusted_holder == Check::Fail,
+                    "unrevoked" => !matches!(self.unrevoked, Check::Pass | Check::NotApplicable),
+                    "unexpired" => self.unexpired != Check::Pass,
+                    _ => false,
+                };
+                let cause = self.reasons.iter().find(|reason| is_cause(&reason.check));
+                Some(
+                    cause
+                        .map_or("not verified".to_owned(), |cause| format!("not verified: {}", cause.reason)),
+                )
+            }
+        };
+        let parts: Vec<&str> = status.as_deref().into_iter().chain(self.log_objection()).collect();
+        (!parts.is_empty()).then(|| parts.join("; "))
+    }
+}

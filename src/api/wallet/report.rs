@@ -1,0 +1,88 @@
+//! Stored credentials and their skills.
+
+use std::fmt;
+
+use knackmesh_protocol::{
+    credential::{Checks, Credential, Shown},
+    skill::{Level, SkillId, Tier},
+    time::Timestamp,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::api::{ChecksRow, rfc3339};
+
+/// A credential in the home.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CredentialRow {
+    /// The checks, as of now.
+    #[serde(flatten)]
+    pub checks: ChecksRow,
+    /// The skills it states.
+    pub skills: Vec<SkillRow>,
+    /// For a copy bound to a single-use key: `unused` or `used`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copy: Option<String>,
+    /// From when it is valid.
+    #[serde(with = "rfc3339::optional")]
+    pub valid_from: Option<Timestamp>,
+    /// Until when.
+    #[serde(with = "rfc3339::optional")]
+    pub valid_until: Option<Timestamp>,
+}
+
+/// A skill that a credential states.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct SkillRow {
+    /// The skill's URI.
+    pub skill: SkillId,
+    /// Its label.
+    pub label: String,
+    /// The level; null where the issuer states none, or not as one of five.
+    pub level: Option<Level>,
+    /// Whether it is of the tier `evidence`: it rests on recorded work, and on no examination.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub evidence: bool,
+}
+
+impl SkillRow {
+    /// The level to display: a licence has none.
+    pub(crate) fn shown_level(&self) -> Option<Level> {
+        self.level.filter(|_| !knackmesh_protocol::vocabulary::licence::is_exact(&self.skill))
+    }
+}
+
+impl fmt::Display for SkillRow {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let tier = if self.evidence { " (evidence)" } else { "" };
+        match self.shown_level() {
+            Some(level) => write!(f, "{} {level}{tier}", self.label),
+            None => write!(f, "{}{tier}", self.label),
+        }
+    }
+}
+
+impl CredentialRow {
+    /// The same of a credential that is perhaps a copy.
+    #[must_use]
+    pub fn of_copy(self, copy: Option<&crate::store::KeptCopy>) -> Self {
+        let state = |copy: &crate::store::KeptCopy| if copy.used.is_some() { "used" } else { "unused" };
+        CredentialRow { copy: copy.map(|copy| state(copy).to_owned()), ..self }
+    }
+
+    /// Reports a credential and its checks.
+    pub fn new(credential: &Credential, checks: &Checks) -> Self {
+        let skill = |a: knackmesh_protocol::credential::Achieved| SkillRow {
+            skill: a.skill,
+            label: a.name,
+            level: a.level,
+            evidence: credential.tier() == Tier::Evidence,
+        };
+        CredentialRow {
+            checks: ChecksRow::new(credential, checks, Shown::File),
+            skills: credential.skills().into_iter().map(skill).collect(),
+            copy: None,
+            valid_from: credential.valid_from(),
+            valid_until: credential.valid_until(),
+        }
+    }
+}

@@ -1,0 +1,356 @@
+//! What is wrong with a home and its node, and what to do: one check a function, each with a stable name.
+
+use std::{
+    fs,
+    os::unix::fs::PermissionsExt,
+    path::Path,
+    process::Command,
+    time::{Duration, SystemTime},
+};
+
+use knackmesh_protocol::limits::CLOCK_SKEW_MAX_MS;
+
+use crate::{
+    api::{CheckRow, ClockRow, ConditionReport, NetworkReport, Refusal, State},
+    home::{self, Home},
+};
+
+/// Free space below which nothing more should be written.
+const FREE_BYTES_MIN: u64 = 64 * 1024 * 1024;
+/// Free space below which it is time to make room.
+const FREE_BYTES_LOW: u64 = 1024 * 1024 * 1024;
+/// How far ahead of the clock a file of the home may be: what a file system rounds.
+const AHEAD_MAX: Duration = Duration::from_secs(120);
+/// One datagram in so many may be lost for want of room where it arrives.
+const DATAGRAMS_PER_LOSS_MIN: u64 = 1000;
+/// Summaries that wait for the index's next commit, above which it is behind: it commits every 512.
+const UNCOMMITTED_MAX: usize = 1024;
+
+/// What the home's files, the disk and the clock say.
+pub fn of_home(home: &Home) -> Vec<CheckRow> {
+    vec![keys(home), settings(home), addresses(home), disk(home.dir()), clock(home)]
+}
+
+/// What the store, the index and the network say, as the node reports them, or as the opened home does.
+pub fn of_node(condition: &Result<ConditionReport, Refusal>) -> Vec<CheckRow> {
+    let report = match condition {
+        Ok(report) => report,
+        Err(refusal) => return vec![refused("store", refusal)],
+    };
+    let mut checks = vec![store(report), index(report)];
+    match &report.network {
+        Some(network) => checks.extend(in_the_network(network)),
+        None => checks.push(row("network", State::Skipped, "no node runs for this home", "knack up")),
+    }
+    checks
+}
+
+fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
+    CheckRow { check: check.to_owned(), state, found: found.into(), hint: hint.into() }
+}
+
+fn good(check: &str, found: impl Into<String>) -> CheckRow {
+    row(check, State::Good, found, "")
+}
+
+fn refused(check: &str, refusal: &Refusal) -> CheckRow {
+    row(check, State::Wrong, refusal.message.clone(), refusal.hint.clone())
+}
+
+fn keys(home: &Home) -> CheckRow {
+    if let Err(e) = home.keys() {
+        return refused("home", &e.into());
+    }
+    let open = ["root", "view", "node"].map(|name| home.dir().join("keys").join(name));
+    let open = open
+        .iter()
+        .find(|path| fs::metadata(path).is_ok_and(|found| found.permissions().mode() & 0o077 != 0));
+    match open {
+        Some(path) => {
+            let (path, hint) = (path.display(), format!("chmod 600 {}", path.display()));
+            row("home", State::Wrong, format!("others can read {path}"), hint)
+        }
+        None => good("home", format!("{} has its keys", home.dir().display())),
+    }
+}
+
+fn settings(home: &Home) -> CheckRow {
+    match home.config() {
+        Ok(_) => good("settings", "config.toml is read"),
+        Err(e) => refused("settings", &e.into()),
+    }
+}
+
+/// Whether addresses given to others stay good, and reach both kinds of network.
+fn addresses(home: &Home) -> CheckRow {
+    let listen = home.config().unwrap_or_default().listen;
+    let any = |part: &str| listen.iter().any(|address| address.contains(part));
+    let found = match (any("/udp/0") || any("/tcp/0"), any("/ip6/")) {
+        (true, _) => "the port changes at each start, and addresses given to others end with it",
+        (false, false) if !listen.is_empty() => "the node listens on IPv4 alone",
+        _ => return good("addresses", "stay the same when the node starts again"),
+    };
+    let port =
+        listen.iter().filter_map(|address| address.split('/').nth(4)?.parse().ok()).find(|port| *port > 0);
+    let listen = home::listen_at(port.unwrap_or_else(home::free_port));
+    let listen = listen.iter().map(|address| format!("\"{address}\"")).collect::<Vec<_>>().join(", ");
+    row("addresses", State::Weak, found, format!("knack config set listen '[{listen}]'"))
+}
+
+fn disk(dir: &Path) -> CheckRow {
+    let hint = format!("free space on the disk of {}", dir.display());
+    match free_bytes(dir) {
+        Some(free) if free < FREE_BYTES_MIN => {
+            row("disk", State::Wrong, format!("{} MiB free", free / 1024 / 1024), hint)
+        }
+        Some(free) if free < FREE_BYTES_LOW => {
+            row("disk", State::Weak, format!("{} MiB free", free / 1024 / 1024), hint)
+        }
+        Some(free) => good("disk", format!("{} MiB free", free / 1024 / 1024)),
+        None => row("disk", State::Skipped, "the system does not say how much is free", ""),
+    }
+}
+
+/// By the system's own `df`, which knows about quotas and mounts.
+fn free_bytes(dir: &Path) -> Option<u64> {
+    let output = Command::new("df").arg("-Pk").arg(dir).output().ok()?;
+    let text = String::from_utf8(output.stdout).ok()?;
+    let free: u64 = text.lines().nth(1)?.split_whitespace().nth(3)?.parse().ok()?;
+    Some(free.saturating_mul(1024))
+}
+
+/// A clock that is behind what was written is wrong; one that is ahead cannot be told from here.
+fn clock(home: &Home) -> CheckRow {
+    let files = [home.dir().join("keys").join("root"), home.dir().join("config.toml"), home.own()];
+    let times = files.iter().filter_map(|path| fs::metadata(path).ok()?.modified().ok());
+    let now = SystemTime::now();
+    match times.max() {
+        Some(newest) if newest > now + AHEAD_MAX => row(
+            "clock",
+            State::Wrong,
+            "the clock is behind the time at which this home was last written",
+            "set the clock, and have it kept right (NTP)",
+        ),
+        _ => good("clock", "not behind what was written"),
+    }
+}
+
+fn store(report: &ConditionReport) -> CheckRow {
+    let opens = format!("opens; {} credentials, {} KiB", report.credentials, report.store_bytes / 1024);
+    match &report.refused {
+        Some(refused) => {
+            row("store", State::Wrong, refused, "free some space; the node goes on by itself then")
+        }
+        None => good("store", opens),
+    }
+}
+
+fn index(report: &ConditionReport) -> CheckRow {
+    match report.uncommitted > UNCOMMITTED_MAX {
+        true => row(
+            "index",
+            State::Wrong,
+            format!("behind the store by {} summaries", report.uncommitted),
+            "restart the node; should that not help, stop it, then `knack index rebuild`",
+        ),
+        false => good("index", format!("{} summaries, as in the store", report.summaries)),
+    }
+}
+
+fn in_the_network(network: &NetworkReport) -> Vec<CheckRow> {
+    vec![
+        listening(network),
+        datagrams(fs::read_to_string("/proc/net/snmp").ok().as_deref()),
+        bootstrap(network),
+        peers(network),
+        versions(network),
+        mesh(network),
+        reachability(network),
+        time(network.clock),
+    ]
+}
+
+fn listening(network: &NetworkReport) -> CheckRow {
+    match network.listen.len() {
+        0 => row(
+            "listening",
+            State::Weak,
+            "the node listens nowhere, so that nobody can connect to it",
+            "name addresses with `listen` in config.toml, or --listen",
+        ),
+        count => good("listening", format!("{count} addresses")),
+    }
+}
+
+/// Whether what QUIC carries is lost on this machine, as the system counts (Linux): a lost packet of a handshake is sent again after
+/// a second. The count is of the whole machine since it started.
+fn datagrams(counters: Option<&str>) -> CheckRow {
+    let Some((received, lost)) = counters.and_then(udp) else {
+        return row("datagrams", State::Skipped, "the system does not say how many it lost", "");
+    };
+    match lost > received / DATAGRAMS_PER_LOSS_MIN {
+        true => row(
+            "datagrams",
+            State::Weak,
+            format!(
+                "{lost} of {received} since the machine started were lost for want of room to receive them, which slows QUIC"
+            ),
+            "sudo sysctl -w net.core.rmem_default=4194304, and start the node again",
+        ),
+        false => good("datagrams", format!("{lost} of {received} found no room")),
+    }
+}
+
+/// Datagrams received, and those that found no room, by the two lines of `/proc/net/snmp` that begin with `Udp:`.
+fn udp(counters: &str) -> Option<(u64, u64)> {
+    let mut lines = counters.lines().filter_map(|line| line.strip_prefix("Udp:"));
+    let (names, values) = (lines.next()?, lines.next()?);
+    let of = |name: &str| {
+        let (_, value) = names.split_whitespace().zip(values.split_whitespace()).find(|(n, _)| *n == name)?;
+        value.parse().ok()
+    };
+    Some((of("InDatagrams")?, of("RcvbufErrors")?))
+}
+
+fn bootstrap(network: &NetworkReport) -> CheckRow {
+    let silent: Vec<&str> = network
+        .bootstrap
+        .iter()
+        .filter(|node| node.answered == Some(false))
+        .map(|node| node.address.as_str())
+        .collect();
+    let hint = "check their addresses and this machine's connection; they are dialled again by themselves";
+    match (network.bootstrap.len(), silent.len()) {
+        (0, _) if network.peers.is_empty() => row(
+            "bootstrap",
+            State::Weak,
+            "no nodes to join by are named",
+            "name one with `bootstrap` in config.toml or --bootstrap, or look around with --lan",
+        ),
+        (0, _) => good("bootstrap", "none is named, and none is needed"),
+        (all, 0) => good("bootstrap", format!("none of {all} failed to answer")),
+        (all, none) if none == all && network.peers.is_empty() => {
+            row("bootstrap", State::Wrong, format!("none answers: {}", silent.join(", ")), hint)
+        }
+        (all, _) => row(
+            "bootstrap",
+            State::Weak,
+            format!("{} of {all} do not answer: {}", silent.len(), silent.join(", ")),
+            hint,
+        ),
+    }
+}
+
+fn peers(network: &NetworkReport) -> CheckRow {
+    let relayed = network.peers.iter().filter(|peer| peer.relayed).count();
+    match network.peers.len() {
+        0 => row(
+            "peers",
+            State::Wrong,
+            "no node is connected",
+            "check `bootstrap`, and that UDP and TCP may leave this machine",
+        ),
+        count => good("peers", format!("{count} connected, {relayed} through relays")),
+    }
+}
+
+fn versions(network: &NetworkReport) -> CheckRow {
+    match network.strangers.first() {
+        Some(name) => row(
+            "versions",
+            State::Weak,
+            format!(
+                "{} connected nodes speak no version that this one does, such as {name}",
+                network.strangers.len()
+            ),
+            "compare `knack --version` with the newest release",
+        ),
+        None => good("versions", "understood by every connected node"),
+    }
+}
+
+fn mesh(network: &NetworkReport) -> CheckRow {
+    match (network.peers.len(), network.mesh) {
+        (0, _) => row("gossip", State::Skipped, "no node is connected", ""),
+        (_, 0) => row(
+            "gossip",
+            State::Weak,
+            "no connected node is in a gossip mesh with this one yet",
+            "wait a few seconds after joining; announcements arrive by comparing all the same",
+        ),
+        (_, mesh) => good("gossip", format!("{mesh} nodes in the mesh")),
+    }
+}
+
+fn reachability(network: &NetworkReport) -> CheckRow {
+    let reach = &network.reachability;
+    let through = format!("{} relays", reach.relays.len());
+    match (reach.serves, reach.relays.len(), reach.relays_known) {
+        (true, _, _) => {
+            good("reachability", "others can connect; this node serves the hash table and relays")
+        }
+        (false, 1.., _) => good("reachability", format!("others cannot connect; reached through {through}")),
+        (false, 0, 0) => row(
+            "reachability",
+            State::Weak,
+            match reach.failed.is_empty() {
+                true => "nobody has confirmed an address of this node yet, and no connected node relays",
+                false => "others cannot connect, and no connected node relays",
+            },
+            "forward the port that the node listens on and name it with `announce` under [network], or join more nodes",
+        ),
+        (false, 0, _) => row(
+            "reachability",
+            State::Weak,
+            "nobody has confirmed an address of this node, and it has no place at a relay yet",
+            "wait a minute; forward a port and name it with `announce` under [network] in config.toml",
+        ),
+    }
+}
+
+fn time(clock: Option<ClockRow>) -> CheckRow {
+    let Some(clock) = clock else {
+        return row("time", State::Skipped, "no connected node has named its time yet", "");
+    };
+    let meaning = match clock.ahead_ms {
+        ahead if ahead.unsigned_abs() <= CLOCK_SKEW_MAX_MS => {
+            return good("time", format!("as on {} connected nodes", clock.nodes));
+        }
+        0.. => "they refuse what you publish",
+        _ => "you miss what others published lately",
+    };
+    let hint = "set the clock that is wrong, and have it kept right (NTP)";
+    row("time", State::Wrong, format!("{clock}: {meaning}"), hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wrong_clock_is_told_from_one_that_others_accept() {
+        let state = |ahead_ms| time(Some(ClockRow { ahead_ms, nodes: 3 })).state;
+        assert_eq!(time(None).state, State::Skipped);
+        assert_eq!([-119_000, 0, 119_000].map(state), [State::Good; 3]);
+        assert_eq!([-121_000, 121_000, 86_400_000].map(state), [State::Wrong; 3]);
+        let row = time(Some(ClockRow { ahead_ms: 5_400_000 + 7_000, nodes: 3 }));
+        let said = "this machine's clock is 1h 30m ahead of those of 3 connected nodes: they refuse what you publish";
+        assert_eq!(row.found, said);
+    }
+
+    #[test]
+    fn lost_datagrams_are_told_from_none() {
+        let snmp = |received: u64, lost: u64| {
+            format!(
+                "Ip: Forwarding\nIp: 1\nUdp: InDatagrams NoPorts RcvbufErrors\nUdp: {received} 7 {lost}\nUdpLite: InDatagrams\nUdpLite: 0\n"
+            )
+        };
+        assert_eq!(udp(&snmp(1_952_998, 8506)), Some((1_952_998, 8506)));
+        assert_eq!(datagrams(Some(&snmp(1_952_998, 8506))).state, State::Weak);
+        assert_eq!(datagrams(Some(&snmp(1_952_998, 1952))).state, State::Good);
+        assert_eq!(datagrams(Some(&snmp(0, 0))).state, State::Good);
+        for nothing in [None, Some(""), Some("Udp: InDatagrams\nUdp: 3\n")] {
+            assert_eq!(datagrams(nothing).state, State::Skipped);
+        }
+    }
+}

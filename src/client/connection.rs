@@ -1,0 +1,120 @@
+//! How a client reaches its home: a node in this process, a node's control socket, or the home itself.
+
+use std::{
+    fmt,
+    path::PathBuf,
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use serde_json::Value;
+use tokio::sync::Mutex;
+
+use crate::{
+    api::{Error, Reply, Request, method::Call},
+    home::Home,
+    node::{NodeError, Opened, ShelfError},
+    socket::{self, Handle},
+    store::StoreError,
+};
+
+/// How long a request waits for other processes that have the home open.
+pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+
+#[derive(Clone, Debug)]
+pub(crate) enum Connection {
+    Node(Handle),
+    Socket(PathBuf),
+    /// The home's node while one runs; otherwise the home, which stays open once it is opened.
+    Home(Arc<Direct>),
+}
+
+pub(crate) struct Direct {
+    home: Home,
+    opened: Mutex<Option<Opened>>,
+    /// Is told what had to be repaired when the home was opened.
+    on_repair: fn(&str),
+}
+
+impl Connection {
+    pub(super) fn to_home(home: &Home, on_repair: fn(&str)) -> Self {
+        Connection::Home(Arc::new(Direct { home: home.clone(), opened: Mutex::new(None), on_repair }))
+    }
+
+    pub(super) async fn request(&self, request: Request) -> Result<Reply, Error> {
+        match self {
+            Connection::Node(node) => node.request(request).await,
+            Connection::Socket(path) => socket::request(path, &request).await.ok_or_else(socket::stopped)?,
+            // The future is large, and every workflow would hold it many times.
+            Connection::Home(direct) => Box::pin(direct.request(&request)).await,
+        }
+    }
+
+    pub(super) async fn call(&self, call: Call) -> Result<Value, Error> {
+        match self {
+            Connection::Node(node) => node.call(call).await,
+            Connection::Socket(path) => socket::call(path, &call).await.ok_or_else(socket::stopped)?,
+            Connection::Home(direct) => Box::pin(direct.call(call)).await,
+        }
+    }
+
+    pub(super) async fn release(&self) {
+        if let Connection::Home(direct) = self {
+            *direct.opened.lock().await = None;
+        }
+    }
+}
+
+impl Direct {
+    async fn request(&self, request: &Request) -> Result<Reply, Error> {
+        let end = Instant::now() + PATIENCE;
+        loop {
+            if let Some(home) = &mut *self.opened.lock().await {
+                let answer = home.answer(request).await;
+                home.notice().into_iter().for_each(self.on_repair);
+                return answer;
+            }
+            if let Some(answer) = socket::request(&self.home.socket(), request).await {
+                return answer;
+            }
+            self.open_or_wait(end).await?;
+        }
+    }
+
+    async fn call(&self, call: Call) -> Result<Value, Error> {
+        let end = Instant::now() + PATIENCE;
+        loop {
+            if let Some(home) = &mut *self.opened.lock().await {
+                return home.call(call).await;
+            }
+            if let Some(answer) = socket::call(&self.home.socket(), &call).await {
+                return answer;
+            }
+            self.open_or_wait(end).await?;
+        }
+    }
+
+    async fn open_or_wait(&self, end: Instant) -> Result<(), Error> {
+        let mut opened = self.opened.lock().await;
+        if opened.is_some() {
+            return Ok(());
+        }
+        match Opened::open(&self.home) {
+            Ok(home) => *opened = Some(home),
+            // A node is starting or other commands are at work: its socket will be there, or their lock gone.
+            Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
+                // Jitter, so that of many that wait another one comes first each time.
+                let pause = 10 + getrandom::u64().unwrap_or(0) % 90;
+                tokio::time::sleep(Duration::from_millis(pause)).await;
+            }
+            Err(e) => return Err(e.into()),
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Debug for Direct {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Direct").field("home", &self.home).finish_non_exhaustive()
+    }
+}

@@ -1,0 +1,389 @@
+//! What `knack gap`, `knack path` and `knack demand` print.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use knackmesh_protocol::{
+    growth::{
+        Basis, By, Coverage, Credit, Demand, Gain, Gap, Holding, Line, Need, Opening, Readiness, State,
+        demand, path, requirements,
+    },
+    id::Id,
+    role::{Cost, Role},
+    skill::{Level, SkillId, Tier},
+    vocabulary::{Vocabulary, licence},
+};
+use serde::Serialize;
+
+use super::offers::{Offered, courses_of};
+
+/// Begins the explanation of a missing licence.
+const REQUIRED: &str = "required";
+
+/// What of a role somebody has and lacks.
+#[derive(Clone, Debug, Serialize)]
+pub struct GapReport {
+    /// What the job is called.
+    pub title: String,
+    /// How much of it is there, in hundredths: `ready` of `of`, rounded down.
+    pub percent: u64,
+    /// Points earned: the sum over the lines.
+    pub ready: u64,
+    /// Points that there are.
+    pub of: u64,
+    /// What it must have, in its order.
+    pub must: Vec<GapRow>,
+    /// What is welcome besides. It earns nothing.
+    pub nice: Vec<GapRow>,
+    /// The digest of the names and occupations by which this was reckoned.
+    pub vocabulary: Id,
+}
+
+/// A need, and how far it is met.
+#[derive(Clone, Debug, Serialize)]
+pub struct GapRow {
+    /// The skill asked for.
+    pub skill: SkillId,
+    /// What it is called.
+    pub label: String,
+    /// Others that do as well.
+    pub or: Vec<String>,
+    /// The level asked for.
+    pub level: Level,
+    /// The tier asked for.
+    pub tier: Tier,
+    /// `met`, `prove`, `raise`, `ask`, `near` or `new`.
+    pub state: State,
+    /// The same in words, with the reason.
+    pub because: String,
+    /// What it is worth, of a million.
+    pub share: u64,
+    /// What of that is earned.
+    pub points: u64,
+    /// How usual the skill is among people in like occupations, in thousandths.
+    pub usual: u32,
+    /// The claim that counts.
+    pub held: Option<Holding>,
+}
+
+impl GapReport {
+    /// What `holdings` leave open of a role.
+    pub fn new(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> Self {
+        let held: Vec<SkillId> = holdings.iter().map(|holding| holding.skill.clone()).collect();
+        let usual = vocabulary.usual(&held);
+        let usual = |id: &SkillId| usual.get(id).copied().unwrap_or_default();
+        let coverage = Coverage::new(holdings, vocabulary);
+        let rows = |found: &Readiness<'_>| -> Vec<GapRow> {
+            found
+                .gap
+                .0
+                .iter()
+                .zip(&found.credits)
+                .map(|(line, credit)| GapRow::new(line, *credit, vocabulary))
+                .collect()
+        };
+        let found = coverage.readiness(role.must(), usual);
+        let mut must = rows(&found);
+        for (row, need) in must.iter_mut().zip(role.must()) {
+            if let Some(cap) = coverage.cap(need) {
+                row.because = format!("{REQUIRED}: without it you are at most {cap} % ready");
+            }
+        }
+        GapReport {
+            title: role.title().to_owned(),
+            percent: found.gap.percent(),
+            ready: found.gap.ready(),
+            of: found.gap.of(),
+            must,
+            nice: rows(&coverage.uncapped(role.nice(), usual)),
+            vocabulary: vocabulary.digest(),
+        }
+    }
+}
+
+/// How far `holdings` meet what a role must have, without a word on why.
+pub fn readiness(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> Gap {
+    Coverage::new(holdings, vocabulary).readiness(role.must(), |_| 0).gap
+}
+
+impl GapRow {
+    /// Whether it asks for a licence or certificate that is not held.
+    pub(crate) fn is_missing_licence(&self) -> bool {
+        self.because.starts_with(REQUIRED)
+    }
+
+    /// Whether it earns points through something other than the skill that it names.
+    pub(crate) fn is_indirect(&self) -> bool {
+        self.points > 0 && self.held.as_ref().is_none_or(|held| held.skill != self.skill)
+    }
+
+    fn new(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> Self {
+        let need = &line.need;
+        GapRow {
+            skill: need.skill().clone(),
+            label: vocabulary.need_name(need.skill()),
+            or: need.any_of()[1..].iter().map(|skill| vocabulary.need_name(skill)).collect(),
+            level: need.level(),
+            tier: need.tier(),
+            state: line.state,
+            because: because(line, credit, vocabulary),
+            share: line.share,
+            points: line.points,
+            usual: line.usual,
+            held: line.held.clone(),
+        }
+    }
+}
+
+/// Why a line stands as it stands, in words.
+fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> String {
+    let in_ten = (line.usual / 100).min(10);
+    let Some(credit @ Credit { held, reason, .. }) = credit else {
+        return match line.state {
+            _ if line.points > 0 => {
+                "the job's occupation: earned through the skills that it asks for".to_owned()
+            }
+            _ if line.need.is_occupation() => "the job's occupation: you have not stated it".to_owned(),
+            State::Ask => {
+                format!("probably yours already: usual in work like yours ({in_ten} in 10); tick it?")
+            }
+            State::Near => format!("near to what you do ({in_ten} in 10 have it)"),
+            _ => "new to you".to_owned(),
+        };
+    };
+    let label = &*vocabulary.display_name(&held.skill);
+    let (tier, asked) = (held.tier, line.need.tier());
+    if !credit.can_meet() {
+        let advice = match line.state {
+            State::Prove => format!("; prove it, tier {asked} is asked for"),
+            State::Raise => "; your stated level is too low".to_owned(),
+            State::Ask => "; claim it if you have it".to_owned(),
+            _ => String::new(),
+        };
+        return format!("partial credit for {label}: {reason}{advice}");
+    }
+    let have = if held.skill.is_occupation() {
+        format!("experience as {label}")
+    } else if licence::is_exact(&held.skill) {
+        label.to_owned()
+    } else if held.skill == *line.need.skill() {
+        held.level.to_string()
+    } else {
+        format!("{label} {}", held.level)
+    };
+    match (line.state, credit.basis) {
+        (State::Met, Basis::Exact) => format!("you have {have} ({tier})"),
+        (State::Met, _) => format!("you have {have} ({tier}): {reason}"),
+        (State::Prove, Basis::Exact) => format!("you say so: prove it, tier {asked} is asked for"),
+        (State::Prove, _) => format!("you have {have} ({reason}): prove it, tier {asked} is asked for"),
+        (_, Basis::Exact) => format!("go further in it: you have {have}"),
+        _ => format!("go further in it: you have {have} ({reason})"),
+    }
+}
+
+/// A skill's label, with the reason if another skill stands in for it: `SQL (through PostgreSQL: a tool for it)`.
+pub(crate) fn label_through(skill: &SkillId, credit: Credit<'_>, vocabulary: &Vocabulary) -> String {
+    let label = &*vocabulary.display_name(skill);
+    match credit.basis {
+        Basis::Exact => label.to_owned(),
+        _ => format!("{label} (through {}: {})", vocabulary.label(&credit.held.skill), credit.reason),
+    }
+}
+
+/// Skills that are asked for.
+#[derive(Clone, Debug, Serialize)]
+pub struct DemandReport {
+    /// Roles that were read.
+    pub roles: usize,
+    /// Organisations whose they are.
+    pub organisations: usize,
+    /// Each skill, most asked for first.
+    pub skills: Vec<DemandRow>,
+}
+
+/// A skill that is asked for.
+#[derive(Clone, Debug, Serialize)]
+pub struct DemandRow {
+    /// The skill.
+    pub skill: SkillId,
+    /// What it is called.
+    pub label: String,
+    /// Organisations that must have it.
+    pub organisations: usize,
+    /// Organisations of which a role lacks this one need and no other.
+    pub opens: usize,
+    /// Whether it, or a skill that stands in for it, is held, at whatever level.
+    pub held: bool,
+    /// Of announced roles: the same numbers of those organisations alone that the owner recognises.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recognised: Option<Voices>,
+}
+
+/// How many organisations ask for a skill.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Voices {
+    /// Those that must have it.
+    pub organisations: usize,
+    /// Those of which a role lacks this one need and no other.
+    pub opens: usize,
+}
+
+impl DemandRow {
+    /// Greater for a skill that opens more doors. Those of recognised organisations count before all others.
+    pub fn doors(&self) -> (usize, usize) {
+        (self.recognised.unwrap_or_default().opens, self.opens)
+    }
+}
+
+impl DemandReport {
+    /// What roles ask of somebody with `holdings`; each comes with the name of its organisation.
+    pub fn new(roles: &[(String, Role)], holdings: &[Holding], vocabulary: &Vocabulary) -> Self {
+        Self::of(roles.iter().map(|(by, role)| (by.as_str(), role)), holdings, vocabulary)
+    }
+
+    /// With the numbers of those among the organisations that are `recognised`, and in their order.
+    pub(crate) fn led_by(mut self, recognised: &DemandReport) -> Self {
+        let voices = |row: &DemandRow| Voices { organisations: row.organisations, opens: row.opens };
+        let known: BTreeMap<_, _> = recognised.skills.iter().map(|row| (&row.skill, voices(row))).collect();
+        for row in &mut self.skills {
+            row.recognised = Some(known.get(&row.skill).copied().unwrap_or_default());
+        }
+        self.skills.sort_by_key(|row| Reverse(row.recognised));
+        self
+    }
+
+    pub(crate) fn of<'r>(
+        roles: impl Iterator<Item = (&'r str, &'r Role)>,
+        holdings: &[Holding],
+        vocabulary: &Vocabulary,
+    ) -> Self {
+        let required: Vec<(&str, Vec<Need>)> =
+            roles.map(|(by, role)| (by, requirements(role.must()))).collect();
+        let openings: Vec<Opening<'_>> = required.iter().map(|(by, must)| Opening { by, must }).collect();
+        let holdings = Coverage::new(holdings, vocabulary).holdings();
+        let mut organisations: Vec<&str> = openings.iter().map(|opening| opening.by).collect();
+        organisations.sort_unstable();
+        organisations.dedup();
+        let row = |row: Demand| DemandRow {
+            label: vocabulary.need_name(&row.skill),
+            held: holdings.iter().any(|holding| holding.skill == row.skill),
+            organisations: row.organisations,
+            opens: row.opens,
+            recognised: None,
+            skill: row.skill,
+        };
+        DemandReport {
+            roles: openings.len(),
+            organisations: organisations.len(),
+            skills: demand(&openings, &holdings).into_iter().map(row).collect(),
+        }
+    }
+}
+
+/// The offers that close a gap.
+#[derive(Clone, Debug, Serialize)]
+pub struct PathReport {
+    /// What the job is called.
+    pub title: String,
+    /// How ready one is now, in hundredths.
+    pub percent: u64,
+    /// How ready afterwards.
+    pub percent_after: u64,
+    /// What to take, in this order.
+    pub steps: Vec<Step>,
+    /// What they cost together.
+    pub cost: Cost,
+    /// Days of all, one after the other.
+    pub days: u64,
+    /// Needs that no offer leads to.
+    pub unoffered: Vec<OfferRow>,
+    /// Whether no other path is better. If not, this is the best one found.
+    pub best: bool,
+    /// Offers that were compared.
+    pub offers: usize,
+}
+
+/// A skill with its level.
+#[derive(Clone, Debug, Serialize)]
+pub struct OfferRow {
+    /// The skill.
+    pub skill: SkillId,
+    /// What it is called.
+    pub label: String,
+    /// The level.
+    pub level: Level,
+}
+
+/// An offer on a path.
+#[derive(Clone, Debug, Serialize)]
+pub struct Step {
+    /// What it is called.
+    pub title: String,
+    /// Who offers it.
+    pub provider: Option<String>,
+    /// What it costs.
+    pub cost: Cost,
+    /// How many days it takes.
+    pub days: u32,
+    /// What the role needs and this gives first.
+    pub closes: Vec<String>,
+    /// Later steps that ask for what this gives.
+    pub opens: Vec<String>,
+    /// The page on which people register.
+    pub register: Option<String>,
+}
+
+impl PathReport {
+    /// The best way from `holdings` to a role over `offers`, which are all in the currency of `nothing`.
+    pub fn new(
+        role: &Role,
+        holdings: &[Holding],
+        offers: &[Offered],
+        by: By,
+        nothing: Cost,
+        vocabulary: &Vocabulary,
+    ) -> Self {
+        let required = requirements(role.must());
+        let covered = Coverage::new(holdings, vocabulary).holdings();
+        let found = path(&required, &covered, &courses_of(offers, vocabulary), by);
+        let percent = |holdings: &[Holding]| readiness(role, holdings, vocabulary).percent();
+        let label = |skill: &SkillId| vocabulary.need_name(skill);
+        let mut have = holdings.to_vec();
+        let mut steps = Vec::new();
+        for (place, at) in found.order.iter().enumerate() {
+            let Offered { provider, offer } = &offers[*at];
+            let mut after = have.clone();
+            after.extend(offer.gains().iter().map(Gain::holding));
+            let (before, now) = (Coverage::new(&have, vocabulary), Coverage::new(&after, vocabulary));
+            let newly_met = |need: &Need| now.meeting(need).filter(|_| before.meeting(need).is_none());
+            let closed = |need: &Need| Some(label_through(need.skill(), newly_met(need)?, vocabulary));
+            let later = found.order[place + 1..].iter().map(|at| &offers[*at].offer);
+            let opens = later.filter(|later| later.needs().iter().any(|need| newly_met(need).is_some()));
+            steps.push(Step {
+                title: offer.title().to_owned(),
+                provider: provider.clone(),
+                cost: offer.cost().clone(),
+                days: offer.days(),
+                closes: required.iter().filter_map(closed).collect(),
+                opens: opens.map(|later| later.title().to_owned()).collect(),
+                register: offer.register().map(str::to_owned),
+            });
+            have = after;
+        }
+        let unoffered = found.unoffered.iter().map(|need| OfferRow {
+            skill: need.skill().clone(),
+            label: label(need.skill()),
+            level: need.level(),
+        });
+        PathReport {
+            title: role.title().to_owned(),
+            percent: percent(holdings),
+            percent_after: percent(&have),
+            cost: Cost { amount: steps.iter().map(|step| step.cost.amount).sum(), ..nothing },
+            days: steps.iter().map(|step| u64::from(step.days)).sum(),
+            unoffered: unoffered.collect(),
+            best: found.is_best,
+            offers: offers.len(),
+            steps,
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! [`Client`]: every workflow of the product, for the command line, the web UI, the HTTP API and your own program.
+//!
+//! The client never prints, prompts or reads the environment. Each feature has a module of its noun.
+
+/// Sends a request, and takes its result from the reply that belongs to it.
+macro_rules! reply {
+    ($feature:expr, $request:expr, $($reply:pat => $output:expr),+ $(,)?) => {
+        match $feature.client.request($request).await? {
+            $($reply => Ok($output),)+
+            _ => Err($crate::client::mismatch()),
+        }
+    };
+}
+
+pub mod admin;
+mod connection;
+pub mod inquiry;
+pub mod issuer;
+pub mod jobs;
+pub mod publication;
+pub mod search;
+pub mod team;
+pub mod tlog;
+pub mod trust;
+pub mod wallet;
+pub mod workforce;
+
+use std::path::PathBuf;
+
+pub(crate) use self::connection::{Connection, PATIENCE};
+use crate::{
+    api::{
+        Code, Error, Exit, Reply, Request,
+        method::{self, Call, Method},
+    },
+    home::Home,
+    node::Running,
+};
+
+/// The entry to a home: its wallet, its publication, searches, and all else that `knack` does.
+///
+/// Requests go to the home's node while one runs. Otherwise the client opens the home itself, without a network, and holds its lock
+/// until the last clone is dropped or [`Client::release`] is called. Clones are cheap and share that state.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Client {
+    /// Servers that were given only a node have none.
+    home: Option<Home>,
+    connection: Connection,
+}
+
+impl Client {
+    /// The client of an existing home.
+    ///
+    /// # Errors
+    /// When the folder is no home.
+    pub fn open(folder: impl Into<PathBuf>) -> Result<Client, Error> {
+        let home = Home::find(Some(folder.into()))?;
+        home.keys()?;
+        Ok(Client::lazy(&home, |repair| tracing::warn!(repair)))
+    }
+
+    /// The client of a node that runs in this process.
+    pub fn of_node(home: &Home, node: &Running) -> Client {
+        Client::connected(Some(home), Connection::Node(node.handle.clone()))
+    }
+
+    /// A client that touches the home at its first request. `on_repair` is told what had to be repaired then.
+    pub(crate) fn lazy(home: &Home, on_repair: fn(&str)) -> Client {
+        Client::connected(Some(home), Connection::to_home(home, on_repair))
+    }
+
+    /// A client that asks the home's running node alone: without one, requests fail with [`Code::NODE_STOPPED`].
+    pub(crate) fn of_socket(home: &Home) -> Client {
+        Client::connected(Some(home), Connection::Socket(home.socket()))
+    }
+
+    pub(crate) fn connected(home: Option<&Home>, connection: Connection) -> Client {
+        Client { home: home.cloned(), connection }
+    }
+
+    /// Closes the home if this client has opened it, so that a node or another program can. The next request opens it again.
+    pub async fn release(&self) {
+        self.connection.release().await;
+    }
+
+    /// The home and its node: status, backups and joining a network.
+    pub fn admin(&self) -> admin::Admin<'_> {
+        admin::Admin { client: self }
+    }
+
+    /// The holder's credentials and profile.
+    pub fn wallet(&self) -> wallet::Wallet<'_> {
+        wallet::Wallet { client: self }
+    }
+
+    /// Issuing and revoking credentials.
+    pub fn issuer(&self) -> issuer::Issuer<'_> {
+        issuer::Issuer { client: self }
+    }
+
+    /// Publishing and withdrawing the holder's summary, and the records of consent.
+    pub fn publication(&self) -> publication::Publication<'_> {
+        publication::Publication { client: self }
+    }
+
+    /// Searching for people, and the shortlist.
+    pub fn search(&self) -> search::Search<'_> {
+        search::Search { client: self }
+    }
+
+    /// The trust list, and verifying credentials against it.
+    pub fn trust(&self) -> trust::Trust<'_> {
+        trust::Trust { client: self }
+    }
+
+    /// Inquiries between a searcher and a candidate, and their messages.
+    pub fn inquiry(&self) -> inquiry::Inquiries<'_> {
+        inquiry::Inquiries { client: self }
+    }
+
+    /// The issuer's transparency log, and witnessing the logs of others.
+    pub fn tlog(&self) -> tlog::Tlog<'_> {
+        tlog::Tlog { client: self }
+    }
+
+    /// Job and course postings, and how the holder fits them.
+    pub fn jobs(&self) -> jobs::Jobs<'_> {
+        jobs::Jobs { client: self }
+    }
+
+    /// Team contracts.
+    pub fn team(&self) -> team::Team<'_> {
+        team::Team { client: self }
+    }
+
+    /// Workforce surveys and maps.
+    pub fn workforce(&self) -> workforce::Workforce<'_> {
+        workforce::Workforce { client: self }
+    }
+
+    pub(crate) fn home(&self) -> Result<&Home, Error> {
+        self.home
+            .as_ref()
+            .ok_or_else(|| Error::new(Exit::Failed, "this server was started without a home", "report this"))
+    }
+
+    pub(crate) async fn request(&self, request: Request) -> Result<Reply, Error> {
+        self.connection.request(request).await
+    }
+
+    pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
+        method::decode(self.connection.call(Call::of(params)?).await?)
+    }
+
+    /// For details that a workflow can do without: a node that was started before an upgrade lacks the method.
+    pub(crate) async fn call_if_known<M: Method<Output: Default>>(
+        &self,
+        params: &M,
+    ) -> Result<M::Output, Error> {
+        match self.call(params).await {
+            // Such a node sends no codes either.
+            Err(error) if error.message.starts_with(&method::not_understood("").message) => {
+                Ok(M::Output::default())
+            }
+            result => result,
+        }
+    }
+}
+
+/// The node answered another kind of request.
+pub(crate) fn mismatch() -> Error {
+    let hint = "use the same version of knack for the node and the command";
+    Error::new(Exit::Failed, "the node's answer does not fit the request", hint)
+        .with_code(Code::VERSION_MISMATCH)
+}

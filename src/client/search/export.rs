@@ -1,0 +1,107 @@
+//! The shortlist as files for people: what others wrote stays text in them.
+
+use std::borrow::Cow;
+
+use crate::api::{Exit, ListedRow, Refusal};
+
+/// Whether what somebody published still stands, and until when.
+pub fn consent(row: &ListedRow) -> String {
+    let word = if row.consent { "stands until" } else { "ended; it would have lasted until" };
+    format!("{word} {}", row.consent_until.to_rfc3339_seconds())
+}
+
+/// What somebody proved, and any caveats.
+pub fn skills(row: &ListedRow) -> String {
+    let caveats =
+        row.found.checks.iter().filter_map(|row| Some(format!("{} ({})", row.credential, row.caveat()?)));
+    row.found.skills.iter().map(ToString::to_string).chain(caveats).collect::<Vec<_>>().join(", ")
+}
+
+/// The columns of a file, and a row of it.
+const COLUMNS: [&str; 10] =
+    ["number", "holder", "skills", "sought", "why", "checks", "contact", "note", "consent", "kept_until"];
+
+fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
+    let term = |term: &knackmesh_protocol::ranking::Term| format!("{} ({})", term.term, term.points);
+    let check = |row: &crate::api::ChecksRow| {
+        let verdict = if row.recognised { "verified and recognised" } else { "verified" };
+        let verdict = row.caveat().unwrap_or_else(|| verdict.to_owned());
+        format!("{} by {}: {verdict}", row.credential, row.issuer)
+    };
+    [
+        row.number.to_string(),
+        row.holder.clone(),
+        skills(row),
+        row.sought.clone(),
+        row.found.explanation.iter().map(term).collect::<Vec<_>>().join("; "),
+        row.found.checks.iter().map(check).collect::<Vec<_>>().join("; "),
+        row.contact.clone().unwrap_or_default(),
+        row.note.clone(),
+        consent(row),
+        row.kept_until.to_rfc3339_seconds(),
+    ]
+}
+
+/// A text that a spreadsheet shows as it is: what begins like a formula would be reckoned.
+fn plain(text: &str) -> Cow<'_, str> {
+    if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { format!("'{text}").into() } else { text.into() }
+}
+
+/// The list as a table for spreadsheets.
+///
+/// # Errors
+/// When it cannot be made.
+pub fn csv(rows: &[ListedRow]) -> Result<String, Refusal> {
+    let failed = |e: String| Refusal::new(Exit::Failed, e, "report this");
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    writer.write_record(COLUMNS).map_err(|e| failed(e.to_string()))?;
+    for row in rows {
+        let cells = cells(row);
+        writer
+            .write_record(cells.iter().map(|cell| plain(cell).into_owned()))
+            .map_err(|e| failed(e.to_string()))?;
+    }
+    let bytes = writer.into_inner().map_err(|e| failed(e.to_string()))?;
+    // With the mark by which spreadsheets know UTF-8.
+    String::from_utf8(bytes).map(|text| format!("\u{feff}{text}")).map_err(|e| failed(e.to_string()))
+}
+
+/// The list as a page to print.
+pub fn html(rows: &[ListedRow]) -> String {
+    let escaped = |text: &str| {
+        text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    };
+    let mut page = String::from(
+        "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>Shortlist</title>\n\
+         <style>body{font:1rem system-ui;margin:2rem}td,th{border:1px solid #999;padding:.3rem;text-align:left;vertical-align:top}\
+         table{border-collapse:collapse}</style>\n<h1>Shortlist</h1>\n<table>\n<tr>",
+    );
+    let cell = |kind: &str, text: &str| format!("<{kind}>{}</{kind}>", escaped(text));
+    page.extend(COLUMNS.map(|name| cell("th", &name.replace('_', " "))));
+    page.push_str("</tr>\n");
+    for row in rows {
+        page.push_str("<tr>");
+        page.extend(cells(row).map(|text| cell("td", &text)));
+        page.push_str("</tr>\n");
+    }
+    page + "</table>\n</html>\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_others_wrote_stays_text_in_every_file() {
+        let row: ListedRow = serde_json::from_value(serde_json::json!({
+            "number": 1, "holder": "did:web:a.example", "sought": "=1+1", "skills": [], "recognised": true, "score": 7,
+            "explanation": [], "checks": [], "contact": "<script>alert(1)</script>", "note": "@SUM(A1)",
+            "added": "2026-12-01T00:00:00Z", "kept_until": "2026-12-31T00:00:00Z", "consent": true, "consent_until": "2026-12-08T00:00:00Z"
+        }))
+        .expect("a row");
+        let table = csv(std::slice::from_ref(&row)).expect("a table");
+        assert!(table.contains(",'=1+1,") && table.contains(",'@SUM(A1),"), "{table}");
+        let page = html(&[row]);
+        assert!(page.contains("&lt;script&gt;") && !page.contains("<script>"), "{page}");
+    }
+}

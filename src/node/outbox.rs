@@ -1,0 +1,297 @@
+//! Delivering what people write: each parcel is kept in the home until the other node has taken it, and is tried again whenever that
+//! node is connected, and from time to time.
+//!
+//! Parcels for one node leave one at a time, oldest first. That order needs neither clocks nor counters.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use knackmesh_protocol::{
+    id::NodeId,
+    inquiry::Disclosure,
+    letter::Tidings,
+    message::{Acknowledgement, Refusal as Refused, Request, Response},
+    peer::{Change, Output},
+    signed::Signed,
+};
+use tokio::time::Instant;
+use tracing::{debug, warn};
+
+use super::{Node, NodeError};
+use crate::{
+    clock::now,
+    network::{self, RequestFailure},
+    service::inquiry::{conversation::comes_from, delivery::TIMED_OUT},
+    store::{Askers, Deletion, Joined, Parcel, StoreError},
+};
+
+/// Set in the tokens of parcels, and in none of the peer's requests.
+const PARCEL: u64 = 1 << 63;
+
+/// How long after a failure a parcel is tried again: twice as long each time, up to the last.
+const AGAIN: Duration = Duration::from_secs(5);
+const AGAIN_MAX: Duration = Duration::from_secs(600);
+
+/// Parcels that are on their way at once.
+const AT_ONCE_MAX: usize = 16;
+
+const TOO_OLD: &str = "their program is too old to understand it";
+
+/// What is to be delivered.
+#[derive(Default)]
+pub(super) struct Post {
+    waiting: BTreeMap<u64, Waiting>,
+    /// Whether the home was looked through.
+    is_known: bool,
+}
+
+struct Waiting {
+    to: NodeId,
+    at: Instant,
+    tries: u32,
+    is_on_its_way: bool,
+    /// False for a withdrawal, which has its own sequence and may be refused for days.
+    is_ordered: bool,
+}
+
+impl Post {
+    /// When the next one is due.
+    pub fn next_at(&self) -> Option<Instant> {
+        self.next().map(|(at, _)| at)
+    }
+
+    fn next(&self) -> Option<(Instant, u64)> {
+        let on_their_way = self.waiting.values().filter(|waiting| waiting.is_on_its_way).count();
+        let mut seen = BTreeSet::new();
+        let first =
+            self.waiting.iter().filter(|(_, waiting)| !waiting.is_ordered || seen.insert(&waiting.to));
+        let idle = first.filter(|(_, waiting)| !waiting.is_on_its_way);
+        idle.map(|(number, waiting)| (waiting.at, *number)).min().filter(|_| on_their_way < AT_ONCE_MAX)
+    }
+
+    fn due(&self) -> Option<u64> {
+        self.next().filter(|(at, _)| *at <= Instant::now()).map(|(_, number)| number)
+    }
+
+    /// A node is connected: what is for it need not wait.
+    pub fn hurry(&mut self, node: &NodeId) {
+        for waiting in self.waiting.values_mut().filter(|waiting| waiting.to == *node) {
+            (waiting.at, waiting.tries) = (Instant::now(), 0);
+        }
+    }
+
+    /// Whether the answer to a request with this token is about a parcel.
+    pub fn is_parcel(token: u64) -> bool {
+        token & PARCEL != 0
+    }
+}
+
+impl Node {
+    /// Sends what is due.
+    pub(super) async fn deliver(&mut self) -> Result<(), NodeError> {
+        if self.network.is_none() {
+            return Ok(());
+        }
+        if std::mem::take(&mut self.own.has_posted) || !self.post.is_known {
+            self.post.is_known = true;
+            for (number, to) in self.own.store.inquiries.parcels()? {
+                let Some(to) = NodeId::from_bytes(to) else { continue };
+                if self.post.waiting.contains_key(&number) {
+                    continue;
+                }
+                // An older parcel that is backing off would hold up the new one.
+                self.post.hurry(&to);
+                let is_ordered = !matches!(self.request_in(number), Some(Request::Withdraw(_)));
+                let new = Waiting { to, at: Instant::now(), tries: 0, is_on_its_way: false, is_ordered };
+                self.post.waiting.insert(number, new);
+            }
+        }
+        while let Some(number) = self.post.due() {
+            let parcel = self.own.store.inquiries.parcel(number).unwrap_or_else(|error| {
+                warn!(%error, number, "what was to be delivered cannot be read, and is left where it is");
+                None
+            });
+            let Some(Parcel { to, request, until, .. }) = parcel.filter(|parcel| self.is_wanted(parcel))
+            else {
+                self.post.waiting.remove(&number);
+                continue;
+            };
+            if until <= now() {
+                self.settle_parcel(number, Some(TIMED_OUT));
+                continue;
+            }
+            if let Some(waiting) = self.post.waiting.get_mut(&number) {
+                waiting.is_on_its_way = true;
+            }
+            let token = PARCEL | number;
+            let command =
+                network::Command::Request { token, peer: to, addresses: Vec::new(), bytes: request };
+            self.send(command).await?;
+        }
+        self.confer().await
+    }
+
+    /// What the other node said to a parcel.
+    pub(super) fn delivered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
+        let number = token & !PARCEL;
+        if matches!(result, Err(RequestFailure::TooLong)) {
+            return self.settle_parcel(number, Some("it is too large"));
+        }
+        let response = result.ok().and_then(|bytes| Response::decode(&bytes).ok());
+        let request = self.request_in(number);
+        let is_inquiry = matches!(request, Some(Request::Inquire(_)));
+        let needs_signature = matches!(request, Some(Request::Recall(_) | Request::Withdraw(_)));
+        match response {
+            Some(Response::Received) => {
+                self.settle_parcel(number, needs_signature.then_some("their node did not sign a deletion"));
+            }
+            Some(Response::Disclosed(disclosure)) if is_inquiry => {
+                if let Err(error) = self.presented_at_once(number, &disclosure) {
+                    warn!(%error, "a presentation is not kept");
+                }
+                self.settle_parcel(number, None);
+            }
+            Some(Response::Deleted(word)) if needs_signature && self.has_deleted(number, &word) => {}
+            Some(Response::Refused(Refused::Malformed)) => self.settle_parcel(number, Some(TOO_OLD)),
+            Some(Response::Refused(Refused::NotCurrent)) if is_inquiry => {
+                let reason = "by their clock it has expired or is dated in the future; check yours with `knack doctor`";
+                self.settle_parcel(number, Some(reason));
+            }
+            Some(Response::Refused(Refused::NotKept)) => {
+                let reason = match request {
+                    Some(Request::Letter { .. }) => "the conversation is closed or unknown on their node",
+                    Some(Request::Recall(recall))
+                        if self
+                            .post
+                            .waiting
+                            .get(&number)
+                            .is_some_and(|waiting| waiting.to.key() == Some(recall.body().seeker)) =>
+                    {
+                        TOO_OLD
+                    }
+                    _ => "their node is not the one that it was for",
+                };
+                self.settle_parcel(number, Some(reason));
+            }
+            _ => {
+                let Some(waiting) = self.post.waiting.get_mut(&number) else { return };
+                let pause = AGAIN.saturating_mul(1 << waiting.tries.min(7)).min(AGAIN_MAX);
+                waiting.tries += 1;
+                (waiting.at, waiting.is_on_its_way) = (Instant::now() + pause, false);
+                debug!(number, pause = pause.as_secs(), "a letter is not delivered yet");
+            }
+        }
+    }
+
+    fn request_in(&self, parcel: u64) -> Option<Request> {
+        Request::decode(&self.own.store.inquiries.parcel(parcel).ok()??.request).ok()
+    }
+
+    /// A parcel is delivered, or given up for a reason.
+    fn settle_parcel(&mut self, number: u64, why_not: Option<&str>) {
+        self.post.waiting.remove(&number);
+        let store = &self.own.store;
+        let settle = || -> Result<(), StoreError> {
+            let Some(parcel) = store.inquiries.parcel(number)? else { return Ok(()) };
+            store.inquiries.settle(number, &parcel, why_not.map_or(Ok(now()), Err))?;
+            if let Some(mut asked) = store.consents.deletion(parcel.inquiry, &parcel.to)? {
+                asked.trouble = why_not.map(str::to_owned);
+                store.consents.ask(parcel.inquiry, &parcel.to, &asked)?;
+            }
+            if why_not.is_none() && store.inquiries.of_inquiry(parcel.inquiry)?.is_none() {
+                store.survey_delivered(parcel.inquiry)?;
+            }
+            store.flush()
+        };
+        if let Err(error) = settle() {
+            // It is delivered again, which the other node notices.
+            warn!(%error, "what was delivered is not noted");
+            self.own.store.undo();
+        }
+        self.tell_change();
+    }
+
+    /// Whether what a parcel is about is still known here: a withdrawal that something newer has replaced is not.
+    fn is_wanted(&self, parcel: &Parcel) -> bool {
+        let store = &self.own.store;
+        let is_letter = store.inquiries.of_inquiry(parcel.inquiry).is_ok_and(|found| found.is_some());
+        let is_survey = |all: Vec<Joined>| all.iter().any(|one| one.survey.id() == parcel.inquiry);
+        let is_wanted = is_letter || store.joined_surveys().is_ok_and(is_survey);
+        is_wanted || store.consents.deletion(parcel.inquiry, &parcel.to).is_ok_and(|found| found.is_some())
+    }
+
+    /// A node signed that it has deleted what it was asked to. False when that is not what it signed.
+    fn has_deleted(&mut self, number: u64, word: &Signed<Acknowledgement>) -> bool {
+        let store = &self.own.store;
+        let note = || -> Result<bool, StoreError> {
+            let Some(parcel) = store.inquiries.parcel(number)? else { return Ok(true) };
+            let Some(asked) = store.consents.deletion(parcel.inquiry, &parcel.to)? else { return Ok(true) };
+            let word = word.body();
+            if word.tombstone != parcel.inquiry || NodeId::of(&word.node) != parcel.to {
+                return Ok(false);
+            }
+            let confirmed = Deletion { confirmed: Some(now()), trouble: None, ..asked };
+            store.consents.ask(parcel.inquiry, &parcel.to, &confirmed)?;
+            store.inquiries.drop_parcel(number)?;
+            store.flush().map(|()| true)
+        };
+        match note() {
+            Ok(is_done) => {
+                if is_done {
+                    self.post.waiting.remove(&number);
+                }
+                is_done
+            }
+            Err(error) => {
+                warn!(%error, "that something was deleted is not noted; this is asked again");
+                self.own.store.undo();
+                false
+            }
+        }
+    }
+
+    /// A holder whose consent allows it presents at once, and may write later.
+    fn presented_at_once(&mut self, parcel: u64, disclosure: &Disclosure) -> Result<(), StoreError> {
+        let store = &self.own.store;
+        let Some(parcel) = store.inquiries.parcel(parcel)? else { return Ok(()) };
+        store.inquiries.take_response(parcel.inquiry, disclosure, now())
+    }
+
+    /// Turns the peer's acknowledgement of a letter into a refusal if the store will not take the letter.
+    pub(super) fn refuse_unstorable(&self, outputs: &mut [Output]) {
+        let mut is_refused = false;
+        for output in outputs {
+            match output {
+                // A store that cannot be read fails the write too, and then no response leaves.
+                Output::Persist(Change::Letter { letter, .. }) => {
+                    is_refused = matches!(self.own.store.inquiries.refuses(letter), Ok(true));
+                }
+                Output::Respond { bytes, .. } if is_refused => {
+                    *bytes = Response::Refused(Refused::NotKept).encode()
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Whether an inquiry or a letter is one that the owner of this home lets in.
+    pub(super) fn lets_in(&self, change: &Change) -> bool {
+        match change {
+            Change::Invited { inquiry, .. } => {
+                let rules = self.own.store.rules().unwrap_or_default();
+                let organisation = inquiry.body().organisation(&self.own.verifier());
+                let issuer = organisation.as_ref().map(|organisation| &organisation.issuer);
+                let is_hidden =
+                    rules.hidden_from.iter().any(|domain| comes_from(inquiry.body(), issuer, domain));
+                !is_hidden && (rules.from != Askers::Organisations || organisation.is_some())
+            }
+            // Only an acceptance may carry a presentation, and it need not.
+            Change::Letter { letter, disclosure, .. } => {
+                disclosure.is_none() || matches!(letter.body().tidings(), Tidings::Accepted { .. })
+            }
+            _ => true,
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Members of a team hand each other what they hold: whenever one of them has something new, when they are connected, and from time to
+//! time. Who was away is given what it missed by whoever it meets first.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use knackmesh_protocol::{
+    id::{Id, NodeId},
+    limits::TEAM_EVERY_MS,
+    message::{Request, Response},
+    team::{Answer, Exchange, Part},
+};
+use tokio::time::Instant;
+use tracing::{debug, warn};
+
+use super::{Node, NodeError};
+use crate::{
+    network::{self, RequestFailure},
+    store::StoreError,
+};
+
+/// Set in the tokens of these requests, and in none of the peer's.
+const ROUND: u64 = 1 << 62;
+
+/// How long after a failure a node is asked again: twice as long each time, up to the time between two comparisons.
+const AGAIN: Duration = Duration::from_secs(1);
+const EVERY: Duration = Duration::from_millis(TEAM_EVERY_MS);
+
+/// Requests that are on their way at once.
+const AT_ONCE_MAX: usize = 16;
+
+/// With whom what is compared when.
+#[derive(Default)]
+pub(super) struct Rounds {
+    due: BTreeMap<(Id, NodeId), Due>,
+    asked: BTreeMap<u64, (Id, NodeId)>,
+    next_token: u64,
+    /// Whether the home was looked through.
+    is_known: bool,
+}
+
+struct Due {
+    at: Instant,
+    tries: u32,
+    is_under_way: bool,
+    /// Whether something new came up while it was.
+    again: bool,
+    /// What the other node lacks.
+    gives: Vec<Id>,
+    /// What it was given since it was asked first.
+    given: BTreeSet<Id>,
+}
+
+impl Rounds {
+    /// When the next one is due.
+    pub fn next_at(&self) -> Option<Instant> {
+        let idle = self.due.values().filter(|due| !due.is_under_way).map(|due| due.at);
+        idle.min().filter(|_| self.asked.len() < AT_ONCE_MAX)
+    }
+
+    /// A node is connected: it may know more by now.
+    pub fn hurry(&mut self, node: &NodeId) {
+        for (_, due) in self.due.iter_mut().filter(|((_, other), _)| other == node) {
+            (due.at, due.again) = (Instant::now(), due.is_under_way);
+        }
+    }
+
+    /// Whether the answer to a request with this token is about a team.
+    pub fn is_round(token: u64) -> bool {
+        token >> 62 == 1
+    }
+
+    fn begin(&mut self, contract: Id, node: NodeId) {
+        let new = || Due {
+            at: Instant::now(),
+            tries: 0,
+            is_under_way: false,
+            again: false,
+            gives: Vec::new(),
+            given: BTreeSet::new(),
+        };
+        let due = self.due.entry((contract, node)).or_insert_with(new);
+        (due.at, due.again) = (Instant::now(), due.is_under_way);
+        due.given.clear();
+    }
+
+    fn first_due(&self) -> Option<(Id, NodeId)> {
+        let at = self.next_at().filter(|at| *at <= Instant::now())?;
+        let mut due = self.due.iter().filter(|(_, due)| !due.is_under_way && due.at == at);
+        due.next().map(|(key, _)| key.clone())
+    }
+}
+
+impl Node {
+    /// Asks whom it is time to ask.
+    pub(super) async fn confer(&mut self) -> Result<(), NodeError> {
+        if !std::mem::replace(&mut self.rounds.is_known, true) {
+            self.own.untold.extend(self.own.store.teams.all()?.into_iter().map(|(contract, _)| contract));
+        }
+        for contract in std::mem::take(&mut self.own.untold) {
+            self.spread(contract, None)?;
+        }
+        while let Some(key) = self.rounds.first_due() {
+            let (contract, node) = key.clone();
+            let Some(team) = self.own.store.teams.get(contract)? else {
+                self.rounds.due.remove(&key);
+                continue;
+            };
+            let Some(due) = self.rounds.due.get_mut(&key) else { continue };
+            let gives = std::mem::take(&mut due.gives);
+            due.is_under_way = true;
+            due.given.extend(&gives);
+            let parts = self.own.some_parts(contract, gives.into_iter())?;
+            let nodes = team.nodes.into_iter().filter(|other| *other != node).collect();
+            let exchange = Exchange { contract, has: self.own.store.teams.ids(contract)?, parts, nodes };
+            let token = ROUND | self.rounds.next_token;
+            self.rounds.next_token += 1;
+            self.rounds.asked.insert(token, key);
+            let bytes = Request::Team(Box::new(exchange)).encode();
+            self.send(network::Command::Request { token, peer: node, addresses: Vec::new(), bytes }).await?;
+        }
+        Ok(())
+    }
+
+    /// What a member's node said.
+    pub(super) fn conferred(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
+        let Some(key) = self.rounds.asked.remove(&token) else { return };
+        let (contract, node) = &key;
+        let response = result.ok().and_then(|bytes| Response::decode(&bytes).ok());
+        let Some(Response::Team(answer)) = response else {
+            // One that does not hold the contract, or knows no teams, is no fault: it may be asked later.
+            if let Some(due) = self.rounds.due.get_mut(&key) {
+                // Who was connected meanwhile need not be waited for.
+                let pause = match std::mem::take(&mut due.again) {
+                    true => Duration::ZERO,
+                    false => AGAIN.saturating_mul(1 << due.tries.min(10)).min(EVERY),
+                };
+                due.tries += 1;
+                (due.at, due.is_under_way) = (Instant::now() + pause, false);
+                debug!(pause = pause.as_secs(), "a member's node gave nothing of a contract");
+            }
+            return;
+        };
+        let Answer { parts, lacks, nodes } = *answer;
+        let is_new = self.learn(*contract, &parts, nodes, node);
+        let Some(due) = self.rounds.due.get_mut(&key) else { return };
+        due.tries = 0;
+        due.is_under_way = false;
+        // What it did not keep it is not given twice.
+        due.gives = lacks.into_iter().filter(|id| !due.given.contains(id)).collect();
+        let goes_on = std::mem::take(&mut due.again) || is_new || !due.gives.is_empty();
+        due.at = if goes_on { Instant::now() } else { Instant::now() + EVERY };
+    }
+
+    /// A member's node brought something, or asked what there is.
+    pub(super) fn told(&mut self, exchange: Exchange, from: NodeId) {
+        let Exchange { contract, parts, mut nodes, .. } = exchange;
+        nodes.insert(0, from.clone());
+        self.learn(contract, &parts, nodes, &from);
+    }
+
+    /// Keeps what is new of a contract, and passes it on; whether anything was.
+    fn learn(&mut self, contract: Id, parts: &[Part], nodes: Vec<NodeId>, from: &NodeId) -> bool {
+        let learnt = self.own.take_parts(contract, parts).and_then(|is_new| {
+            if is_new {
+                self.own.conclude(contract)?;
+            }
+            let met = self.own.meet(contract, nodes)?;
+            self.own.store.flush()?;
+            Ok((is_new, met))
+        });
+        match learnt {
+            Ok((is_new, met)) => {
+                met.into_iter().for_each(|node| self.rounds.begin(contract, node));
+                if is_new && let Err(error) = self.spread(contract, Some(from)) {
+                    warn!(%error, "other members are told later");
+                }
+                is_new
+            }
+            Err(error) => {
+                // It is offered again.
+                warn!(%error, "what a member's node gave is not kept");
+                self.own.store.undo();
+                false
+            }
+        }
+    }
+
+    /// Has every node of a contract asked, but the one that knows already.
+    fn spread(&mut self, contract: Id, except: Option<&NodeId>) -> Result<(), StoreError> {
+        let team = self.own.store.teams.get(contract)?.unwrap_or_default();
+        let others = team.nodes.into_iter().filter(|node| Some(node) != except);
+        others.for_each(|node| self.rounds.begin(contract, node));
+        Ok(())
+    }
+}

@@ -1,0 +1,21 @@
+//! Backups of a home.
+
+use super::{Answer, OpenHome};
+use crate::{api::Reply, clock::now};
+
+impl OpenHome {
+    /// Writes all of the home into one file, which replaces what an earlier command may have left.
+    pub(crate) fn archive(&self) -> Answer {
+        let path = self.home.dir().join("archive.partial");
+        let _ = std::fs::remove_file(&path);
+        let written = self.store.archive(&path, &self.home.files()?, now());
+        written.inspect_err(|_| drop(std::fs::remove_file(&path)))?;
+        let (credentials, issued) = (self.store.credential_count()?, self.store.issued.count()?);
+        Ok(Reply::Archived { path, credentials, issued })
+    }
+
+    pub(crate) fn backed_up(&self) -> Answer {
+        self.store.set("backed_up", &now())?;
+        Ok(Reply::BackedUp)
+    }
+}

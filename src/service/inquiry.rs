@@ -1,0 +1,6 @@
+//! Inquiries and their messages: delivery, verification and erasure.
+
+pub(crate) mod conversation;
+pub(crate) mod delivery;
+pub(crate) mod erasure;
+pub(crate) mod presented;

@@ -1,0 +1,225 @@
+//! Erasing a candidate's data, on request or when retention ends.
+//!
+//! A searcher's home holds it in three places: inquiries with their outbox, the shortlist, and the last query.
+//! Specification: `spec/letter.md`, "Recall".
+
+use std::{collections::BTreeSet, time::Duration};
+
+use knackmesh_protocol::{
+    id::Id,
+    key::{Did, PublicKey},
+    limits::LEASE_MAX_MS,
+    message::Envelope,
+    recall::Recall,
+    signed::Signed,
+    summary::Summary,
+    time::Timestamp,
+    wire,
+};
+use sha2::{Digest, Sha256};
+use tracing::{debug, warn};
+
+use crate::{
+    api::{QueryReport, ResultRow},
+    clock::now,
+    service::{OpenHome, publication::consent::kept_until, search::shortlist::RETENTION_DAYS},
+    store::{Erasure, Listed, StoreError},
+};
+
+/// How often a running node checks whether a retention period has ended.
+pub(crate) const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
+
+/// What erasures have left to do.
+#[derive(Default)]
+pub(crate) struct Erasures {
+    /// Who asked for erasure while a search was running, whose results are not stored yet.
+    pub during_search: BTreeSet<PublicKey>,
+    /// Whether the webhook and open pages have yet to be woken.
+    pub is_unannounced: bool,
+    needs_compaction: bool,
+}
+
+impl Erasures {
+    pub fn filter(&self, report: &mut QueryReport) {
+        for holder in &self.during_search {
+            report.results.retain(|row| !(is_personal(row) && is_of(row, &holder.did())));
+        }
+    }
+}
+
+impl OpenHome {
+    /// Erases everything of the request's signer. No date is compared: the two clocks need not agree.
+    pub(crate) fn erase_on_request(
+        &mut self,
+        recall: &Signed<Recall>,
+        at: Timestamp,
+    ) -> Result<(), StoreError> {
+        let (holder, did) = (recall.body().holder, recall.body().holder.did());
+        let signer_sha256 = Some(wire::hex(&Sha256::digest(did.as_str())));
+        let mut erasure = Erasure { at, signer_sha256, ..Erasure::default() };
+        self.erasures.during_search.insert(holder);
+        self.erase_results(&mut erasure, |row| is_of(row, &did))?;
+        self.erase_shortlisted(&mut erasure, |listed| {
+            listed.holder == did.as_str() || listed.view == holder
+        })?;
+        self.store.inquiries.erase_holder(holder, &mut erasure)?;
+        // Entries without the DID are known to be this person's only now.
+        let views = erasure.views.clone();
+        self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;
+        self.erase_shortlisted(&mut erasure, |listed| views.contains(&listed.view))?;
+        // A request to our DID is reported even if nothing was left here: other systems may have copies.
+        if views.is_empty() && recall.body().seeker != self.identity.root.public() {
+            return Ok(());
+        }
+        self.report_erasure(recall.id(), &erasure)
+    }
+
+    /// Erases what is past its retention period. If the disk refuses, the next call tries again.
+    pub(crate) fn enforce_retention(&mut self) {
+        if !self.store.is_read_only()
+            && let Err(error) = self.sweep(now())
+        {
+            warn!(%error, "data past its retention period is not erased yet");
+            self.store.undo();
+        }
+    }
+
+    fn sweep(&mut self, at: Timestamp) -> Result<(), StoreError> {
+        if !self.store.is_sweep_due(at)? {
+            return Ok(());
+        }
+        // It stays due until the write-ahead log is truncated, in case the process is killed in between.
+        self.store.schedule_sweep(Timestamp::EPOCH)?;
+        let mut erasure = Erasure { at, ..Erasure::default() };
+        let mut next = kept_until(at, 1);
+        for (number, thread) in self.store.inquiries.all(true)? {
+            match self.store.inquiries.retention_end(number, &thread)? {
+                Some(end) if end <= at => {
+                    erasure.views.insert(thread.inquiry.body().view());
+                    erasure.inquiries.push(number);
+                    self.store.inquiries.erase(number, thread, at)?;
+                }
+                Some(end) => next = next.min(end),
+                None => {}
+            }
+        }
+        match self.last_query()?.map(|report| self.query_retention_end(&report)).transpose()? {
+            Some(end) if end <= at => self.erase_results(&mut erasure, |_| true)?,
+            Some(end) => next = next.min(end),
+            None => {}
+        }
+        self.erase_shortlisted(&mut erasure, |listed| listed.until <= at)?;
+        self.store.inquiries.tidy(at)?;
+        if !erasure.views.is_empty() {
+            self.report_erasure(Id::of(&wire::encode(&erasure)), &erasure)?;
+        }
+        self.commit_erasure()?;
+        self.store.schedule_sweep(next)?;
+        self.store.flush()
+    }
+
+    /// Commits, and leaves the erased data in no file.
+    pub(crate) fn commit_erasure(&mut self) -> Result<(), StoreError> {
+        self.store.flush_erased()?;
+        if self.erasures.needs_compaction {
+            // An interrupted backup leaves a copy of the store. Usually there is none.
+            let _ = std::fs::remove_file(self.home.dir().join("archive.partial"));
+            self.store.compact()?;
+            self.store.flush_erased()?;
+            self.erasures.needs_compaction = false;
+        }
+        Ok(())
+    }
+
+    fn report_erasure(&mut self, id: Id, erasure: &Erasure) -> Result<(), StoreError> {
+        self.erasures.is_unannounced = true;
+        self.erasures.needs_compaction |= !erasure.views.is_empty();
+        match self.home.config() {
+            Ok(config) if config.page.webhook.is_none() => Ok(()),
+            _ => self.store.queue_erasure(id, erasure),
+        }
+    }
+
+    fn erase_shortlisted(
+        &self,
+        erasure: &mut Erasure,
+        is_meant: impl Fn(&Listed) -> bool,
+    ) -> Result<(), StoreError> {
+        for (number, listed) in self.store.shortlist.all(Timestamp::EPOCH)? {
+            if is_meant(&listed) {
+                self.store.shortlist.remove(number)?;
+                erasure.views.insert(listed.view);
+                erasure.shortlist.push(number);
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes results of the last query. The others keep their ranks.
+    fn erase_results(
+        &self,
+        erasure: &mut Erasure,
+        is_meant: impl Fn(&ResultRow) -> bool,
+    ) -> Result<(), StoreError> {
+        let Some(mut report) = self.last_query()? else { return Ok(()) };
+        let erased = report.results.extract_if(.., |row| is_personal(row) && is_meant(row));
+        erasure.views.extend(erased.filter_map(|row| view_of(&row)));
+        let mut found: Vec<Envelope> = self.store.setting("last_found")?.unwrap_or_default();
+        let has_proofs = |summary: Signed<Summary>| {
+            erasure.views.contains(&summary.body().view()) && !summary.body().content().proofs().is_empty()
+        };
+        for envelope in found.iter_mut().filter(|_| !erasure.views.is_empty()) {
+            if Signed::decode(&envelope.0).is_ok_and(has_proofs) {
+                envelope.0.clear();
+            }
+        }
+        self.store.set("last_found", &found)?;
+        self.store_query(report)
+    }
+
+    /// Keeps a report for `knack why` and `knack inquire`. If the disk refuses, the query is still answered.
+    pub(crate) fn remember_query(&mut self, report: &QueryReport) {
+        let remember = || {
+            self.store_query(report.clone())?;
+            self.store.set("last_query_at", &now())?;
+            self.store.inquiries.sweep_by(self.query_retention_end(report)?)?;
+            self.store.flush()
+        };
+        if let Err(error) = remember() {
+            self.store.undo();
+            debug!(%error, "the query is not remembered");
+        }
+    }
+
+    fn store_query(&self, mut report: QueryReport) -> Result<(), StoreError> {
+        // These can quote credentials without naming the DID that an erasure request would carry.
+        report.fetched.clear();
+        report.withheld.iter_mut().for_each(|row| row.reason.clear());
+        self.store.set("last_query", &serde_json::to_string(&report).unwrap_or_default())
+    }
+
+    pub(crate) fn last_query(&self) -> Result<Option<QueryReport>, StoreError> {
+        let kept: Option<String> = self.store.setting("last_query")?;
+        Ok(kept.and_then(|text| serde_json::from_str(&text).ok()))
+    }
+
+    pub(crate) fn query_retention_end(&self, report: &QueryReport) -> Result<Timestamp, StoreError> {
+        // Earlier releases did not store the time, but no lease had begun after it.
+        let earliest = report.results.iter().map(|row| row.expires.minus_ms(LEASE_MAX_MS)).max();
+        let asked = self.store.setting("last_query_at")?.or(earliest).unwrap_or(Timestamp::EPOCH);
+        Ok(kept_until(asked, report.retention_days.unwrap_or(RETENTION_DAYS)))
+    }
+}
+
+/// Whether a result holds a DID or credentials.
+fn is_personal(row: &ResultRow) -> bool {
+    row.holder != row.view || !row.checks.is_empty()
+}
+
+fn is_of(row: &ResultRow, did: &Did) -> bool {
+    row.holder == did.as_str() || row.view == did.as_str()
+}
+
+fn view_of(row: &ResultRow) -> Option<PublicKey> {
+    row.view.parse::<Did>().ok()?.public_key()
+}

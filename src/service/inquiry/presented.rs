@@ -1,0 +1,102 @@
+//! The verification of what a holder presented in answer to an inquiry.
+
+use knackmesh_protocol::{
+    credential::{Checks, Credential, Known, Need, Shown, Verifier, presentation},
+    inquiry::Disclosure,
+    skill::Tier,
+};
+
+use crate::{
+    api::{ChecksRow, Error, PresentedReport, SkillRow},
+    clock::now,
+    service::{OpenHome, publication::consent::kept_until},
+    store::Thread,
+    verify::{Asker, gather, lacking, needs_of},
+};
+
+/// A presentation that cannot be read has none; its verification says why.
+fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
+    presentation::credentials(&disclosure.presentation).unwrap_or_default()
+}
+
+impl OpenHome {
+    pub(crate) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Error> {
+        let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
+        Ok(shown.iter().flatten().map(|credential| credential.text().to_owned()).collect())
+    }
+
+    /// The cached status lists and keys of the credentials shown, which may be newer than those that the holder sent.
+    fn cached_for(&self, disclosure: &Disclosure) -> Result<Known, Error> {
+        let (shown, verifier) = (credentials(disclosure), Verifier::new(now(), &self.trust.list));
+        let (needs, mut known) = (needs_of(&shown), self.knowledge.own().clone());
+        if !needs(&verifier).is_empty() {
+            let asker = Asker::new(&self.offline()?, &|_| {});
+            known.learn(futures::executor::block_on(gather(&needs, &verifier, &asker)));
+        }
+        Ok(known)
+    }
+
+    /// The cached copies of the status lists that a holder stapled. Whatever else a search lacks, it obtains.
+    pub(crate) fn cached_beside_stapled(&self, disclosure: &Disclosure) -> Result<Known, Error> {
+        let verifier = Verifier::new(now(), &self.trust.list).knowing(self.knowledge.lent());
+        let (shown, unmet) = (credentials(disclosure), disclosure.needs(&verifier));
+        let mut stapled = needs_of(&shown)(&verifier);
+        stapled.retain(|need| matches!(need, Need::StatusList(_)) && !unmet.contains(need));
+        if stapled.is_empty() {
+            return Ok(Known::new());
+        }
+        let asker = Asker::new(&self.offline()?, &|_| {});
+        let Known { status_lists, .. } =
+            futures::executor::block_on(gather(&lacking(&stapled), &verifier, &asker));
+        Ok(Known { status_lists, ..Known::new() })
+    }
+
+    /// What the holder presented, verified now.
+    pub(crate) fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Error> {
+        let Some(summary) = &thread.summary else { return Ok(None) };
+        let Some((disclosure, at)) = self.store.inquiries.presented(number)? else { return Ok(None) };
+        let known = self.cached_for(&disclosure)?;
+        let verifier = Verifier { known: &known, vocabulary: Some(&self.vocabulary), ..self.verifier() };
+        let kept_until = kept_until(at, thread.inquiry.body().undertaking().retention_days);
+        Ok(Some(match disclosure.verify(&thread.inquiry, summary.body(), &verifier) {
+            Ok(mut proven) => {
+                proven.object(|shown| self.log_objection(shown, self.log_row(shown, &disclosure.log_proofs)));
+                let row = |(c, checks): &(Credential, Checks)| {
+                    let log = self.log_row(c, &disclosure.log_proofs)?;
+                    Ok(ChecksRow { log, ..ChecksRow::new(c, checks, Shown::Presentation) })
+                };
+                let checks: Vec<ChecksRow> =
+                    proven.credentials.iter().map(row).collect::<Result<_, Error>>()?;
+                let skills =
+                    proven.claims.iter().filter(|claim| proven.verified_claim(&claim.skill).is_some());
+                let skill = |claim: &knackmesh_protocol::inquiry::ProvenClaim| SkillRow {
+                    skill: claim.skill.clone(),
+                    label: self.label(&claim.skill, thread),
+                    level: claim.has_level.then_some(claim.level),
+                    evidence: proven
+                        .credentials
+                        .get(claim.credential)
+                        .is_some_and(|(c, _)| c.tier() == Tier::Evidence),
+                };
+                PresentedReport {
+                    holder: proven.holder.to_string(),
+                    verified: !checks.is_empty() && checks.iter().all(|row| row.verified),
+                    recognised: !checks.is_empty() && checks.iter().all(|row| row.recognised),
+                    skills: skills.map(skill).collect(),
+                    checks,
+                    failures: proven.failures(),
+                    kept_until,
+                }
+            }
+            Err(error) => PresentedReport {
+                holder: summary.body().view().to_string(),
+                verified: false,
+                recognised: false,
+                skills: Vec::new(),
+                checks: Vec::new(),
+                failures: vec![error.to_string()],
+                kept_until,
+            },
+        }))
+    }
+}

@@ -1,0 +1,104 @@
+//! Promises: certified while the issuer is away, on the word of an assessor.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    credential::Recognition,
+    id::Id,
+    promise::{Promise, PromiseError, Promised},
+    signed::Signed,
+    wire,
+};
+
+use crate::{
+    api::{AttestOrder, Error, Exit, PromiseOrder, Reply},
+    clock::now,
+    home::HomeError,
+    service::{Answer, OpenHome},
+};
+
+/// What the assessor has said: whether each promise was earned.
+const SETTING: &str = "attested";
+
+impl OpenHome {
+    /// Issues a credential, and gives out nothing but the sealed promise of it.
+    pub(crate) fn promise(&mut self, order: &PromiseOrder) -> Answer {
+        if order.attest_by <= now() {
+            return Err(Error::new(Exit::Usage, "that day has passed", "name a later one with --by"));
+        }
+        let Reply::Issued(text) = self.issue(&order.issue)? else {
+            return Err(Error::new(Exit::Failed, "nothing was issued", "report this"));
+        };
+        let promised = Promised {
+            text: &text,
+            criteria: order.criteria.clone(),
+            assessor: order.assessor.clone(),
+            attest_by: order.attest_by,
+        };
+        let mut random = [0; 32];
+        getrandom::fill(&mut random).map_err(HomeError::Random)?;
+        let promise = Promise::make(promised, &self.identity.root, random).map_err(refusal)?;
+        Ok(Reply::Promised(wire::hex(&promise.encode())))
+    }
+
+    /// Says, as the assessor, whether something promised was earned. What was said stands.
+    pub(crate) fn attest(&mut self, order: &AttestOrder) -> Answer {
+        let hint = "ask its holder for the file again";
+        let unreadable =
+            || Error::new(Exit::NotVerified, "it is no promise, or not signed as it says (signature)", hint);
+        let bytes = wire::unhex(&order.promise).ok_or_else(unreadable)?;
+        let promise: Signed<Promise> = Signed::decode(&bytes).map_err(|_| unreadable())?;
+        let promise = promise.body();
+        let key = promise.attest(&self.identity.root, now());
+        let mut said: BTreeMap<Id, bool> = self.store.setting(SETTING)?.unwrap_or_default();
+        let before = said.get(&promise.digest()).copied();
+        // What was earned in time is opened whenever its holder asks again.
+        let key = match (before, key) {
+            (Some(true), Err(PromiseError::Lapsed)) => {
+                promise.attest(&self.identity.root, promise.issued_before())
+            }
+            (_, key) => key,
+        };
+        let key = key.map_err(refusal)?;
+        let issuer = promise.issuer().did();
+        let is_known = promise
+            .gains()
+            .iter()
+            .all(|gain| self.trust.list.recognition(&issuer, &gain.skill) == Recognition::Listed);
+        if !is_known && issuer != self.identity.root.did() {
+            let message = format!("you examine nobody for {issuer} yet (issuer-unknown)");
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "recognise that issuer first: `knack trust add DID`",
+            ));
+        }
+        match (before, order.passed) {
+            (Some(false), true) => {
+                let message = "you said that this was not earned, and that stands (failed)";
+                return Err(Error::new(Exit::Refused, message, "its issuer can promise it again"));
+            }
+            (Some(true), false) => {
+                let message = "you said that this was earned, and its holder may have the key";
+                return Err(Error::new(Exit::Refused, message, "ask its issuer to revoke the credential"));
+            }
+            _ => {}
+        }
+        said.insert(promise.digest(), order.passed);
+        self.store.set(SETTING, &said)?;
+        Ok(Reply::Attested(order.passed.then(|| wire::hex(&key))))
+    }
+}
+
+fn refusal(e: PromiseError) -> Error {
+    let (exit, hint) = match e {
+        PromiseError::Malformed => (Exit::Usage, "say with --criteria what has to be shown"),
+        PromiseError::Assessor => (Exit::Usage, "ask the assessor for the DID that `knack init` prints"),
+        PromiseError::NotTheAssessor => (Exit::Refused, "hand it to the assessor whom it names"),
+        PromiseError::Lapsed => (Exit::Refused, "its issuer can promise it again"),
+        PromiseError::KeyOfAnother | PromiseError::Broken => {
+            (Exit::NotVerified, "ask its issuer for a new one, and show them this")
+        }
+    };
+    Error::new(exit, e.to_string(), hint)
+}

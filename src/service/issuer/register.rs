@@ -1,0 +1,319 @@
+//! What a home has issued: how each credential stands, and the status lists that say so to others.
+//!
+//! A status is durable before it is confirmed. It is published by whoever serves or exports the lists.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    credential::{
+        Credential, Format,
+        bitstring::Bitstring,
+        issuing, logged,
+        status::{Publication, Purpose, StatusList},
+    },
+    did::{Document, Documents, method_of, web},
+    key::Algorithm,
+    limits::{
+        ISSUED_ROWS_MAX, STATUS_ENTRIES_MIN, STATUS_LIST_TTL_MS, STATUS_LIST_VALID_MS,
+        STATUS_REASON_BYTES_MAX,
+    },
+    text::shown,
+    time::Timestamp,
+};
+use serde_json::Value;
+
+use super::issuance::{is_p256_key, random_number, refusal};
+use crate::{
+    api::{
+        Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
+        StatusRow,
+    },
+    clock::now,
+    service::{Answer, OpenHome},
+    store::{IssuedRecord, Mark, Page, Place},
+};
+
+/// What a credential with a status can be: each has a list of its own.
+pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspension];
+
+impl OpenHome {
+    pub(crate) fn issued(&self, from: u64) -> Answer {
+        let records = self.store.issued.records(from, ISSUED_ROWS_MAX)?;
+        let full = records.len() == ISSUED_ROWS_MAX;
+        let next = records.last().filter(|_| full).map(|(number, _)| number + 1);
+        let rows = records.into_iter().map(|(_, record)| self.row(record)).collect::<Result<_, _>>()?;
+        Ok(Reply::IssuedList(IssuedPage { rows, next }))
+    }
+
+    /// Revokes, suspends or reinstates. What is revoked stays so.
+    pub(crate) fn set_status(&mut self, order: StatusOrder) -> Answer {
+        let issued = &self.store.issued;
+        let Some(record) = issued.get(&order.id)? else {
+            let message = format!("this home has issued no credential with the id {}", order.id);
+            return Err(Error::new(Exit::Failed, message, "see `knack issued`"));
+        };
+        let Some(place) = record.place else {
+            let message = "it was issued without a status, so nobody would learn of it";
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "issue with --status what you may have to revoke",
+            ));
+        };
+        if !PURPOSES.contains(&order.purpose) {
+            let message = format!("its status says nothing of {}", order.purpose);
+            return Err(Error::new(Exit::Refused, message, "it can be revoked or suspended"));
+        }
+        if order.reason.as_ref().is_some_and(|reason| reason.len() > STATUS_REASON_BYTES_MAX) {
+            let message = format!("the reason is over {STATUS_REASON_BYTES_MAX} bytes");
+            return Err(Error::new(Exit::Usage, message, "shorten it"));
+        }
+        let revoked = issued.mark(&Purpose::Revocation, place)?;
+        if let Some(mark) = revoked.filter(|_| order.purpose != Purpose::Revocation || !order.set) {
+            let message = format!("it was revoked on {}, and that is for good", mark.at.to_rfc3339_seconds());
+            return Err(Error::new(Exit::Refused, message, "issue a new credential"));
+        }
+        let changed = issued.mark(&order.purpose, place)?.is_some() != order.set;
+        if changed {
+            let mark = order.set.then(|| Mark { at: now(), reason: order.reason });
+            issued.set_mark(&order.purpose, place, mark.as_ref())?;
+            if order.purpose == Purpose::Revocation {
+                self.enter_revocation(&record.id)?;
+            }
+            self.store.flush()?;
+        }
+        let row = self.row(record)?;
+        let list = row.status.iter().find(|status| status.purpose == order.purpose);
+        let list = list.map(|status| status.list.clone()).unwrap_or_default();
+        Ok(Reply::StatusSet { changed, row: Box::new(row), list })
+    }
+
+    pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Answer {
+        for (number, page, purpose) in self.status_lists()? {
+            if name_of(&purpose, number, &page) == name {
+                let list = self.sign_list(number, &page, &purpose, format)?;
+                return match list.outdated {
+                    true => Err(Error::new(
+                        Exit::Refused,
+                        format!(
+                            "{name} may lack what was revoked after the backup from which this home was restored"
+                        ),
+                        "read the published one first: `knack status-list export --out DIR --from DIR|URL`",
+                    )),
+                    false => Ok(Reply::StatusList(list.text)),
+                };
+            }
+        }
+        Err(Error::new(
+            Exit::Failed,
+            format!("this home has no status list {}", shown(name)),
+            "see `knack status-list export`",
+        ))
+    }
+
+    /// Every status list. What is published now is read before.
+    pub(crate) fn all_status_lists(&mut self, format: Format, published: &[PublishedList]) -> Answer {
+        self.catch_up(published)?;
+        let lists = self.status_lists()?.into_iter();
+        let rows = lists.map(|(number, page, purpose)| self.sign_list(number, &page, &purpose, format));
+        Ok(Reply::StatusLists(rows.collect::<Result<_, _>>()?))
+    }
+
+    pub(crate) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Error> {
+        const SETTING: &str = "status_exported";
+        let mut urls: BTreeSet<String> = self.store.setting(SETTING)?.unwrap_or_default();
+        if add.iter().any(|url| !urls.contains(url)) {
+            urls.extend(add);
+            self.store.set(SETTING, &urls)?;
+        }
+        Ok(urls)
+    }
+
+    fn status_lists(&self) -> Result<Vec<(u32, Page, Purpose)>, Error> {
+        let pages = self.store.issued.pages()?.into_iter();
+        Ok(pages.flat_map(|(number, page)| PURPOSES.map(|purpose| (number, page.clone(), purpose))).collect())
+    }
+
+    /// The list as it is now, signed by the issuer of the credentials in it. An outdated one is not signed.
+    fn sign_list(
+        &mut self,
+        number: u32,
+        page: &Page,
+        purpose: &Purpose,
+        format: Format,
+    ) -> Result<StatusListRow, Error> {
+        let settings = self.home.config()?.issuer;
+        let issued = &mut self.store.issued;
+        let (marked, credentials) = (issued.marked(purpose, number)?, issued.given(number)?);
+        let outdated = issued.outdated()?.contains(&number);
+        let (name, at) = (name_of(purpose, number, page), now());
+        let url = format!("{}/{name}", page.base);
+        let text = if outdated {
+            String::new()
+        } else {
+            let mut bits = Bitstring::new(STATUS_ENTRIES_MIN, 1).map_err(damaged)?;
+            for index in &marked {
+                bits.set(*index, 1).map_err(damaged)?;
+            }
+            let signer = self.signer(&settings, Some(&page.issuer), page.algorithm)?;
+            let list = Publication {
+                url: &url,
+                issuer: &page.issuer,
+                purpose,
+                bits: &bits,
+                valid_from: at,
+                valid_until: Some(at.plus_ms(STATUS_LIST_VALID_MS)),
+                ttl_ms: Some(STATUS_LIST_TTL_MS),
+            };
+            let mut document = list.document();
+            logged::name(&mut document, self.named_log()?.as_ref());
+            issuing::sign(document, format, &signer, at).map_err(refusal)?.text().to_owned()
+        };
+        let set = marked.len() as u64;
+        Ok(StatusListRow { name, url, purpose: purpose.clone(), credentials, set, text, outdated })
+    }
+
+    /// Takes over what is published and not known here. A revocation is for good, so one that is published always counts; what else
+    /// is published counts for a page that is older than it.
+    fn catch_up(&mut self, published: &[PublishedList]) -> Result<(), Error> {
+        let (outdated, restored) = (self.store.issued.outdated()?, self.store.restored()?);
+        let mut read: BTreeMap<u32, usize> = BTreeMap::new();
+        let mut is_behind = false;
+        for (number, page, purpose) in self.status_lists()? {
+            let url = format!("{}/{}", page.base, name_of(&purpose, number, &page));
+            let Some(list) = published.iter().find(|list| list.url == url) else { continue };
+            *read.entry(number).or_default() += 1;
+            let Some(text) = &list.text else { continue };
+            let (bits, signed) = self.own_list(text, &url, &page)?;
+            let issued = &self.store.issued;
+            let known = issued.marked(&purpose, number)?;
+            let is_older = outdated.contains(&number);
+            for index in
+                (0..bits.entries().min(STATUS_ENTRIES_MIN)).filter(|index| bits.get(*index) == Some(1))
+            {
+                if known.binary_search(&index).is_err() && (is_older || purpose == Purpose::Revocation) {
+                    is_behind |= !is_older;
+                    let reason = Some("read from the published list".to_owned());
+                    issued.set_mark(
+                        &purpose,
+                        Place { page: number, index },
+                        Some(&Mark { at: now(), reason }),
+                    )?;
+                }
+            }
+            for index in known.into_iter().filter(|index| is_older && bits.get(*index) == Some(0)) {
+                let place = Place { page: number, index };
+                let mark = issued.mark(&purpose, place)?;
+                // What was suspended in the backup and reinstated since; not what was suspended after the list was signed
+                // or the home restored.
+                let is_before = mark
+                    .zip(restored)
+                    .is_some_and(|(mark, restored)| mark.at < restored.at && Some(mark.at) < signed);
+                if is_before && purpose != Purpose::Revocation {
+                    issued.set_mark(&purpose, place, None)?;
+                }
+            }
+        }
+        for (number, _) in read.into_iter().filter(|(_, lists)| *lists == PURPOSES.len()) {
+            self.store.issued.caught_up(number)?;
+        }
+        if is_behind {
+            // A copy of the home was put back by hand, so places may have been given since that it does not know of.
+            let draw = random_number()?;
+            self.store.issued.begin_series(draw)?;
+        }
+        Ok(())
+    }
+
+    /// The bits of a list that this home signed, and when it did.
+    fn own_list(&self, text: &str, url: &str, page: &Page) -> Result<(Bitstring, Option<Timestamp>), Error> {
+        let refuse = |why: &str| {
+            let hint = "set another `status_url` under [issuer] in config.toml, and export to its folder; that list stays as it is";
+            Error::new(Exit::Refused, format!("the list published as {url} is not this home's: {why}"), hint)
+        };
+        let settings = self.home.config()?.issuer;
+        let signer = self.signer(&settings, Some(&page.issuer), page.algorithm)?;
+        let key = signer.key().public();
+        let mut documents = Documents::new();
+        // A did:web is known by the key with which this home signs for it, and by no other.
+        if let Ok(document) = web::document(&page.issuer, std::slice::from_ref(&key), &[]) {
+            let quoted = |method: &str| Value::from(method).to_string();
+            let text = Value::Object(document).to_string();
+            let text = text.replace(&quoted(&method_of(&page.issuer, &key)), &quoted(signer.method()));
+            let document = Document::read(&text, &page.issuer);
+            documents
+                .insert(document.map_err(|e| refuse(&e.to_string()))?, now())
+                .map_err(|e| refuse(&e.to_string()))?;
+        }
+        StatusList::verify(text, None, &documents).map_err(|e| refuse(&e.to_string()))?;
+        let credential = Credential::parse(text).map_err(|e| refuse(&e.to_string()))?;
+        if credential.issuer_did() != Some(&page.issuer) {
+            return Err(refuse(&format!("{} signed it", shown(credential.issuer()))));
+        }
+        let encoded =
+            credential.statements().get("credentialSubject").and_then(|subject| subject.get("encodedList"));
+        let encoded = encoded.and_then(Value::as_str).ok_or_else(|| refuse("it has no list"))?;
+        Ok((Bitstring::decode(encoded, 1).map_err(|e| refuse(&e.to_string()))?, credential.valid_from()))
+    }
+
+    fn row(&self, record: IssuedRecord) -> Result<IssuedRow, Error> {
+        let issued = &self.store.issued;
+        let mut status = Vec::new();
+        let is_p256 = record.algorithm.is_none() && is_p256_key(&record.issuer);
+        let mut algorithm =
+            record.algorithm.unwrap_or(if is_p256 { Algorithm::Es256 } else { Algorithm::EdDsa });
+        if let Some(place) = record.place {
+            let page = issued.page(place.page)?.ok_or_else(no_page)?;
+            algorithm = page.algorithm;
+            for purpose in PURPOSES {
+                let mark = issued.mark(&purpose, place)?;
+                status.push(StatusRow {
+                    list: format!("{}/{}", page.base, name_of(&purpose, place.page, &page)),
+                    index: place.index,
+                    set: mark.is_some(),
+                    since: mark.as_ref().map(|mark| mark.at),
+                    reason: mark.and_then(|mark| mark.reason),
+                    purpose,
+                });
+            }
+        }
+        let set = |purpose: Purpose| status.iter().any(|s: &StatusRow| s.set && s.purpose == purpose);
+        Ok(IssuedRow {
+            standing: match () {
+                () if status.is_empty() => Standing::NoStatus,
+                () if set(Purpose::Revocation) => Standing::Revoked,
+                () if set(Purpose::Suspension) => Standing::Suspended,
+                () => Standing::Good,
+            },
+            id: record.id,
+            name: record.name,
+            subject: record.subject.map(String::from),
+            issuer: record.issuer,
+            format: record.format.name_with(algorithm).to_owned(),
+            issued: record.issued,
+            valid_until: record.valid_until,
+            registered: record.registered,
+            status,
+        })
+    }
+}
+
+/// The name of a page's list, the last part of its URL.
+pub(crate) fn name_of(purpose: &Purpose, number: u32, page: &Page) -> String {
+    match &page.series {
+        Some(series) => format!("{purpose}-{series}-{number}"),
+        None => format!("{purpose}-{number}"),
+    }
+}
+
+fn no_page() -> Error {
+    damaged("a page of status lists is missing")
+}
+
+fn damaged(what: impl ToString) -> Error {
+    Error::new(
+        Exit::Failed,
+        what.to_string(),
+        "restore a backup into another folder: `knack --home DIR restore FILE`",
+    )
+}

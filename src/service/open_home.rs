@@ -1,0 +1,262 @@
+//! An open home: all that a holder, an issuer and a verifier needs of it, and nothing of the network.
+//!
+//! What is done here reaches neither the network nor the index: there is no field that leads there.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use knackmesh_protocol::{
+    consent::Present,
+    credential::Credential,
+    id::{Id, NodeId},
+    key::Did,
+    key::PublicKey,
+    notice::Announced,
+    peer::{Change, Identity, Memory, Objection, Wallet},
+    team::{self, Exchange},
+    time::Timestamp,
+    vocabulary::Vocabulary,
+};
+
+use tracing::debug;
+
+use super::{
+    Answer, inquiry::erasure::Erasures, knowledge::Knowledge, tlog::split_view::Rumours,
+    trust::list::Recognised,
+};
+use crate::{
+    api::{
+        ClaimsOrder, Error, Exit, ProofsOrder, QueryOrder, Request, ShortlistOrder,
+        trust::witnesses::Witnesses,
+    },
+    fetch::{FetchConfig, Fetcher},
+    home::{FetchSettings, Home, HomeError},
+    store::{Items, Store, StoreError},
+    taxonomies,
+};
+
+/// One home, opened by this process alone.
+pub(crate) struct OpenHome {
+    /// The folder.
+    pub home: Home,
+    /// Its keys.
+    pub identity: Identity,
+    /// The names of skills.
+    pub vocabulary: Arc<Vocabulary>,
+    /// What its owner did.
+    pub store: Store,
+    /// Whom its owner recognises.
+    pub trust: Recognised,
+    /// What others publish about credentials.
+    pub knowledge: Knowledge,
+    /// What is still to be told of logs.
+    pub rumours: Rumours,
+    /// Whether something was written that is to be delivered.
+    pub has_posted: bool,
+    /// The end of the last publication that this process had while it was connected.
+    pub shared_until: Option<Timestamp>,
+    /// Contracts of which the other members are to be told something.
+    pub untold: BTreeSet<Id>,
+    /// What erasures have left to do.
+    pub erasures: Erasures,
+    /// How far the own clock is ahead of those of connected nodes, if it is wrong.
+    pub clock_ahead_ms: u64,
+}
+
+/// The requests that need the peer, the index or the network.
+pub(crate) enum NodeRequest {
+    Status,
+    Peers,
+    Condition,
+    Join { addresses: Vec<String> },
+    Metrics,
+    Publish { lease_ms: u64, present: Option<Present>, proofs: ProofsOrder, claims: ClaimsOrder },
+    Withdraw,
+    Query(QueryOrder),
+    Shortlist(ShortlistOrder),
+    Lookup { view: Did },
+    Announce { contents: Vec<Announced>, lease_ms: u64 },
+    Unannounce { names: Vec<String>, of_roles: Option<bool> },
+    Notices { skip: usize, most: usize },
+}
+
+/// Why a home cannot be opened.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum OpenError {
+    #[error(transparent)]
+    Home(#[from] HomeError),
+    #[error(transparent)]
+    Store(#[from] StoreError),
+}
+
+impl OpenHome {
+    /// Opens a home.
+    ///
+    /// # Errors
+    /// When the home is not set up, or another process has it open.
+    pub fn open(home: &Home) -> Result<Self, OpenError> {
+        let keys = home.keys()?;
+        let identity = Identity {
+            node_id: NodeId::of(&keys.node.public()),
+            root: keys.root,
+            view: keys.view,
+            node: keys.node,
+        };
+        if let Err(error) = home.remember() {
+            // On a full or a read-only disk a home is still read. What is damaged was told by now, or is told when it is needed.
+            debug!(%error, "keys and settings are not remembered");
+        }
+        let store = Store::open(home)?;
+        let trust = Recognised::new(store.trusted()?);
+        let vocabulary = Arc::new(taxonomies::vocabulary(home));
+        Ok(OpenHome {
+            home: home.clone(),
+            identity,
+            vocabulary,
+            store,
+            trust,
+            knowledge: Knowledge::default(),
+            rumours: Rumours::default(),
+            has_posted: false,
+            shared_until: None,
+            untold: BTreeSet::new(),
+            erasures: Erasures::default(),
+            clock_ahead_ms: 0,
+        })
+    }
+
+    /// What the network publishes, as far as it is kept, and what the peer remembers.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn published(&self) -> Result<(Items, Memory), StoreError> {
+        let (mut items, mut memory) = Items::open(&self.home, &self.store.published()?)?;
+        let view = self.identity.view.public();
+        let held = memory.items.iter().position(|item| item.view() == view);
+        match (self.store.item()?, held) {
+            // What the owner signed last stands, whatever the network's file has lost.
+            (Some(own), held) => {
+                let is_held = held.is_some_and(|at| memory.items[at].encode() == own.encode());
+                if !is_held {
+                    items.apply(&Change::Keep(own.clone()))?;
+                    held.map(|at| memory.items.swap_remove(at));
+                    memory.items.push(own);
+                }
+            }
+            // A home of format 1 had it there alone.
+            (None, Some(at)) if !self.store.is_read_only() => {
+                self.store.apply(&Change::Keep(memory.items[at].clone()), &view)?;
+                self.store.flush()?;
+            }
+            (None, _) => {}
+        }
+        Ok((items, memory))
+    }
+
+    /// Carries out a request of the holder, the issuer or the verifier; gives back one that needs the node.
+    ///
+    /// # Errors
+    /// The request.
+    pub async fn answer(&mut self, request: Request) -> Result<Answer, Box<NodeRequest>> {
+        self.enforce_retention();
+        let answer = self.carry_out(request).await?;
+        Ok(self.commit(answer))
+    }
+
+    /// Ends the transaction of a command: it is done as a whole, or not at all.
+    pub(crate) fn commit<T>(&mut self, result: Result<T, Error>) -> Result<T, Error> {
+        result.and_then(|output| Ok(self.store.flush().map(|()| output)?)).inspect_err(|_| self.store.undo())
+    }
+
+    async fn carry_out(&mut self, request: Request) -> Result<Answer, Box<NodeRequest>> {
+        Ok(match request {
+            Request::Import(order) => self.import(&order).await,
+            Request::Credentials { names, skip, most } => self.credentials(&names, skip, most).await,
+            Request::Texts { skip, most } => self.texts(skip, most),
+            Request::Issue(order) => self.issue(&order),
+            Request::Promise(order) => self.promise(&order),
+            Request::Attest(order) => self.attest(&order),
+            Request::IssueMany { orders, dry } => self.issue_many(&orders, dry),
+            Request::Sign(order) => self.sign(order),
+            Request::Present(order) => self.present(order),
+            Request::Show(order) => self.show(&order).await,
+            Request::Forget { names } => self.forget(&names),
+            Request::Inquiries(order) => self.inquiries(*order),
+            Request::Consent(order) => self.consent(order),
+            Request::Score { rank } => self.score_file(rank),
+            Request::Contract(order) => self.contract(*order).await,
+            Request::Survey(order) => self.surveys(*order).await,
+            Request::Disclosures { newest } => self.disclosures(newest),
+            Request::Issued { from } => self.issued(from),
+            Request::SetStatus(order) => self.set_status(order),
+            Request::StatusList { name, format } => self.status_list(&name, format),
+            Request::StatusLists { format, published } => self.all_status_lists(format, &published),
+            Request::Log(order) => self.log(order),
+            Request::Archive => self.archive(),
+            Request::BackedUp => self.backed_up(),
+            Request::Preview { present, proofs, claims } => self.preview(present, proofs, &claims).await,
+            Request::SingleUseKeys { count } => self.single_use_keys(count),
+            Request::Trust(order) => self.trust(order).await,
+            Request::Profile(order) => self.profile(&order),
+            Request::Why { rank } => self.why(rank),
+            Request::Holdings => self.holdings().await,
+            Request::Status => return Err(Box::new(NodeRequest::Status)),
+            Request::Peers => return Err(Box::new(NodeRequest::Peers)),
+            Request::Condition => return Err(Box::new(NodeRequest::Condition)),
+            Request::Join { addresses } => return Err(Box::new(NodeRequest::Join { addresses })),
+            Request::Metrics => return Err(Box::new(NodeRequest::Metrics)),
+            Request::Publish { lease_ms, present, proofs, claims } => {
+                return Err(Box::new(NodeRequest::Publish { lease_ms, present, proofs, claims }));
+            }
+            Request::Withdraw => return Err(Box::new(NodeRequest::Withdraw)),
+            Request::Query(order) => return Err(Box::new(NodeRequest::Query(order))),
+            Request::Shortlist(order) => return Err(Box::new(NodeRequest::Shortlist(order))),
+            Request::Lookup { view } => return Err(Box::new(NodeRequest::Lookup { view })),
+            Request::Announce { contents, lease_ms } => {
+                return Err(Box::new(NodeRequest::Announce { contents, lease_ms }));
+            }
+            Request::Unannounce { names, of_roles } => {
+                return Err(Box::new(NodeRequest::Unannounce { names, of_roles }));
+            }
+            Request::Notices { skip, most } => return Err(Box::new(NodeRequest::Notices { skip, most })),
+        })
+    }
+
+    /// A fetcher by this home's settings, as `config` has them.
+    pub fn fetcher(&self, config: impl FnOnce(&FetchSettings) -> FetchConfig) -> Result<Fetcher, Error> {
+        let config = config(&self.home.config()?.fetch);
+        Fetcher::new(&config, Some(self.home.cache()))
+            .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))
+    }
+}
+
+impl Wallet for OpenHome {
+    fn credential(&self, id: &Id) -> Option<Credential> {
+        let kept = self.store.credential(id).ok().flatten()?;
+        Credential::parse(&kept.text).ok()
+    }
+
+    fn team(&self, exchange: &Exchange) -> Option<team::Answer> {
+        self.answer_member(exchange)
+    }
+
+    fn log_proof(&self, credential: &Id) -> Option<String> {
+        self.store.log.proof(credential).ok().flatten()
+    }
+
+    fn wants_log_proofs(&self) -> bool {
+        matches!(self.witnesses(Witnesses::Get), Ok(Some(_)))
+    }
+
+    fn objection(
+        &self,
+        view: &PublicKey,
+        credential: &Credential,
+        log_proofs: &[String],
+    ) -> Option<Objection> {
+        let found = self.log_row(credential, log_proofs);
+        if let Ok(Some(row)) = &found {
+            self.knowledge.note_finding(view, credential.id(), row.clone());
+        }
+        self.log_objection(credential, found)
+    }
+}

@@ -1,0 +1,7 @@
+//! Drafting a summary, and the record of consent.
+
+pub(crate) mod consent;
+pub(crate) mod consent_record;
+pub(crate) mod draft;
+pub(crate) mod proofs;
+pub(crate) mod state;

@@ -1,0 +1,388 @@
+//! The holder's record of consent: nothing is published or presented without an entry, and each can be ended.
+//!
+//! An entry holds a signed record in the terms of the W3C's Data Privacy Vocabulary. Records of publications are
+//! signed by the pseudonym, the others by the holder's own key, so that none ties the two to each other.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    credential::Credential,
+    id::{Id, NodeId},
+    key::{PublicKey, SecretKey},
+    limits::{
+        DISCLOSED_ROWS_MAX, DISCLOSURES_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS,
+        RETENTION_DAYS_MAX,
+    },
+    message::Request as PeerRequest,
+    peer::{Change, Publication, Withdrawn},
+    recall,
+    text::shown,
+    time::Timestamp,
+};
+use serde_json::json;
+
+use super::consent_record::record;
+use crate::{
+    api::{
+        ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error, Exit,
+        Reply, inquiry::delivery::GetRecordGap,
+    },
+    clock::now,
+    service::{Answer, OpenHome, inquiry::delivery::TIMED_OUT},
+    store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, StoreError},
+};
+
+const DAY_MS: u64 = 24 * 3600 * 1000;
+
+/// The purpose of consents to be counted in an organisation.
+pub(crate) const WORKFORCE: &str = "workforce";
+
+/// The data listed in the record of an acceptance without a presentation. Stored records are recognised by this text.
+pub(crate) const NO_CREDENTIAL: &str = "answer and contact, no credential";
+
+/// Until when a seeker keeps what was presented at an instant.
+pub(crate) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {
+    at.plus_ms(u64::from(retention_days) * DAY_MS)
+}
+
+/// What an entry says besides what the home knows itself.
+pub(crate) struct Given {
+    pub act: Act,
+    pub audience: String,
+    pub purpose: String,
+    pub contact: String,
+    pub shown: Vec<String>,
+    pub until: Option<Timestamp>,
+    pub recipient: Option<Recipient>,
+}
+
+impl OpenHome {
+    /// Keeps what the peer did for the holder, with the entry that it rests on.
+    pub(crate) fn keep_change(&mut self, change: &Change) -> Result<(), StoreError> {
+        match change {
+            Change::Publication { publication, .. } => self.note_publication(publication.as_deref())?,
+            Change::Disclosed { seeker, purpose, contact, retention_days, node, credentials, at } => {
+                self.note(Given {
+                    act: Act::Answered,
+                    audience: seeker.did().to_string(),
+                    purpose: purpose.clone(),
+                    contact: contact.clone(),
+                    shown: self.names_of(credentials)?,
+                    until: Some(kept_until(*at, *retention_days)),
+                    recipient: Some(Recipient { seeker: *seeker, node: node.clone() }),
+                })?;
+            }
+            Change::Recalled { recall, at } => self.erase_on_request(recall, *at)?,
+            _ => {}
+        }
+        self.store.apply(change, &self.identity.view.public())
+    }
+
+    /// What credentials are called.
+    pub(crate) fn names_of(&self, ids: &[Id]) -> Result<Vec<String>, StoreError> {
+        let name = |id: &Id| {
+            let kept = self.store.credential(id)?;
+            let title = kept.and_then(|kept| Some(Credential::parse(&kept.text).ok()?.title()));
+            Ok(title.unwrap_or_else(|| id.to_string()))
+        };
+        ids.iter().map(name).collect()
+    }
+
+    /// Adds an entry that begins now.
+    pub(crate) fn note(&self, given: Given) -> Result<(), StoreError> {
+        let at = now();
+        let name = json!([given.act, given.audience, given.shown, at.unix_ms()]).to_string();
+        self.write_record(
+            format!("urn:knackmesh:consent:{}", Id::of(name.as_bytes())),
+            given,
+            at,
+            &self.identity.root,
+        )
+    }
+
+    fn write_record(
+        &self,
+        id: String,
+        given: Given,
+        at: Timestamp,
+        subject: &SecretKey,
+    ) -> Result<(), StoreError> {
+        let replaces = self.store.consents.last(&given.audience)?.map(|last| last.id);
+        let Given { act, audience, purpose, contact, shown, until, recipient } = given;
+        let mut consent = Consent {
+            id,
+            act,
+            audience,
+            purpose,
+            contact,
+            shown,
+            at,
+            until,
+            replaces,
+            recipient,
+            record: String::new(),
+        };
+        consent.record = record(&consent, subject);
+        self.store.consents.add(&consent)
+    }
+
+    /// Notes a publication, or its end before its time.
+    fn note_publication(&self, publication: Option<&Publication>) -> Result<(), StoreError> {
+        let last = self.store.consents.last(NETWORK)?;
+        let of_network = |act, shown, until| Given {
+            act,
+            audience: NETWORK.to_owned(),
+            purpose: "recruitment".to_owned(),
+            contact: String::new(),
+            shown,
+            until,
+            recipient: None,
+        };
+        let view = &self.identity.view;
+        match publication {
+            Some(publication) => {
+                let consent = &publication.consent;
+                let id = format!("urn:knackmesh:consent:{}", consent.id());
+                if last.is_some_and(|last| last.id == id) {
+                    return Ok(());
+                }
+                let claims = consent.body().content().claims().iter();
+                let shown =
+                    claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned()).collect();
+                self.store.consents.forget_published()?;
+                let given = of_network(Act::Published, shown, Some(consent.body().expires()));
+                self.write_record(id, given, consent.body().issued(), view)
+            }
+            None => {
+                let is_early = |last: &Consent| last.until.is_some_and(|until| until > now());
+                let Some(last) = last.filter(|last| last.act == Act::Published && is_early(last)) else {
+                    return Ok(());
+                };
+                let id = format!("{}:withdrawn", last.id);
+                self.write_record(id, of_network(Act::Withdrawn, last.shown, None), now(), view)
+            }
+        }
+    }
+
+    /// Keeps who was asked to delete what was published, so that those who were away are asked again.
+    pub(crate) fn note_withdrawal(&mut self, withdrawn: &Withdrawn) -> Result<(), StoreError> {
+        let id = withdrawn.tombstone.id();
+        let since = now();
+        let asked = Deletion { seeker: None, since, confirmed: None, trouble: None };
+        self.store.consents.forget_published()?;
+        for word in &withdrawn.acknowledgements {
+            let node = NodeId::of(&word.body().node);
+            self.store.consents.ask(id, &node, &Deletion { confirmed: Some(since), ..asked.clone() })?;
+        }
+        let until = withdrawn.tombstone.body().kept_until();
+        for node in &withdrawn.waiting {
+            self.store.consents.ask(id, node, &asked)?;
+            let request = PeerRequest::Withdraw(withdrawn.tombstone.clone()).encode();
+            self.post(&Parcel { to: node.clone(), request, inquiry: id, until })?;
+        }
+        self.store.flush()
+    }
+
+    /// Carries out an order about consent.
+    pub(crate) fn consent(&mut self, order: ConsentOrder) -> Answer {
+        let reply = match order {
+            ConsentOrder::List { most, shown } => {
+                let mut rows = self.consent_rows()?;
+                rows.retain(|(row, _)| !shown || (row.to != NETWORK && row.act != Act::Withdrawn));
+                ConsentReply::Rows(
+                    rows.into_iter().map(|(row, _)| row).take(most.min(DISCLOSED_ROWS_MAX)).collect(),
+                )
+            }
+            ConsentOrder::Show { number } => {
+                let found = self.consent_rows()?.into_iter().find(|(row, _)| row.number == number);
+                let (row, consent) = found.ok_or_else(|| missing(&number.to_string()))?;
+                let record = serde_json::from_str(&consent.record).ok();
+                ConsentReply::One(Box::new(ConsentRow { record, ..row }))
+            }
+            ConsentOrder::Recall { from } => self.recall_shown(from.as_deref())?,
+            ConsentOrder::Deletions => ConsentReply::Deletions(self.deletions()?),
+        };
+        Ok(Reply::Consent(reply))
+    }
+
+    /// All entries, newest first, each with how it stands.
+    fn consent_rows(&self) -> Result<Vec<(ConsentRow, Consent)>, StoreError> {
+        let requests = self.erasure_requests()?;
+        let mut replaced: BTreeSet<String> = BTreeSet::new();
+        let mut rows = Vec::new();
+        for (number, consent) in self.store.consents.newest(None, DISCLOSURES_MAX)? {
+            // A presentation does not take the place of another one; its withdrawal ends them all.
+            let is_ended = replaced.contains(&consent.audience);
+            if consent.act == Act::Withdrawn || consent.audience == NETWORK {
+                replaced.insert(consent.audience.clone());
+            }
+            let is_over = consent.until.is_some_and(|until| until <= now());
+            let state = match (is_ended || consent.act == Act::Withdrawn, is_over) {
+                (true, _) => ConsentState::Ended,
+                (false, true) => ConsentState::Over,
+                (false, false) => ConsentState::Given,
+            };
+            let rounds = consent.recipient.as_ref().and_then(|recipient| requests.get(&recipient.seeker));
+            let mut later = rounds.into_iter().flat_map(|rounds| rounds.range(consent.at..));
+            let deleted =
+                later.find_map(|(_, round)| round.confirmed).filter(|_| state == ConsentState::Ended);
+            rows.push((
+                ConsentRow {
+                    number,
+                    act: consent.act,
+                    to: shown(&consent.audience),
+                    purpose: shown(&consent.purpose),
+                    contact: shown(&consent.contact),
+                    shown: consent.shown.clone(),
+                    at: consent.at,
+                    until: consent.until,
+                    state,
+                    deleted,
+                    record: None,
+                },
+                consent,
+            ));
+        }
+        Ok(rows)
+    }
+
+    /// Erasure requests by recipient and time. Those made together, one for each key, are confirmed when all of them are.
+    fn erasure_requests(&self) -> Result<BTreeMap<PublicKey, BTreeMap<Timestamp, Deletion>>, StoreError> {
+        let mut all: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+        for (_, deletion) in self.store.consents.deletions()? {
+            let Some(seeker) = deletion.seeker else { continue };
+            let round = all.entry(seeker).or_default().entry(deletion.since).or_insert(deletion.clone());
+            if deletion.confirmed.is_none() {
+                *round = deletion;
+            }
+        }
+        Ok(all)
+    }
+
+    /// Ends the consent to what was presented, and asks those who have it to delete it.
+    fn recall_shown(&mut self, from: Option<&str>) -> Result<ConsentReply, Error> {
+        let is_meant =
+            |row: &ConsentRow| from.is_none_or(|from| row.to == from || row.number.to_string() == from);
+        let mut given = self.consent_rows()?;
+        let requests = self.erasure_requests()?;
+        let last_request =
+            |consent: &Consent| requests.get(&consent.recipient.as_ref()?.seeker)?.values().next_back();
+        given.retain(|(row, consent)| {
+            // A recipient who is named is asked again: they may have restored a backup.
+            let is_repeated = from.is_some() && consent.recipient.is_some();
+            let has_failed = row.deleted.is_none() && last_request(consent).and_then(failure).is_some();
+            row.to != NETWORK
+                && row.act != Act::Withdrawn
+                && (row.state == ConsentState::Given || has_failed || is_repeated)
+        });
+        let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
+        let mut told: BTreeSet<String> = BTreeSet::new();
+        for (row, consent) in given.iter().filter(|(row, _)| is_meant(row)).cloned() {
+            if !told.insert(consent.audience.clone()) {
+                continue;
+            }
+            if let Some(recipient) = &consent.recipient {
+                let to_them = given.iter().filter(|(_, other)| other.audience == consent.audience);
+                // The own clock may have been set back since the consent.
+                let since = to_them.clone().map(|(_, other)| other.at).fold(now(), Timestamp::max);
+                let kinds: BTreeSet<bool> =
+                    to_them.map(|(_, other)| other.shown == [NO_CREDENTIAL]).collect();
+                for is_pseudonymous in kinds {
+                    self.request_erasure(recipient, is_pseudonymous, since)?;
+                }
+                asked.push(row);
+            } else {
+                not_reached.push(row);
+            }
+            let Consent { audience, purpose, contact, shown, recipient, .. } = consent;
+            self.note(Given {
+                act: Act::Withdrawn,
+                audience,
+                purpose,
+                contact,
+                shown,
+                until: None,
+                recipient,
+            })?;
+        }
+        match from {
+            Some(from) if asked.is_empty() && not_reached.is_empty() => Err(missing(from)),
+            _ => Ok(ConsentReply::Recalled { asked, not_reached }),
+        }
+    }
+
+    pub(crate) fn record_gap(&self, _: GetRecordGap) -> Result<Option<Timestamp>, StoreError> {
+        let restored = self.store.restored()?;
+        Ok(restored
+            .filter(|restored| now() < kept_until(restored.at, RETENTION_DAYS_MAX))
+            .map(|restored| restored.made))
+    }
+
+    /// A restored home does not know who was shown something after its backup, so it asks every connected node.
+    pub(crate) fn request_erasure_of_unrecorded(
+        &mut self,
+        connected: &BTreeSet<NodeId>,
+    ) -> Result<(), StoreError> {
+        if self.record_gap(GetRecordGap)?.is_none() {
+            return Ok(());
+        }
+        let mut recipients =
+            connected.iter().filter_map(|node| Some(Recipient { seeker: node.key()?, node: node.clone() }));
+        recipients.try_for_each(|recipient| self.request_erasure(&recipient, true, now()))
+    }
+
+    /// Queues an erasure request, signed by the key that the recipient knows: one who saw no credential must not learn the DID.
+    fn request_erasure(
+        &mut self,
+        recipient: &Recipient,
+        is_pseudonymous: bool,
+        since: Timestamp,
+    ) -> Result<(), StoreError> {
+        let Recipient { seeker, node } = recipient;
+        // What has not left yet need not be disclosed at all.
+        for (number, parcel) in self.store.inquiries.outbox()? {
+            let Some((_, thread)) = self.store.inquiries.of_inquiry(parcel.inquiry)? else { continue };
+            if !thread.sent && thread.state == Progress::Accepted && thread.inquiry.body().seeker() == *seeker
+            {
+                self.store.inquiries.settle(
+                    number,
+                    &parcel,
+                    Err("you withdrew it before delivery was confirmed"),
+                )?;
+            }
+        }
+        let key = if is_pseudonymous { &self.identity.view } else { &self.identity.root };
+        // Earlier releases keep what arrived after this date by their own clock.
+        let recall = recall::sign(key, *seeker, now().plus_ms(INVITATION_CLOCK_SKEW_MAX_MS));
+        let deletion = Deletion { seeker: Some(*seeker), since, confirmed: None, trouble: None };
+        self.store.consents.ask(recall.id(), node, &deletion)?;
+        let (inquiry, until) = (recall.id(), now().plus_ms(LETTER_DELIVERY_MS));
+        let request = PeerRequest::Recall(recall).encode();
+        self.post(&Parcel { to: node.clone(), request, inquiry, until })
+    }
+
+    fn deletions(&self) -> Result<DeletionsReport, StoreError> {
+        let mut rows: Vec<DeletionRow> = Vec::new();
+        for (node, deletion) in self.store.consents.deletions()? {
+            let (trouble, Deletion { seeker, since, confirmed, .. }) = (failure(&deletion), deletion);
+            let what = if seeker.is_some() { "presented" } else { "published" }.to_owned();
+            let to =
+                seeker.filter(|seeker| NodeId::of(seeker) != node).map(|seeker| seeker.did().to_string());
+            rows.push(DeletionRow { node: node.to_string(), what, to, since, confirmed, trouble });
+        }
+        rows.sort_by_key(|row| (row.since, row.node.clone()));
+        let (confirmed, waiting) = rows.into_iter().partition(|row| row.confirmed.is_some());
+        Ok(DeletionsReport { confirmed, waiting })
+    }
+}
+
+/// Why a request was given up. It also times out while no node runs.
+fn failure(deletion: &Deletion) -> Option<String> {
+    let is_overdue = deletion.confirmed.is_none() && deletion.since.plus_ms(LETTER_DELIVERY_MS) <= now();
+    deletion.trouble.clone().or_else(|| is_overdue.then(|| TIMED_OUT.to_owned()))
+}
+
+fn missing(which: &str) -> Error {
+    let message = format!("`{}` names nothing that somebody may keep", shown(which));
+    Error::new(Exit::Usage, message, "see `knack seen-by` and `knack consent list`")
+}

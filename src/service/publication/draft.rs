@@ -1,0 +1,354 @@
+//! What a home would publish: its verified credentials and its profile, made into the content of a summary.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    consent::Present,
+    credential::{Check, CheckName, Checks, Credential, VerifiedCredential, Verifier},
+    id::Id,
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
+    skill::{Level, SkillId},
+    summary::{Content, Opening, Selection, SummaryError, Terms},
+    vocabulary::{Vocabulary, licence},
+};
+use serde::{Deserialize, Serialize};
+
+use super::proofs::Attached;
+use crate::{
+    api::{
+        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, Reply, SkillRow,
+    },
+    clock::now,
+    service::{Answer, OpenHome, names},
+    store::StoreError,
+};
+
+/// What the holder says besides credentials, as it is kept.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+struct Profile {
+    terms: Terms,
+    claims: BTreeMap<SkillId, Level>,
+}
+
+/// Which of the claims are published.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Chosen {
+    /// All.
+    #[default]
+    All,
+    /// These.
+    Only(BTreeSet<SkillId>),
+    /// All but these.
+    Without(BTreeSet<SkillId>),
+}
+
+impl Chosen {
+    /// The names of credentials that state a skill which is left out: "Advanced Python" would reveal Python.
+    fn revealing_names(
+        &self,
+        credentials: &[VerifiedCredential],
+        vocabulary: &Vocabulary,
+    ) -> BTreeSet<SkillId> {
+        let Chosen::Without(hidden) = self else { return BTreeSet::new() };
+        let reveals =
+            |c: &&Credential| c.skills().iter().any(|skill| hidden.contains(&skill.known_by(vocabulary)));
+        credentials
+            .iter()
+            .map(VerifiedCredential::credential)
+            .filter(reveals)
+            .filter_map(Credential::name_claim)
+            .collect()
+    }
+
+    fn shows(&self, skill: &SkillId) -> bool {
+        match self {
+            Chosen::All => true,
+            Chosen::Only(skills) => skills.contains(skill),
+            Chosen::Without(skills) => !skills.contains(skill),
+        }
+    }
+}
+
+/// What would be published, with what only its holder knows of it.
+pub(crate) struct Draft {
+    pub content: Content,
+    /// The same with what the holder leaves out; `None` where nothing is.
+    pub all: Option<Content>,
+    pub openings: Vec<Opening>,
+    pub left_out: Vec<String>,
+    /// The credentials among them that the holder did not choose to leave out, with the remedy.
+    pub unusable: Vec<String>,
+    pub attached: Attached,
+}
+
+/// The reasons that keep one's own credential from verifying, and the remedy if it only lacks a fetch.
+fn causes_and_remedy(checks: &Checks) -> String {
+    let is_cause = |name: &CheckName| {
+        *name != CheckName::TrustedIssuer && !matches!(checks.get(*name), Check::Pass | Check::NotApplicable)
+    };
+    let causes = || checks.reasons.iter().filter(|(name, _)| is_cause(name));
+    let mut reasons: Vec<&str> = causes().map(|(_, reason)| reason.text.as_str()).collect();
+    reasons.dedup();
+    if causes().all(|(name, _)| checks.get(*name) != Check::Fail) {
+        reasons.push("run `knack credentials --fetch`, then publish again");
+    }
+    reasons.join("; ")
+}
+
+impl OpenHome {
+    /// The verifier that this home is now.
+    pub(crate) fn verifier(&self) -> Verifier<'_> {
+        Verifier::new(now(), &self.trust.list).knowing(self.knowledge.own())
+    }
+
+    /// What is published now, and who is shown credentials at once. The copies in it are used up, and what was chosen holds for
+    /// later publications, too.
+    pub(crate) async fn draft_to_publish(
+        &mut self,
+        present: Option<Present>,
+        proofs: ProofsOrder,
+        claims: &ClaimsOrder,
+    ) -> Result<(Draft, Present), Error> {
+        let (mut draft, chosen) = self.draft(proofs, claims).await?;
+        draft.attached.left_out.append(&mut draft.unusable);
+        let present = self.policy(present)?;
+        self.note_unshared()?;
+        self.store.set("present", &present)?;
+        self.store.set("chosen_claims", &chosen)?;
+        self.use_up(&draft.attached.copies)?;
+        self.store.flush()?;
+        Ok((draft, present))
+    }
+
+    /// Who is shown credentials at once: as said now, or else before.
+    fn policy(&self, said: Option<Present>) -> Result<Present, StoreError> {
+        let published = || -> Result<Option<Present>, StoreError> {
+            let kept = self.store.setting("present")?;
+            let stands = self.store.published()?.publication.map(|p| p.consent.body().present());
+            Ok(kept.or(stands))
+        };
+        Ok(match said {
+            Some(said) => said,
+            None => published()?.unwrap_or_default(),
+        })
+    }
+
+    /// Of what could be published, what the owner chose: now, or else before.
+    fn chosen(&self, claims: &ClaimsOrder, content: &Content, all: &Selection) -> Result<Chosen, Error> {
+        let skill = |name: &String| match name.parse::<usize>() {
+            // As the preview counts them.
+            Ok(number) => {
+                let claim = number.checked_sub(1).and_then(|at| content.claims().get(at));
+                claim.map(|claim| claim.skill().clone()).ok_or_else(|| {
+                    let message = format!("there is no claim {number}");
+                    Error::new(Exit::Usage, message, "see `knack preview`")
+                })
+            }
+            Err(_) => self.own_claim(name, |id| all.contains(id)),
+        };
+        let skills = |names: &[String]| names.iter().map(skill).collect::<Result<BTreeSet<SkillId>, _>>();
+        let is_all = claims.show.len() == 1 && claims.show[0].eq_ignore_ascii_case("all");
+        Ok(match (claims.show.is_empty(), claims.leave_out.is_empty()) {
+            (true, true) => self.store.setting("chosen_claims")?.unwrap_or_default(),
+            (true, false) => Chosen::Without(skills(&claims.leave_out)?),
+            _ if is_all => Chosen::All,
+            _ => Chosen::Only(skills(&claims.show)?),
+        })
+    }
+
+    /// What would be published now, exactly, and by which choice.
+    async fn draft(&mut self, proofs: ProofsOrder, claims: &ClaimsOrder) -> Result<(Draft, Chosen), Error> {
+        let profile = self.kept_profile()?;
+        let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
+        let mut left_out = unusable.clone();
+        let (mut candidates, mut copies) = (Vec::new(), Vec::new());
+        let entries = if proofs.attach { self.own_and_copies()? } else { self.own()? };
+        let credentials: Vec<Credential> = entries.iter().map(|(_, credential)| credential.clone()).collect();
+        self.recall(&credentials).await?;
+        for (kept, credential) in entries {
+            let name = credential.title();
+            let states_a_skill = !credential.skills().is_empty() || credential.name_claim().is_some();
+            match credential.verified(&self.verifier()) {
+                Ok(_) if !states_a_skill => {
+                    let line = format!("{name}: it names no skill by a URI");
+                    left_out.push(line.clone());
+                    unusable.push(line);
+                }
+                Ok(credential) if proofs.attach => {
+                    candidates.extend(self.candidate(&kept, credential.credential()));
+                    match kept.copy {
+                        None => verified.push(credential),
+                        Some(copy) if copy.used.is_none() || proofs.linkable => copies.push(credential),
+                        Some(_) => {}
+                    }
+                }
+                Ok(credential) => verified.push(credential),
+                Err(checks) => {
+                    let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
+                    left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
+                    unusable.push(format!("{name}: not verified: {}", causes_and_remedy(&checks)));
+                }
+            }
+        }
+        // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
+        let copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
+        verified.extend(copies);
+        let bare: Vec<(SkillId, Level)> = profile.claims.into_iter().collect();
+        let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &self.identity.view);
+        for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
+            selection.add_name(original, &self.identity.view);
+        }
+        let mut all = selection.clone();
+        all.truncate();
+        let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
+            SummaryError::Empty => Error::new(
+                Exit::NoConsent,
+                [&["there is nothing to publish: no verified credential and no claim".to_owned()], &unusable[..]].concat().join("; "),
+                "import a credential (`knack import FILE`) or claim a skill (`knack profile --claim NAME=LEVEL`)",
+            ),
+            e => Error::new(Exit::Refused, e.to_string(), "see `knack credentials` and `knack profile`"),
+        })?;
+        let chosen = self.chosen(claims, &all, &selection)?;
+        let revealing = chosen.revealing_names(&verified, &self.vocabulary);
+        // Leaving a claim out must not publish another that the preview did not show.
+        let mut excess = if matches!(chosen, Chosen::Only(_)) { Vec::new() } else { selection.truncate() };
+        let hidden = selection.retain(|skill| chosen.shows(skill) && !revealing.contains(skill));
+        if !hidden.is_empty() {
+            left_out.push(format!("{}: you chose so; `--show all` shows everything", self.labels(&hidden)));
+        }
+        excess.extend(selection.truncate());
+        let excess = (!excess.is_empty()).then(|| {
+            let limit = format!("{CLAIMS_MAX} claims or {OCCUPATIONS_MAX} occupations");
+            format!(
+                "{}: over the limit of {limit}; choose with `--show`, or drop claims",
+                self.labels(&excess)
+            )
+        });
+        let all = Some(all).filter(|_| !hidden.is_empty());
+        let (content, mut openings) = selection.content(profile.terms, &self.vocabulary).map_err(|e| {
+            Error::new(Exit::NoConsent, e.to_string(), "choose more with --show, or `--show all`")
+        })?;
+        openings.retain(|opening| !copied.contains(&opening.credential));
+        let (content, mut attached) = if proofs.attach {
+            self.attach(content, candidates, proofs.linkable)?
+        } else {
+            (content, Attached::default())
+        };
+        // Both `publish` and `preview` report this list.
+        attached.left_out.extend(excess);
+        Ok((Draft { content, all, openings, left_out, unusable, attached }, chosen))
+    }
+
+    pub(crate) async fn preview(
+        &mut self,
+        present: Option<Present>,
+        proofs: ProofsOrder,
+        claims: &ClaimsOrder,
+    ) -> Answer {
+        let present = self.policy(present)?;
+        let (Draft { content, all, mut left_out, attached, .. }, _) = self.draft(proofs, claims).await?;
+        left_out.extend(attached.left_out);
+        Ok(Reply::Preview(Box::new(PreviewReport {
+            view: self.identity.view.public().to_string(),
+            node: self.identity.node_id.to_string(),
+            bytes: knackmesh_protocol::wire::encode(&content).len(),
+            content,
+            all,
+            present,
+            linked: attached.links,
+            left_out,
+        })))
+    }
+
+    pub(crate) fn why(&self, rank: usize) -> Answer {
+        let Some(report) = self.last_query()? else {
+            return Err(Error::new(
+                Exit::Failed,
+                "no query was made here yet",
+                "ask one: `knack query QUERY`",
+            ));
+        };
+        let found = report.results.len();
+        let query = report.wording();
+        match report.results.into_iter().find(|r| r.rank == rank) {
+            Some(result) => Ok(Reply::Why { query, result: Box::new(result) }),
+            None => Err(Error::new(
+                Exit::Usage,
+                format!("the last query found {found}; there is no rank {rank}"),
+                "ranks begin at 1; repeat the query with a greater --top to see more",
+            )),
+        }
+    }
+
+    fn kept_profile(&self) -> Result<Profile, StoreError> {
+        Ok(self.store.setting("profile")?.unwrap_or_default())
+    }
+
+    /// The skills that the holder claims with nothing behind them.
+    pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Level>, StoreError> {
+        Ok(self.kept_profile()?.claims)
+    }
+
+    pub(crate) fn profile(&self, order: &ProfileOrder) -> Answer {
+        let mut profile = self.kept_profile()?;
+        let mut changed = false;
+        if let Some(terms) = &order.terms {
+            profile.terms = terms.clone();
+            changed = true;
+        }
+        let mut adds_occupation = false;
+        for (name, level) in &order.claim {
+            let id = names::claim(name, &self.vocabulary)?;
+            adds_occupation |= id.is_occupation();
+            let level = if licence::is_exact(&id) { Level::MIN } else { *level };
+            profile.claims.insert(id, level);
+            changed = true;
+        }
+        for name in &order.drop {
+            let id = self.own_claim(name, |id| profile.claims.contains_key(id))?;
+            profile.claims.remove(&id);
+            changed = true;
+        }
+        let occupations: Vec<SkillId> =
+            profile.claims.keys().filter(|id| id.is_occupation()).cloned().collect();
+        if adds_occupation && occupations.len() > OCCUPATIONS_MAX {
+            let message = format!(
+                "a profile states at most {OCCUPATIONS_MAX} occupations; these are too many: {}",
+                self.labels(&occupations)
+            );
+            return Err(Error::new(Exit::Usage, message, "remove one: `knack profile --drop NAME`"));
+        }
+        if changed {
+            self.store.set("profile", &profile)?;
+            self.store.flush()?;
+        }
+        let claims = profile.claims.into_iter();
+        let row = |(skill, level): (SkillId, Level)| SkillRow {
+            label: self.vocabulary.display_name(&skill).into_owned(),
+            skill,
+            level: Some(level),
+            evidence: false,
+        };
+        Ok(Reply::Profile(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() }))
+    }
+
+    /// A skill, licence or occupation by its URI or name.
+    pub(crate) fn skill(&self, name: &str) -> Result<SkillId, Error> {
+        Ok(names::concept(name, &self.vocabulary)?)
+    }
+
+    /// The holder's claim that `name` means, by any name that it could have been claimed under; else the exact concept.
+    pub(crate) fn own_claim(&self, name: &str, is_held: impl Fn(&SkillId) -> bool) -> Result<SkillId, Error> {
+        let exact = self.skill(name);
+        if exact.as_ref().is_ok_and(&is_held) {
+            return exact;
+        }
+        let credential = licence::credential_id(name).filter(&is_held);
+        credential.or_else(|| names::claim(name, &self.vocabulary).ok().filter(&is_held)).map_or(exact, Ok)
+    }
+
+    fn labels(&self, ids: &[SkillId]) -> String {
+        ids.iter().map(|id| self.vocabulary.display_name(id)).collect::<Vec<_>>().join(", ")
+    }
+}

@@ -1,0 +1,46 @@
+//! The state of the owner's publication.
+
+use knackmesh_protocol::{summary::Summary, time::Timestamp};
+
+use crate::{
+    api::{
+        Error,
+        publication::state::{GetPublication, PublicationState},
+    },
+    clock::now,
+    service::OpenHome,
+    store::{Act, NETWORK},
+};
+
+/// The setting that holds the end of the last publication which other nodes may have received.
+pub(crate) const SHARED_UNTIL: &str = "shared_until";
+
+impl OpenHome {
+    /// Records, before a first publication, that no other node has a copy.
+    pub(crate) fn note_unshared(&self) -> Result<(), Error> {
+        if self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none()
+            && self.store.published()?.publication.is_none()
+        {
+            self.store.set(SHARED_UNTIL, &Timestamp::from_unix_ms(0))?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn publication_state(&self, _: GetPublication) -> Result<PublicationState, Error> {
+        let (now, publication) = (now(), self.store.published()?.publication);
+        let current =
+            publication.as_ref().map(|p| p.summary.body()).filter(|summary| summary.expires() > now);
+        let last = self.store.consents.last(NETWORK)?.filter(|last| last.act == Act::Published);
+        let is_ending = |summary: &&Summary| {
+            4 * summary.expires().since_ms(now) <= summary.expires().since_ms(summary.issued())
+        };
+        Ok(PublicationState {
+            published: current.map(|summary| summary.content().clone()),
+            // A publication of an earlier release has no record, and may have spread.
+            shared: current.is_some()
+                && self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now),
+            lease_ending: current.filter(is_ending).map(Summary::expires),
+            lease_ended: last.and_then(|last| last.until).filter(|until| *until <= now && current.is_none()),
+        })
+    }
+}

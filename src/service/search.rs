@@ -1,0 +1,3 @@
+//! The searcher's shortlist.
+
+pub(crate) mod shortlist;

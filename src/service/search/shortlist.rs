@@ -1,0 +1,205 @@
+//! The shortlist: people who were verified or accepted an inquiry, until the end of what was undertaken towards them.
+
+use knackmesh_protocol::{
+    message::Envelope, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire,
+};
+
+use crate::{
+    api::{
+        Error, Exit, FoundRow, InquiryState, PresentedReport, QueryReport, Reply, ResultRow, ScoreFile,
+        ShortlistOrder, SkillRow,
+    },
+    clock::now,
+    service::{Answer, OpenHome},
+    store::{Listed, StoreError, Thread},
+};
+
+/// For how long a query's results are kept where it did not say so.
+pub(crate) const RETENTION_DAYS: u32 = 30;
+
+impl OpenHome {
+    /// An entry as it verifies today. One from a search has no stored presentation: only the witness policy is applied again.
+    pub(crate) fn reverified<'t>(
+        &self,
+        listed: &Listed,
+        asked: impl Iterator<Item = &'t (u64, Thread)>,
+    ) -> Result<FoundRow, Error> {
+        let mut found: FoundRow =
+            serde_json::from_str(&listed.found).map_err(|_| StoreError::Entry("shortlist"))?;
+        for (number, thread) in asked.filter(|_| !found.checks.is_empty()) {
+            if let Some(PresentedReport { skills, recognised, checks, .. }) =
+                self.presented(*number, thread)?
+                && found.checks.iter().all(|old| checks.iter().any(|new| new.id == old.id))
+            {
+                return Ok(FoundRow {
+                    skills,
+                    recognised,
+                    checks,
+                    explanation: found.explanation.clone(),
+                    ..found
+                });
+            }
+        }
+        for row in &mut found.checks {
+            let was_verified = row.verified;
+            self.apply_policy(row)?;
+            found.recognised &= row.log_objection().is_none();
+            if was_verified && !row.verified {
+                found.skills.clear();
+            }
+        }
+        Ok(found)
+    }
+
+    pub(crate) fn shortlist(&self, order: ShortlistOrder) -> Result<(), Error> {
+        match order {
+            ShortlistOrder::Add { ranks, note } => {
+                ranks.into_iter().try_for_each(|rank| self.list_found(rank, &note))
+            }
+            ShortlistOrder::AddAccepted { inquiry, note } => self.list_accepted(inquiry, note),
+            ShortlistOrder::List => Ok(()),
+            ShortlistOrder::Remove { number } => match self.store.shortlist.remove(number)? {
+                true => Ok(()),
+                false => {
+                    let message = format!("there is no number {number} on the shortlist");
+                    Err(Error::new(Exit::Usage, message, "see `knack shortlist list`"))
+                }
+            },
+        }
+    }
+
+    /// What the last query found at a rank, and what was published by whom it found.
+    pub(crate) fn found_at(&self, rank: usize) -> Result<(QueryReport, Signed<Summary>), Error> {
+        let hint = "ask the network first: `knack query QUERY`; ranks begin at 1";
+        let report =
+            self.last_query()?.ok_or_else(|| Error::new(Exit::Usage, "no query was made here yet", hint))?;
+        let found: Vec<Envelope> = self.store.setting("last_found")?.unwrap_or_default();
+        let is_there = report.results.iter().any(|row| row.rank == rank)
+            || report.withheld.iter().any(|row| row.rank == Some(rank));
+        let envelope = rank.checked_sub(1).and_then(|at| found.get(at)).filter(|_| is_there);
+        let summary = envelope.and_then(|envelope| Signed::decode(&envelope.0).ok());
+        let summary = summary.ok_or_else(|| {
+            let message = format!("the last query has no rank {rank} that can be asked");
+            Error::new(Exit::Usage, message, hint)
+        })?;
+        Ok((report, summary))
+    }
+
+    fn list_found(&self, rank: usize, note: &str) -> Result<(), Error> {
+        let (report, summary) = self.found_at(rank)?;
+        let sought = report.wording();
+        let until = self.query_retention_end(&report)?;
+        let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
+        let Some(row) = row else {
+            let message = format!("number {rank} has not proven anything to you");
+            let hint =
+                format!("ask them first: `knack inquire {rank}`; then `knack shortlist add --inquiry N`");
+            return Err(Error::new(Exit::NotVerified, message, hint));
+        };
+        let found = found_of(&row);
+        let contact = None;
+        self.list(row.holder, &summary, until, sought, contact, note.to_owned(), &found)
+    }
+
+    fn list_accepted(&self, number: u64, note: String) -> Result<(), Error> {
+        let (report, thread) = self.inquiry(number)?;
+        let retention_end = self.store.inquiries.retention_end(number, &thread)?;
+        let acceptance = report.letters.iter().find(|letter| !letter.own && letter.kind == "accepted");
+        let (Some(acceptance), Some(summary), InquiryState::Accepted) =
+            (acceptance, thread.summary, report.row.state)
+        else {
+            let message = format!("nobody has accepted inquiry {number}");
+            return Err(Error::new(Exit::NotVerified, message, "see `knack inquiries`"));
+        };
+        let unproven = FoundRow {
+            skills: Vec::new(),
+            recognised: false,
+            score: None,
+            explanation: Vec::new(),
+            checks: Vec::new(),
+        };
+        let (holder, until, found) = match report.presented {
+            Some(PresentedReport { holder, kept_until, skills, recognised, checks, .. })
+                if checks.iter().any(|row| !row.has_failed()) =>
+            {
+                (holder, kept_until, FoundRow { skills, recognised, checks, ..unproven })
+            }
+            Some(_) => {
+                let message = format!("what was presented for inquiry {number} does not verify");
+                return Err(Error::new(
+                    Exit::NotVerified,
+                    message,
+                    format!("see `knack inquiries {number}`"),
+                ));
+            }
+            None => (report.row.with, retention_end.unwrap_or_default(), unproven),
+        };
+        if until <= now() {
+            let message = format!("the retention period of inquiry {number} has ended");
+            return Err(Error::new(Exit::NotVerified, message, "send a new inquiry"));
+        }
+        self.list(holder, &summary, until, report.row.role, acceptance.contact.clone(), note, &found)
+    }
+
+    #[expect(clippy::too_many_arguments, reason = "each is a column")]
+    fn list(
+        &self,
+        holder: String,
+        summary: &Signed<Summary>,
+        until: Timestamp,
+        sought: String,
+        contact: Option<String>,
+        note: String,
+        found: &FoundRow,
+    ) -> Result<(), Error> {
+        let found = serde_json::to_string(found).unwrap_or_default();
+        let (view, published_until) = (summary.body().view(), summary.body().expires());
+        let mut listed =
+            Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };
+        let mut all = self.store.shortlist.all(now())?.into_iter();
+        if let Some((_, earlier)) = all.find(|(_, earlier)| earlier.holder == listed.holder) {
+            if listed.note.is_empty() {
+                listed.note = earlier.note;
+            }
+            // Contact details were given for a role, and for no longer than its retention period.
+            if listed.contact.is_none() && earlier.contact.is_some() {
+                (listed.contact, listed.sought) = (earlier.contact, earlier.sought);
+                listed.until = listed.until.min(earlier.until);
+            }
+        }
+        Ok(self.store.shortlist.put(&listed)?)
+    }
+
+    /// All that the score of a result was made from.
+    pub(crate) fn score_file(&self, rank: usize) -> Answer {
+        let (report, summary) = self.found_at(rank)?;
+        let row = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {
+            let message = format!("number {rank} has no score: nothing was proven");
+            Error::new(Exit::Usage, message, "name a rank of the results")
+        })?;
+        Ok(Reply::Score(ScoreFile { statement: row.statement, summary: wire::hex(&summary.encode()) }))
+    }
+}
+
+/// Whether anything is proven, if only as of an old status list.
+fn has_proof(row: &ResultRow) -> bool {
+    row.claims.iter().any(|claim| claim.proven)
+        || row.checks.iter().any(|row| row.unrevoked_as_of().is_some())
+}
+
+fn found_of(row: &ResultRow) -> FoundRow {
+    let proven = row.claims.iter().filter(|claim| claim.proven);
+    let skill = |claim: &crate::api::ClaimRow| SkillRow {
+        skill: claim.skill.clone(),
+        label: claim.label.clone(),
+        level: Some(claim.level),
+        evidence: claim.tier == Tier::Evidence,
+    };
+    FoundRow {
+        skills: proven.map(skill).collect(),
+        recognised: row.recognised,
+        score: Some(row.score),
+        explanation: row.explanation.clone(),
+        checks: row.checks.clone(),
+    }
+}

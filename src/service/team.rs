@@ -1,0 +1,4 @@
+//! Team contracts.
+
+pub(crate) mod contract;
+pub(crate) mod replication;

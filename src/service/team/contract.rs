@@ -1,0 +1,499 @@
+//! Contracts of teams: a sponsor proposes and assigns, people join, and both say when it is done.
+
+mod report;
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::{
+    credential::{
+        Credential, Format, Known, Signer, data_integrity::Binding, presentation, status::StatusList,
+    },
+    id::Id,
+    inquiry::Nonce,
+    key::Did,
+    limits::TEAM_TEXT_BYTES_MAX,
+    signed::Signed,
+    skill::SkillId,
+    team::{self, Agree, Contract, ContractDraft, Finish, Held, Join, Part, Roster, Seat, State, binding},
+    text::shown,
+    vocabulary::licence,
+};
+
+use crate::{
+    api::{ContractOrder, ContractReply, Error, Exit, Invitation, Proposal, Reply},
+    clock::now,
+    home::HomeError,
+    service::{Answer, OpenHome, publication::consent::Given},
+    store::{Act, Disclosed, KeptCredential, Team},
+};
+
+impl OpenHome {
+    /// Carries out an order about contracts.
+    pub(crate) async fn contract(&mut self, order: ContractOrder) -> Answer {
+        let contract = match order {
+            ContractOrder::New(proposal) => self.propose(proposal)?,
+            ContractOrder::Follow(invitation) => {
+                self.follow_contract(&invitation)?;
+                return Ok(Reply::Contract(ContractReply::Awaited));
+            }
+            ContractOrder::List => return Ok(Reply::Contract(ContractReply::Rows(self.contract_rows()?))),
+            ContractOrder::Show { contract } => self.contract_named(&contract)?,
+            ContractOrder::Shown { contract } => {
+                let shown = self.shown_for(self.contract_named(&contract)?)?;
+                let texts = shown.iter().map(|credential| credential.text().to_owned()).collect();
+                return Ok(Reply::Contract(ContractReply::Shown(texts)));
+            }
+            ContractOrder::Join { contract, seat } => self.join_team(&contract, &seat).await?,
+            ContractOrder::Assign { contract, seats } => self.assign(&contract, seats).await?,
+            ContractOrder::Finish { contract } => self.finish_team(&contract).await?,
+            ContractOrder::Agree { contract } => self.agree(&contract).await?,
+            ContractOrder::Forget { contract } => {
+                self.store.teams.forget(self.contract_named(&contract)?)?;
+                return Ok(Reply::Contract(ContractReply::Forgotten));
+            }
+        };
+        let Some(held) = self.hold(contract).await? else {
+            return Ok(Reply::Contract(ContractReply::Awaited));
+        };
+        Ok(Reply::Contract(ContractReply::One(Box::new(self.contract_report(&held)?))))
+    }
+
+    /// The contract of that id, or of an id that begins so.
+    fn contract_named(&self, name: &str) -> Result<Id, Error> {
+        // An invitation names it as well.
+        let name = name.split('@').next().unwrap_or_default().trim().to_lowercase();
+        let all = self.store.teams.all()?.into_iter().map(|(id, _)| id);
+        let found: Vec<Id> = all.filter(|id| id.to_string().starts_with(&name)).collect();
+        match found.as_slice() {
+            [one] => Ok(*one),
+            [] if name.is_empty() => {
+                let hint = "`knack contract new FILE` makes one, `knack contract join` reads one";
+                Err(Error::new(Exit::Usage, "no contract is held here", hint))
+            }
+            [] => {
+                let message = format!("no contract `{}` is held here", shown(&name));
+                Err(Error::new(Exit::Usage, message, "see `knack contract status`"))
+            }
+            _ if name.is_empty() => {
+                let message = format!("this home holds {} contracts", found.len());
+                Err(Error::new(Exit::Usage, message, "say which: `knack contract status` lists them"))
+            }
+            _ => {
+                let message = format!("{} contracts begin with `{}`", found.len(), shown(&name));
+                Err(Error::new(Exit::Usage, message, "write more of its id"))
+            }
+        }
+    }
+
+    /// What is held of a contract, with what was fetched about the credentials in it, and this home's part done; `None` until it has
+    /// come.
+    async fn hold(&mut self, contract: Id) -> Result<Option<Held>, Error> {
+        let shown = self.shown_for(contract)?;
+        self.recall(&shown).await?;
+        let lists = &self.knowledge.own().status_lists;
+        let lists: BTreeSet<&str> = shown.iter().flat_map(|credential| credential.staples(lists)).collect();
+        let lists: Vec<Part> = lists.into_iter().map(|text| Part::StatusList(text.to_owned())).collect();
+        if !self.store.is_read_only() {
+            if self.take_parts(contract, &lists)? {
+                self.untold.insert(contract);
+            }
+            self.conclude(contract)?;
+        }
+        self.learn_statuses(contract)?;
+        Ok(self.held(contract)?)
+    }
+
+    /// What other members brought about the owner's credentials is known from then on wherever these are shown.
+    fn learn_statuses(&mut self, contract: Id) -> Result<(), Error> {
+        let own = self.own()?;
+        let mut known = Known::new();
+        for part in self.store.teams.parts(contract)? {
+            let Part::StatusList(text) = part else { continue };
+            if let Ok(list) = StatusList::verify(&text, None, &self.knowledge.own().documents)
+                && own.iter().any(|(_, credential)| list.word_on(credential).is_some())
+            {
+                // Without room the credential counts as unchecked.
+                let _ = known.status_lists.insert(list);
+            }
+        }
+        self.knowledge.learn(known);
+        Ok(())
+    }
+
+    /// Tells other members what was fetched of credentials that were shown for contracts.
+    pub(crate) fn hand_on_statuses(&mut self) {
+        let hand_on = |home: &mut Self| -> Result<(), Error> {
+            for (contract, _) in home.store.teams.all()? {
+                let shown = home.shown_for(contract)?;
+                let lists = &home.knowledge.own().status_lists;
+                let lists = shown.iter().flat_map(|credential| credential.staples(lists));
+                let lists: Vec<Part> = lists.map(|text| Part::StatusList(text.to_owned())).collect();
+                if home.take_parts(contract, &lists)? {
+                    home.untold.insert(contract);
+                }
+            }
+            Ok(home.store.flush()?)
+        };
+        if let Err(error) = hand_on(self) {
+            tracing::warn!(%error, "other members are not told how credentials stand");
+            self.store.undo();
+        }
+    }
+
+    /// Every credential that was shown for a contract that this home holds.
+    pub(crate) fn shown_for_teams(&self) -> Result<Vec<Credential>, Error> {
+        let all = self.store.teams.all()?;
+        let shown = all.into_iter().map(|(contract, _)| self.shown_for(contract));
+        Ok(shown.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect())
+    }
+
+    /// The credentials that were shown for a contract, verified or not.
+    fn shown_for(&self, contract: Id) -> Result<Vec<Credential>, Error> {
+        let parts = self.store.teams.parts(contract)?;
+        let presentations = parts.iter().filter_map(|part| match part {
+            Part::Presentation(text) => presentation::credentials(text).ok(),
+            _ => None,
+        });
+        Ok(presentations.flatten().collect())
+    }
+
+    /// What is held of a contract that must have come.
+    async fn having(&mut self, name: &str) -> Result<(Id, Held), Error> {
+        let contract = self.contract_named(name)?;
+        let held = self.hold(contract).await?.ok_or_else(|| {
+            let hint = "start your node with `knack up`, and wait until the sponsor's runs, too";
+            Error::new(Exit::Network, "the contract has not come yet", hint)
+        })?;
+        Ok((contract, held))
+    }
+
+    /// Adds what the owner signed, and has the others told.
+    fn say(&mut self, contract: Id, parts: &[Part]) -> Result<(), Error> {
+        for part in parts {
+            if !self.store.teams.add(contract, part)? && self.store.teams.part(contract, part.id())?.is_none()
+            {
+                let hint = "make a new contract for what is left to do";
+                return Err(Error::new(Exit::Refused, "there is no room for more about this contract", hint));
+            }
+        }
+        self.untold.insert(contract);
+        Ok(())
+    }
+
+    fn propose(&mut self, proposal: Proposal) -> Result<Id, Error> {
+        let Proposal { title, seats, issuers, quorum, ends } = proposal;
+        if ends <= now() {
+            return Err(Error::new(Exit::Usage, "the contract would have ended already", "let it end later"));
+        }
+        let mut nonce = [0; 32];
+        getrandom::fill(&mut nonce).map_err(HomeError::Random)?;
+        let seats = seats.into_iter().map(|(name, needs, gains)| Seat { name, needs, gains }).collect();
+        let (sponsor, nonce) = (self.identity.root.public(), Nonce(nonce));
+        let draft = ContractDraft { sponsor, title, seats, issuers, quorum, ends, nonce };
+        let contract = Contract::try_from(draft)
+            .map_err(|e| Error::new(Exit::Usage, e.to_string(), "see `knack contract new --help`"))?;
+        let contract = Signed::sign(contract, &self.identity.root);
+        self.store.teams.put(contract.id(), &Team { since: now(), ..Team::default() })?;
+        self.say(contract.id(), &[Part::Contract(contract.clone())])?;
+        Ok(contract.id())
+    }
+
+    fn follow_contract(&mut self, invitation: &Invitation) -> Result<(), Error> {
+        let mut team =
+            self.store.teams.get(invitation.contract)?.unwrap_or(Team { since: now(), ..Team::default() });
+        if invitation.node != self.identity.node_id && !team.nodes.contains(&invitation.node) {
+            team.nodes.insert(0, invitation.node.clone());
+        }
+        self.store.teams.put(invitation.contract, &team)?;
+        self.untold.insert(invitation.contract);
+        Ok(())
+    }
+
+    /// The seat of that name or number.
+    fn seat(contract: &Contract, name: &str) -> Result<usize, Error> {
+        let is_it = |seat: &Seat| seat.name.to_lowercase() == name.trim().to_lowercase();
+        let numbered = name.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+        let found = contract.seats().iter().position(is_it);
+        found.or(numbered.filter(|at| *at < contract.seats().len())).ok_or_else(|| {
+            let names: Vec<String> = contract.seats().iter().map(|seat| shown(&seat.name)).collect();
+            let message = format!("the contract has no seat `{}`", shown(name));
+            Error::new(Exit::Usage, message, format!("it has {}", names.join(", ")))
+        })
+    }
+
+    /// Signs for a seat, and shows what it needs and no more.
+    async fn join_team(&mut self, name: &str, seat: &str) -> Result<Id, Error> {
+        let (contract, held) = self.having(name).await?;
+        let terms = held.contract().body();
+        let seat = Self::seat(terms, seat)?;
+        if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`"));
+        }
+        let mut chosen: Vec<(Credential, Vec<SkillId>)> = Vec::new();
+        let proofs = self.proofs_for(terms, seat).await?;
+        for (need, proof) in terms.seats()[seat].needs.iter().zip(proofs) {
+            let (credential, skill) = proof.ok_or_else(|| {
+                let message = format!("no credential of yours proves {}", self.need_in_words(need));
+                let hint = "the contract says whose credentials count: `knack contract status ID`; import one with `knack import FILE`";
+                Error::new(Exit::Refused, message, hint)
+            })?;
+            match chosen.iter_mut().find(|(known, _)| *known == credential) {
+                Some((_, skills)) => skills.push(skill),
+                None => chosen.push((credential, vec![skill])),
+            }
+        }
+        // Of a credential that allows it, nothing but what the seat needs is shown.
+        let chosen: Vec<Credential> = chosen.iter().map(|(one, skills)| one.disclosing(skills)).collect();
+        let chosen: Vec<&Credential> = chosen.iter().collect();
+        let ids: Vec<Id> = chosen.iter().map(|credential| credential.id()).collect();
+        let (challenge, domain) = binding(held.contract());
+        let holder = Signer::from(&self.identity.root);
+        let presented = presentation::sign(
+            &holder,
+            &chosen,
+            &Binding::presentation(&challenge, &domain),
+            Format::Jcs,
+            now(),
+        );
+        let presented = presented.ok().filter(|text| text.len() <= TEAM_TEXT_BYTES_MAX).ok_or_else(|| {
+            let message = format!("what proves the seat's needs has over {} kB", TEAM_TEXT_BYTES_MAX / 1024);
+            Error::new(Exit::Refused, message, "ask your issuer for credentials without pictures in them")
+        })?;
+        let number = u32::try_from(seat).unwrap_or(u32::MAX);
+        let join = Join::new(contract, self.identity.root.public(), number, ids.clone())
+            .map_err(|e| Error::new(Exit::Refused, e.to_string(), "ask for a seat that needs less"))?;
+        let purpose = format!("a seat on the team: {}", terms.title());
+        self.note(Given {
+            act: Act::Presented,
+            audience: domain.clone(),
+            purpose: purpose.clone(),
+            contact: String::new(),
+            shown: self.names_of(&ids)?,
+            until: None,
+            recipient: None,
+        })?;
+        self.store.disclosed(&Disclosed {
+            seeker: None,
+            verifier: Some(domain),
+            purpose,
+            contact: None,
+            credentials: ids,
+            at: now(),
+        })?;
+        let known = &self.knowledge.own().status_lists;
+        let lists: BTreeSet<String> =
+            chosen.iter().flat_map(|credential| credential.staples(known)).map(str::to_owned).collect();
+        let join = Signed::sign(join, &self.identity.root);
+        self.say(contract, &[Part::Join(join), Part::Presentation(presented)])?;
+        let lists: Vec<Part> = lists.into_iter().map(Part::StatusList).collect();
+        self.take_parts(contract, &lists)?;
+        Ok(contract)
+    }
+
+    /// For each need of a seat the own credential that proves it, and by which skill. One that proves several is taken for all.
+    async fn proofs_for(
+        &mut self,
+        contract: &Contract,
+        seat: usize,
+    ) -> Result<Vec<Option<(Credential, SkillId)>>, Error> {
+        let own: Vec<Credential> = self.own()?.into_iter().map(|(_, credential)| credential).collect();
+        self.recall(&own).await?;
+        let is_listed = |c: &Credential| c.issuer_did().is_some_and(|did| contract.issuers().contains(did));
+        let own = own.into_iter().filter(is_listed);
+        let verified: Vec<Credential> =
+            own.filter_map(|c| c.verified(&self.verifier()).ok()).map(|c| c.credential().clone()).collect();
+        let needs = contract.seats().get(seat).map(|seat| seat.needs.as_slice()).unwrap_or_default();
+        let count =
+            |credential: &Credential| needs.iter().filter(|need| proves(credential, need).is_some()).count();
+        let proof = |need| {
+            let fitting = verified.iter().filter(|credential| proves(credential, need).is_some());
+            let best = fitting.max_by_key(|credential| {
+                (count(credential), credential.valid_until().is_none(), credential.valid_until())
+            });
+            best.and_then(|credential| Some((credential.clone(), proves(credential, need)?)))
+        };
+        Ok(needs.iter().map(proof).collect())
+    }
+
+    /// The sponsor alone says who has which seat, and when it is done.
+    fn check_sponsor(&self, held: &Held) -> Result<(), Error> {
+        if held.contract().body().sponsor() == self.identity.root.public() {
+            return Ok(());
+        }
+        let hint = "members say `knack contract join` and `knack contract agree`";
+        Err(Error::new(Exit::Refused, "that is for the sponsor to say", hint))
+    }
+
+    async fn assign(&mut self, name: &str, wanted: Vec<(String, Option<Did>)>) -> Result<Id, Error> {
+        let (contract, held) = self.having(name).await?;
+        self.check_sponsor(&held)?;
+        let terms = held.contract().body();
+        if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`"));
+        }
+        let before: Vec<Option<Id>> =
+            held.roster().map(|roster| roster.body().joins().collect()).unwrap_or_default();
+        let mut joins = before.clone();
+        joins.resize(terms.seats().len(), None);
+        let join = |id: &Id| held.joins().find(|join| join.id() == *id);
+        if wanted.is_empty() {
+            for seat in 0..joins.len() {
+                let current = joins[seat].as_ref().and_then(join);
+                if current.is_some_and(|join| held.unfit(join.body(), seat, now()).is_none()) {
+                    continue;
+                }
+                let seated: BTreeSet<_> =
+                    joins.iter().flatten().filter_map(join).map(|join| join.body().member()).collect();
+                let own = current.map(|join| join.body().member());
+                // Who has a seat keeps it, and may show something better for it.
+                let is_free = |member| own.map_or(!seated.contains(&member), |own| own == member);
+                let mut fitting = held.joins().filter(|join| {
+                    is_free(join.body().member()) && held.unfit(join.body(), seat, now()).is_none()
+                });
+                if let Some(found) = fitting.next() {
+                    joins[seat] = Some(found.id());
+                }
+            }
+        }
+        for (seat, who) in wanted {
+            let seat = Self::seat(terms, &seat)?;
+            joins[seat] = match who {
+                None => None,
+                Some(did) => {
+                    let asks = |join: &&Signed<Join>| {
+                        join.body().member().did() == did && join.body().seat() == seat
+                    };
+                    let fits = |join: &&Signed<Join>| held.unfit(join.body(), seat, now()).is_none();
+                    let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
+                        let message = format!("{did} has not asked for the seat {}", shown(&terms.seats()[seat].name));
+                        let hint = "people ask for a seat with `knack contract join`; `knack contract status ID` lists them";
+                        Error::new(Exit::Refused, message, hint)
+                    })?;
+                    Some(chosen.id())
+                }
+            };
+        }
+        if joins != before && (joins.iter().any(Option::is_some) || !before.is_empty()) {
+            // A home that was restored may have signed others since the backup, and no two may have one number.
+            let restored = self.store.restored()?.map_or(0, |restored| restored.at.unix_ms());
+            let last = held.roster().map_or(0, |roster| roster.body().sequence());
+            let sequence = last.max(restored) + 1;
+            let roster = Roster::new(held.contract(), sequence, joins)
+                .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
+            self.say(contract, &[Part::Roster(Signed::sign(roster, &self.identity.root))])?;
+        }
+        Ok(contract)
+    }
+
+    async fn finish_team(&mut self, name: &str) -> Result<Id, Error> {
+        let (contract, held) = self.having(name).await?;
+        self.check_sponsor(&held)?;
+        if held.finish().is_some() {
+            return Ok(contract);
+        }
+        self.check_active(&held)?;
+        if let Some(roster) = held.roster() {
+            let finish =
+                Finish { contract, sponsor: self.identity.root.public(), roster: roster.id(), at: now() };
+            self.say(contract, &[Part::Finish(Signed::sign(finish, &self.identity.root))])?;
+        }
+        Ok(contract)
+    }
+
+    async fn agree(&mut self, name: &str) -> Result<Id, Error> {
+        let (contract, held) = self.having(name).await?;
+        let own = self.identity.root.public();
+        let Some(finish) = held.finish() else {
+            let hint = "wait until the sponsor runs `knack contract finish`";
+            return Err(Error::new(Exit::Refused, "the sponsor has not said that it is done", hint));
+        };
+        if held.agreed(finish.id()).contains(&own) {
+            return Ok(contract);
+        }
+        self.check_active(&held)?;
+        let seated = held.roster().into_iter().flat_map(|roster| roster.body().joins().flatten());
+        let members: BTreeSet<_> = held.joins().map(|join| (join.id(), join.body().member())).collect();
+        if !seated.into_iter().any(|join| members.contains(&(join, own))) {
+            return Err(Error::new(
+                Exit::Refused,
+                "you have no seat on this team",
+                "see `knack contract status ID`",
+            ));
+        }
+        let agree = Agree { contract, member: own, finish: finish.id() };
+        self.say(contract, &[Part::Agree(Signed::sign(agree, &self.identity.root))])?;
+        Ok(contract)
+    }
+
+    /// Nobody says that it is done but while every seat holds.
+    fn check_active(&self, held: &Held) -> Result<(), Error> {
+        let standing = held.standing(now());
+        if standing.state == State::Active {
+            return Ok(());
+        }
+        let seats = held.contract().body().seats().iter().zip(&standing.seats);
+        let broken = seats.filter_map(|(seat, why)| {
+            why.map(|why| format!("{}: {}", shown(&seat.name), report::why_in_words(Some(why))))
+        });
+        let broken: Vec<String> = broken.collect();
+        let message = format!("the contract is {}: {}", standing.state.name(), broken.join("; "));
+        Err(Error::new(Exit::Refused, message, "see `knack contract status ID`"))
+    }
+
+    /// Does what is left to do once a contract is complete: the sponsor awards, and a member takes in what it was awarded.
+    pub(crate) fn conclude(&mut self, contract: Id) -> Result<(), Error> {
+        let Some(held) = self.held(contract)? else { return Ok(()) };
+        let standing = held.standing(now());
+        if standing.state != State::Complete {
+            return Ok(());
+        }
+        let seats = held.contract().body().seats();
+        let due = standing.outcomes.iter().filter(|due| due.seat < seats.len());
+        if held.contract().body().sponsor() == self.identity.root.public() {
+            let levels = |due: &&team::Outcome| {
+                seats[due.seat].gains.iter().map(|gain| gain.level).collect::<BTreeSet<_>>().len()
+            };
+            let all: usize = due.clone().map(|due| levels(&due)).sum();
+            if held.outcomes().count() < all {
+                for due in due.clone() {
+                    let awarded = self.endorse(held.contract(), due.seat, &due.to.did())?;
+                    let parts: Vec<Part> = awarded.into_iter().map(Part::Outcome).collect();
+                    self.say(contract, &parts)?;
+                }
+            }
+        }
+        let own = self.identity.root.public();
+        let Some(mut team) = self.store.teams.get(contract)? else { return Ok(()) };
+        let Some(held) = self.held(contract)? else { return Ok(()) };
+        let gains: Vec<_> = due.filter(|due| due.to == own).flat_map(|due| &seats[due.seat].gains).collect();
+        let is_due = |credential: &&Credential| {
+            let states = credential.skills();
+            let is_gain =
+                |s: &knackmesh_protocol::credential::Achieved| gains.iter().any(|gain| gain.skill == s.skill);
+            credential.subject() == Some(&own.did()) && !states.is_empty() && states.iter().all(is_gain)
+        };
+        for credential in held.outcomes().filter(is_due) {
+            if team.awarded.contains(&credential.id()) {
+                continue;
+            }
+            let kept = KeptCredential {
+                text: credential.text().to_owned(),
+                imported: now(),
+                badge: None,
+                copy: None,
+            };
+            self.store.put_credential(&credential.id(), &kept)?;
+            team.awarded.push(credential.id());
+            self.store.teams.put(contract, &team)?;
+        }
+        Ok(())
+    }
+}
+
+/// The skill, licence or name by which a credential meets a need.
+fn proves(credential: &Credential, need: &knackmesh_protocol::growth::Need) -> Option<SkillId> {
+    let mut attained = credential.attainments().into_iter();
+    attained
+        .find(|(skill, level)| licence::satisfies(skill, need.any_of()) && *level >= need.level())
+        .map(|(skill, _)| skill)
+}

@@ -1,0 +1,434 @@
+//! A home that keeps a log of what it issues.
+//!
+//! A log that signs two histories is worth nothing any more, and an old copy of a home would sign a second one. So nothing is signed
+//! but what continues both the state in `log/head`, which no backup has and which is written before a state leaves, and the state that
+//! a quorum of cosigners said to be the newest within the last hour.
+
+mod audit;
+mod recovery;
+mod witness;
+
+use std::fs;
+
+use knackmesh_protocol::{
+    id::Id,
+    key::SecretKey,
+    limits::{LOG_HEARD_MS, LOG_PADDING, LOG_PAGE},
+    log::{
+        self, Checkpoint, Frontier, Hash, LogError, Policy, SignedCheckpoint, Signer, VerifierKey,
+        copy::Hashes, tree,
+    },
+    wire,
+};
+
+use crate::{
+    api::{Error, Exit, LogOrder, LogReply, LogState, OpeningRow, Reply},
+    backup,
+    clock::now,
+    home::{HomeError, private_dir, write_new},
+    service::{Answer, OpenHome},
+    store::{Opening, OwnLog, Placed},
+};
+
+/// Files in the folder of the log.
+const KEY: &str = "key";
+const HEAD: &str = "head";
+
+type Logged<T> = Result<T, Error>;
+
+impl OpenHome {
+    pub(crate) fn log(&mut self, order: LogOrder) -> Answer {
+        let reply = match order {
+            LogOrder::Start { name, policy, after } => self.start_log(&name, &policy, after),
+            LogOrder::State => self.log_state(),
+            LogOrder::Entries { from } => {
+                let entries = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
+                Ok(LogReply::Entries(Hashes(entries.iter().map(|placed| placed.entry).collect())))
+            }
+            LogOrder::Grow => self.grow(),
+            LogOrder::Cosigned { lines } => self.take_cosignatures(&lines),
+            LogOrder::Openings { from } => self.openings(from),
+            LogOrder::Proven { size } => {
+                let own = self.own_log()?;
+                self.store.log.set_own(&OwnLog { proven: size.min(own.size), ..own })?;
+                self.log_state()
+            }
+            LogOrder::Find { credential } => self.find(credential),
+            LogOrder::Keep { credential, proof } => {
+                self.store.log.put_proof(&credential, &proof)?;
+                Ok(LogReply::Kept)
+            }
+            LogOrder::Proofs { credentials } => {
+                let proofs = credentials.iter().map(|credential| self.store.log.proof(credential));
+                Ok(LogReply::Proofs(proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?))
+            }
+            LogOrder::Seen { log, state } => Ok(LogReply::Seen { forked: self.seen(&log, &state)? }),
+            LogOrder::Enter { credential, file } => {
+                self.append(credential, Some(&file), false)?;
+                Ok(LogReply::Kept)
+            }
+            LogOrder::Check => self.check_log(),
+            LogOrder::Erase { credential, id } => {
+                let erased = self.store.log.erase(&credential)? | self.store.issued.forget(&id)?;
+                self.store.log.erase(&log::revocation(&id))?;
+                self.store.flush_erased()?;
+                Ok(LogReply::Erased(erased))
+            }
+            LogOrder::Cosign { log, name, copy } => {
+                self.cosign_from_now(log.as_deref(), name.as_deref(), copy)
+            }
+            LogOrder::Answer(call) => self.answer_call(call).map(LogReply::Answered),
+            // A node that runs has taken this order for itself.
+            LogOrder::Ask { .. } => {
+                Err(Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`"))
+            }
+            LogOrder::Copied { log } => {
+                Ok(LogReply::Checkpoint(self.store.log.copied(&log)?.and_then(|copy| copy.state)))
+            }
+            LogOrder::Recover { state, piece } => self.recover(&state, &piece),
+            LogOrder::CosignedBefore(at) => self.cosigned_before(at).map(LogReply::Checkpoint),
+            LogOrder::Disavow(disavowal) => self.disavow(&disavowal),
+            LogOrder::Disavowals(states) => Ok(LogReply::Disavowals(self.disavowals_of(&states)?)),
+        };
+        reply.map(Reply::Log)
+    }
+
+    fn own_log(&self) -> Logged<OwnLog> {
+        self.store.log.own()?.ok_or_else(|| {
+            Error::new(
+                Exit::Failed,
+                "this home keeps no log",
+                "begin one: `knack log start NAME --cosigner VKEY`",
+            )
+        })
+    }
+
+    /// The name and the key of the log that credentials name, if the home keeps one.
+    pub(crate) fn named_log(&self) -> Logged<Option<VerifierKey>> {
+        self.store
+            .log
+            .own()?
+            .filter(|own| !own.is_disavowed)
+            .map(|own| own.key.parse().map_err(damaged))
+            .transpose()
+    }
+
+    /// Adds what was issued to the log, if the home keeps one. The caller makes it durable, with its record.
+    pub(crate) fn enter(&self, credential: Id, file: Option<&str>) -> Logged<()> {
+        self.store.log.own()?.as_ref().map_or(Ok(()), goes_on)?;
+        self.append(credential, file, false)
+    }
+
+    /// The same of the revocation of the credential with this `id`.
+    pub(crate) fn enter_revocation(&self, id: &str) -> Logged<()> {
+        self.append(log::revocation(id), None, true)
+    }
+
+    /// A log that was disavowed takes nothing, and keeps nobody from revoking.
+    fn append(&self, credential: Id, file: Option<&str>, is_revocation: bool) -> Logged<()> {
+        if let Some(own) = self.store.log.own()?.filter(|own| !own.is_disavowed) {
+            let opening =
+                Opening { salt: random()?, credential, file: file.map(str::to_owned), is_revocation };
+            self.store.log.append(own.number, &opening)?;
+        }
+        Ok(())
+    }
+
+    fn start_log(&mut self, name: &str, policy: &str, after: bool) -> Logged<LogReply> {
+        let former = self.store.log.own()?;
+        match &former {
+            Some(own) if !after => {
+                let message = format!("this home keeps the log {} already", log_name(own));
+                let hint = "add --after to end it and begin another: its proofs stay good";
+                return Err(Error::new(Exit::Refused, message, hint));
+            }
+            Some(own) if log_name(own) == name => {
+                let message = format!("the log {name} is the one that ends");
+                return Err(Error::new(
+                    Exit::Usage,
+                    message,
+                    "give the new one another name, such as a higher number",
+                ));
+            }
+            _ => {}
+        }
+        let plain = |b: u8| b.is_ascii_alphanumeric() || b"-._~:/".contains(&b);
+        if !name.bytes().all(plain) {
+            let message = "the name of a log has letters, digits and -._~:/ only";
+            return Err(Error::new(
+                Exit::Usage,
+                message,
+                "name it like a part of your website: school.example/log/1",
+            ));
+        }
+        let policy: Policy = policy.parse().map_err(|e| usage(&e))?;
+        let (secret, recovery) = (SecretKey::from_seed(random()?), SecretKey::from_seed(random()?));
+        let signer = Signer::log(name, secret.clone()).map_err(|e| usage(&e))?;
+        let first = log::first_entry(&recovery.public());
+        let mut frontier = Frontier::default();
+        frontier.push(tree::leaf(&first));
+        let own = OwnLog {
+            number: former.map_or(1, |own| own.number + 1),
+            key: signer.key().to_string(),
+            policy: policy.to_string(),
+            size: 1,
+            frontier: frontier.hashes().iter().copied().map(Id).collect(),
+            proven: 1,
+            heard: None,
+            is_disavowed: false,
+        };
+        self.store.log.place(own.number, 0, &[Placed { entry: first, opening: None }])?;
+        self.store.log.set_own(&own)?;
+        private_dir(&self.home.log())?;
+        write_new(&self.home.log().join(KEY), wire::hex(&secret.seed()).as_bytes())?;
+        write_new(&self.home.log().join(HEAD), self.last_state(&own)?.to_string().as_bytes())?;
+        Ok(LogReply::Started { key: own.key, recovery_words: backup::words(&recovery) })
+    }
+
+    fn log_state(&self) -> Logged<LogReply> {
+        let own = self.own_log()?;
+        let (pending, checkpoint) =
+            (self.store.log.pending_count(own.number)?, self.last_state(&own)?.to_string());
+        let OwnLog { key, policy, size, proven, .. } = own;
+        Ok(LogReply::State(Box::new(LogState { key, policy, size, pending, checkpoint, proven })))
+    }
+
+    /// Gives what is pending its places, with as much padding as hides how much it is, and signs the new state.
+    fn grow(&mut self) -> Logged<LogReply> {
+        let mut own = self.own_log()?;
+        goes_on(&own)?;
+        let signer = self.log_signer(&own)?;
+        let last = self.last_state(&own)?;
+        self.check_head(&own, &signer)?;
+        check_heard(&own)?;
+        let mut frontier = frontier_of(&own)?;
+        let pending = self.store.log.pending(own.number)?;
+        // What a killed process gave places to is signed first.
+        let is_signed = last.state().size == own.size;
+        if is_signed || !pending.is_empty() {
+            let mut placed: Vec<Placed> = pending
+                .into_iter()
+                .map(|opening| Placed {
+                    entry: log::entry(&opening.salt, opening.credential),
+                    opening: Some(opening),
+                })
+                .collect();
+            let end = (own.size + placed.len() as u64 + 1).next_multiple_of(LOG_PADDING as u64);
+            let missing = end - own.size - placed.len() as u64;
+            placed.extend(padding(&signer_seed(&self.home.log())?, own.size, missing));
+            // Entries look random, so their own order says nothing of when each was issued, and which of them are padding.
+            placed.sort_unstable_by_key(|placed| placed.entry);
+            placed.iter().for_each(|placed| frontier.push(tree::leaf(&placed.entry)));
+            self.store.log.place(own.number, own.size, &placed)?;
+            (own.size, own.frontier) = (frontier.size(), frontier.hashes().iter().copied().map(Id).collect());
+            self.store.log.set_own(&own)?;
+            // From here on these are the places, whatever is killed.
+            self.store.flush()?;
+        }
+        let state =
+            Checkpoint { origin: signer.key().name().to_owned(), size: own.size, root: frontier.root() };
+        let signed = SignedCheckpoint::sign(state, &signer).to_string();
+        write_new(&self.home.log().join(HEAD), signed.as_bytes())?;
+        self.store.log.put_state(own.number, own.size, &signed)?;
+        self.store.log.set_own(&OwnLog { heard: None, ..own })?;
+        self.log_state()
+    }
+
+    /// The newest state that the log is known to have signed; nothing in a home that comes from a backup.
+    fn head(&self) -> Logged<Option<SignedCheckpoint>> {
+        let path = self.home.log().join(HEAD);
+        match fs::read_to_string(&path) {
+            Ok(head) => SignedCheckpoint::parse(&head).map(Some).map_err(damaged),
+            Err(e) if e.kind() == std::io::ErrorKind::NotFound => Ok(None),
+            Err(e) => Err(HomeError::Io(path, e).into()),
+        }
+    }
+
+    /// Refuses where `log/head` says that this log signed what this home does not have: the home is an old copy.
+    fn check_head(&self, own: &OwnLog, signer: &Signer) -> Logged<()> {
+        let Some(head) = self.head()? else { return self.check_restored(own) };
+        head.check(signer.key()).map_err(damaged)?;
+        let Checkpoint { size, root, .. } = head.state();
+        if *size > own.size || self.root_of(own, *size)? != *root {
+            let message = format!(
+                "the log {} signed a state of {size} entries that this home does not have: it is an old copy, and would begin a second history",
+                signer.key().name()
+            );
+            return Err(Error::new(Exit::Refused, message, LogState::BEHIND));
+        }
+        Ok(())
+    }
+
+    /// Refuses where a home without `log/head` comes from a backup, and nobody cosigns who could say what it signed since.
+    fn check_restored(&self, own: &OwnLog) -> Logged<()> {
+        let is_restored = self.store.restored()?.is_some() || self.last_state(own)?.state().size > 1;
+        let has_cosigners = policy_of(own)?.cosigners().next().is_some();
+        if !is_restored || has_cosigners {
+            return Ok(());
+        }
+        let name = log_name(own);
+        let message =
+            format!("this home was restored, and nobody cosigns {name} who could say what it signed since");
+        Err(Error::new(Exit::Refused, message, LogState::BEHIND))
+    }
+
+    /// The root that the log had with `size` entries, from the entries themselves.
+    fn root_of(&self, own: &OwnLog, size: u64) -> Logged<Hash> {
+        if size == own.size {
+            return Ok(frontier_of(own)?.root());
+        }
+        let mut frontier = Frontier::default();
+        while frontier.size() < size {
+            let page = self.store.log.entries(own.number, frontier.size(), LOG_PAGE)?;
+            if page.is_empty() {
+                return Err(damaged("an entry is missing"));
+            }
+            let left = usize::try_from(size - frontier.size()).unwrap_or(usize::MAX);
+            page.iter().take(left).for_each(|placed| frontier.push(tree::leaf(&placed.entry)));
+        }
+        Ok(frontier.root())
+    }
+
+    /// The state that was signed last. A new log has that of its first entry, with which every history begins: so cosigners can be asked
+    /// before anything is signed that could contradict them.
+    fn last_state(&self, own: &OwnLog) -> Logged<SignedCheckpoint> {
+        if let Some(state) = self.store.log.state(own.number)? {
+            return SignedCheckpoint::parse(&state).map_err(damaged);
+        }
+        let first = Checkpoint { origin: log_name(own), size: 1, root: self.root_of(own, 1)? };
+        Ok(SignedCheckpoint::sign(first, &self.log_signer(own)?))
+    }
+
+    /// Keeps what each cosigner said first, by which the state is dated, and what those said who answered now, by which the log goes on.
+    fn take_cosignatures(&mut self, lines: &str) -> Logged<LogReply> {
+        let own = self.own_log()?;
+        let mut last = self.last_state(&own)?;
+        let log: VerifierKey = own.key.parse().map_err(damaged)?;
+        let (mut new, mut heard) = (last.note.only(&log), last.note.only(&log));
+        new.add(lines).map_err(|e| usage(&e))?;
+        for (cosigner, _) in policy_of(&own)?.cosigners() {
+            if !matches!(new.cosigned_by(cosigner), Ok(Some(_))) {
+                continue;
+            }
+            let line = new.lines_of(cosigner);
+            heard.add(&line).map_err(|e| usage(&e))?;
+            if last.note.lines_of(cosigner).is_empty() {
+                last.note.add(&line).map_err(|e| usage(&e))?;
+            }
+        }
+        self.store.log.put_state(own.number, last.state().size, &last.to_string())?;
+        self.store.log.set_own(&OwnLog { heard: Some(heard.to_string()), ..own })?;
+        self.log_state()
+    }
+
+    fn find(&self, credential: Id) -> Logged<LogReply> {
+        let own = self.own_log()?;
+        let Some((_, entry, salt)) = self.store.log.find(&credential)?.filter(|(log, ..)| *log == own.number)
+        else {
+            return Ok(LogReply::Found { opening: None, checkpoint: None });
+        };
+        let policy = policy_of(&own)?;
+        let is_enough = |state: &String| {
+            SignedCheckpoint::parse(state).is_ok_and(|state| policy.judge(&state.note, now()).is_enough)
+        };
+        let checkpoint = self.store.log.states_with(own.number, entry)?.into_iter().find(is_enough);
+        let opening = Some(Box::new(OpeningRow { entry, salt: Id(salt), credential, file: None }));
+        Ok(LogReply::Found { opening, checkpoint })
+    }
+
+    fn openings(&self, from: u64) -> Logged<LogReply> {
+        let page = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
+        let next = (page.len() == LOG_PAGE).then_some(from + LOG_PAGE as u64);
+        let row = |(entry, placed): (u64, Placed)| {
+            let Opening { salt, credential, file, .. } =
+                placed.opening.filter(|opening| !opening.is_revocation)?;
+            Some(OpeningRow { entry, salt: Id(salt), credential, file: file.map(Into::into) })
+        };
+        Ok(LogReply::Openings { openings: (from..).zip(page).filter_map(row).collect(), next })
+    }
+
+    fn log_signer(&self, own: &OwnLog) -> Logged<Signer> {
+        let secret = SecretKey::from_seed(signer_seed(&self.home.log())?);
+        let signer = Signer::log(&log_name(own), secret).map_err(damaged)?;
+        if signer.key().to_string() != own.key {
+            return Err(damaged("its key is another"));
+        }
+        Ok(signer)
+    }
+}
+
+/// Refuses unless a quorum of cosigners said lately that the last state is the newest that they know of.
+fn check_heard(own: &OwnLog) -> Logged<()> {
+    let policy = policy_of(own)?;
+    if policy.cosigners().next().is_none() {
+        return Ok(());
+    }
+    let heard = match &own.heard {
+        Some(heard) => SignedCheckpoint::parse(heard).map_err(damaged)?.note,
+        None => return Err(too_few(0, policy.cosigners().count())),
+    };
+    let heard = policy.judge_since(&heard, now().minus_ms(LOG_HEARD_MS), now());
+    if heard.is_enough { Ok(()) } else { Err(too_few(heard.cosigners, heard.of)) }
+}
+
+fn goes_on(own: &OwnLog) -> Logged<()> {
+    if !own.is_disavowed {
+        return Ok(());
+    }
+    let message = format!("the log {} was disavowed, and takes no more entries", log_name(own));
+    Err(Error::new(Exit::Refused, message, "begin another: `knack log start NAME --after`"))
+}
+
+fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
+    Frontier::new(own.size, own.frontier.iter().map(|hash| hash.0).collect())
+        .ok_or_else(|| damaged("its frontier"))
+}
+
+fn too_few(heard: usize, of: usize) -> Error {
+    let message = format!(
+        "{heard} of {of} cosigners said within the last hour that they know of nothing newer, which is too few to go on"
+    );
+    let hint = "run `knack log publish` again once they can be reached; what was issued is kept until then";
+    Error::new(Exit::Network, message, hint)
+}
+
+fn log_name(own: &OwnLog) -> String {
+    own.key.split('+').next().unwrap_or_default().to_owned()
+}
+
+fn policy_of(own: &OwnLog) -> Logged<Policy> {
+    own.policy.parse().map_err(damaged)
+}
+
+fn signer_seed(folder: &std::path::Path) -> Logged<[u8; 32]> {
+    let path = folder.join(KEY);
+    let digits = fs::read_to_string(&path).map_err(|e| HomeError::Io(path, e))?;
+    Ok(digits.trim().parse::<Id>().map_err(damaged)?.0)
+}
+
+/// Entries of nothing, which nobody can tell from others who has not the log's key.
+fn padding(seed: &[u8; 32], from: u64, count: u64) -> impl Iterator<Item = Placed> {
+    let key = blake3::derive_key("knackmesh/1 log padding", seed);
+    (0..count).map(move |n| {
+        let entry = blake3::keyed_hash(&key, &[from.to_be_bytes(), n.to_be_bytes()].concat());
+        Placed { entry: *entry.as_bytes(), opening: None }
+    })
+}
+
+fn random() -> Result<[u8; 32], HomeError> {
+    let mut bytes = [0; 32];
+    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    Ok(bytes)
+}
+
+fn usage(e: &LogError) -> Error {
+    Error::new(Exit::Usage, e.to_string(), "see `knack log --help`")
+}
+
+fn damaged(what: impl ToString) -> Error {
+    Error::new(
+        Exit::Failed,
+        format!("the log of this home is damaged: {}", what.to_string()),
+        "restore a backup into another folder: `knack --home DIR restore FILE`",
+    )
+}

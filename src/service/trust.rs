@@ -1,0 +1,4 @@
+//! The trust list and the witness policy.
+
+pub(crate) mod list;
+pub(crate) mod witness_policy;

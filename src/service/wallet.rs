@@ -1,0 +1,5 @@
+//! The holder's credentials: import, storage and presentation.
+
+pub(crate) mod import;
+pub(crate) mod presentation;
+pub(crate) mod signing;

@@ -1,0 +1,3 @@
+//! Workforce surveys.
+
+pub(crate) mod survey;

@@ -1,0 +1,265 @@
+//! Surveys of an organisation: employees consent to be counted, and somebody whom they trust counts.
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::{
+    id::NodeId,
+    key::{Did, PublicKey},
+    limits::{LETTER_DELIVERY_MS, MAP_K_MIN, SURVEY_CLAIMS_MAX},
+    message::Request as PeerRequest,
+    signed::Signed,
+    skill::SkillId,
+    vocabulary::licence,
+    workforce::{Claim, Map, NotAMap, Survey, count, pseudonym},
+};
+
+use crate::{
+    api::{Error, Exit, JoinedReport, Reply, SurveyCode, SurveyOrder, SurveyReply, SurveyReport},
+    clock::now,
+    service::{
+        Answer, OpenHome,
+        publication::consent::{Given, WORKFORCE},
+    },
+    store::{Act, Joined, OwnSurvey, Parcel, StoreError},
+};
+
+impl OpenHome {
+    /// Carries out an order about surveys.
+    pub(crate) async fn surveys(&mut self, order: SurveyOrder) -> Answer {
+        Ok(Reply::Survey(match order {
+            SurveyOrder::Open { organisation, k } => SurveyReply::Open(self.open_survey(organisation, k)?),
+            SurveyOrder::Join { survey, lease_ms, leave_out, dry } => {
+                SurveyReply::Joined(self.join_survey(&survey, lease_ms, &leave_out, dry).await?)
+            }
+            SurveyOrder::Leave { organisation } => {
+                SurveyReply::Joined(self.leave_survey(organisation.as_ref())?)
+            }
+            SurveyOrder::Build { organisation } => SurveyReply::Map(self.build_map(organisation.as_ref())?),
+            SurveyOrder::Map { organisation } => {
+                let (own, at) = self.own_survey(organisation.as_ref())?;
+                let map = own[at].map.as_ref().ok_or_else(|| {
+                    Error::new(Exit::Failed, "nothing was counted yet", "count: `knack map build`")
+                })?;
+                SurveyReply::Map(hex(&map.encode()))
+            }
+        }))
+    }
+
+    fn open_survey(&mut self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
+        let mut own = self.store.own_surveys()?;
+        let at = own.iter().position(|one| one.organisation == organisation).unwrap_or_else(|| {
+            let organisation = organisation.clone();
+            own.push(OwnSurvey { organisation, k: MAP_K_MIN, counted: Vec::new(), map: None });
+            own.len() - 1
+        });
+        if let Some(k) = k.filter(|k| *k != own[at].k) {
+            if own[at].map.is_some() {
+                let message = "the first map was made with another number of people";
+                let hint = "two maps with different numbers say more than either; leave -k out";
+                return Err(Error::new(Exit::Refused, message, hint));
+            }
+            own[at].k = k;
+        }
+        if !self.store.is_read_only() {
+            self.store.set("surveys", &own)?;
+        }
+        let counted = self.counted(&organisation)?;
+        let people: BTreeSet<PublicKey> = counted.iter().map(|survey| survey.body().employee()).collect();
+        let one = &own[at];
+        let k = usize::try_from(one.k).unwrap_or(usize::MAX);
+        let missing = match one.map {
+            Some(_) => k.saturating_sub(changes(&one.counted, &people)),
+            None => k.saturating_sub(people.len()),
+        };
+        let surveyor = self.identity.root.public();
+        let invitation = SurveyCode { organisation, surveyor, node: self.identity.node_id.clone() };
+        Ok(SurveyReport {
+            organisation: one.organisation.clone(),
+            k: one.k,
+            invitation: invitation.to_string(),
+            people: people.len(),
+            until_next: missing,
+        })
+    }
+
+    /// The consents that hold now.
+    fn counted(&self, organisation: &Did) -> Result<Vec<Signed<Survey>>, StoreError> {
+        let mut all = self.store.teams.surveys(organisation)?;
+        all.retain(|survey| !survey.body().is_leave() && survey.body().expires() > now());
+        Ok(all)
+    }
+
+    /// All surveys of this home, and which is meant.
+    fn own_survey(&self, organisation: Option<&Did>) -> Result<(Vec<OwnSurvey>, usize), Error> {
+        let own = self.store.own_surveys()?;
+        let at = match (organisation, own.len()) {
+            (Some(did), _) => own.iter().position(|one| one.organisation == *did),
+            (None, 1) => Some(0),
+            (None, _) => None,
+        };
+        let at = at.ok_or_else(|| {
+            let hint = "begin one with `knack map survey DID`, and name it with --organisation DID";
+            Error::new(Exit::Usage, "it is not clear which survey is meant", hint)
+        })?;
+        Ok((own, at))
+    }
+
+    fn build_map(&mut self, organisation: Option<&Did>) -> Result<String, Error> {
+        self.store.teams.tidy(now())?;
+        let (mut own, at) = self.own_survey(organisation)?;
+        let one = &mut own[at];
+        let surveys = self.counted(&one.organisation)?;
+        let people: BTreeSet<PublicKey> = surveys.iter().map(|survey| survey.body().employee()).collect();
+        let k = usize::try_from(one.k).unwrap_or(usize::MAX);
+        if one.map.is_some() && changes(&one.counted, &people) < k {
+            let message =
+                format!("fewer than {k} consents have begun or ended since the last map, which stands");
+            let hint = "two maps that differ by a few people would say what these can do; `knack map show` has the last one";
+            return Err(Error::new(Exit::Refused, message, hint));
+        }
+        let above = |skill: &SkillId| self.vocabulary.above(skill).into_iter().cloned().collect::<Vec<_>>();
+        let counted = count(surveys.iter().map(|survey| survey.body().claims()), above, one.k);
+        let surveyor = self.identity.root.public();
+        let map =
+            Map::new(surveyor, one.organisation.clone(), one.k, counted, now()).map_err(|e| match e {
+                NotAMap::TooFew => {
+                    let message =
+                        format!("fewer than {k} people consent, and a number must stand for that many");
+                    Error::new(
+                        Exit::Refused,
+                        message,
+                        "ask more of the staff: `knack map survey` prints what they need",
+                    )
+                }
+                e => Error::new(Exit::Failed, e.to_string(), "report this"),
+            })?;
+        let map = Signed::sign(map, &self.identity.root);
+        let text = hex(&map.encode());
+        (one.map, one.counted) = (Some(map), people.into_iter().collect());
+        self.store.set("surveys", &own)?;
+        Ok(text)
+    }
+
+    async fn join_survey(
+        &mut self,
+        code: &SurveyCode,
+        lease_ms: u64,
+        leave_out: &[String],
+        dry: bool,
+    ) -> Result<JoinedReport, Error> {
+        let left_out =
+            leave_out.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
+        let Reply::Holdings { holdings, .. } = self.holdings().await? else {
+            return Err(Error::new(Exit::Failed, "the home answered another question", "report this"));
+        };
+        let claims: Vec<Claim> = holdings
+            .into_iter()
+            .filter(|holding| {
+                !left_out.contains(&holding.skill) && !licence::is_named_credential(&holding.skill)
+            })
+            .map(|holding| Claim { skill: holding.skill, level: holding.level })
+            .collect();
+        if claims.is_empty() {
+            let hint = "claim skills (`knack profile --claim NAME=LEVEL`), or import credentials";
+            return Err(Error::new(Exit::Usage, "nothing is known of what you can", hint));
+        }
+        let SurveyCode { organisation, surveyor, node } = code.clone();
+        let key = pseudonym(&self.identity.root, surveyor, &organisation);
+        let mut joined = self.store.joined_surveys()?;
+        let same = |one: &Joined| {
+            one.survey.body().surveyor() == surveyor && *one.survey.body().organisation() == organisation
+        };
+        // The latest counts, also of two in one millisecond.
+        let before = joined.iter().find(|one| same(one)).map(|one| one.survey.body().issued().plus_ms(1));
+        let issued = before.map_or(now(), |before| before.max(now()));
+        let survey = Survey::join(
+            key.public(),
+            surveyor,
+            organisation.clone(),
+            claims,
+            issued,
+            issued.plus_ms(lease_ms),
+        );
+        let survey = survey.map_err(|e| {
+            let hint = format!("leave skills out with --leave-out, so that {SURVEY_CLAIMS_MAX} are left, or consent for a shorter time");
+            Error::new(Exit::Usage, e.to_string(), hint)
+        })?;
+        let survey = Signed::sign(survey, &key);
+        if !dry {
+            self.tell_surveyor(&survey, &node)?;
+            self.note_survey(survey.body(), Act::Presented)?;
+            joined.retain(|one| !same(one));
+            joined.push(Joined { survey: survey.clone(), node, is_delivered: false });
+            self.store.set("surveys_joined", &joined)?;
+        }
+        Ok(self.joined_report(survey.body(), !dry))
+    }
+
+    /// Has the surveyor delete what it holds of the owner.
+    fn leave_survey(&mut self, organisation: Option<&Did>) -> Result<JoinedReport, Error> {
+        let mut joined = self.store.joined_surveys()?;
+        let counted: Vec<usize> = (0..joined.len())
+            .filter(|at| !joined[*at].survey.body().is_leave())
+            .filter(|at| organisation.is_none_or(|did| joined[*at].survey.body().organisation() == did))
+            .collect();
+        let [at] = counted.as_slice() else {
+            let (message, hint) = match counted.as_slice() {
+                [] => ("you are counted in no such survey", "there is nothing to leave"),
+                _ => ("you are counted in several surveys", "name the organisation: `knack map leave DID`"),
+            };
+            return Err(Error::new(Exit::Usage, message, hint));
+        };
+        let one = &mut joined[*at];
+        let body = one.survey.body();
+        let key = pseudonym(&self.identity.root, body.surveyor(), body.organisation());
+        one.survey = Signed::sign(body.leave(now()), &key);
+        one.is_delivered = false;
+        let (survey, node) = (one.survey.clone(), one.node.clone());
+        self.tell_surveyor(&survey, &node)?;
+        self.note_survey(survey.body(), Act::Withdrawn)?;
+        self.store.set("surveys_joined", &joined)?;
+        Ok(self.joined_report(survey.body(), false))
+    }
+
+    /// Adds to the holder's record what is counted, or that nothing is any more.
+    fn note_survey(&self, survey: &Survey, act: Act) -> Result<(), StoreError> {
+        let label = |claim: &Claim| self.vocabulary.label(&claim.skill).to_owned();
+        self.note(Given {
+            act,
+            audience: survey.surveyor().did().to_string(),
+            purpose: WORKFORCE.to_owned(),
+            contact: String::new(),
+            shown: survey.claims().iter().map(label).collect(),
+            until: (act != Act::Withdrawn).then(|| survey.expires()),
+            recipient: None,
+        })
+    }
+
+    fn tell_surveyor(&mut self, survey: &Signed<Survey>, node: &NodeId) -> Result<(), StoreError> {
+        let request = PeerRequest::Survey(Box::new(survey.clone())).encode();
+        let until = now().plus_ms(LETTER_DELIVERY_MS);
+        self.post(&Parcel { to: node.clone(), request, inquiry: survey.id(), until })
+    }
+
+    fn joined_report(&self, survey: &Survey, counted: bool) -> JoinedReport {
+        let named = |claim: &Claim| (self.vocabulary.label(&claim.skill).to_owned(), claim.clone());
+        JoinedReport {
+            organisation: survey.organisation().clone(),
+            surveyor: survey.surveyor().did(),
+            claims: survey.claims().iter().map(named).collect(),
+            until: survey.expires(),
+            counted,
+        }
+    }
+}
+
+/// How many people are in one of the two and not in the other. Somebody who leaves and comes back is no difference, so that nobody can
+/// bring about a map that differs by one person alone.
+fn changes(before: &[PublicKey], now: &BTreeSet<PublicKey>) -> usize {
+    let before: BTreeSet<PublicKey> = before.iter().copied().collect();
+    before.symmetric_difference(now).count()
+}
+
+fn hex(bytes: &[u8]) -> String {
+    knackmesh_protocol::wire::hex(bytes)
+}
