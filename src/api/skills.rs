@@ -261,3 +261,9 @@ impl ConceptReport {
         }
     }
 }
+
+/// What to tell of a text that is not in English.
+pub(crate) fn language_note(language: &str) -> Option<String> {
+    let read = "only job titles, licences, languages and technologies were looked for";
+    (language != "en").then(|| format!("the text is not in English ({language}): {read}"))
+}

@@ -1,5 +1,6 @@
 //! What a verification came to.
 
+pub(crate) mod bundle;
 pub(crate) mod caveats;
 pub(crate) mod checks;
 

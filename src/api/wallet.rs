@@ -1,5 +1,6 @@
 //! What a holder has its node take in, and what it is told.
 
+pub(crate) mod import;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub(crate) mod report;
@@ -11,7 +12,28 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::{ProfileOrder, ProfileReport};
-use crate::api::CredentialRow;
+use crate::api::{Code, CredentialRow};
+
+impl Code {
+    /// A file holds nothing in a supported format.
+    pub const UNREADABLE_FILE: Code = Code::new("unreadable_file");
+    /// A file of inclusion proofs cannot be parsed.
+    pub const DAMAGED_PROOF: Code = Code::new("damaged_proof");
+    /// A badge is bound to an e-mail address, and none was given.
+    pub const EMAIL_NEEDED: Code = Code::new("email_needed");
+    /// A badge is bound to another e-mail address than the one given.
+    pub const EMAIL_MISMATCH: Code = Code::new("email_mismatch");
+    /// A credential cannot be verified without asking its issuer.
+    pub const FETCH_NEEDED: Code = Code::new("fetch_needed");
+    /// A credential's signature does not verify.
+    pub const NOT_AUTHENTIC: Code = Code::new("not_authentic");
+    /// A credential is about no person: a status list, a trust list or a domain linkage.
+    pub const NOT_PERSONAL: Code = Code::new("not_personal");
+    /// A text is no credential, and names no skill.
+    pub const NO_SKILL_FOUND: Code = Code::new("no_skill_found");
+    /// No stored credential has this id, or several begin with it.
+    pub const CREDENTIAL_NOT_IN_WALLET: Code = Code::new("credential_not_in_wallet");
+}
 
 /// A credential or a badge to take in.
 #[derive(Clone, Debug, Serialize, Deserialize)]

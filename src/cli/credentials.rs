@@ -3,17 +3,11 @@
 use std::process::ExitCode;
 
 use super::{
-    Client, Outcome, Screen, client, mismatch,
+    Outcome, Screen, client,
     screen::{short, table, yes},
     source,
 };
-use crate::{
-    api::{CredentialRow, Error, Reply, Request},
-    home::Home,
-};
-
-/// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.
-const AT_ONCE: usize = 256;
+use crate::home::Home;
 
 /// List the credentials in this home
 ///
@@ -35,11 +29,14 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let session = client(home);
+        let client = client(home);
         if self.fetch {
-            ask_issuers(&session, home, screen).await?;
+            client.wallet().refresh(&|event| source::report(event, screen)).await?;
         }
-        let credentials = self.listed(&session).await?;
+        let credentials = match self.ids.is_empty() {
+            true => client.wallet().credentials().await?,
+            false => client.wallet().credentials_page(self.ids, 0, None).await?,
+        };
         screen.show(&credentials, || {
             if credentials.is_empty() {
                 screen.say("no credential yet: `knack import FILE` takes one in");
@@ -66,34 +63,5 @@ impl Args {
             }
         });
         Ok(ExitCode::SUCCESS)
-    }
-
-    async fn listed(&self, session: &Client) -> Result<Vec<CredentialRow>, Error> {
-        let mut rows = Vec::new();
-        loop {
-            let (names, skip) = (self.ids.clone(), rows.len());
-            let most = names.is_empty().then_some(AT_ONCE);
-            let request = Request::Credentials { names, skip, most };
-            let Reply::Credentials(some) = session.request(request).await? else { return Err(mismatch()) };
-            let is_last = most.is_none_or(|most| some.len() < most);
-            rows.extend(some);
-            if is_last {
-                return Ok(rows);
-            }
-        }
-    }
-}
-
-async fn ask_issuers(session: &Client, home: &Home, screen: &Screen) -> Result<(), Error> {
-    let fetcher = source::fetcher(Some(home), false)?;
-    let mut skip = 0;
-    loop {
-        let request = Request::Texts { skip, most: Some(AT_ONCE) };
-        let Reply::Texts(texts) = session.request(request).await? else { return Err(mismatch()) };
-        source::fetch_all(&texts, &fetcher, screen).await;
-        skip += texts.len();
-        if texts.len() < AT_ONCE {
-            return Ok(());
-        }
     }
 }

@@ -7,13 +7,10 @@ use knackmesh_protocol::text::shown;
 use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, client,
     screen::{instant, short, table},
 };
-use crate::{
-    api::{Reply, Request},
-    home::Home,
-};
+use crate::home::Home;
 
 /// List to whom this home showed credentials
 ///
@@ -29,8 +26,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let reply = ask(home, Request::Disclosures { newest: self.newest.saturating_add(1) }).await?;
-        let Reply::Disclosures(mut rows) = reply else { return Err(mismatch()) };
+        let mut rows = client(home).wallet().disclosures(self.newest.saturating_add(1)).await?;
         if rows.len() > self.newest || rows.len() == DISCLOSED_ROWS_MAX {
             rows.truncate(self.newest);
             screen.say(&format!(

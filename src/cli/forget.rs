@@ -2,11 +2,8 @@
 
 use std::process::ExitCode;
 
-use super::{Outcome, Screen, ask, mismatch};
-use crate::{
-    api::{Reply, Request},
-    home::Home,
-};
+use super::{Outcome, Screen, client};
+use crate::home::Home;
 
 /// Remove credentials from this home
 ///
@@ -22,9 +19,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Forgotten(rows) = ask(home, Request::Forget { names: self.ids }).await? else {
-            return Err(mismatch());
-        };
+        let rows = client(home).wallet().forget(self.ids).await?;
         screen.show(&rows, || {
             for row in &rows {
                 data!(

@@ -2,11 +2,8 @@
 
 use std::process::ExitCode;
 
-use super::{Outcome, Screen, ask, mismatch};
-use crate::{
-    api::{Reply, Request},
-    home::Home,
-};
+use super::{Outcome, Screen, client};
+use crate::home::Home;
 
 /// Make keys that are used once, for an issuer to bind copies of a credential to
 ///
@@ -23,8 +20,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let request = Request::SingleUseKeys { count: self.single_use };
-        let Reply::SingleUseKeys(dids) = ask(home, request).await? else { return Err(mismatch()) };
+        let dids = client(home).wallet().single_use_keys(self.single_use).await?;
         screen.show(&dids, || dids.iter().for_each(|did| data!("{did}")));
         Ok(ExitCode::SUCCESS)
     }

@@ -13,14 +13,13 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, ask,
-    log::beside,
-    mismatch,
+    Outcome, Screen, client,
     source::read,
     writing::{folder, write_copy},
 };
 use crate::{
-    api::{Error, Reply, Request, ShowOrder, ShownRow},
+    api::{Error, ShowOrder, ShownRow},
+    client::wallet::source::proof_beside,
     home::Home,
 };
 
@@ -99,9 +98,7 @@ impl Args {
             format,
             preview: false,
         };
-        let Reply::Shown { rows, left_out } = ask(home, Request::Show(order)).await? else {
-            return Err(mismatch());
-        };
+        let (rows, left_out) = client(home).wallet().show(order).await?;
         for why in left_out {
             screen.say(&format!("left out {why}"));
         }
@@ -143,7 +140,7 @@ fn write_each(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Erro
         let path = dir.join(format!("presentation-{number}"));
         write_copy(&path, row.presentation.as_bytes())?;
         if !row.log_proofs.is_empty() {
-            write_copy(beside(&path.display().to_string()).as_ref(), row.log_proofs.concat().as_bytes())?;
+            write_copy(&proof_beside(&path), row.log_proofs.concat().as_bytes())?;
         }
         screen.say(&format!("wrote {}: {}", path.display(), row.credentials.join(", ")));
     }

@@ -4,18 +4,17 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::{
     skill::Level,
-    summary::Terms,
     terms::{Availability, Language, Region, WorkMode},
     text::shown,
-    vocabulary::{Vocabulary, licence},
+    vocabulary::Vocabulary,
 };
 
-use super::{Outcome, Screen, ask, level, mismatch};
+use super::{Outcome, Screen, client, level};
 use crate::{
-    api::{Error, Exit, ProfileOrder, Reply, Request},
+    api::{Error, Exit},
+    client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
     service::names,
-    taxonomies,
 };
 
 /// Show or change what you say besides credentials
@@ -54,8 +53,6 @@ pub struct Args {
     drop: Vec<String>,
 }
 
-const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
-
 /// `SKILL=LEVEL`, or an occupation or credential, which needs no level.
 pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
     match optional_level(text)? {
@@ -75,50 +72,25 @@ fn optional_level(text: &str) -> Result<(String, Option<Level>), String> {
     }
 }
 
-/// Resolves a claim, and reports any reading other than a skill's exact name.
-fn read(
-    name: &str,
-    level: Option<Level>,
-    vocabulary: &Vocabulary,
-    screen: &Screen,
-) -> Result<(String, Level), Error> {
-    let id = names::claim(name, vocabulary)?;
-    let (id, level) = match level {
-        Some(level) => (id, level),
-        None => names::without_level(name, id).ok_or_else(|| {
-            Error::new(Exit::Usage, format!("the skill `{}` needs a level", shown(name)), LEVEL_HINT)
-        })?,
-    };
-    let kind = if id.is_occupation() {
-        Some("occupation")
-    } else if licence::is_exact(&id) {
-        Some("credential")
-    } else {
-        (names::resolve(name, vocabulary).ok().as_ref() != Some(&id)).then_some("skill")
-    };
-    if let Some(kind) = kind {
-        screen.say(&format!("`{}` is read as the {kind} {}", shown(name), vocabulary.display_name(&id)));
-    }
-    if let Some(licence) = licence::named(name).filter(|licence| licence.id != id) {
-        screen
-            .say(&format!("if you hold the credential, too: `knack profile --claim \"{}\"`", licence.label));
-    }
-    Ok((id.to_string(), level))
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Profile(now) = ask(home, Request::Profile(ProfileOrder::default())).await? else {
-            return Err(mismatch());
+        let edit = ProfileEdit {
+            region: self.region.as_deref().map(region).transpose()?,
+            languages: self.language,
+            modes: self.mode,
+            available: self.available,
+            claim: self.claim,
+            drop: self.drop,
         };
-        let terms = self.terms(now.terms.clone())?;
-        let vocabulary = taxonomies::vocabulary(home);
-        let claims = self.claim.iter().map(|(name, level)| read(name, *level, &vocabulary, screen));
-        let claim = claims.collect::<Result<_, _>>()?;
-        let order = ProfileOrder { terms: (terms != now.terms).then_some(terms), claim, drop: self.drop };
-        let Reply::Profile(profile) = ask(home, Request::Profile(order)).await? else {
-            return Err(mismatch());
+        let on_reading = |reading: Reading<'_>| match reading {
+            Reading::As { name, kind, label } => {
+                screen.say(&format!("`{}` is read as the {kind} {label}", shown(name)));
+            }
+            Reading::NotLicence(label) => {
+                screen.say(&format!("if you hold the credential, too: `knack profile --claim \"{label}\"`"));
+            }
         };
+        let profile = client(home).wallet().edit_profile(edit, &on_reading).await?;
         screen.show(&profile, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
             let terms = &profile.terms;
@@ -129,32 +101,19 @@ impl Args {
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
         });
-        let session = super::client(home);
-        let publication = session.call_if_known(&crate::api::publication::state::GetPublication).await?;
+        let session = client(home);
+        let publication = session.publication().state().await?;
         if let Some(notice) = super::lease::draft_notice(&session, &publication).await {
             screen.say(notice);
         }
         Ok(ExitCode::SUCCESS)
     }
+}
 
-    fn terms(&self, mut terms: Terms) -> Result<Terms, Error> {
-        match self.region.as_deref() {
-            None => {}
-            Some("none") => terms.region = None,
-            Some(region) => {
-                terms.region = Some(region.parse::<Region>().map_err(|e| {
-                    let hint = "write a country code such as DE, or a part of a country such as DE-BE";
-                    Error::new(Exit::Usage, e.to_string(), hint)
-                })?);
-            }
-        }
-        if !self.language.is_empty() {
-            terms.languages.clone_from(&self.language);
-        }
-        if !self.mode.is_empty() {
-            terms.modes.clone_from(&self.mode);
-        }
-        terms.available = self.available.or(terms.available);
-        Ok(terms)
-    }
+/// A region, or `none`.
+fn region(text: &str) -> Result<Option<Region>, Error> {
+    (text != "none").then(|| text.parse::<Region>()).transpose().map_err(|e| {
+        let hint = "write a country code such as DE, or a part of a country such as DE-BE";
+        Error::new(Exit::Usage, e.to_string(), hint)
+    })
 }

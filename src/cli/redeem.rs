@@ -2,13 +2,8 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{promise::PromiseError, wire};
-
-use super::{Outcome, Screen, ask, attest::read, mismatch};
-use crate::{
-    api::{Error, Exit, ImportOrder, Reply, Request},
-    home::Home,
-};
+use super::{Outcome, Screen, attest::read, client};
+use crate::home::Home;
 
 /// Open a promised credential with the key of your assessor, and keep it
 ///
@@ -28,24 +23,8 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (_, promise) = read(&self.file)?;
-        let key: Option<[u8; 32]> = wire::unhex(self.key.trim()).and_then(|key| key.try_into().ok());
-        let key = key.ok_or_else(|| {
-            Error::new(
-                Exit::Usage,
-                "this is no key: it has 64 digits",
-                "copy all that `knack attest` printed",
-            )
-        })?;
-        let credential = promise.body().redeem(&key).map_err(|e| {
-            let hint = match e {
-                PromiseError::Broken => "show its issuer, and others, that the promise was broken",
-                _ => "ask your assessor for the key of this promise",
-            };
-            Error::new(Exit::NotVerified, e.to_string(), hint)
-        })?;
         let name = self.file.display().to_string();
-        let order = ImportOrder { name, text: credential.text().to_owned(), email: None };
-        let Reply::Imported(row) = ask(home, Request::Import(order)).await? else { return Err(mismatch()) };
+        let row = client(home).wallet().redeem(name, promise.body(), &self.key).await?;
         screen.show(&row.credential, || data!("kept {}", row.credential.checks.credential));
         Ok(ExitCode::SUCCESS)
     }

@@ -19,7 +19,10 @@ use super::{
     screen::{STRONG, WEAK, table},
 };
 use crate::{
-    api::{Error, Exit, LinkedReport, skills::ExtractionReport},
+    api::{
+        Error, Exit, LinkedReport,
+        skills::{ExtractionReport, language_note},
+    },
     files::{
         document::{self, Document, DocumentError, Format},
         encoding,
@@ -185,12 +188,6 @@ fn print_document(report: &ExtractionReport, screen: &Screen) {
         language_note(report.language),
     ];
     notes.iter().flatten().for_each(|note| screen.say(&format!("{WEAK}{note}{WEAK:#}")));
-}
-
-/// What to tell of a text that is not in English.
-pub(super) fn language_note(language: &str) -> Option<String> {
-    let read = "only job titles, licences, languages and technologies were looked for";
-    (language != "en").then(|| format!("the text is not in English ({language}): {read}"))
 }
 
 fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Error> {

@@ -6,31 +6,28 @@ use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
 use knackmesh_protocol::{
-    credential::{
-        Format, TrustEntry,
-        import::Form,
-        trust_document::{self, TrustDocumentError},
-    },
+    credential::{Format, TrustEntry},
     key::Did,
-    limits::STATUS_AGE_DEFAULT_MS,
     skill::SkillId,
     vocabulary::Vocabulary,
 };
 
 use super::{
-    Outcome, Screen, ask,
+    Outcome, Screen, client,
     issue::{Token, formats, is_token, printed},
-    lasting_ms, mismatch,
+    lasting_ms,
     screen::{GOOD, STRONG, WEAK, instant, short, table},
     sound_did, source,
     writing::{Written, write_whole},
 };
 use crate::{
-    api::{
-        Change, Error, Exit, FollowOrder, FollowReport, Reply, Request, TrustOrder, TrustReport, TrustRow,
+    api::{Change, Error, Exit, FollowReport, TrustReport, TrustRow},
+    client::{
+        trust::{Entry, Follow},
+        wallet::source::Source,
     },
     home::Home,
-    verify::{Asker, Question},
+    verify::Question,
 };
 
 /// How lists are signed: their entries are plain JSON, of which RDF would say less.
@@ -145,30 +142,29 @@ Examples:
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let order = match self.action {
+        let added = match &self.action {
+            Action::Add { issuer, distrust: true, .. } => Some(issuer.clone()),
+            _ => None,
+        };
+        let report = match self.action {
             Action::Add { issuer, name, skill, distrust } => {
-                TrustOrder::Add { issuer, name, distrusted: distrust, skills: skill }
+                client(home).trust().add(issuer, Entry { name, skills: skill, distrusted: distrust }).await?
             }
-            Action::Remove { issuer: Some(issuer), .. } => TrustOrder::Remove { issuer },
-            Action::Remove { from: Some(keeper), .. } => TrustOrder::Unfollow { keeper },
+            Action::Remove { issuer: Some(issuer), .. } => client(home).trust().remove(issuer).await?,
+            Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
             Action::Remove { .. } => {
                 return Err(Error::new(Exit::Usage, "nobody is named", "see `knack trust remove --help`"));
             }
             Action::Witnesses(args) => return args.run(home, screen).await,
-            Action::List => TrustOrder::List,
+            Action::List => client(home).trust().list().await?,
             Action::Export { out, name, format, expires } => {
-                let order = TrustOrder::Export { name, format, valid_for_ms: expires };
-                return export(home, screen, order, format, out).await;
+                let text = client(home).trust().export(name, format, expires).await?;
+                return export(screen, &text, format, out);
             }
             Action::Import { file, from, dry_run, offline } => {
-                return follow(home, screen, &file, from, dry_run, offline).await;
+                return follow(home, screen, file, Follow { from, dry_run, offline }).await;
             }
         };
-        let added = match &order {
-            TrustOrder::Add { issuer, distrusted: true, .. } => Some(issuer.clone()),
-            _ => None,
-        };
-        let Reply::Trust(report) = ask(home, Request::Trust(order)).await? else { return Err(mismatch()) };
         screen.show(&report.entries, || print(&report, screen));
         for list in &report.followed {
             let keeper = &list.keeper;
@@ -233,17 +229,10 @@ fn print(report: &TrustReport, screen: &Screen) {
     data!("{rows}");
 }
 
-async fn export(
-    home: &Home,
-    screen: &Screen,
-    order: TrustOrder,
-    format: Format,
-    out: Option<PathBuf>,
-) -> Outcome {
-    let Reply::Issued(text) = ask(home, Request::Trust(order)).await? else { return Err(mismatch()) };
-    let printed = printed(&text)?;
+fn export(screen: &Screen, text: &str, format: Format, out: Option<PathBuf>) -> Outcome {
+    let printed = printed(text)?;
     match out {
-        None if screen.json && is_token(&text) => screen.show(&Token { format, credential: &text }, || {}),
+        None if screen.json && is_token(text) => screen.show(&Token { format, credential: text }, || {}),
         None => data!("{printed}"),
         Some(path) => {
             write_whole(&path, (printed + "\n").as_bytes())?;
@@ -254,33 +243,10 @@ async fn export(
     Ok(ExitCode::SUCCESS)
 }
 
-async fn follow(
-    home: &Home,
-    screen: &Screen,
-    file: &str,
-    from: Option<Did>,
-    dry: bool,
-    offline: bool,
-) -> Outcome {
-    let tell = |question: &Question<'_>| source::announce(question, screen);
-    let asker = Asker::new(&source::fetcher(Some(home), offline)?, &tell);
-    const HINT: &str = "name a list as `knack trust export` signs it";
-    let opened = source::open(file, &asker).await.map_err(|refusal| match refusal.exit {
-        Exit::NotVerified => Error { hint: HINT.into(), ..refusal },
-        _ => refusal,
-    })?;
-    // Nobody is asked about what is no list.
-    match &opened.form {
-        Form::Credential(credential) if trust_document::is_one(credential) => {}
-        _ => {
-            let message = format!("{file}: {}", TrustDocumentError::Type);
-            return Err(Error::new(Exit::NotVerified, message, HINT));
-        }
-    }
-    source::fetch(&opened.text, STATUS_AGE_DEFAULT_MS, &asker).await?;
-    let order = FollowOrder { text: opened.text, from, dry };
-    let reply = ask(home, Request::Trust(TrustOrder::Follow(order))).await?;
-    let Reply::TrustFollowed(report) = reply else { return Err(mismatch()) };
+async fn follow(home: &Home, screen: &Screen, file: String, options: Follow) -> Outcome {
+    let on_ask = |question: &Question<'_>| source::announce(question, screen);
+    let dry = options.dry_run;
+    let report = client(home).trust().follow_source(&Source::Location(file), options, &on_ask).await?;
     screen.show(&report, || print_list(&report));
     if report.followed || dry {
         return Ok(ExitCode::SUCCESS);

@@ -1,35 +1,35 @@
 //! `knack verify`.
 
-use std::{collections::BTreeSet, path::PathBuf, process::ExitCode};
+use std::{path::PathBuf, process::ExitCode};
 
 use clap::builder::NonEmptyStringValueParser;
 use knackmesh_protocol::{
-    credential::{Check, Known, import::Form},
+    credential::Check,
     did::{Origin, web},
     key::Did,
     limits::STATUS_AGE_DEFAULT_MS,
-    log::Policy,
     text::shown,
 };
-use serde::Serialize;
 
 use super::{
-    Outcome, Screen, ask, duration_ms,
-    log::beside,
-    own,
+    Outcome, Screen, client,
+    consent::verification::redirect,
+    duration_ms,
     screen::{BAD, GOOD, STRONG, WEAK, check_line, print_checks, print_fetched, short},
     source,
     trust::{scope, whose},
 };
 use crate::{
     api::{
-        ChecksRow, Error, Exit, LogOrder, LogReply, OrganisationRow, PresentationRow, Reply, Request,
-        SourcesReport, TrustRow, VerificationReport, trust::witnesses::Witnesses,
+        ChecksRow, Code, Error, Exit, OrganisationRow, PresentationRow, SourcesReport, TrustRow,
+        VerificationReport,
     },
-    clock::now,
-    files::Found,
+    client::{
+        trust::{Examined, Verify},
+        wallet::File,
+    },
     home::Home,
-    verify::{Asker, Examination, Logs, Wanted, listed, trust_list},
+    verify::{Question, Wanted},
 };
 
 /// Verify a credential, a badge, a learner record or a presentation
@@ -119,167 +119,49 @@ impl Args {
             24 * 3600 * 1000,
             "the default that is shown is that of the protocol"
         );
-        let home = source::settled(home);
-        let tell = |question: &crate::verify::Question<'_>| source::announce(question, screen);
-        let asker = Asker::new(&source::fetcher(home, self.offline)?, &tell);
-        let now = now();
-        let Found { parts, passed_over } = source::open_all(&self.file, &asker)
-            .await
-            .map_err(|refusal| super::consent::verification::redirect(&self.file, refusal))?;
-        let rows = match &self.trust {
-            Some(path) => trust_list(&source::read(path)?, now, &asker).await?,
-            None => source::trust_of(home).await?,
-        };
-        let trust = listed(rows.clone())?;
-        let named = |path: &PathBuf| Ok((path.display().to_string(), source::read(path)?));
-        let status_lists = self.status_list.iter().map(named).collect::<Result<Vec<_>, Error>>()?;
-        let nothing = Known::new();
-        let mut logs = self.logs()?;
-        if let Some(home) = home.filter(|_| self.cosigners.is_none())
-            && let Some(stored) = super::client(home).call_if_known(&Witnesses::Get).await?
-        {
-            logs = Logs { proofs: logs.proofs, disavowals: logs.disavowals, ..stored.logs()? };
-        }
-        if let Some(home) = home.filter(|_| !logs.proofs.is_empty())
-            && let Reply::Log(LogReply::Disavowals(known)) =
-                ask(home, Request::Log(LogOrder::Disavowals(logs.states()))).await?
-        {
-            logs.learn(&known);
-        }
-        let examination = Examination {
-            now,
-            trust: &trust,
-            known: &nothing,
+        let read = |paths: &[PathBuf]| paths.iter().map(File::read).collect::<Result<Vec<_>, Error>>();
+        let options = Verify {
+            offline: self.offline,
             status_age_max_ms: self.max_status_age,
-            status_lists: &status_lists,
-            expected: self.challenge.as_deref().zip(self.domain.as_deref()),
-            organisation: self.organisation.as_ref(),
-            logs: Some(&logs),
+            trust_list: self.trust.map(File::read).transpose()?,
+            status_lists: read(&self.status_list)?,
+            binding: self.challenge.zip(self.domain),
+            organisation: self.organisation,
+            witness_policy: self.cosigners.map(File::read).transpose()?,
+            proofs: read(&self.proof)?,
+            disavowals: read(&self.disavowal)?,
+            logged: self.logged,
         };
-        let is_one = parts.iter().all(|part| part.place.is_none());
-        let mut documents = Vec::new();
-        for part in parts {
-            let file = part.name(&self.file);
-            let examined = match part.opened {
-                Ok(opened) => {
-                    let known = match &opened.form {
-                        Form::Credential(credential) => own::known(home, credential).await?,
-                        _ => Known::new(),
-                    };
-                    Examination { known: &known, ..examination }
-                        .examine(&opened, &asker)
-                        .await
-                        .map_err(Error::from)
-                }
-                Err(e) => Err(source::refusal(&file, &e)),
-            };
-            documents.push(match examined {
-                Ok(mut report) => {
-                    let issuers: BTreeSet<String> = report.rows().map(|row| row.issuer.clone()).collect();
-                    let on_them = rows.iter().filter(|row| issuers.contains(row.issuer.as_str()));
-                    report.sources_mut().trust = on_them.cloned().collect();
-                    Examined::Report { file, report }
-                }
-                Err(error) if is_one => return Err(error),
-                Err(error) => Examined::Refused { file, error },
-            });
-        }
-        if let Some(home) = home {
-            remember(home, &logs, &mut documents).await;
-        }
-        let passed = documents.iter().all(Examined::passed);
-        match documents.as_slice() {
-            [Examined::Report { report, .. }] if is_one => screen.show(report, || print(report)),
+        let on_ask = |question: &Question<'_>| source::announce(question, screen);
+        let bundle =
+            client(home).trust().verify_location(&self.file, options, &on_ask).await.map_err(|error| {
+                if error.code == Code::UNREADABLE_FILE { redirect(&self.file, error) } else { error }
+            })?;
+        let documents = bundle.documents.as_slice();
+        match documents {
+            [Examined::Report { report, .. }] if bundle.is_single => screen.show(report, || print(report)),
             _ => {
-                let bundle =
-                    Bundle { kind: "bundle", passed, documents: &documents, passed_over: &passed_over };
-                screen.show(&bundle, || documents.iter().for_each(|document| document.print(screen)));
-                let good = documents.iter().filter(|document| document.passed()).count();
+                screen.show(&bundle, || documents.iter().for_each(|document| print_part(document, screen)));
+                let good = documents.iter().filter(|document| document.is_verified()).count();
                 screen.say(&format!("{good} of {} verified", documents.len()));
             }
         }
-        if !passed_over.is_empty() {
-            screen.say(&format!("passed over: {}", passed_over.join(", ")));
+        if !bundle.passed_over.is_empty() {
+            screen.say(&format!("passed over: {}", bundle.passed_over.join(", ")));
         }
-        Ok(if passed { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
+        Ok(if bundle.is_verified() { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
     }
 }
 
-impl Args {
-    /// What the verifier wants of logs, with the proofs that were named or lie beside the file.
-    fn logs(&self) -> Result<Logs, Error> {
-        let policy = match &self.cosigners {
-            Some(path) => source::policy(path)?,
-            None => Policy::default(),
-        };
-        let beside = PathBuf::from(beside(&self.file));
-        let files = if self.proof.is_empty() && beside.is_file() { vec![beside] } else { self.proof.clone() };
-        let proofs = files.iter().map(|path| source::proofs(path)).collect::<Result<Vec<_>, _>>()?.concat();
-        let wanted = self.logged.iter().fold(Wanted::Of(Vec::new()), |all, one| match (all, one) {
-            (Wanted::Of(all), Wanted::Of(one)) => Wanted::Of([all, one.clone()].concat()),
-            _ => Wanted::All,
-        });
-        let disavowals =
-            self.disavowal.iter().map(|path| source::disavowal(path)).collect::<Result<_, _>>()?;
-        Ok(Logs { policy, proofs, disavowals, wanted })
-    }
-}
-
-/// Has the home remember the states of logs that came along, and says which logs have shown others.
-async fn remember(home: &Home, logs: &Logs, documents: &mut [Examined]) {
-    for document in documents {
-        let Examined::Report { report, .. } = document else { continue };
-        for row in report.rows_mut().filter_map(|row| row.log.as_mut()) {
-            let Some(state) = logs.state_of(&row.key) else { continue };
-            let order = LogOrder::Seen { log: row.key.clone(), state };
-            // A home that cannot be written to remembers nothing, and the verification stands.
-            if let Ok(Reply::Log(LogReply::Seen { forked })) = ask(home, Request::Log(order)).await {
-                row.forked = forked;
-            }
+fn print_part(document: &Examined, screen: &Screen) {
+    match document {
+        Examined::Report { file, report } => {
+            data!("{WEAK}{}{WEAK:#}", shown(file));
+            print(report);
         }
-    }
-}
-
-/// A file that holds several things, each of which stands for itself.
-#[derive(Serialize)]
-struct Bundle<'a> {
-    kind: &'static str,
-    /// Whether all of them passed.
-    passed: bool,
-    documents: &'a [Examined],
-    passed_over: &'a [String],
-}
-
-/// What the verification of one of them came to.
-#[derive(Serialize)]
-#[serde(untagged)]
-enum Examined {
-    Report {
-        file: String,
-        #[serde(flatten)]
-        report: VerificationReport,
-    },
-    Refused {
-        file: String,
-        error: Error,
-    },
-}
-
-impl Examined {
-    fn passed(&self) -> bool {
-        matches!(self, Examined::Report { report, .. } if report.passed())
-    }
-
-    fn print(&self, screen: &Screen) {
-        match self {
-            Examined::Report { file, report } => {
-                data!("{WEAK}{}{WEAK:#}", shown(file));
-                print(report);
-            }
-            Examined::Refused { file, error } => {
-                data!("{BAD}not verified{BAD:#} {}", shown(file));
-                screen.advise(error);
-            }
+        Examined::Refused { file, error } => {
+            data!("{BAD}not verified{BAD:#} {}", shown(file));
+            screen.advise(error);
         }
     }
 }

@@ -1,12 +1,48 @@
 //! The holder's credentials and profile.
 
-use super::Client;
-use crate::api::{
-    CredentialRow, DisclosedRow, Error, ImportOrder, ImportedRow, ProfileOrder, ProfileReport, Reply,
-    Request, ShowOrder, ShownRow,
+mod claims;
+mod import;
+pub(crate) mod profile;
+pub(crate) mod source;
+
+use knackmesh_protocol::{
+    credential::Credential,
+    id::Id,
+    key::Did,
+    promise::{Promise, PromiseError},
+    wire,
 };
 
+pub(crate) use self::import::Progress;
+use self::source::Fetching;
+pub use self::{import::Import, source::File};
+use super::Client;
+pub use crate::api::wallet::import::{
+    Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver,
+};
+use crate::api::{
+    Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
+    ProfileOrder, ProfileReport, Reply, Request, ShowOrder, ShownRow,
+};
+
+/// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.
+const AT_ONCE: usize = 256;
+
 /// The holder's credentials and profile.
+///
+/// ```no_run
+/// use knackmesh::client::wallet::{File, Import};
+///
+/// # async fn example() -> Result<(), knackmesh::Error> {
+/// let client = knackmesh::Client::open("home")?;
+/// let report = client.wallet().import(vec![File::read("badge.json")?], Import::default()).await?;
+/// report.errors().for_each(|error| eprintln!("{error}"));
+/// for row in client.wallet().credentials().await? {
+///     println!("{}", row.checks.credential);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Wallet<'a> {
@@ -14,12 +50,113 @@ pub struct Wallet<'a> {
 }
 
 impl Wallet<'_> {
+    /// All stored credentials and badges, with their checks as of now. Nobody is asked.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn credentials(&self) -> Result<Vec<CredentialRow>, Error> {
+        let mut rows = Vec::new();
+        loop {
+            let page = self.credentials_page(Vec::new(), rows.len(), Some(AT_ONCE)).await?;
+            let is_last = page.len() < AT_ONCE;
+            rows.extend(page);
+            if is_last {
+                return Ok(rows);
+            }
+        }
+    }
+
+    /// The text of a stored credential, as its issuer signed it. `id` is its id, or the beginning of it.
+    ///
+    /// # Errors
+    /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless exactly one credential has such an id.
+    pub async fn export(&self, id: &str) -> Result<String, Error> {
+        let rows = self.credentials_page(vec![id.to_owned()], 0, None).await?;
+        let is_wanted = |id: Id| rows.iter().any(|row| row.checks.id == id.to_string());
+        // A badge of Open Badges 2.0 has the hash of its text as its id.
+        let is_it = |text: &String| {
+            is_wanted(Id::of(text.as_bytes())) || Credential::parse(text).is_ok_and(|c| is_wanted(c.id()))
+        };
+        let mut skip = 0;
+        loop {
+            let texts = self.texts_page(skip, Some(AT_ONCE)).await?;
+            let count = texts.len();
+            if let Some(text) = texts.into_iter().find(is_it) {
+                return Ok(text);
+            }
+            if count < AT_ONCE {
+                let error =
+                    Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again");
+                return Err(error.with_code(Code::CREDENTIAL_NOT_IN_WALLET));
+            }
+            skip += count;
+        }
+    }
+
+    /// Removes credentials, each named by its id or the beginning of it. What was published does not change.
+    ///
+    /// # Errors
+    /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless each names exactly one credential; then none is removed.
+    pub async fn forget(&self, ids: Vec<String>) -> Result<Vec<DisclosedCredential>, Error> {
+        reply!(self, Request::Forget { names: ids }, Reply::Forgotten(rows) => rows)
+    }
+
+    /// Makes new single-use keys, for an issuer to bind copies of a credential to.
+    ///
+    /// # Errors
+    /// When the home has no room for so many.
+    pub async fn single_use_keys(&self, count: u32) -> Result<Vec<Did>, Error> {
+        reply!(self, Request::SingleUseKeys { count }, Reply::SingleUseKeys(dids) => dids)
+    }
+
+    /// Asks the issuers of all stored credentials for their current status.
+    pub(crate) async fn refresh(&self, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) -> Result<(), Error> {
+        let fetcher = source::fetcher(Some(self.client.home()?), false)?;
+        let mut skip = 0;
+        loop {
+            let texts = self.texts_page(skip, Some(AT_ONCE)).await?;
+            source::fetch_all(&texts, &fetcher, on_fetch).await;
+            skip += texts.len();
+            if texts.len() < AT_ONCE {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Opens an escrowed credential with its assessor's key, in hexadecimal, and stores it. `name` is its file's.
+    pub(crate) async fn redeem(
+        &self,
+        name: String,
+        promise: &Promise,
+        key: &str,
+    ) -> Result<ImportedRow, Error> {
+        let key: Option<[u8; 32]> = wire::unhex(key.trim()).and_then(|key| key.try_into().ok());
+        let key = key.ok_or_else(|| {
+            Error::new(
+                Exit::Usage,
+                "this is no key: it has 64 digits",
+                "copy all that `knack attest` printed",
+            )
+        })?;
+        let credential = promise.redeem(&key).map_err(|e| {
+            let hint = match e {
+                PromiseError::Broken => "show its issuer, and others, that the promise was broken",
+                _ => "ask your assessor for the key of this promise",
+            };
+            Error::new(Exit::NotVerified, e.to_string(), hint)
+        })?;
+        self.store(ImportOrder { name, text: credential.text().to_owned(), email: None }).await
+    }
+
     /// Stores one credential.
     pub(crate) async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
         reply!(self, Request::Import(order), Reply::Imported(row) => *row)
     }
 
     /// Changes the profile, and returns it. The default order changes nothing.
+    ///
+    /// # Errors
+    /// When a skill is unknown, or the profile has no room for a claim.
     pub async fn profile(&self, order: ProfileOrder) -> Result<ProfileReport, Error> {
         reply!(self, Request::Profile(order), Reply::Profile(profile) => profile)
     }
@@ -45,6 +182,9 @@ impl Wallet<'_> {
     }
 
     /// The newest records of presentations.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
     pub async fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
         reply!(self, Request::Disclosures { newest }, Reply::Disclosures(rows) => rows)
     }

@@ -1,129 +1,21 @@
-//! The skills that a curriculum vitae claims: printed for the holder to confirm, or confirmed at once.
+//! The skills that a curriculum vitae claims: printed for the holder to confirm, or as they were confirmed.
 
 use knackmesh_protocol::{
-    credential::cv::{ClaimedSkill, Curriculum, CvFormat, Review},
-    extraction::{Merged, SHOWN},
+    extraction::SHOWN,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
     text::shown,
-    vocabulary::{Vocabulary, licence},
+    vocabulary::licence,
 };
-use serde::Serialize;
 
 use crate::{
-    api::{Label, ProfileOrder, ProfileReport},
-    cli::{
-        screen::{GOOD, STRONG, WEAK},
-        skills::language_note,
-    },
-    service::names,
+    api::skills::language_note,
+    cli::screen::{GOOD, STRONG, WEAK},
+    client::wallet::{Claim, ClaimOutcome, Claims},
 };
 
-/// The skills that a file claims.
-#[derive(Serialize)]
-pub(super) struct Claims {
-    file: String,
-    format: &'static str,
-    labels: [Label; 1],
-    skills: Vec<Claim>,
-    /// Whether it may claim more than was looked at.
-    cut: bool,
-    /// What the file held and is not kept.
-    dropped: Vec<String>,
-    /// Whether they were taken into the profile.
-    pub claimed: bool,
-    /// Lines of its skills section in which nothing was recognised.
-    unread: Vec<String>,
-    language: &'static str,
-}
-
-/// One of them.
-#[derive(Serialize)]
-struct Claim {
-    name: String,
-    /// The skill that the vocabulary knows by this name; null when it knows none.
-    skill: Option<SkillId>,
-    /// What the vocabulary calls that skill.
-    label: Option<String>,
-    /// How well it is said to be mastered; null when that is not said, or not understood.
-    level: Option<Level>,
-    /// What is said of that and not understood.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    unclear_level: Option<String>,
-    place: String,
-    /// The sentence that mentions it; null for an entry of a structured list.
-    sentence: Option<String>,
-    /// Whether `knack profile --claim` takes its label for this very skill.
-    #[serde(skip)]
-    is_label_unique: bool,
-    /// What `--claim-all` did with it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    outcome: Option<Outcome>,
-}
-
-/// [`Merged`] as it is reported.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case", tag = "result", content = "level")]
-enum Outcome {
-    Claimed(Level),
-    Kept(Level),
-    NoRoom,
-}
-
 impl Claims {
-    pub fn new(file: &str, review: Review, vocabulary: &Vocabulary) -> Self {
-        let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
-        let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
-            let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
-            let is_label_unique =
-                label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);
-            let sentence = skill.as_ref().and_then(|skill| review.sentences.get(skill)).cloned();
-            Claim {
-                name,
-                skill,
-                label,
-                level,
-                unclear_level,
-                place,
-                sentence,
-                is_label_unique,
-                outcome: None,
-            }
-        };
-        Claims {
-            file: file.to_owned(),
-            format: match format {
-                CvFormat::JsonResume => "json-resume",
-                CvFormat::Europass | CvFormat::EuropassXml => "europass",
-                CvFormat::ReactiveResume => "reactive-resume",
-                CvFormat::LinkedIn => "linkedin",
-                CvFormat::Text => "text",
-            },
-            labels: [Label::ClaimedOnly],
-            skills: skills.into_iter().map(claim).collect(),
-            cut: is_cut,
-            dropped,
-            claimed: false,
-            unread: review.unread,
-            language: review.language,
-        }
-    }
-
-    /// The order that takes them into a profile. Notes the outcome of each.
-    pub fn order(&mut self, profile: &ProfileReport) -> ProfileOrder {
-        let known = self.skills.iter().filter_map(|claim| Some((claim.skill.clone()?, claim.level)));
-        let (order, outcomes) = profile.import(&known.collect::<Vec<_>>());
-        for (claim, merged) in self.skills.iter_mut().filter(|claim| claim.skill.is_some()).zip(outcomes) {
-            claim.outcome = Some(match merged {
-                Merged::Claimed(level) => Outcome::Claimed(level),
-                Merged::Kept(level) => Outcome::Kept(level),
-                _ => Outcome::NoRoom,
-            });
-        }
-        order
-    }
-
-    pub fn print(&self, all: bool) {
+    pub(super) fn print(&self, all: bool) {
         let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
             self.skills.iter().partition(|claim| claim.skill.is_some());
         if self.claimed {
@@ -151,7 +43,7 @@ impl Claims {
 
     fn print_claimed(&self, known: &[&Claim]) {
         let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
-            known.iter().partition(|claim| claim.outcome == Some(Outcome::NoRoom));
+            known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
         data!(
             "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as your own word",
             shown(&self.file),
@@ -159,8 +51,8 @@ impl Claims {
         );
         for claim in taken {
             let (level, why) = match (claim.outcome, &claim.unclear_level) {
-                (Some(Outcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
-                (Some(Outcome::Claimed(level)), _) if claim.level.is_some() || claim.is_licence() => {
+                (Some(ClaimOutcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
+                (Some(ClaimOutcome::Claimed(level)), _) if claim.level.is_some() || claim.is_licence() => {
                     (level, String::new())
                 }
                 (_, Some(said)) => {

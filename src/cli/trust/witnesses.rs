@@ -3,8 +3,8 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use crate::{
-    api::trust::witnesses::{WitnessPolicy, Witnesses},
-    cli::{Outcome, Screen, client, source, verify::logged},
+    cli::{Outcome, Screen, client, verify::logged},
+    client::wallet::File,
     home::Home,
     verify::Wanted,
 };
@@ -35,21 +35,11 @@ pub(super) struct Args {
 
 impl Args {
     pub(super) async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let order = match &self.file {
-            Some(file) => {
-                let issuers = |wanted: &Wanted| {
-                    if let Wanted::Of(issuers) = wanted { issuers.clone() } else { Vec::new() }
-                };
-                Witnesses::Set(Some(WitnessPolicy {
-                    policy: source::policy(file)?.to_string(),
-                    logged_all: self.logged.contains(&Wanted::All),
-                    logged: self.logged.iter().flat_map(issuers).collect(),
-                }))
-            }
-            None if self.clear => Witnesses::Set(None),
-            None => Witnesses::Get,
+        let stored = match &self.file {
+            Some(file) => client(home).trust().set_witness_policy(&File::read(file)?, &self.logged).await?,
+            None if self.clear => client(home).trust().clear_witness_policy().await?,
+            None => client(home).trust().witness_policy().await?,
         };
-        let stored = client(home).call(&order).await?;
         screen.show(&stored, || {
             let Some(stored) = &stored else { return screen.say("no witness policy is stored") };
             stored.policy.lines().for_each(|line| data!("{line}"));

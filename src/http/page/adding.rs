@@ -1,11 +1,7 @@
 //! Files that are dropped onto the page: credentials are kept, a curriculum's skills are offered, and each says what became of it.
 
 use knackmesh_protocol::{
-    credential::{
-        cv::{self, Review},
-        import::Form,
-    },
-    extraction::{Merged, SHOWN},
+    extraction::SHOWN,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     skill::{Level, SkillId},
 };
@@ -14,34 +10,25 @@ use maud::{Markup, html};
 use super::{
     badges::skills,
     parts::{self, Names, icon, tag},
-    sent::{Sent, Upload},
+    sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, ImportOrder, ImportedRow, ProfileOrder, Reply, Request},
-    client::mismatch,
-    files::{
-        self,
-        pieces::{self, Piece},
-    },
+    api::{Code, Error, Exit},
+    client::wallet::{File, Import, ImportOutcome, ImportReport},
 };
 
-/// What became of a file, or of a thing in it.
-enum Became {
-    Added(Box<ImportedRow>),
-    Claims(Review),
-    Refused(Error),
-    PassedOver(Vec<String>),
-}
-
-/// What a file holds, before the node is asked.
-enum Held {
-    Piece(Piece),
-    Claims(String, Review),
-    Refused(String, Error),
-    PassedOver(String, Vec<String>),
-}
+/// The web UI's advice for errors whose hint is meant for the command line.
+const ADVICE: [(Code, &str); 7] = [
+    (Code::EMAIL_NEEDED, "advice-email-needed"),
+    (Code::EMAIL_MISMATCH, "advice-email-mismatch"),
+    (Code::FETCH_NEEDED, "advice-fetch-needed"),
+    (Code::NOT_AUTHENTIC, "advice-not-authentic"),
+    (Code::NOT_PERSONAL, "advice-not-personal"),
+    (Code::DAMAGED_PROOF, "advice-damaged-proof"),
+    (Code::NO_SKILL_FOUND, "claims-none"),
+];
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     draw(site, language, &html! {}).await
@@ -60,6 +47,11 @@ async fn draw(site: &Site, language: Language, became: &Markup) -> Outcome {
                 input type="file" name="files" multiple required aria-label=(language.say("drop-label")) aria-describedby="kinds";
                 span role="status" {}
             }
+            div.field {
+                label for="email" { (language.say("add-email")) }
+                input #email name="email" inputmode="email" autocomplete="email" aria-describedby="email-hint";
+                span.hint #email-hint { (language.say("add-email-hint")) }
+            }
             button { (language.say("drop-now")) }
         }
         (became)
@@ -75,76 +67,50 @@ async fn draw(site: &Site, language: Language, became: &Markup) -> Outcome {
 }
 
 pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let held = site
-        .work(move |site| sent.files.iter().flat_map(|file| open(site, file)).collect::<Vec<_>>())
-        .await?;
-    let mut rows = Vec::new();
-    for held in held {
-        rows.push(match held {
-            Held::Piece(piece) => {
-                let order = ImportOrder { name: piece.name.clone(), text: piece.text, email: None };
-                let became = match site.ask(Request::Import(order)).await {
-                    Ok(Reply::Imported(row)) => Became::Added(row),
-                    Ok(_) => Became::Refused(mismatch()),
-                    Err(refusal) => Became::Refused(refusal),
-                };
-                (piece.name, became)
-            }
-            Held::PassedOver(name, parts) => (name, Became::PassedOver(parts)),
-            Held::Claims(name, review) => (name, Became::Claims(review)),
-            Held::Refused(name, refusal) => (name, Became::Refused(refusal)),
-        });
-    }
-    let files = rows.iter().filter(|(_, became)| !matches!(became, Became::PassedOver(_))).count();
+    let email = Some(sent.get("email")).filter(|email| !email.is_empty()).map(str::to_owned);
+    let nothing = if sent.files.is_empty() { "became-nothing" } else { "became-proofs-only" };
+    let files = sent.files.into_iter().map(|file| File::new(file.name, file.bytes)).collect();
+    let imported = site.client().wallet().import(files, Import { email, ..Import::default() }).await;
+    let ImportReport { rows, passed_over } = match imported {
+        Ok(report) => report,
+        Err(error) if error.code == Code::DAMAGED_PROOF => {
+            let fault = html! {
+                div.trouble role="alert" tabindex="-1" autofocus { h2 lang="en" { (error.message) } (advice(language, &error)) }
+            };
+            return draw(site, language, &fault).await;
+        }
+        Err(error) => return Err(error),
+    };
     let names = Names::read(site).await?;
     let became = html! {
         section aria-labelledby="became" {
-            h2 #became { (language.with("became", [("files", files.into())])) }
-            @if rows.is_empty() { p { (language.say("became-nothing")) } }
-            ul.panel.ruled-list { @for (name, became) in &rows { li { (row(site, language, name, became, &names)) } } }
+            h2 #became { (language.with("became", [("files", rows.len().into())])) }
+            @if rows.is_empty() { p { (language.say(nothing)) } }
+            ul.panel.ruled-list {
+                @for outcome in &rows { li { (row(language, outcome, &names)) } }
+                @for left in &passed_over {
+                    li {
+                        div.row-head { h3 { (left.file) } (tag("care", &language.say("passed-over"))) }
+                        p lang="en" { (left.parts.join(", ")) }
+                    }
+                }
+            }
         }
     };
     draw(site, language, &became).await
 }
 
-fn open(site: &Site, file: &Upload) -> Vec<Held> {
-    let refused = |name: &str, message: String, hint: &str| {
-        Held::Refused(name.to_owned(), Error::new(Exit::NotVerified, message, hint))
-    };
-    let found = match files::open(&file.bytes) {
-        Ok(found) => found,
-        Err(e) => return vec![refused(&file.name, pieces::reason(&e), pieces::advice(&e))],
-    };
-    let mut held = Vec::new();
-    for part in found.parts {
-        let name = part.name(&file.name);
-        let opened = match part.opened {
-            Ok(opened) => opened,
-            Err(e) => {
-                held.push(refused(&name, pieces::reason(&e), pieces::advice(&e)));
-                continue;
-            }
-        };
-        if let Form::Curriculum(format) = opened.form {
-            held.push(match cv::review(format, &opened.text, site.vocabulary()) {
-                Ok(review) => Held::Claims(name, review),
-                Err(e) => refused(&name, e.to_string(), "export the curriculum again"),
-            });
-            continue;
-        }
-        let (pieces, unread) = pieces::pieces(&name, opened);
-        held.extend(pieces.into_iter().map(Held::Piece));
-        held.extend(unread.into_iter().map(|unread| refused(&name, unread.reason, unread.hint)));
+fn advice(language: Language, error: &Error) -> Markup {
+    match ADVICE.iter().find(|(code, _)| *code == error.code) {
+        Some((_, name)) => html! { p { (language.say(name)) } },
+        None => html! { p lang="en" { (error.hint) } },
     }
-    if !found.passed_over.is_empty() {
-        held.push(Held::PassedOver(file.name.clone(), found.passed_over));
-    }
-    held
 }
 
-fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Names) -> Markup {
-    match became {
-        Became::Added(row) => {
+fn row(language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {
+    match outcome {
+        ImportOutcome::Imported(imported) => {
+            let row = &imported.row;
             let credential = &row.credential;
             let (verdict, _) = parts::verdict(language, &credential.checks, credential.valid_until);
             let by = names.of(language, &credential.checks.issuer);
@@ -159,39 +125,27 @@ fn row(site: &Site, language: Language, name: &str, became: &Became, names: &Nam
                 }
             }
         }
-        Became::Claims(review) => {
-            let curriculum = &review.curriculum;
-            let known = curriculum.skills.iter().filter_map(|claim| {
-                let skill = claim.skill.as_ref()?;
-                let sentence = review.sentences.get(skill).unwrap_or(&claim.name);
-                Some(Offered { skill, label: site.vocabulary().label(skill), level: claim.level, sentence })
+        ImportOutcome::Claims(claims) => {
+            let known = claims.skills.iter().filter_map(|claim| {
+                let (skill, label) = claim.skill.as_ref().zip(claim.label.as_deref())?;
+                let sentence = claim.sentence.as_deref().unwrap_or(&claim.name);
+                Some(Offered { skill, label, level: claim.level, sentence })
             });
-            let (known, unknown): (Vec<_>, Vec<&str>) = (
-                known.collect(),
-                curriculum
-                    .skills
-                    .iter()
-                    .filter(|claim| claim.skill.is_none())
-                    .map(|claim| claim.name.as_str())
-                    .chain(review.unread.iter().map(String::as_str))
-                    .collect(),
-            );
+            let known: Vec<_> = known.collect();
+            let unknown = claims.skills.iter().filter(|claim| claim.skill.is_none()).map(|claim| &claim.name);
+            let unknown: Vec<&str> = unknown.chain(&claims.unread).map(String::as_str).collect();
             html! {
-                div.row-head { h3 { (name) } (tag("care", &language.say("your-turn"))) }
+                div.row-head { h3 { (claims.file) } (tag("care", &language.say("your-turn"))) }
                 @if known.is_empty() { p { (language.say("claims-none")) } } @else { (offer(language, "claims-cv", &known)) }
-                @if review.language != "en" { p.hint { (language.say("claims-language")) } }
-                @if curriculum.is_cut { p.hint { (language.say("claims-cut")) } }
+                @if claims.language != "en" { p.hint { (language.say("claims-language")) } }
+                @if claims.cut { p.hint { (language.say("claims-cut")) } }
                 @if !unknown.is_empty() { p.hint { (language.with("claims-unknown", [("names", unknown.join(", ").into())])) } }
             }
         }
-        Became::PassedOver(parts) => html! {
-            div.row-head { h3 { (name) } (tag("care", &language.say("passed-over"))) }
-            p lang="en" { (parts.join(", ")) }
-        },
-        Became::Refused(refusal) => html! {
-            div.row-head { h3 { (name) } (tag("bad", &language.say("not-added"))) }
-            p lang="en" { (refusal.message.trim_start_matches(name).trim_start_matches(": ")) }
-            p lang="en" { (refusal.hint) }
+        ImportOutcome::Refused { file, reason } => html! {
+            div.row-head { h3 { (file) } (tag("bad", &language.say("not-added"))) }
+            p lang="en" { (reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ")) }
+            (advice(language, reason))
         },
     }
 }
@@ -254,11 +208,7 @@ pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
     });
     let wrong = || Error::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
     let ticked: Vec<_> = ticked.collect::<Option<_>>().ok_or_else(wrong)?;
-    let Reply::Profile(profile) = site.ask(Request::Profile(ProfileOrder::default())).await? else {
-        return Err(mismatch());
-    };
-    let (order, outcomes) = profile.import(&ticked);
-    let excess = outcomes.iter().filter(|outcome| **outcome == Merged::NoRoom).count();
+    let excess = site.client().wallet().claim_all_or_none(&ticked).await?;
     if excess > 0 {
         let message = format!(
             "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
@@ -269,6 +219,5 @@ pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
             format!("go back and tick {excess} fewer, or remove skills that you added earlier"),
         ));
     }
-    site.ask(Request::Profile(order)).await?;
     Ok(Answer::Go("/badges#word".to_owned()))
 }

@@ -12,21 +12,16 @@ use super::{
     words::Language,
     working,
 };
-use crate::{
-    api::{CredentialRow, Error, Exit, ProfileOrder, Reply, Request, SkillRow},
-    client::mismatch,
-};
+use crate::api::{CredentialRow, Error, Exit, ProfileOrder, SkillRow};
 
 /// Credentials on one screen.
 const AT_ONCE: usize = 50;
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let skip = asked.get("from").parse().unwrap_or(0);
-    let request = Request::Credentials { names: Vec::new(), skip, most: Some(AT_ONCE) };
-    let Reply::Credentials(rows) = site.ask(request).await? else { return Err(mismatch()) };
-    let Reply::Profile(profile) = site.ask(Request::Profile(ProfileOrder::default())).await? else {
-        return Err(mismatch());
-    };
+    let wallet = site.client().wallet();
+    let rows = wallet.credentials_page(Vec::new(), skip, Some(AT_ONCE)).await?;
+    let profile = wallet.profile(ProfileOrder::default()).await?;
     let names = Names::read(site).await?;
     let one = |row: &CredentialRow| {
         let (verdict, is_due) = parts::verdict(language, &row.checks, row.valid_until);
@@ -162,15 +157,11 @@ pub(super) async fn claim(site: &Site, sent: &Sent) -> Outcome {
         claim.push((skill.to_owned(), level.ok_or_else(wrong)?));
     }
     let drop = sent.all("drop").map(str::to_owned).collect();
-    match site.ask(Request::Profile(ProfileOrder { terms: None, claim, drop })).await? {
-        Reply::Profile(_) => Ok(Answer::Go("/badges#word".to_owned())),
-        _ => Err(mismatch()),
-    }
+    site.client().wallet().profile(ProfileOrder { terms: None, claim, drop }).await?;
+    Ok(Answer::Go("/badges#word".to_owned()))
 }
 
 pub(super) async fn remove(site: &Site, sent: &Sent) -> Outcome {
-    match site.ask(Request::Forget { names: vec![sent.get("id").to_owned()] }).await? {
-        Reply::Forgotten(_) => Ok(Answer::Go("/badges".to_owned())),
-        _ => Err(mismatch()),
-    }
+    site.client().wallet().forget(vec![sent.get("id").to_owned()]).await?;
+    Ok(Answer::Go("/badges".to_owned()))
 }

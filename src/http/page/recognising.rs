@@ -10,16 +10,13 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{ChecksRow, Error, Exit, Reply, Request, TrustOrder, TrustReport, TrustRow},
-    client::mismatch,
+    api::{ChecksRow, Error, Exit, TrustReport, TrustRow},
+    client::trust::Entry,
 };
 
 /// The trust list, as it counts now.
 pub(super) async fn list(site: &Site) -> Result<TrustReport, Error> {
-    match site.ask(Request::Trust(TrustOrder::List)).await? {
-        Reply::Trust(report) => Ok(report),
-        _ => Err(mismatch()),
-    }
+    site.client().trust().list().await
 }
 
 pub(super) fn show(language: Language, report: &TrustReport) -> Markup {
@@ -81,19 +78,15 @@ pub(super) fn question(language: Language, asked: &str, issuer: &str, of: &str) 
 
 /// Adds an issuer to the owner's list, or forgets one.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let order = match sent.get("remove") {
-        "" => TrustOrder::Add {
-            issuer: issuer(sent.get("issuer"))?,
-            name: Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned),
-            distrusted: false,
-            skills: Vec::new(),
-        },
-        one => TrustOrder::Remove { issuer: issuer(one)? },
+    let trust = site.client().trust();
+    match sent.get("remove") {
+        "" => {
+            let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
+            trust.add(issuer(sent.get("issuer"))?, Entry { name, ..Entry::default() }).await?
+        }
+        one => trust.remove(issuer(one)?).await?,
     };
-    match site.ask(Request::Trust(order)).await? {
-        Reply::Trust(_) => Ok(Answer::Go("/settings#recognised".to_owned())),
-        _ => Err(mismatch()),
-    }
+    Ok(Answer::Go("/settings#recognised".to_owned()))
 }
 
 /// A DID, or the name of a website that stands for one.

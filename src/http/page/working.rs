@@ -11,10 +11,7 @@ use super::{
     site::{Answer, Outcome, Site},
     words::Language,
 };
-use crate::{
-    api::{Error, Exit, ProfileOrder, Reply, Request},
-    client::mismatch,
-};
+use crate::api::{Error, Exit, ProfileOrder};
 
 pub(super) fn show(language: Language, terms: &Terms) -> Markup {
     html! {
@@ -89,10 +86,8 @@ pub(super) fn terms(sent: &Sent) -> Result<Terms, Error> {
 
 pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
     let order = ProfileOrder { terms: Some(terms(sent)?), ..ProfileOrder::default() };
-    match site.ask(Request::Profile(order)).await? {
-        Reply::Profile(_) => Ok(Answer::Go("/badges#terms".to_owned())),
-        _ => Err(mismatch()),
-    }
+    site.client().wallet().profile(order).await?;
+    Ok(Answer::Go("/badges#terms".to_owned()))
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ use serde_json::Value;
 
 use crate::{
     api::{
-        ChecksRow, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, Reply,
+        ChecksRow, Code, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, Reply,
         SkillRow, SuggestionRow,
     },
     clock::now,
@@ -163,6 +163,7 @@ impl OpenHome {
         let refuse = |message: &str| {
             let hint = "`knack credentials` lists what is kept, with its ids";
             Error::new(Exit::Failed, format!("{}: {message}", shown(name)), hint)
+                .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         };
         let mut meant = self.store.credentials_named(name, 2)?.into_iter();
         match (meant.next(), meant.next()) {
@@ -252,7 +253,8 @@ impl OpenHome {
         let fetcher = self.offline()?;
         let asker = Asker::new(&fetcher, &|_| {});
         let mut badge = Badge::open(form, text, &asker).await.map_err(|refusal| match form {
-            Form::HostedAt(_) => Error::new(refusal.exit, refusal.message, "add --fetch to ask for it"),
+            Form::HostedAt(_) => Error::new(refusal.exit, refusal.message, "add --fetch to ask for it")
+                .with_code(Code::FETCH_NEEDED),
             _ => refusal.into(),
         })?;
         badge.gather(self.verifier().status_age_max_ms, &asker).await;
@@ -314,7 +316,7 @@ fn check_authentic(checks: &Checks, can_be_asked: bool, name: &str) -> Result<()
         Check::NotChecked if UNBOUND.iter().any(|code| is_for(checks, CheckName::Untampered, code)) => Ok(()),
         Check::NotChecked if can_be_asked => {
             let hint = "add --fetch to ask its issuer, who learns that somebody verifies";
-            refuse(CheckName::Untampered, hint)
+            refuse(CheckName::Untampered, hint).map_err(|e: Error| e.with_code(Code::FETCH_NEEDED))
         }
         Check::NotChecked => refuse(
             CheckName::Untampered,
@@ -323,7 +325,8 @@ fn check_authentic(checks: &Checks, can_be_asked: bool, name: &str) -> Result<()
         _ => refuse(
             CheckName::Untampered,
             "ask the issuer for the original file; `knack verify FILE` shows every check",
-        ),
+        )
+        .map_err(|e: Error| e.with_code(Code::NOT_AUTHENTIC)),
     }
 }
 
@@ -342,7 +345,8 @@ fn check_kind(credential: &Credential, name: &str) -> Result<(), Error> {
         () if is("DomainLinkageCredential") => ("the link of a domain and a DID", "import what is about you"),
         () => return Ok(()),
     };
-    Err(Error::new(Exit::NotVerified, format!("{name}: refused: it is {what}, and about nobody"), hint))
+    Err(Error::new(Exit::NotVerified, format!("{name}: refused: it is {what}, and about nobody"), hint)
+        .with_code(Code::NOT_PERSONAL))
 }
 
 /// What says that a credential is as it was signed, and not by whom.
@@ -366,11 +370,13 @@ fn check_recipient(recipients: &[Recipient], order: &ImportOrder) -> Result<(), 
         None => refuse(
             "it is bound to an address, and not to a DID",
             "add --email ADDRESS, to which it was awarded: it is compared here, and not kept",
-        ),
+        )
+        .map_err(|e: Error| e.with_code(Code::EMAIL_NEEDED)),
         Some(email) => match identity::compare(recipients, email) {
             Ok(Recipience::Matches | Recipience::Unstated) => Ok(()),
             Ok(Recipience::Differs) => {
                 refuse("it was awarded to another address", "try another --email ADDRESS of yours")
+                    .map_err(|e: Error| e.with_code(Code::EMAIL_MISMATCH))
             }
             Err(e) => refuse(&e.to_string(), "ask its issuer to issue it to your DID"),
         },

@@ -1,0 +1,130 @@
+//! What became of the files of an import.
+
+use knackmesh_protocol::skill::{Level, SkillId};
+use serde::Serialize;
+
+use crate::api::{Error, ImportedRow, Label};
+
+/// What became of the files of an import.
+#[derive(Clone, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct ImportReport {
+    /// One row for each credential, CV, or part that was refused, in the order of the files.
+    pub rows: Vec<ImportOutcome>,
+    /// What was left out without being an error.
+    pub passed_over: Vec<PassedOver>,
+}
+
+impl ImportReport {
+    /// The errors of all that was refused.
+    pub fn errors(&self) -> impl Iterator<Item = &Error> {
+        self.rows.iter().filter_map(|row| match row {
+            ImportOutcome::Refused { reason, .. } => Some(reason),
+            ImportOutcome::Imported(_) | ImportOutcome::Claims(_) => None,
+        })
+    }
+}
+
+/// What became of a file, or of a credential in it.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ImportOutcome {
+    /// A credential or a badge is stored.
+    Imported(Box<Imported>),
+    /// A CV claims skills.
+    Claims(Claims),
+    /// Nothing is stored.
+    Refused {
+        /// The file's name, with the place in it where it holds several things.
+        file: String,
+        /// Why.
+        reason: Error,
+    },
+}
+
+/// A credential or a badge that was stored.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Imported {
+    /// The file's name, with the place in it where it holds several things.
+    pub file: String,
+    /// The credential, and the skills that its texts name.
+    #[serde(flatten)]
+    pub row: ImportedRow,
+    /// What the file held and is not kept.
+    pub dropped: Vec<String>,
+}
+
+/// Parts of a file that are no credentials: other files in an archive, attachments, scanned pages.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct PassedOver {
+    /// The file's name.
+    pub file: String,
+    /// The parts.
+    pub parts: Vec<String>,
+}
+
+/// The skills that a CV claims.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Claims {
+    /// The file's name.
+    pub file: String,
+    /// `json-resume`, `europass`, `reactive-resume`, `linkedin` or `text`.
+    pub format: &'static str,
+    pub(crate) labels: [Label; 1],
+    /// Occupations, listed skills, then skills from prose.
+    pub skills: Vec<Claim>,
+    /// Whether it may claim more than was looked at.
+    pub cut: bool,
+    /// What the file held and is not kept.
+    pub dropped: Vec<String>,
+    /// Whether they were taken into the profile.
+    pub claimed: bool,
+    /// Lines of its skills section in which nothing was recognised.
+    pub unread: Vec<String>,
+    /// The language of its text.
+    pub language: &'static str,
+}
+
+/// One of them.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Claim {
+    /// What the CV calls it.
+    pub name: String,
+    /// The skill that the vocabulary knows by this name; null when it knows none.
+    pub skill: Option<SkillId>,
+    /// What the vocabulary calls that skill.
+    pub label: Option<String>,
+    /// How well it is said to be mastered; null when that is not said, or not understood.
+    pub level: Option<Level>,
+    /// What is said of that and not understood.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unclear_level: Option<String>,
+    /// Where in the CV it stands.
+    pub place: String,
+    /// The sentence that mentions it; null for an entry of a structured list.
+    pub sentence: Option<String>,
+    /// Whether a claim by its label means this very skill.
+    #[serde(skip)]
+    pub(crate) is_label_unique: bool,
+    /// What became of it, if the claims were taken into the profile.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<ClaimOutcome>,
+}
+
+/// What became of a claim that was to be taken into the profile.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case", tag = "result", content = "level")]
+#[non_exhaustive]
+pub enum ClaimOutcome {
+    /// It is claimed at this level.
+    Claimed(Level),
+    /// It was claimed before at this level, which stays.
+    Kept(Level),
+    /// The profile is full.
+    NoRoom,
+}

@@ -1,0 +1,249 @@
+//! Importing credentials, badges and CVs.
+
+use std::{
+    path::PathBuf,
+    sync::{Arc, OnceLock},
+};
+
+use knackmesh_protocol::{
+    credential::{Credential, import::Form},
+    limits::STATUS_AGE_DEFAULT_MS,
+    vocabulary::Vocabulary,
+};
+
+use super::{
+    Claims, File, ImportOutcome, ImportReport, Imported, PassedOver, Wallet,
+    source::{self, Fetching},
+};
+use crate::{
+    api::{Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Request},
+    clock::now,
+    fetch::Fetcher,
+    files::{
+        Found,
+        pieces::{Piece, pieces},
+    },
+    home::Home,
+    taxonomies,
+    verify::Logs,
+};
+
+/// The options of an import. By default nobody is asked, and the profile does not change.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Import {
+    /// Ask issuers for what a verification needs. They learn that somebody verifies.
+    pub fetch: bool,
+    /// The holder's e-mail address, for badges that are bound to one. It is compared, and not stored.
+    pub email: Option<String>,
+    /// Take the skills that a CV claims into the profile.
+    pub claim_all: bool,
+}
+
+/// What happens during an import.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Progress<'a> {
+    /// So many of the files are done.
+    Files {
+        done: usize,
+        of: usize,
+    },
+    Fetching(Fetching<'a>),
+}
+
+impl Wallet<'_> {
+    /// Stores what is authentic and about the holder, each credential of a bundle by itself, and reads CVs for their skills.
+    ///
+    /// The proofs in files named `*.tlog-proof` are stored with their credentials. Nothing is published.
+    ///
+    /// # Errors
+    /// When a file of proofs is damaged, or the home's settings cannot be read. A file that is refused is no error: see
+    /// [`ImportReport::errors`].
+    pub async fn import(&self, files: Vec<File>, options: Import) -> Result<ImportReport, Error> {
+        let (proofs, files): (Vec<File>, Vec<File>) =
+            files.into_iter().partition(|file| source::is_proof(&file.name));
+        let mut importer = Importer::new(*self, options, &proofs, &|_| {})?;
+        for file in files {
+            importer.add(file).await;
+        }
+        Ok(importer.report)
+    }
+
+    /// The same of files on disk, which are read one at a time, with the proofs that lie beside them.
+    pub(crate) async fn import_paths(
+        &self,
+        paths: Vec<PathBuf>,
+        options: Import,
+        on_progress: &(dyn Fn(Progress<'_>) + Sync),
+    ) -> Result<ImportReport, Error> {
+        let (mut proofs, paths): (Vec<PathBuf>, Vec<PathBuf>) =
+            paths.into_iter().partition(|path| source::is_proof(path));
+        let beside = paths.iter().map(source::proof_beside);
+        let beside: Vec<PathBuf> = beside.filter(|path| path.is_file() && !proofs.contains(path)).collect();
+        proofs.extend(beside);
+        let proofs = proofs.iter().map(File::read).collect::<Result<Vec<_>, _>>()?;
+        let mut importer = Importer::new(*self, options, &proofs, on_progress)?;
+        for (done, path) in paths.iter().enumerate() {
+            on_progress(Progress::Files { done, of: paths.len() });
+            match File::read(path) {
+                Ok(file) => importer.add(file).await,
+                Err(reason) => {
+                    importer
+                        .report
+                        .rows
+                        .push(ImportOutcome::Refused { file: path.display().to_string(), reason });
+                }
+            }
+        }
+        Ok(importer.report)
+    }
+}
+
+/// An import under way.
+struct Importer<'a> {
+    wallet: Wallet<'a>,
+    options: Import,
+    fetcher: Option<Fetcher>,
+    logs: Logs,
+    reader: Arc<Reader>,
+    on_progress: &'a (dyn Fn(Progress<'_>) + Sync),
+    report: ImportReport,
+}
+
+impl<'a> Importer<'a> {
+    fn new(
+        wallet: Wallet<'a>,
+        options: Import,
+        proofs: &[File],
+        on_progress: &'a (dyn Fn(Progress<'_>) + Sync),
+    ) -> Result<Self, Error> {
+        let home = wallet.client.home()?;
+        let fetcher = options.fetch.then(|| source::fetcher(Some(home), false)).transpose()?;
+        let logs = Logs::of(proofs.iter().map(File::proofs).collect::<Result<Vec<_>, _>>()?.concat());
+        let reader = Arc::new(Reader { home: home.clone(), vocabulary: OnceLock::new() });
+        Ok(Importer { wallet, options, fetcher, logs, reader, on_progress, report: ImportReport::default() })
+    }
+
+    async fn add(&mut self, file: File) {
+        let (name, reader) = (file.name.clone(), self.reader.clone());
+        // Parsing a document takes long enough to stall other tasks.
+        let read = tokio::task::spawn_blocking(move || reader.read(&file)).await.unwrap_or_else(|_| {
+            Err(Error::new(
+                Exit::Failed,
+                format!("{name}: something in it made the reader fail"),
+                "leave it out",
+            ))
+        });
+        let (held, parts) = match read {
+            Ok(read) => read,
+            Err(reason) => return self.report.rows.push(ImportOutcome::Refused { file: name, reason }),
+        };
+        for one in held {
+            let row = self.take(one).await;
+            self.report.rows.push(row);
+        }
+        if !parts.is_empty() {
+            self.report.passed_over.push(PassedOver { file: name, parts });
+        }
+    }
+
+    async fn take(&self, held: Held) -> ImportOutcome {
+        match held {
+            Held::Piece(piece) => match self.store(&piece).await {
+                Ok(row) => ImportOutcome::Imported(Box::new(Imported {
+                    file: piece.name,
+                    row,
+                    dropped: piece.dropped,
+                })),
+                Err(reason) => ImportOutcome::Refused { file: piece.name, reason },
+            },
+            Held::Claims(mut claims) if self.options.claim_all => match self.claim(&mut claims).await {
+                Ok(()) => ImportOutcome::Claims(claims),
+                Err(reason) => ImportOutcome::Refused { file: claims.file, reason },
+            },
+            Held::Claims(claims) => ImportOutcome::Claims(claims),
+            Held::Refused(file, reason) => ImportOutcome::Refused { file, reason },
+        }
+    }
+
+    async fn store(&self, piece: &Piece) -> Result<ImportedRow, Error> {
+        if let Some(fetcher) = &self.fetcher {
+            let on_fetch = |event: Fetching<'_>| (self.on_progress)(Progress::Fetching(event));
+            source::fetch_one(&piece.text, STATUS_AGE_DEFAULT_MS, fetcher, &on_fetch).await?;
+        }
+        let email = self.options.email.clone();
+        let order = ImportOrder { name: piece.name.clone(), text: piece.text.clone(), email };
+        let mut row = self.wallet.store(order).await?;
+        self.keep_proof(&piece.text, &mut row).await?;
+        Ok(row)
+    }
+
+    /// Keeps with a credential that was imported the proof that it is in its issuer's log, if it came with one.
+    async fn keep_proof(&self, text: &str, row: &mut ImportedRow) -> Result<(), Error> {
+        let (client, logs) = (self.wallet.client, &self.logs);
+        let Ok(credential) = Credential::parse(text) else { return Ok(()) };
+        let Some(log) = credential.log() else { return Ok(()) };
+        row.credential.checks.log = logs.find(&credential, now());
+        if let Some(proof) = logs.proofs.iter().find(|proof| proof.check(credential.id(), &log).is_ok()) {
+            let order = LogOrder::Keep { credential: credential.id(), proof: proof.to_string() };
+            client.request(Request::Log(order)).await?;
+            if let Some(state) = logs.state_of(&log.to_string()) {
+                client.request(Request::Log(LogOrder::Seen { log: log.to_string(), state })).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn claim(&self, claims: &mut Claims) -> Result<(), Error> {
+        let profile = self.wallet.profile(ProfileOrder::default()).await?;
+        self.wallet.profile(claims.order(&profile)).await?;
+        claims.claimed = true;
+        Ok(())
+    }
+}
+
+/// What a file holds, before the home is asked.
+enum Held {
+    Piece(Piece),
+    Claims(Claims),
+    Refused(String, Error),
+}
+
+/// Opens files. The vocabulary is loaded for the first CV.
+struct Reader {
+    home: Home,
+    vocabulary: OnceLock<Vocabulary>,
+}
+
+impl Reader {
+    /// What a file holds, and what of it is passed over.
+    fn read(&self, file: &File) -> Result<(Vec<Held>, Vec<String>), Error> {
+        let Found { parts, passed_over } = file.open()?;
+        let mut held = Vec::new();
+        for part in parts {
+            let name = part.name(&file.name);
+            let opened = match part.opened {
+                Ok(opened) => opened,
+                Err(e) => {
+                    held.push(Held::Refused(name.clone(), source::refusal(&name, &e)));
+                    continue;
+                }
+            };
+            if let Form::Curriculum(format) = opened.form {
+                let vocabulary = self.vocabulary.get_or_init(|| taxonomies::vocabulary(&self.home));
+                held.push(match Claims::read(&name, format, &opened.text, vocabulary) {
+                    Ok(claims) => Held::Claims(claims),
+                    Err(reason) => Held::Refused(name, reason),
+                });
+                continue;
+            }
+            let (pieces, unread) = pieces(&name, opened);
+            held.extend(unread.into_iter().map(|unread| {
+                let reason = Error::new(Exit::NotVerified, format!("{name}: {}", unread.reason), unread.hint);
+                Held::Refused(name.clone(), reason)
+            }));
+            held.extend(pieces.into_iter().map(Held::Piece));
+        }
+        Ok((held, passed_over))
+    }
+}
