@@ -9,7 +9,34 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{Code, rfc3339};
+
+impl Code {
+    /// A job title names no occupation.
+    pub const UNKNOWN_OCCUPATION: Code = Code::new("unknown_occupation");
+    /// A job advert names no known skill.
+    pub const ADVERT_WITHOUT_SKILLS: Code = Code::new("advert_without_skills");
+    /// A role file cannot be parsed.
+    pub const INVALID_ROLE: Code = Code::new("invalid_role");
+    /// A file holds no course that can be read.
+    pub const INVALID_CATALOGUE: Code = Code::new("invalid_catalogue");
+    /// None of the courses is complete enough to be posted.
+    pub const NO_COURSE_TO_POST: Code = Code::new("no_course_to_post");
+    /// No credential of the holder proves a skill that the job asks for.
+    pub const JOB_UNPROVEN: Code = Code::new("job_unproven");
+    /// The home has no such posting.
+    pub const POSTING_NOT_FOUND: Code = Code::new("posting_not_found");
+}
+
+/// The result of posting jobs or courses.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Posted {
+    /// The postings.
+    pub notices: Vec<NoticeRow>,
+    /// Whether a node runs. Without one, others learn of the postings when it starts.
+    pub announced: bool,
+}
 
 /// A role or an offer that is announced now.
 #[derive(Clone, Debug, Serialize, Deserialize)]

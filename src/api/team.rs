@@ -11,7 +11,18 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{Code, rfc3339};
+
+impl Code {
+    /// The home holds no such contract.
+    pub const CONTRACT_NOT_FOUND: Code = Code::new("contract_not_found");
+    /// The contract has not arrived from the sponsor's node yet.
+    pub const CONTRACT_PENDING: Code = Code::new("contract_pending");
+    /// The state of the contract, or the owner's position in it, does not allow the step.
+    pub const CONTRACT_STEP_REFUSED: Code = Code::new("contract_step_refused");
+    /// No credential of the holder proves what a seat needs.
+    pub const SEAT_UNPROVEN: Code = Code::new("seat_unproven");
+}
 
 /// What to do about contracts of teams.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -10,7 +10,12 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{Code, rfc3339};
+
+impl Code {
+    /// A file is not a signed workforce map.
+    pub const INVALID_MAP: Code = Code::new("invalid_map");
+}
 
 /// What to do about surveys.
 #[derive(Clone, Debug, Serialize, Deserialize)]

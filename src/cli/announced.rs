@@ -1,25 +1,27 @@
 //! What is announced in the network, as commands read, show and change it.
 
-use std::process::ExitCode;
+use std::{path::Path, process::ExitCode};
 
-use knackmesh_protocol::{notice::Announced, role::Role, text::shown, vocabulary::Vocabulary};
+use knackmesh_protocol::{role::Role, text::shown, vocabulary::Vocabulary};
 
 use super::{
-    Outcome, Screen, ask, client, mismatch,
+    Outcome, Screen, client,
     screen::{WEAK, counted, instant, short, table},
 };
 use crate::{
-    api::{Error, NoticeRow, Reply, Request},
-    client::jobs::{
-        postings::Board,
-        roles::{Noted, RoleFile, read_noted},
-    },
+    api::{Error, NoticeRow},
+    client::jobs::{Board, Input, Noted, Posted, RoleFile, roles::is_file_name},
     home::Home,
 };
 
 /// Everything that is announced now, as far as this home knows.
 pub(super) async fn board(home: &Home) -> Result<Board, Error> {
-    if home.dir().exists() { Ok(Board::read(&client(home)).await?) } else { Ok(Board::default()) }
+    client(home).jobs().board().await
+}
+
+/// Reads a file; `-` is standard input.
+pub(super) fn input(file: &Path) -> Result<Input, Error> {
+    if file == Path::new("-") { Input::new(file, std::io::stdin().lock()) } else { Input::open(file) }
 }
 
 /// The role that `named` is, and the same as it is written: a file, an occupation, or one that is announced, by its title or the
@@ -30,39 +32,34 @@ pub(super) async fn role(
     vocabulary: &Vocabulary,
     screen: &Screen,
 ) -> Result<(Role, RoleFile), Error> {
-    let read = read_noted(named, vocabulary);
-    if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
-        // A home that cannot be asked knows none.
-        let board = board(home).await.unwrap_or_default();
-        if let Some(job) = board.job(named)? {
-            return Ok((job.role.clone(), RoleFile::announced(job, vocabulary)));
-        }
-    }
-    let file = print_notes(read?, screen);
-    Ok((file.role(vocabulary)?, file))
+    let read = read_noted(home, named, vocabulary);
+    client(home).jobs().role_or_posted(named, read, vocabulary, |note| screen.say(note)).await
 }
 
 /// Reads a role from a file or a job title, and prints what was left out or assumed.
-pub(super) fn read_role(named: &str, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Error> {
-    Ok(print_notes(read_noted(named, vocabulary)?, screen))
-}
-
-fn print_notes(noted: Noted, screen: &Screen) -> RoleFile {
-    noted.notes.iter().for_each(|note| screen.say(note));
-    noted.role
-}
-
-/// Announces roles or offers.
-pub(super) async fn publish(
+pub(super) fn read_role(
     home: &Home,
-    contents: Vec<Announced>,
-    lease_ms: u64,
+    named: &str,
+    vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Outcome {
-    let reply = ask(home, Request::Announce { contents, lease_ms }).await?;
-    let Reply::Announced { notices, announced } = reply else { return Err(mismatch()) };
-    screen.show(&notices, || print(&notices));
-    if !announced {
+) -> Result<RoleFile, Error> {
+    let noted = read_noted(home, named, vocabulary)?;
+    noted.notes.iter().for_each(|note| screen.say(note));
+    Ok(noted.role)
+}
+
+fn read_noted(home: &Home, named: &str, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+    if is_file_name(named) {
+        client(home).jobs().role_in(&input(Path::new(named))?, vocabulary)
+    } else {
+        client(home).jobs().role_for(named, vocabulary)
+    }
+}
+
+/// Shows the roles or offers that were announced.
+pub(super) fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
+    screen.show(&posted.notices, || print(&posted.notices));
+    if !posted.announced {
         screen.say("no node runs here: others learn of it once you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)
@@ -70,10 +67,7 @@ pub(super) async fn publish(
 
 /// Ends what was announced.
 pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, screen: &Screen) -> Outcome {
-    let Reply::Notices(ended) = ask(home, Request::Unannounce { names, of_roles: Some(of_roles) }).await?
-    else {
-        return Err(mismatch());
-    };
+    let ended = client(home).jobs().withdraw(names, Some(of_roles)).await?;
     screen.show(&ended, || data!("withdrew {}", counted(ended.len(), "notice")));
     Ok(ExitCode::SUCCESS)
 }

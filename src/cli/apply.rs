@@ -62,14 +62,14 @@ impl Args {
             return Err(Error::new(Exit::Usage, message, "see what is announced: `knack matches`"));
         };
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
-        let application = job.application(&holdings, &vocabulary)?;
+        let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
         let shows = match &self.out {
             Some(out) => {
-                let row = application.present(&client(home)).await?;
+                let row = client(home).jobs().apply(&application).await?;
                 write_new(out, format!("{}\n", row.presentation).as_bytes())?;
                 row.credentials
             }
-            None => application.preview(&client(home)).await?,
+            None => client(home).jobs().preview(&application).await?,
         };
         let report = Report {
             title: shown(job.role.title()),

@@ -1,31 +1,19 @@
 //! `knack contract`.
 
-use std::{
-    path::PathBuf,
-    process::ExitCode,
-    time::{Duration, Instant},
-};
+use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{id::Id, key::Did, team::State, text::shown};
 
 use super::{
-    Client, Outcome, Screen, client, mismatch,
+    Client, Outcome, Screen, announced, client,
     screen::{BAD, GOOD, STRONG, WEAK, instant, short, table},
     sound_did, source,
 };
 use crate::{
-    api::{
-        ContractOrder, ContractReply, ContractReport, Error, Exit, Invitation, Named, Position, Reply,
-        Request, TrustOrder,
-    },
-    client::team::proposal::read_contract,
-    clock::now,
+    api::{ContractReport, Error, Exit, Named, Position},
     home::Home,
     taxonomies,
 };
-
-/// How long a contract is waited for that another node has.
-const PATIENCE: Duration = Duration::from_secs(20);
 
 /// Staff a team by proof, and award it when it has succeeded
 ///
@@ -151,14 +139,11 @@ fn seat(text: &str) -> Result<(String, Option<Did>), String> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
-        let order = match self.action {
+        let team = session.team();
+        let report = match self.action {
             Action::New { file } => {
-                let Reply::Trust(trusted) = session.request(Request::Trust(TrustOrder::List)).await? else {
-                    return Err(mismatch());
-                };
-                let vocabulary = taxonomies::vocabulary(home);
-                let order = ContractOrder::New(read_contract(&file, &trusted.entries, now(), &vocabulary)?);
-                let report = one(&session, order).await?;
+                let (input, vocabulary) = (announced::input(&file)?, taxonomies::vocabulary(home));
+                let report = team.propose_from(&input, &vocabulary, |note| screen.say(note)).await?;
                 return invite(&session, &report, screen).await;
             }
             Action::Carry { contract } => {
@@ -177,21 +162,19 @@ impl Args {
                 };
                 screen
                     .say("members, delegates and all who were invited see your DID, and of your credentials those that the seat needs");
-                ContractOrder::Join { contract, seat }
+                team.join(&contract, &seat).await?
             }
             Action::Status { contract: None, .. } => return list(&session, screen).await,
             Action::Status { contract: Some(contract), fetch } => {
                 if fetch {
                     ask_issuers(&session, &contract, home, screen).await?;
                 }
-                let found = one(&session, ContractOrder::Show { contract }).await?;
+                let found = team.status(&contract).await?;
                 screen.show(&found, || print(&found));
                 return Ok(ExitCode::SUCCESS);
             }
             Action::Forget { contract } => {
-                let contract = contract.unwrap_or_default();
-                let order = Request::Contract(Box::new(ContractOrder::Forget { contract }));
-                session.request(order).await?;
+                team.forget(&contract.unwrap_or_default()).await?;
                 screen.show(&serde_json::json!({"forgotten": true}), || data!("forgotten"));
                 return Ok(ExitCode::SUCCESS);
             }
@@ -206,41 +189,13 @@ impl Args {
                         .map_err(|e| Error::new(Exit::Usage, e, "see `knack contract assign --help`"))?;
                     seats.insert(0, first);
                 }
-                ContractOrder::Assign { contract, seats }
+                team.assign(&contract, seats).await?
             }
-            Action::Finish { contract } => ContractOrder::Finish { contract: contract.unwrap_or_default() },
-            Action::Agree { contract } => ContractOrder::Agree { contract: contract.unwrap_or_default() },
+            Action::Finish { contract } => team.finish(&contract.unwrap_or_default()).await?,
+            Action::Agree { contract } => team.agree(&contract.unwrap_or_default()).await?,
         };
-        let report = one(&session, order).await?;
         screen.show(&report, || print(&report));
         say_when(&session, screen).await
-    }
-}
-
-async fn ask(session: &Client, order: ContractOrder) -> Result<ContractReply, Error> {
-    match session.request(Request::Contract(Box::new(order))).await? {
-        Reply::Contract(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
-async fn one(session: &Client, order: ContractOrder) -> Result<ContractReport, Error> {
-    match ask(session, order).await? {
-        ContractReply::One(report) => Ok(*report),
-        ContractReply::Awaited => Err(not_here()),
-        _ => Err(mismatch()),
-    }
-}
-
-fn not_here() -> Error {
-    let hint = "check that your node runs (`knack up`) and the sponsor's, too, and that both are in one network; then try again";
-    Error::new(Exit::Network, "the contract has not come yet", hint)
-}
-
-async fn runs(session: &Client) -> Result<bool, Error> {
-    match session.request(Request::Status).await? {
-        Reply::Status(status) => Ok(status.running),
-        _ => Err(mismatch()),
     }
 }
 
@@ -257,7 +212,7 @@ async fn invite(session: &Client, report: &ContractReport, screen: &Screen) -> O
 
 /// Whether what was signed can leave now.
 async fn say_when(session: &Client, screen: &Screen) -> Outcome {
-    if !runs(session).await? {
+    if !session.admin().status().await?.running {
         screen.say("no node runs for this home: others learn of it when you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)
@@ -265,39 +220,24 @@ async fn say_when(session: &Client, screen: &Screen) -> Outcome {
 
 /// The contract, once it has come.
 async fn read_here(session: &Client, contract: &str, screen: &Screen) -> Result<ContractReport, Error> {
-    if !contract.contains('@') {
-        return one(session, ContractOrder::Show { contract: contract.to_owned() }).await;
+    let mut progress = None;
+    let report =
+        session.team().fetch(contract, || progress = Some(screen.progress("asking for the contract"))).await;
+    if let Some(progress) = progress {
+        progress.finish_and_clear();
     }
-    let invitation: Invitation = contract.parse().map_err(|e: crate::api::NotAnInvitation| {
-        Error::new(Exit::Usage, e.to_string(), "copy the line once more")
-    })?;
-    ask(session, ContractOrder::Follow(invitation)).await?;
-    let progress = screen.progress("asking for the contract");
-    let (until, is_running) = (Instant::now() + PATIENCE, runs(session).await?);
-    loop {
-        let order = ContractOrder::Show { contract: contract.to_owned() };
-        if let ContractReply::One(report) = ask(session, order).await? {
-            progress.finish_and_clear();
-            return Ok(*report);
-        }
-        if !is_running || Instant::now() > until {
-            progress.finish_and_clear();
-            return Err(not_here());
-        }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
+    report
 }
 
 /// Fetches how the credentials stand that were shown. The node reads what came of it when it is asked next.
 async fn ask_issuers(session: &Client, contract: &str, home: &Home, screen: &Screen) -> Result<(), Error> {
-    let order = ContractOrder::Shown { contract: contract.to_owned() };
-    let ContractReply::Shown(texts) = ask(session, order).await? else { return Err(mismatch()) };
+    let texts = session.team().credentials(contract).await?;
     source::fetch_all(&texts, &source::fetcher(Some(home), false)?, screen).await;
     Ok(())
 }
 
 async fn list(session: &Client, screen: &Screen) -> Outcome {
-    let ContractReply::Rows(rows) = ask(session, ContractOrder::List).await? else { return Err(mismatch()) };
+    let rows = session.team().list().await?;
     screen.show(&rows, || {
         if rows.is_empty() {
             screen.say("no contract is held here: `knack contract new FILE` makes one, `knack contract join` reads one");

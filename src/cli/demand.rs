@@ -5,16 +5,11 @@ use std::process::ExitCode;
 use knackmesh_protocol::terms::Region;
 
 use super::{
-    Outcome, Screen, announced,
+    Outcome, Screen, announced, client,
     having::Having,
     screen::{STRONG, WEAK, counted, table, yes},
 };
-use crate::{
-    api::{Error, Exit},
-    client::jobs::report::DemandReport,
-    home::Home,
-    taxonomies,
-};
+use crate::{client::jobs::DemandReport, home::Home, taxonomies};
 
 /// See which skills jobs ask for, and which one would open most doors
 ///
@@ -48,20 +43,15 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let mut roles = Vec::new();
         for named in &self.roles {
-            let file = announced::read_role(named, &vocabulary, screen)?;
+            let file = announced::read_role(home, named, &vocabulary, screen)?;
             let by = file.by.clone().unwrap_or_else(|| named.clone());
             roles.push((by, file.role(&vocabulary)?));
         }
-        let board = if roles.is_empty() { Some(announced::board(home).await?) } else { None };
-        let region = self.region.as_ref();
-        if board.as_ref().is_some_and(|board| !board.jobs(region).iter().any(|job| job.notice.vouched)) {
-            let hint = "name occupations, or files with jobs' texts: knack demand jobs/*.txt";
-            return Err(Error::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
-        }
-        let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let mut report = match &board {
-            Some(board) => board.demand(region, &holdings, &vocabulary),
-            None => DemandReport::new(&roles, &holdings, &vocabulary),
+        let mut report = if roles.is_empty() {
+            let (region, assumed) = (self.region.as_ref(), self.having.assumed());
+            client(home).jobs().demand(region, &assumed, &vocabulary, |note| screen.say(note)).await?
+        } else {
+            DemandReport::new(&roles, &self.having.holdings(home, &vocabulary, screen).await?, &vocabulary)
         };
         let doors = report
             .skills
@@ -81,16 +71,19 @@ impl Args {
             let mut rows = table(["skill", "asked for by", "opens", "you have it"]);
             for row in &report.skills {
                 let (asked, opens) = match row.recognised {
-Some(known) => (format!("{} ({})", row.organisations, known.organisations), format!("{} ({})", row.opens, known.opens)),
-None => (row.organisations.to_string(), row.opens.to_string()),
-};
+                    Some(known) => (
+                        format!("{} ({})", row.organisations, known.organisations),
+                        format!("{} ({})", row.opens, known.opens),
+                    ),
+                    None => (row.organisations.to_string(), row.opens.to_string()),
+                };
                 rows.add_row([row.label.as_str(), &asked, &opens, yes(row.held)]);
             }
             data!("{rows}");
             data!("{} of {}", counted(report.roles, "role"), counted(report.organisations, "organisation"));
-if board.is_some() {
-data!("{WEAK}in brackets those on your trust list, who count first: anybody can announce{WEAK:#}");
-}
+            if roles.is_empty() {
+                data!("{WEAK}in brackets those on your trust list, who count first: anybody can announce{WEAK:#}");
+            }
             match &doors {
                 Some(row) => {
                     let doors = counted(row.opens, "organisation");

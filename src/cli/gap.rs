@@ -8,12 +8,12 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, announced,
+    Outcome, Screen, announced, client,
     having::Having,
     screen::{BAD, GOOD, STRONG, WEAK, table},
 };
 use crate::{
-    client::jobs::report::{GapReport, GapRow},
+    client::jobs::{GapReport, GapRow},
     home::Home,
     taxonomies,
 };
@@ -41,8 +41,8 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let report = GapReport::new(&role, &holdings, &vocabulary);
+        let assumed = self.having.assumed();
+        let report = client(home).jobs().gap(&role, &assumed, &vocabulary, |note| screen.say(note)).await?;
         screen.show(&report, || print(&report));
         advise(&report, screen);
         Ok(ExitCode::SUCCESS)

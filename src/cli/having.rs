@@ -2,15 +2,8 @@
 
 use knackmesh_protocol::{growth::Holding, skill::Level, vocabulary::Vocabulary};
 
-use super::{Screen, ask, mismatch, profile::claim};
-use crate::{
-    api::{Error, Exit, Reply, Request},
-    client::jobs::{
-        inputs::{holding, holdings_of},
-        roles::occupation,
-    },
-    home::Home,
-};
+use super::{Screen, client, profile::claim};
+use crate::{api::Error, client::jobs::Assumed, home::Home};
 
 #[derive(Debug, Default, clap::Args)]
 pub struct Having {
@@ -31,38 +24,10 @@ impl Having {
         vocabulary: &Vocabulary,
         screen: &Screen,
     ) -> Result<Vec<Holding>, Error> {
-        let mut found = match &self.occupation {
-            Some(title) => {
-                let (meant, note) = occupation(title, vocabulary)?;
-                if let Some(note) = note {
-                    screen.say(&note);
-                }
-                holdings_of(&meant.label, vocabulary)?
-            }
-            None => self.kept(home, screen).await?,
-        };
-        for (name, level) in &self.have {
-            found.push(holding(name, *level, vocabulary)?);
-        }
-        if found.is_empty() {
-            let message = "nothing is known of what you can";
-            let hint = "claim skills (`knack profile --claim NAME=LEVEL`), import credentials, or say what you do: --as nurse";
-            return Err(Error::new(Exit::Usage, message, hint));
-        }
-        Ok(found)
+        client(home).jobs().holdings_with(&self.assumed(), vocabulary, |note| screen.say(note)).await
     }
 
-    async fn kept(&self, home: &Home, screen: &Screen) -> Result<Vec<Holding>, Error> {
-        let is_set_up = home.dir().exists();
-        if !is_set_up {
-            return Ok(Vec::new());
-        }
-        let Reply::Holdings { holdings, left_out } = ask(home, Request::Holdings).await? else {
-            return Err(mismatch());
-        };
-        for line in left_out {
-            screen.say(&format!("left out: {line}"));
-        }
-        Ok(holdings)
+    pub fn assumed(&self) -> Assumed {
+        Assumed { occupation: self.occupation.clone(), skills: self.have.clone() }
     }
 }

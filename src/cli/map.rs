@@ -2,17 +2,17 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::Did, text::shown};
+use knackmesh_protocol::{key::Did, text::shown, workforce::Map};
 
 use super::{
-    Client, Outcome, Screen, client, lasting_ms, mismatch,
+    Client, Outcome, Screen, announced, client, lasting_ms,
     screen::{STRONG, WEAK, counted, instant, table},
     sound_did,
     writing::write_whole,
 };
 use crate::{
-    api::{Error, JoinedReport, Reply, Request, SurveyCode, SurveyOrder, SurveyReply},
-    client::workforce::maps::{MapReport, map_of, read_map},
+    api::{Error, JoinedReport, SurveyCode},
+    client::workforce::MapReport,
     home::Home,
     taxonomies,
 };
@@ -112,12 +112,11 @@ Examples:
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
+        let workforce = session.workforce();
+        let report_of = |map: &Map| MapReport::new(map, &taxonomies::vocabulary(home));
         match self.action {
             Action::Survey { organisation, k } => {
-                let SurveyReply::Open(report) = ask(&session, SurveyOrder::Open { organisation, k }).await?
-                else {
-                    return Err(mismatch());
-                };
+                let report = workforce.survey(organisation, k).await?;
                 screen.show(&report, || {
                     data!("{STRONG}{}{STRONG:#}: {} consent", report.organisation, report.people);
                     match report.until_next {
@@ -130,9 +129,9 @@ impl Args {
                     .say("send the last line to the staff; keep your node running, so that it hears of them");
             }
             Action::Consent { survey, lease, leave_out, dry_run } => {
-                let order = SurveyOrder::Join { survey, lease_ms: lease, leave_out, dry: dry_run };
-                let SurveyReply::Joined(report) = ask(&session, order).await? else {
-                    return Err(mismatch());
+                let report = match dry_run {
+                    true => workforce.preview(survey, lease, leave_out).await?,
+                    false => workforce.join(survey, lease, leave_out).await?,
                 };
                 screen.show(&report, || print_joined(&report, dry_run));
                 if !dry_run {
@@ -140,10 +139,7 @@ impl Args {
                 }
             }
             Action::Leave { organisation } => {
-                let SurveyReply::Joined(report) = ask(&session, SurveyOrder::Leave { organisation }).await?
-                else {
-                    return Err(mismatch());
-                };
+                let report = workforce.leave(organisation).await?;
                 screen.show(&report, || {
                     data!(
                         "you are counted no longer for {}; the surveyor deletes your skills",
@@ -153,13 +149,13 @@ impl Args {
                 say_when(&session, screen).await?;
             }
             Action::Build { organisation } => {
-                let report = signed(&session, SurveyOrder::Build { organisation }, home).await?.1;
+                let report = report_of(workforce.build(organisation).await?.body());
                 screen.show(&report, || print(&report));
             }
             Action::Show { file, organisation, csv } => {
                 let report = match file {
-                    Some(file) => MapReport::new(read_map(&file)?.body(), &taxonomies::vocabulary(home)),
-                    None => signed(&session, SurveyOrder::Map { organisation }, home).await?.1,
+                    Some(file) => report_of(workforce.read_map(&announced::input(&file)?)?.body()),
+                    None => report_of(workforce.map(organisation).await?.body()),
                 };
                 if let Some(csv) = &csv {
                     write_whole(csv, report.csv().as_bytes())?;
@@ -168,9 +164,10 @@ impl Args {
                 csv.iter().for_each(|csv| screen.say(&format!("written to {}", csv.display())));
             }
             Action::Export { out, organisation } => {
-                let (bytes, report) = signed(&session, SurveyOrder::Map { organisation }, home).await?;
-                write_whole(&out, &bytes)?;
-                let written = serde_json::json!({"file": out.display().to_string(), "people": report.people});
+                let map = workforce.map(organisation).await?;
+                write_whole(&out, &map.encode())?;
+                let written =
+                    serde_json::json!({"file": out.display().to_string(), "people": map.body().people()});
                 screen.show(&written, || data!("{}: the map, signed", out.display()));
             }
         }
@@ -178,23 +175,8 @@ impl Args {
     }
 }
 
-async fn ask(session: &Client, order: SurveyOrder) -> Result<SurveyReply, Error> {
-    match session.request(Request::Survey(Box::new(order))).await? {
-        Reply::Survey(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
-/// A map of this home: as it is signed, and as it is shown.
-async fn signed(session: &Client, order: SurveyOrder, home: &Home) -> Result<(Vec<u8>, MapReport), Error> {
-    let SurveyReply::Map(digits) = ask(session, order).await? else { return Err(mismatch()) };
-    let map = map_of(&digits)?;
-    Ok((map.encode(), MapReport::new(map.body(), &taxonomies::vocabulary(home))))
-}
-
 async fn say_when(session: &Client, screen: &Screen) -> Result<(), Error> {
-    let Reply::Status(status) = session.request(Request::Status).await? else { return Err(mismatch()) };
-    if !status.running {
+    if !session.admin().status().await?.running {
         screen.say("no node runs for this home: the surveyor is told when you start one with `knack up`");
     }
     Ok(())

@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{role::Currency, text::shown};
 
 use super::{
-    Outcome, Screen, announced, lasting_ms,
+    Outcome, Screen, announced, client, lasting_ms,
     screen::{WEAK, counted, table},
     writing::{write_new, write_whole},
 };
@@ -102,23 +102,23 @@ impl Args {
             Action::List { own } => return announced::list(home, false, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, false, screen).await,
             Action::Publish { offers, register, currency, lease } => {
-                let mut drafts = OfferDrafts::read_complete(&offers, currency.as_ref(), &vocabulary)?;
-                let (found, refused) = drafts.file().announced(register.as_deref(), &vocabulary);
-                drafts.left_out.extend(refused);
+                let drafts =
+                    OfferDrafts::read_complete(&announced::input(&offers)?, currency.as_ref(), &vocabulary)?;
                 say_skipped(&drafts, screen);
-                if found.is_empty() {
-                    let hint = "`knack offer new --from FILE` shows what is read from a file";
-                    return Err(Error::new(Exit::Usage, "no offer can be announced", hint));
-                }
-                return announced::publish(home, found, lease, screen).await;
+                let left_out = |line| screen.say(&format!("left out: {line}"));
+                let posted = client(home)
+                    .jobs()
+                    .post_courses(drafts.file(), register.as_deref(), lease, &vocabulary, left_out)
+                    .await?;
+                return announced::show_posted(&posted, screen);
             }
             Action::New { from, currency, confirm, out } => (from, currency, confirm, out),
         };
-        let mut file = OfferDrafts::read(&from, currency.as_ref(), &vocabulary)?;
+        let mut file = OfferDrafts::read(&announced::input(&from)?, currency.as_ref(), &vocabulary)?
+            .with_faults(&vocabulary);
         if confirm {
             file.confirm();
         }
-        file.left_out.extend(file.file().faults(&vocabulary));
         say_skipped(&file, screen);
         // The saved file holds only what is read from it again.
         let skipped = (std::mem::take(&mut file.left_out), std::mem::take(&mut file.notes));

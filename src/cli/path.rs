@@ -2,12 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{
-    growth::By,
-    role::{Cost, Currency, Role},
-    text::shown,
-    vocabulary::Vocabulary,
-};
+use knackmesh_protocol::{growth::By, role::Currency, text::shown, vocabulary::Vocabulary};
 
 use super::{
     Outcome, Screen, announced,
@@ -16,11 +11,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::{
-        offer_drafts::{OfferDrafts, currency_or_default},
-        offers::Offered,
-        report::PathReport,
-    },
+    client::jobs::{Catalogue, Comparable, Offered, PathReport},
     home::Home,
     taxonomies,
 };
@@ -78,46 +69,26 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let (found, left_out) = self.found(home, &role, &vocabulary, screen).await?;
-        let (offers, currency) = in_currency(found, left_out, self.currency.as_ref(), screen)?;
+        let mut catalogue = read_files(&self.offers, self.currency.as_ref(), &vocabulary, screen)?;
+        if self.offers.is_empty() {
+            let (announced, unlisted) = announced::board(home).await?.offered(&role, self.any_issuer, short);
+            catalogue.offers = announced;
+            if unlisted > 0 {
+                let offers = counted(unlisted, "offer");
+                let why = "of issuers who are not on your trust list; --any-issuer counts them";
+                catalogue.left_out.push(format!("{offers} {why}"));
+            }
+        }
+        let courses = in_currency(catalogue, self.currency.as_ref(), screen)?;
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
         let by = match self.by {
             Saved::Cost => By::Cost,
             Saved::Days => By::Days,
         };
-        let nothing = Cost { amount: 0, currency };
-        let report = PathReport::new(&role, &holdings, &offers, by, nothing, &vocabulary);
+        let report = courses.path(&role, &holdings, by, &vocabulary);
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }
-
-    /// The offers of the files, or those that are announced; and what was left out, and why.
-    async fn found(
-        &self,
-        home: &Home,
-        role: &Role,
-        vocabulary: &Vocabulary,
-        screen: &Screen,
-    ) -> Result<(Vec<Offered>, Vec<String>), Error> {
-        let (mut found, mut left_out) = read_files(&self.offers, self.currency.as_ref(), vocabulary, screen)?;
-        if self.offers.is_empty() {
-            let (announced, unlisted) = announced::board(home).await?.offered(role, self.any_issuer, short);
-            found = announced;
-            if unlisted > 0 {
-                let offers = counted(unlisted, "offer");
-                let why = "of issuers who are not on your trust list; --any-issuer counts them";
-                left_out.push(format!("{offers} {why}"));
-            }
-        }
-        Ok((found, left_out))
-    }
-}
-
-/// The currency of all offers, if they have the same one.
-fn common_currency(offers: &[Offered]) -> Option<Currency> {
-    let mut currencies = offers.iter().map(|offered| &offered.offer.cost().currency);
-    let first = currencies.next()?;
-    currencies.all(|other| other == first).then(|| first.clone())
 }
 
 /// The offers in `files` that are in a currency; what is left out is said.
@@ -126,51 +97,43 @@ pub(super) fn offered(
     currency: Option<&Currency>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Currency), Error> {
-    let (found, left_out) = read_files(files, currency, vocabulary, screen)?;
-    in_currency(found, left_out, currency, screen)
+) -> Result<Comparable, Error> {
+    in_currency(read_files(files, currency, vocabulary, screen)?, currency, screen)
 }
 
-/// The offers in `files`; and what was left out, and why.
 fn read_files(
     files: &[PathBuf],
     currency: Option<&Currency>,
     vocabulary: &Vocabulary,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Vec<String>), Error> {
-    let (mut found, mut left_out) = (Vec::new(), Vec::new());
+) -> Result<Catalogue, Error> {
+    let mut catalogue = Catalogue::default();
     for file in files {
-        let drafts = OfferDrafts::read_complete(file, currency, vocabulary)?;
-        drafts.notes.iter().for_each(|note| screen.say(&format!("{}: {note}", file.display())));
-        let (offers, refused) = drafts.file().offers(vocabulary);
-        left_out.extend(drafts.left_out.into_iter().chain(refused));
-        found.extend(offers);
+        let notes = catalogue.add(&announced::input(file)?, currency, vocabulary)?;
+        notes.iter().for_each(|note| screen.say(note));
     }
-    Ok((found, left_out))
+    Ok(catalogue)
 }
 
 /// Those of the offers that are in a currency; what is left out is said.
 fn in_currency(
-    found: Vec<Offered>,
-    mut left_out: Vec<String>,
+    catalogue: Catalogue,
     currency: Option<&Currency>,
     screen: &Screen,
-) -> Result<(Vec<Offered>, Currency), Error> {
-    let currency = currency_or_default(currency.or(common_currency(&found).as_ref()))?;
-    let is_counted = |offered: &Offered| offered.offer.cost().currency == currency;
-    let (offers, others): (Vec<Offered>, Vec<Offered>) = found.into_iter().partition(is_counted);
-    left_out.extend(others.iter().map(|Offered { offer, .. }| {
+) -> Result<Comparable, Error> {
+    let courses = Comparable::new(catalogue.offers, currency)?;
+    let others = courses.others.iter().map(|Offered { offer, .. }| {
         let (title, cost) = (shown(offer.title()), offer.cost());
         format!("{title}: it costs {cost}; choose that currency with --currency")
-    }));
-    for line in &left_out {
+    });
+    for line in catalogue.left_out.into_iter().chain(others) {
         screen.say(&format!("left out: {line}"));
     }
-    if offers.is_empty() {
+    if courses.offers.is_empty() {
         let hint = "name a file with offers: --offers FILE; `knack offer new --from FILE` shows what is read from it";
         return Err(Error::new(Exit::Usage, "no offer counts", hint));
     }
-    Ok((offers, currency))
+    Ok(courses)
 }
 
 fn print(report: &PathReport) {

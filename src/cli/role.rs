@@ -3,24 +3,22 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{
-    notice::Announced,
     role::excluding,
     skill::Level,
-    summary::Terms,
     terms::{Language, Region, WorkMode},
     text::shown,
     vocabulary::Vocabulary,
 };
 
 use super::{
-    Outcome, Screen, announced, lasting_ms,
+    Outcome, Screen, announced, client, lasting_ms,
     profile::claim,
     screen::{STRONG, WEAK, table},
     writing::{write_new, write_whole},
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::roles::{NeedLine, RoleFile},
+    client::jobs::{RoleEdit, RoleFile},
     home::Home,
     taxonomies,
 };
@@ -142,11 +140,12 @@ impl Args {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
             Action::Publish { role, apply, lease } => {
-                let mut role = announced::read_role(&role, &vocabulary, screen)?;
+                let mut role = announced::read_role(home, &role, &vocabulary, screen)?;
                 role.apply = apply.or(role.apply);
                 let role = role.role(&vocabulary)?;
                 warn(role.title(), screen);
-                return announced::publish(home, vec![Announced::Role(Box::new(role))], lease, screen).await;
+                let posted = client(home).jobs().post_job(role, lease).await?;
+                return announced::show_posted(&posted, screen);
             }
             Action::Show { role } => {
                 let (_, role) = announced::role(home, &role, &vocabulary, screen).await?;
@@ -154,7 +153,7 @@ impl Args {
                 screen.show(&role, || print(&role, &vocabulary));
                 return Ok(ExitCode::SUCCESS);
             }
-            Action::New(new) => (new.role(&vocabulary, screen)?, new.out.clone(), new.out == new.from),
+            Action::New(new) => (new.role(home, &vocabulary, screen)?, new.out.clone(), new.out == new.from),
         };
         role.role(&vocabulary)?;
         warn(&role.title, screen);
@@ -185,7 +184,7 @@ fn warn(title: &str, screen: &Screen) {
 }
 
 impl New {
-    fn role(&self, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Error> {
+    fn role(&self, home: &Home, vocabulary: &Vocabulary, screen: &Screen) -> Result<RoleFile, Error> {
         let named = match (&self.from, &self.occupation) {
             (Some(file), _) => {
                 let is_there = file.as_os_str() == "-" || file.exists();
@@ -201,28 +200,17 @@ impl New {
             }
             (None, occupation) => occupation.clone().unwrap_or_default(),
         };
-        let mut role = announced::read_role(&named, vocabulary, screen)?;
-        for name in &self.drop {
-            role.strike_out(name, vocabulary)?;
-        }
-        for (list, added) in [(&mut role.must, &self.must), (&mut role.nice, &self.nice)] {
-            for (name, level) in added {
-                let line = NeedLine::named(name, *level, vocabulary)?;
-                list.retain(|known| known.skill != line.skill);
-                list.push(line);
-            }
-        }
-        role.title = self.title.clone().unwrap_or(role.title);
-        role.apply = self.apply.clone().or(role.apply);
-        let Terms { region, languages, modes, available } = role.terms;
-        let given = |new: &[Language]| if new.is_empty() { languages.clone() } else { new.to_vec() };
-        role.terms = Terms {
-            region: self.region.clone().or(region),
-            languages: given(&self.language),
-            modes: if self.mode.is_empty() { modes } else { self.mode.clone() },
-            available,
+        let edit = RoleEdit {
+            title: self.title.clone(),
+            must: self.must.clone(),
+            nice: self.nice.clone(),
+            drop: self.drop.clone(),
+            region: self.region.clone(),
+            languages: self.language.clone(),
+            modes: self.mode.clone(),
+            apply: self.apply.clone(),
         };
-        Ok(role)
+        edit.apply_to(announced::read_role(home, &named, vocabulary, screen)?, vocabulary)
     }
 }
 

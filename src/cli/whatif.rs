@@ -2,24 +2,17 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{
-    role::{Cost, Currency},
-    skill::Level,
-    text::shown,
-};
+use knackmesh_protocol::{role::Currency, skill::Level, text::shown};
 
 use super::{
-    Outcome, Screen, announced, level,
+    Outcome, Screen, announced, client, level,
     path::offered,
     screen::{BAD, GOOD, STRONG, WEAK, table},
     writing::write_whole,
 };
 use crate::{
     api::Error,
-    client::{
-        jobs::offer_drafts::currency_or_default,
-        workforce::maps::{Planned, WhatIfReport, read_map},
-    },
+    client::workforce::{Comparison, WhatIfReport},
     home::Home,
     taxonomies,
 };
@@ -80,19 +73,19 @@ fn wanted(text: &str) -> Result<(String, u32), String> {
 impl Args {
     pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let (first, second) = (read_map(&self.first)?, read_map(&self.second)?);
+        let client = client(home);
+        let read = |file| client.workforce().read_map(&announced::input(file)?);
+        let (first, second) = (read(&self.first)?, read(&self.second)?);
         let planned = self.want.iter().map(|(named, people)| {
-            let role = announced::read_role(named, &vocabulary, screen)?.role(&vocabulary)?;
-            Ok((role.title().to_owned(), role.must().to_vec(), *people))
+            Ok((announced::read_role(home, named, &vocabulary, screen)?.role(&vocabulary)?, *people))
         });
-        let planned = planned.collect::<Result<Vec<Planned>, Error>>()?;
-        let (offers, currency) = match self.offers.is_empty() {
-            true => (Vec::new(), currency_or_default(self.currency.as_ref())?),
-            false => offered(&self.offers, self.currency.as_ref(), &vocabulary, screen)?,
+        let planned = planned.collect::<Result<_, Error>>()?;
+        let courses = match self.offers.is_empty() {
+            true => None,
+            false => Some(offered(&self.offers, self.currency.as_ref(), &vocabulary, screen)?),
         };
-        let nothing = Cost { amount: 0, currency };
-        let maps = [first.body(), second.body()];
-        let report = WhatIfReport::new(maps, self.level, &planned, &offers, nothing, &vocabulary);
+        let options = Comparison { level: self.level, planned, courses };
+        let report = client.workforce().compare([first.body(), second.body()], options, &vocabulary)?;
         for (file, text) in [(&self.plot, report.svg()), (&self.csv, report.csv())] {
             if let Some(file) = file {
                 write_whole(file, text.as_bytes())?;

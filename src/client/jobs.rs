@@ -4,19 +4,44 @@ pub(crate) mod adverts;
 pub(crate) mod catalogue;
 pub(crate) mod courses;
 pub(crate) mod inputs;
+mod matching;
 pub(crate) mod money;
 pub(crate) mod offer_drafts;
 pub(crate) mod offers;
+mod planning;
 pub(crate) mod postings;
 pub(crate) mod report;
 pub(crate) mod roles;
 
-use knackmesh_protocol::growth::Holding;
+use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
+pub use self::{
+    inputs::Input,
+    matching::Assumed,
+    offers::{GainLine, OfferFile, OfferLine, Offered},
+    planning::{Catalogue, Comparable},
+    postings::{Application, Board, Fit, Job},
+    report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices},
+    roles::{NeedLine, Noted, RoleEdit, RoleFile},
+};
 use super::Client;
-use crate::api::{Error, Reply, Request};
+pub use crate::api::jobs::{NoticeRow, Posted};
+use crate::api::{Code, Error, Exit, Reply, Request};
 
 /// Job and course postings, and how the holder fits them.
+///
+/// ```no_run
+/// # async fn example() -> Result<(), knackmesh::api::Error> {
+/// use knackmesh::{Client, client::jobs::Assumed};
+/// use knackmesh_protocol::vocabulary::Vocabulary;
+///
+/// let (knack, vocabulary) = (Client::open("home")?, Vocabulary::standard());
+/// let role = knack.jobs().role_for("electrician", &vocabulary)?.role.role(&vocabulary)?;
+/// let gap = knack.jobs().gap(&role, &Assumed::default(), &vocabulary, |note| eprintln!("{note}")).await?;
+/// println!("{} % ready", gap.percent);
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Jobs<'a> {
@@ -24,8 +49,128 @@ pub struct Jobs<'a> {
 }
 
 impl Jobs<'_> {
-    /// Every claim of the holder, published or not, and the credentials that back none.
-    pub(crate) async fn holdings(&self) -> Result<(Vec<Holding>, Vec<String>), Error> {
-        reply!(self, Request::Holdings, Reply::Holdings { holdings, left_out } => (holdings, left_out))
+    /// One page of the postings that the home knows.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn postings(&self, skip: usize, most: usize) -> Result<Vec<NoticeRow>, Error> {
+        reply!(self, Request::Notices { skip, most }, Reply::Notices(rows) => rows)
+    }
+
+    /// All postings that the home knows, with its trust list.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn board(&self) -> Result<Board, Error> {
+        if self.is_home_missing() {
+            return Ok(Board::default());
+        }
+        let mut notices = Vec::new();
+        loop {
+            let rows = self.postings(notices.len(), postings::PAGE).await?;
+            let is_last = rows.len() < postings::PAGE;
+            notices.extend(rows);
+            if is_last {
+                return Ok(Board::new(notices, self.client.trust().list().await?));
+            }
+        }
+    }
+
+    /// Posts jobs and courses. Each replaces the home's posting of the same title.
+    ///
+    /// # Errors
+    /// When a posting is incomplete, or the lease or the number of postings exceeds its limit.
+    pub async fn post(&self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
+        reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => Posted { notices, announced })
+    }
+
+    /// Posts one job.
+    ///
+    /// # Errors
+    /// As for [`Jobs::post`].
+    pub async fn post_job(&self, role: Role, lease_ms: u64) -> Result<Posted, Error> {
+        self.post(vec![Announced::Role(Box::new(role))], lease_ms).await
+    }
+
+    /// Posts courses, with the page `register` for those that name none. `on_left_out` is told of each that cannot be posted.
+    ///
+    /// # Errors
+    /// [`Code::NO_COURSE_TO_POST`] when that leaves none, and as for [`Jobs::post`].
+    pub async fn post_courses(
+        &self,
+        courses: OfferFile,
+        register: Option<&str>,
+        lease_ms: u64,
+        vocabulary: &Vocabulary,
+        on_left_out: impl FnMut(String),
+    ) -> Result<Posted, Error> {
+        let (contents, left_out) = courses.announced(register, vocabulary);
+        left_out.into_iter().for_each(on_left_out);
+        if contents.is_empty() {
+            let hint = "`knack offer new --from FILE` shows what is read from a file";
+            return Err(
+                Error::new(Exit::Usage, "no offer can be announced", hint).with_code(Code::NO_COURSE_TO_POST)
+            );
+        }
+        self.post(contents, lease_ms).await
+    }
+
+    /// Withdraws the home's postings by title or id prefix, and returns them. `of_roles` restricts titles to jobs (`true`) or
+    /// courses (`false`).
+    ///
+    /// # Errors
+    /// [`Code::POSTING_NOT_FOUND`] when no posting has such a name.
+    pub async fn withdraw(
+        &self,
+        names: Vec<String>,
+        of_roles: Option<bool>,
+    ) -> Result<Vec<NoticeRow>, Error> {
+        let ended =
+            async { reply!(self, Request::Unannounce { names, of_roles }, Reply::Notices(ended) => ended) };
+        // An unknown name is the only usage error of this request.
+        ended
+            .await
+            .map_err(|e| if e.code == Exit::Usage.into() { e.with_code(Code::POSTING_NOT_FOUND) } else { e })
+    }
+
+    /// Reads a role file, or drafts a role from a job advert.
+    ///
+    /// # Errors
+    /// When the input is neither, or names no skill.
+    pub fn role_in(&self, input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+        roles::role_in(input, vocabulary)
+    }
+
+    /// Drafts the usual role for a job title.
+    ///
+    /// # Errors
+    /// [`Code::UNKNOWN_OCCUPATION`] when the title names no occupation.
+    pub fn role_for(&self, title: &str, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+        roles::titled_role(title, vocabulary)
+    }
+
+    /// The role that was `read` under a name. If that failed or is a guess, a posted job of that title or id takes precedence.
+    pub(crate) async fn role_or_posted(
+        &self,
+        name: &str,
+        read: Result<Noted, Error>,
+        vocabulary: &Vocabulary,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<(Role, RoleFile), Error> {
+        if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
+            // A home that cannot be asked knows none.
+            let board = self.board().await.unwrap_or_default();
+            if let Some(job) = board.job(name)? {
+                return Ok((job.role.clone(), RoleFile::announced(job, vocabulary)));
+            }
+        }
+        let Noted { role, notes, .. } = read?;
+        notes.iter().for_each(|note| on_note(note));
+        Ok((role.role(vocabulary)?, role))
+    }
+
+    /// Gaps and paths can be computed before a home is set up.
+    fn is_home_missing(&self) -> bool {
+        self.client.home().is_ok_and(|home| !home.dir().exists())
     }
 }

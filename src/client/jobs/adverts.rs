@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    inputs::noted_text,
+    inputs::Input,
     roles::{is_role_json, nothing_in, parsed},
 };
 use crate::api::Refusal;
@@ -23,9 +23,14 @@ pub(crate) struct JobQuery {
 }
 
 impl JobQuery {
-    /// Reads a role file or an advert, of which the `top` heaviest skills count.
+    /// [`JobQuery::of`] a file; `-` is standard input.
     pub fn of_file(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
-        let (text, mut notes) = noted_text(file)?;
+        JobQuery::of(&Input::open_or_stdin(file)?, top, vocabulary)
+    }
+
+    /// Reads a role file or an advert, of which the `top` heaviest skills count.
+    pub fn of(input: &Input, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
+        let (file, (text, mut notes)) = (&input.name, input.text()?);
         let (job, asked): (_, Vec<_>) = if is_role_json(&text) {
             let role = parsed(&text, file, vocabulary)?.role(vocabulary)?;
             (

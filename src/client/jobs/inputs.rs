@@ -1,6 +1,10 @@
 //! Files and typed names, read as the inputs of jobs, contracts and maps.
 
-use std::{fs::File, io::Read, path::Path};
+use std::{
+    fs::File,
+    io::Read,
+    path::{Path, PathBuf},
+};
 
 use knackmesh_protocol::{
     growth::{Holding, Need},
@@ -11,7 +15,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Exit, Refusal, Reply, Request},
+    api::{Error, Exit, Refusal, Reply, Request},
     client::Client,
     files::{
         document::{self, Format},
@@ -38,43 +42,79 @@ pub(crate) fn mismatch() -> Refusal {
     crate::client::mismatch().into()
 }
 
-/// The bytes of a file; `-` is standard input.
-pub(crate) fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
-    let mut bytes = Vec::new();
-    let bound = DOCUMENT_BYTES_MAX as u64 + 1;
-    let read = if file == Path::new("-") {
-        std::io::stdin().lock().take(bound).read_to_end(&mut bytes)
-    } else {
-        File::open(file).and_then(|file| file.take(bound).read_to_end(&mut bytes))
-    };
-    read.map_err(|e| {
-        let message = format!("{} could not be read: {e}", file.display());
-        Refusal::new(Exit::Usage, message, "name a file, or - for standard input")
-    })?;
-    if bytes.len() > DOCUMENT_BYTES_MAX {
-        let message = format!("{} has more than {} MiB", file.display(), DOCUMENT_BYTES_MAX / 1024 / 1024);
-        return Err(Refusal::new(Exit::Usage, message, "cut it into several files"));
+/// The content of a file, and the name by which notes and errors refer to it. The format is detected from the content.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Input {
+    pub(crate) name: PathBuf,
+    pub(crate) bytes: Vec<u8>,
+}
+
+impl Input {
+    /// Reads `content` to its end. A byte slice will do.
+    ///
+    /// # Errors
+    /// When it cannot be read, or exceeds [`DOCUMENT_BYTES_MAX`].
+    pub fn new(name: impl Into<PathBuf>, content: impl Read) -> Result<Input, Error> {
+        let (name, mut bytes) = (name.into(), Vec::new());
+        content
+            .take(DOCUMENT_BYTES_MAX as u64 + 1)
+            .read_to_end(&mut bytes)
+            .map_err(|e| unreadable(&name, &e))?;
+        if bytes.len() > DOCUMENT_BYTES_MAX {
+            let message =
+                format!("{} has more than {} MiB", name.display(), DOCUMENT_BYTES_MAX / 1024 / 1024);
+            return Err(Error::new(Exit::Usage, message, "cut it into several files"));
+        }
+        Ok(Input { name, bytes })
     }
-    Ok(bytes)
+
+    /// Reads a file.
+    ///
+    /// # Errors
+    /// As for [`Input::new`].
+    pub fn open(file: &Path) -> Result<Input, Error> {
+        Input::new(file, File::open(file).map_err(|e| unreadable(file, &e))?)
+    }
+
+    /// For the released functions that take a path, where `-` is standard input.
+    pub(crate) fn open_or_stdin(file: &Path) -> Result<Input, Error> {
+        if file == Path::new("-") { Input::new(file, std::io::stdin().lock()) } else { Input::open(file) }
+    }
+
+    /// The text of the document, and a note on the pages that were not read.
+    pub(crate) fn text(&self) -> Result<(String, Vec<String>), Refusal> {
+        let document = document_of(&self.bytes, &self.name)?;
+        let notes = Vec::from_iter(document.omission().map(|pages| format!("passed over: {pages}")));
+        Ok((document.text, notes))
+    }
+
+    /// A text file as it was written, with its markup and line breaks; of any other document, its text.
+    pub(crate) fn source(&self, mut on_note: impl FnMut(&str)) -> Result<String, Refusal> {
+        if let Ok(decoded) = encoding::decode(&self.bytes, None) {
+            return Ok(decoded.text);
+        }
+        let (text, notes) = self.text()?;
+        notes.iter().for_each(|note| on_note(&format!("{}: {note}", self.name.display())));
+        Ok(text)
+    }
+}
+
+fn unreadable(file: &Path, cause: &std::io::Error) -> Error {
+    let message = format!("{} could not be read: {cause}", file.display());
+    Error::new(Exit::Usage, message, "name a file, or - for standard input")
+}
+
+/// The bytes of a file.
+pub(crate) fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
+    Ok(Input::open(file)?.bytes)
 }
 
 /// The text of the document in a file.
 pub(crate) fn document_text(file: &Path) -> Result<String, Refusal> {
-    text_of(&read(file)?, file)
-}
-
-/// The text of a document, or the source of a JSON object.
-pub(crate) fn text_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
-    let document = document_of(bytes, file)?;
+    let document = document_of(&read(file)?, file)?;
     warn_of_omission(&document, file);
     Ok(document.text)
-}
-
-/// The text of the document in a file, and a note on the pages that were not read.
-pub(crate) fn noted_text(file: &Path) -> Result<(String, Vec<String>), Refusal> {
-    let document = document_of(&read(file)?, file)?;
-    let notes = Vec::from_iter(document.omission().map(|pages| format!("passed over: {pages}")));
-    Ok((document.text, notes))
 }
 
 pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Document, Refusal> {
@@ -93,11 +133,6 @@ pub(crate) fn warn_of_omission(document: &document::Document, file: &Path) {
     if let Some(pages) = document.omission() {
         anstream::eprintln!("{}: passed over: {pages}", file.display());
     }
-}
-
-/// A text file as it was written, with its markup and line breaks; of any other document, its text.
-pub(crate) fn source_of(bytes: &[u8], file: &Path) -> Result<String, Refusal> {
-    encoding::decode(bytes, None).map(|decoded| decoded.text).or_else(|_| text_of(bytes, file))
 }
 
 /// The id by which this vocabulary knows a skill, which may have replaced another.

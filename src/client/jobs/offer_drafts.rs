@@ -17,13 +17,13 @@ use serde::{Deserialize, Serialize};
 use super::{
     catalogue,
     courses::{self, Course},
-    inputs::{known_as, need, read},
+    inputs::{Input, known_as, need},
     money,
     offers::{GainLine, OfferFile, OfferLine},
     roles::{NeedLine, usual_level},
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Code, Error, Exit},
     files::encoding,
     node::skill_named,
 };
@@ -77,14 +77,15 @@ impl Stated {
 }
 
 /// The currency that the user named, or else the euro.
-pub(crate) fn currency_or_default(named: Option<&Currency>) -> Result<Currency, Refusal> {
+pub(crate) fn currency_or_default(named: Option<&Currency>) -> Result<Currency, Error> {
     let currency = named.cloned().map_or_else(|| "EUR".parse(), Ok);
-    currency.map_err(|_| Refusal::new(Exit::Failed, "no default currency", "name one: --currency CODE"))
+    currency.map_err(|_| Error::new(Exit::Failed, "no default currency", "name one: --currency CODE"))
 }
 
 impl OfferDrafts {
     /// Reads a file. Amounts without a currency are in `currency`, or else in EUR with a note.
-    pub fn read(file: &Path, currency: Option<&Currency>, vocabulary: &Vocabulary) -> Result<Self, Refusal> {
+    pub fn read(input: &Input, currency: Option<&Currency>, vocabulary: &Vocabulary) -> Result<Self, Error> {
+        let file = &input.name;
         let mut reader = Reader {
             found: OfferDrafts::default(),
             usual: currency_or_default(currency)?,
@@ -92,7 +93,7 @@ impl OfferDrafts {
             vocabulary,
             linker: None,
         };
-        reader.read(&read(file)?).map_err(|why| refuse(file, &why))?;
+        reader.read(&input.bytes).map_err(|why| refuse(file, &why))?;
         let Reader { mut found, usual, assumed, .. } = reader;
         if assumed > 0 && currency.is_none() {
             let code = usual.as_str();
@@ -106,12 +107,18 @@ impl OfferDrafts {
 
     /// The same for callers that need at least one complete offer.
     pub fn read_complete(
-        file: &Path,
+        input: &Input,
         currency: Option<&Currency>,
         vocabulary: &Vocabulary,
-    ) -> Result<Self, Refusal> {
-        let found = Self::read(file, currency, vocabulary)?;
-        if found.offers.is_empty() { Err(found.refusal(file)) } else { Ok(found) }
+    ) -> Result<Self, Error> {
+        let found = Self::read(input, currency, vocabulary)?;
+        if found.offers.is_empty() { Err(found.refusal(&input.name)) } else { Ok(found) }
+    }
+
+    /// Also names under `left_out` the courses that could not be posted.
+    pub fn with_faults(mut self, vocabulary: &Vocabulary) -> Self {
+        self.left_out.extend(self.file().faults(vocabulary));
+        self
     }
 
     /// Accepts the guessed skills.
@@ -129,15 +136,15 @@ impl OfferDrafts {
         OfferFile { offers: self.offers.clone() }
     }
 
-    fn refusal(&self, file: &Path) -> Refusal {
+    fn refusal(&self, file: &Path) -> Error {
         refuse(file, self.left_out.first().map_or("no offer is in it", String::as_str))
     }
 }
 
-fn refuse(file: &Path, why: &str) -> Refusal {
+fn refuse(file: &Path, why: &str) -> Error {
     let hint =
         "write a table with the columns title, gains, cost and days; `knack offer new --help` has an example";
-    Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint)
+    Error::new(Exit::Usage, format!("{}: {why}", file.display()), hint).with_code(Code::INVALID_CATALOGUE)
 }
 
 struct Reader<'v> {

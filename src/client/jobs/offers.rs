@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    inputs::known_as,
+    inputs::{Input, known_as},
     offer_drafts::OfferDrafts,
     roles::{NeedLine, usual_level},
 };
@@ -94,7 +94,7 @@ impl OfferFile {
         vocabulary: &Vocabulary,
     ) -> Result<(Self, Vec<String>), Refusal> {
         let OfferDrafts { offers, left_out, notes, .. } =
-            OfferDrafts::read_complete(file, Some(usual), vocabulary)?;
+            OfferDrafts::read_complete(&Input::open_or_stdin(file)?, Some(usual), vocabulary)?;
         Ok((OfferFile { offers }, [left_out, notes].concat()))
     }
 

@@ -22,10 +22,10 @@ use super::{
     offers::Offered,
     report::{DemandReport, GapReport, label_through},
 };
-use crate::api::{Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder};
+use crate::api::{Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport};
 
 /// Notices that one answer of the node holds.
-const PAGE: usize = 1000;
+pub(super) const PAGE: usize = 1000;
 /// Ids that are named when a title means several roles.
 const NAMED: usize = 5;
 
@@ -63,7 +63,7 @@ pub struct Application {
     pub proves: Vec<String>,
     /// What the job must have and no credential proves.
     pub lacks: Vec<String>,
-    order: ShowOrder,
+    pub(super) order: ShowOrder,
 }
 
 impl Board {
@@ -85,8 +85,12 @@ impl Board {
         let Reply::Trust(report) = home.answer(Request::Trust(TrustOrder::List)).await? else {
             return Err(mismatch());
         };
-        let listed = report.entries.into_iter().filter(|entry| !entry.distrusted);
-        Ok(Board { notices, listed: listed.map(|entry| entry.issuer).collect() })
+        Ok(Board::new(notices, report))
+    }
+
+    pub(super) fn new(notices: Vec<NoticeRow>, trust: TrustReport) -> Self {
+        let listed = trust.entries.into_iter().filter(|entry| !entry.distrusted);
+        Board { notices, listed: listed.map(|entry| entry.issuer).collect() }
     }
 
     /// Whether a notice is certainly the owner's, or that of somebody on the owner's trust list.

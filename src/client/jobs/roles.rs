@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     role::{Draft, Drafted, Omissions, Pay, Role, RoleDraft},
     skill::{Level, Tier},
     summary::Terms,
+    terms::{Language, Region, WorkMode},
     text::shown,
     titles,
     vocabulary::{Meaning, Occupation, Vocabulary},
@@ -17,10 +18,10 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    inputs::{need, noted_text},
+    inputs::{Input, need},
     postings::Job,
 };
-use crate::api::{Exit, Refusal};
+use crate::api::{Code, Error, Exit, Refusal};
 
 /// A role as it is written to a file and printed. Skills may be named or stated by their URIs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -201,13 +202,67 @@ impl RoleFile {
     }
 }
 
+/// Changes to a drafted role. What is empty stays as it is.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct RoleEdit {
+    /// The job title.
+    pub title: Option<String>,
+    /// Required skills to add, by name.
+    pub must: Vec<(String, Level)>,
+    /// Welcome skills to add, by name.
+    pub nice: Vec<(String, Level)>,
+    /// Skills to remove first.
+    pub drop: Vec<String>,
+    /// Where the work is.
+    pub region: Option<Region>,
+    /// The working languages.
+    pub languages: Vec<Language>,
+    /// Remote, hybrid or on site.
+    pub modes: Vec<WorkMode>,
+    /// The page on which people apply.
+    pub apply: Option<String>,
+}
+
+impl RoleEdit {
+    /// The role with these changes.
+    ///
+    /// # Errors
+    /// When a skill is unknown, or one that is to be removed is not in the role.
+    pub fn apply_to(self, mut role: RoleFile, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
+        for name in &self.drop {
+            role.strike_out(name, vocabulary)?;
+        }
+        for (list, added) in [(&mut role.must, &self.must), (&mut role.nice, &self.nice)] {
+            for (name, level) in added {
+                let line = NeedLine::named(name, *level, vocabulary)?;
+                list.retain(|known| known.skill != line.skill);
+                list.push(line);
+            }
+        }
+        role.title = self.title.unwrap_or(role.title);
+        role.apply = self.apply.or(role.apply);
+        let Terms { region, languages, modes, available } = role.terms;
+        role.terms = Terms {
+            region: self.region.or(region),
+            languages: if self.languages.is_empty() { languages } else { self.languages },
+            modes: if self.modes.is_empty() { modes } else { self.modes },
+            available,
+        };
+        Ok(role)
+    }
+}
+
 /// A role, and what its reader should know about how it was read.
-pub(crate) struct Noted {
-    pub(crate) role: RoleFile,
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Noted {
+    /// The role.
+    pub role: RoleFile,
     /// What was left out or assumed.
-    pub(crate) notes: Vec<String>,
+    pub notes: Vec<String>,
     /// Whether a job title was taken for the likeliest of several occupations.
-    pub(crate) is_guess: bool,
+    pub is_guess: bool,
 }
 
 /// Reads what `named` is: a file with a role or a job's text, standard input for `-`, or an occupation.
@@ -215,16 +270,14 @@ pub(crate) struct Noted {
 /// # Errors
 /// [`Refusal`] where it is none of these, or no skill is found in it.
 pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
-    Ok(read_noted(named, vocabulary)?.role)
-}
-
-/// [`read_role`], with notes for the user.
-pub(crate) fn read_noted(named: &str, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
-    if is_file_name(named) { role_in(Path::new(named), vocabulary) } else { titled_role(named, vocabulary) }
+    if !is_file_name(named) {
+        return usual_role(named, vocabulary);
+    }
+    Ok(role_in(&Input::open_or_stdin(Path::new(named))?, vocabulary)?.role)
 }
 
 /// Titles have dots and slashes too: `Sr. Accountant`, `Nurse (m/f/d)`.
-fn is_file_name(named: &str) -> bool {
+pub(crate) fn is_file_name(named: &str) -> bool {
     let file = Path::new(named);
     let extension = file.extension().and_then(|end| end.to_str()).unwrap_or_default();
     let has_extension =
@@ -234,8 +287,8 @@ fn is_file_name(named: &str) -> bool {
 }
 
 /// The role in a file, or one that is drafted from the job's text in it.
-fn role_in(file: &Path, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
-    let (text, notes) = noted_text(file)?;
+pub(super) fn role_in(input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+    let (file, (text, notes)) = (&input.name, input.text()?);
     if is_role_json(&text) {
         return Ok(Noted { role: parsed(&text, file, vocabulary)?, notes: Vec::new(), is_guess: false });
     }
@@ -279,7 +332,7 @@ pub fn usual_role(name: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refus
 }
 
 /// [`usual_role`], with notes for the user.
-pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted, Refusal> {
+pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted, Error> {
     let (occupation, guess) = occupation(title, vocabulary)?;
     let draft = Draft::from_occupation(occupation, vocabulary);
     let (is_guess, mut notes) = (guess.is_some(), Vec::from_iter(guess));
@@ -298,30 +351,32 @@ pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted,
 /// # Errors
 /// [`Refusal`] where the file cannot be read, or is no role.
 pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Refusal> {
-    let query = role_in(file, vocabulary)?.role.role(vocabulary)?.query();
+    let query = role_in(&Input::open_or_stdin(file)?, vocabulary)?.role.role(vocabulary)?.query();
     query
         .map(|query| query.to_string())
         .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))
 }
 
-pub(crate) fn nothing_in(file: &Path) -> Refusal {
+pub(crate) fn nothing_in(file: &Path) -> Error {
     let message = format!("no skill was found in {}", file.display());
-    Refusal::new(Exit::Usage, message, "see what is read from it: `knack skills FILE --all`")
+    Error::new(Exit::Usage, message, "see what is read from it: `knack skills FILE --all`")
+        .with_code(Code::ADVERT_WITHOUT_SKILLS)
 }
 
-pub(crate) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+pub(crate) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
     let role: RoleFile = serde_json::from_str(text).map_err(|e| {
         let message = format!("{} is no role: {e}", file.display());
-        Refusal::new(Exit::Usage, message, "make one: `knack role new --from JOB_TEXT --out role.json`")
+        Error::new(Exit::Usage, message, "make one: `knack role new --from JOB_TEXT --out role.json`")
+            .with_code(Code::INVALID_ROLE)
     })?;
-    role.by_uri(vocabulary)
+    Ok(role.by_uri(vocabulary)?)
 }
 
 /// The occupation that a job title most likely means; and, unless it is the only one of that name, a note that says so.
 pub(crate) fn occupation<'v>(
     title: &str,
     vocabulary: &'v Vocabulary,
-) -> Result<(&'v Occupation, Option<String>), Refusal> {
+) -> Result<(&'v Occupation, Option<String>), Error> {
     let wanted = title.trim().to_lowercase();
     let is_it = |text: &str| text.to_lowercase() == wanted;
     let all = || vocabulary.occupations().iter();
@@ -357,5 +412,5 @@ pub(crate) fn occupation<'v>(
         let hint = "find its name: `knack taxonomy search WORDS`, or name a file with a job's text";
         (format!("no file and no occupation is called `{title}`"), hint)
     };
-    Err(Refusal::new(Exit::Usage, message, hint))
+    Err(Error::new(Exit::Usage, message, hint).with_code(Code::UNKNOWN_OCCUPATION))
 }

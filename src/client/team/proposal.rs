@@ -16,7 +16,7 @@ use serde::Deserialize;
 use crate::{
     api::{Exit, Proposal, Refusal, TrustRow},
     client::jobs::{
-        inputs::{need, read, source_of},
+        inputs::{Input, need},
         roles::usual_level,
     },
 };
@@ -80,12 +80,22 @@ pub fn read_contract(
     now: Timestamp,
     vocabulary: &Vocabulary,
 ) -> Result<Proposal, Refusal> {
+    let text = Input::open_or_stdin(file)?.source(|note| tracing::warn!(note))?;
+    parse(&text, file, trusted, now, vocabulary)
+}
+
+pub(super) fn parse(
+    text: &str,
+    file: &Path,
+    trusted: &[TrustRow],
+    now: Timestamp,
+    vocabulary: &Vocabulary,
+) -> Result<Proposal, Refusal> {
     const HINT: &str = "`knack contract new --help` shows a contract";
-    let text = source_of(&read(file)?, file)?;
-    let written = Written { file, text: &text };
+    let written = Written { file, text };
     let parsed: Result<ContractFile, String> = match text.trim_start().starts_with('{') {
-        true => serde_json::from_str(&text).map_err(|e| e.to_string()),
-        false => toml::from_str(&text).map_err(|e| e.to_string().trim_end().to_owned()),
+        true => serde_json::from_str(text).map_err(|e| e.to_string()),
+        false => toml::from_str(text).map_err(|e| e.to_string().trim_end().to_owned()),
     };
     let contract = parsed.map_err(|e| written.refuse("", &e, HINT))?;
     let mut seats = Vec::new();

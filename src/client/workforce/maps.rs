@@ -20,7 +20,7 @@ use serde::Serialize;
 use crate::{
     api::{Exit, Refusal, rfc3339},
     client::jobs::{
-        inputs::read,
+        inputs::Input,
         offers::{Offered, courses_of},
     },
 };
@@ -72,7 +72,7 @@ pub fn map_of(digits: &str) -> Result<Signed<Map>, Refusal> {
 /// # Errors
 /// [`Refusal`] when the file is no map, or was changed.
 pub fn read_map(file: &Path) -> Result<Signed<Map>, Refusal> {
-    map_in(&read(file)?, &file.display().to_string())
+    map_in(&Input::open_or_stdin(file)?.bytes, &file.display().to_string())
 }
 
 /// The map in the bytes of a file that is called so.
@@ -457,7 +457,7 @@ mod tests {
         let first = map(1, &[("rust", 3, 5), ("kubernetes", 3, 10)], &vocabulary);
         let second = map(2, &[("rust", 4, 10)], &vocabulary);
         let need = |name: &str| {
-            super::super::need(
+            crate::client::jobs::inputs::need(
                 name,
                 &[],
                 3.try_into().unwrap(),

@@ -1,6 +1,6 @@
 //! What the owner announces and withdraws, and what lists of jobs and of courses have in common.
 
-use knackmesh_protocol::{notice::Announced, text::shown};
+use knackmesh_protocol::text::shown;
 use maud::{Markup, html};
 
 use super::{
@@ -12,8 +12,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, NoticeRow, Request},
-    client::jobs::postings::Board,
+    api::{Error, Exit, NoticeRow},
+    client::jobs::Board,
 };
 
 pub(super) const PLACE: &str = "/announce";
@@ -22,7 +22,7 @@ const AT_ONCE: usize = 20;
 
 /// The owner's notices below what is to be `said`, and the beginnings of new ones.
 pub(super) async fn show(site: &Site, language: Language, said: &Markup) -> Outcome {
-    let mut own = Board::read(site).await?.notices;
+    let mut own = site.client().jobs().board().await?.notices;
     own.retain(|notice| notice.own);
     own.sort_by_cached_key(|notice| (!notice.content.is_role(), notice.content.title().to_lowercase()));
     let title = language.say("announce");
@@ -76,7 +76,7 @@ fn line(language: Language, notice: &NoticeRow) -> Markup {
 }
 
 pub(super) async fn withdraw(site: &Site, sent: &Sent) -> Outcome {
-    site.ask(Request::Unannounce { names: vec![sent.get("id").to_owned()], of_roles: None }).await?;
+    site.client().jobs().withdraw(vec![sent.get("id").to_owned()], None).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }
 
@@ -94,10 +94,10 @@ pub(super) fn lease(language: Language, sent: &Sent) -> Markup {
     }
 }
 
-/// Announces for as long as that field says.
-pub(super) async fn announce(site: &Site, contents: Vec<Announced>, sent: &Sent) -> Result<(), Error> {
+/// The value of that field.
+pub(super) fn lease_ms(sent: &Sent) -> Result<u64, Error> {
     let days = sent.get("for").parse().ok().filter(|days| DAYS.contains(days)).ok_or_else(damaged)?;
-    site.ask(Request::Announce { contents, lease_ms: days * DAY_MS }).await.map(drop)
+    Ok(days * DAY_MS)
 }
 
 /// A form came back with what it does not offer.

@@ -19,19 +19,15 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit},
-    client::jobs::{
-        offers::{OfferFile, OfferLine},
-        postings::Board,
-        roles::NeedLine,
-    },
+    api::{Code, Error},
+    client::jobs::{Board, NeedLine, OfferFile, OfferLine, offer_drafts::OfferDrafts},
 };
 
 const PLACE: &str = "/courses";
 
 /// The courses whose title or skills have the words asked for, those of recognised schools first.
 pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
-    let (board, names) = (Board::read(site).await?, Names::read(site).await?);
+    let (board, names) = (site.client().jobs().board().await?, Names::read(site).await?);
     site.work(move |site| listed(language, &board, &names, &asked, site.vocabulary())).await?
 }
 
@@ -85,9 +81,8 @@ fn listed(
 
 /// What was read from a school's files, before it is announced.
 pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let drafts = site.work(move |site| growing::courses(site, &sent)).await??;
-    let (file, mut left_out) = (drafts.file(), drafts.left_out);
-    left_out.extend(file.faults(site.vocabulary()));
+    let drafts = site.work(move |site| uploaded(&sent, site.vocabulary())).await??;
+    let (file, left_out) = (drafts.file(), drafts.left_out);
     let title = language.say("announce-new-courses");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-draft")) } }
@@ -113,6 +108,18 @@ pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcom
         }
     };
     Screen::of(title, announcing::PLACE, body)
+}
+
+/// The courses in the files of a form.
+fn uploaded(sent: &Sent, vocabulary: &Vocabulary) -> Result<OfferDrafts, Error> {
+    let mut all = OfferDrafts::default();
+    for file in sent.files.iter().filter(|file| file.field == "courses") {
+        let read = OfferDrafts::read_complete(&growing::input(file)?, None, vocabulary)?;
+        all.offers.extend(read.offers);
+        all.left_out.extend(read.left_out);
+        all.notes.extend(read.notes);
+    }
+    Ok(all.with_faults(vocabulary))
 }
 
 fn drafted(language: Language, at: usize, offer: &OfferLine, vocabulary: &Vocabulary) -> Markup {
@@ -142,12 +149,14 @@ pub(super) async fn announce(site: &Site, language: Language, sent: Sent) -> Out
         offer.gains.retain(|gain| !gain.guessed || sent.all(&field).any(|ticked| ticked == gain.skill));
     }
     file.confirm();
-    let (contents, left_out) = file.announced(Some(sent.get("register")), site.vocabulary());
-    if contents.is_empty() {
-        let message = left_out.first().map_or("no course is in it", String::as_str);
-        return Err(Error::new(Exit::Usage, message, "go back: each course needs a skill and a page"));
-    }
-    announcing::announce(site, contents, &sent).await?;
+    let (jobs, lease_ms, mut left_out) = (site.client().jobs(), announcing::lease_ms(&sent)?, Vec::new());
+    let register = Some(sent.get("register"));
+    let posted =
+        jobs.post_courses(file, register, lease_ms, site.vocabulary(), |line| left_out.push(line)).await;
+    posted.map_err(|error| match left_out.first() {
+        Some(why) if error.code == Code::NO_COURSE_TO_POST => Error { message: why.clone(), ..error },
+        _ => error,
+    })?;
     match left_out.is_empty() {
         true => Ok(Answer::Go(announcing::PLACE.to_owned())),
         false => announcing::show(site, language, &growing::left_out(language, &left_out)).await,

@@ -1,10 +1,8 @@
 //! What the owner lacks for a job, which skill opens most, and which courses close the gap. It is reckoned here, and nobody is asked.
 
-use std::io::Write;
-
 use knackmesh_protocol::{
     growth::{By, Holding, State, has_levels},
-    role::{Cost, Role},
+    role::{Cost, Currency, Role},
     skill::Level,
     text::shown,
 };
@@ -18,14 +16,9 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, Reply, Request},
-    client::{
-        jobs::{
-            offer_drafts::OfferDrafts,
-            report::{DemandReport, GapReport, GapRow, PathReport},
-            roles::{Noted, read_noted, titled_role},
-        },
-        mismatch,
+    api::{Error, Exit},
+    client::jobs::{
+        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
     },
 };
 
@@ -78,6 +71,10 @@ pub(super) fn show(language: Language, found: &Markup) -> Outcome {
                             option value="days" { (language.say("grow-by-days")) }
                         }
                     }
+                    div.field {
+                        label for="currency" { (language.say("job-currency")) }
+                        input #currency name="currency" maxlength="3" placeholder="EUR" autocomplete="off";
+                    }
                 }
             }
         }
@@ -87,7 +84,7 @@ pub(super) fn show(language: Language, found: &Markup) -> Outcome {
 }
 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let holdings = holdings(site).await?;
+    let (holdings, _) = site.client().jobs().holdings().await?;
     let found = site.work(move |site| reckon(site, &sent, &holdings)).await??;
     let body = html! {
         @for gap in &found.gaps { (lacking(language, &shown(&gap.title), gap, &ready(language, gap))) }
@@ -97,14 +94,6 @@ pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome
         (left_out(language, &found.left_out))
     };
     show(language, &body)
-}
-
-/// What the owner can, proven or not.
-pub(super) async fn holdings(site: &Site) -> Result<Vec<Holding>> {
-    match site.ask(Request::Holdings).await? {
-        Reply::Holdings { holdings, .. } => Ok(holdings),
-        _ => Err(mismatch()),
-    }
 }
 
 /// What of a file does not count, and why.
@@ -125,28 +114,17 @@ fn listed(heading: &str, lines: &[String]) -> Markup {
     }
 }
 
-/// A text as a file, which the readers of files take; the name stays in what they say of it.
-fn file(bytes: &[u8], name: &str) -> Result<tempfile::NamedTempFile> {
-    let ending = name.rsplit_once('.').map_or(String::new(), |(_, ending)| format!(".{ending}"));
-    let ending: String = ending.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '.').collect();
-    let made = tempfile::Builder::new().suffix(&ending).tempfile();
-    let written = made.and_then(|mut file| file.write_all(bytes).map(|()| file));
-    written.map_err(|e| Error::new(Exit::Failed, e.to_string(), "free some space on this computer"))
-}
-
-/// Says of a file what it is called on the reader's machine.
-fn named(refusal: Error, file: &tempfile::NamedTempFile, name: &str) -> Error {
-    let message = refusal.message.replace(&file.path().display().to_string(), &shown(name));
-    Error { message, ..refusal }
+pub(super) fn input(file: &Upload) -> Result<Input> {
+    Input::new(shown(&file.name), &*file.bytes)
 }
 
 /// The roles of a form, one at least, each after the name of its organisation: an occupation, a text, files.
 pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
-    let vocabulary = site.vocabulary();
+    let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
     let mut roles = Vec::new();
     let occupation = sent.get("role");
     if !occupation.is_empty() {
-        roles.push((occupation.to_owned(), titled_role(occupation, vocabulary)?));
+        roles.push((occupation.to_owned(), jobs.role_for(occupation, vocabulary)?));
     }
     let typed = Some(sent.get("text")).filter(|text| !text.is_empty());
     let typed = typed.map(|text| Upload {
@@ -155,30 +133,14 @@ pub(super) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
         bytes: text.to_owned().into(),
     });
     for job in typed.iter().chain(sent.files.iter().filter(|file| file.field == "jobs")) {
-        let text = file(&job.bytes, &job.name)?;
-        let read = read_noted(&text.path().display().to_string(), vocabulary);
-        let noted = read.map_err(|refusal| named(refusal.into(), &text, &job.name))?;
+        let noted = jobs.role_in(&input(job)?, vocabulary)?;
         roles.push((noted.role.by.clone().unwrap_or_else(|| job.name.clone()), noted));
     }
-    if roles.is_empty() {
-        let hint = "name an occupation, or choose a file with a job's text";
-        return Err(Error::new(Exit::Usage, "no job is named", hint));
-    }
-    Ok(roles)
+    if roles.is_empty() { Err(no_job()) } else { Ok(roles) }
 }
 
-/// The courses in the files of a form; and what was left out, and why.
-pub(super) fn courses(site: &Site, sent: &Sent) -> Result<OfferDrafts> {
-    let mut all = OfferDrafts::default();
-    for courses in sent.files.iter().filter(|file| file.field == "courses") {
-        let table = file(&courses.bytes, &courses.name)?;
-        let read = OfferDrafts::read_complete(table.path(), None, site.vocabulary());
-        let read = read.map_err(|refusal| named(refusal.into(), &table, &courses.name))?;
-        all.offers.extend(read.offers);
-        all.left_out.extend(read.left_out);
-        all.notes.extend(read.notes);
-    }
-    Ok(all)
+fn no_job() -> Error {
+    Error::new(Exit::Usage, "no job is named", "name an occupation, or choose a file with a job's text")
 }
 
 fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
@@ -187,25 +149,17 @@ fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
     let mut notes: Vec<String> = read.iter().flat_map(|(_, noted)| noted.notes.clone()).collect();
     let roles = read.into_iter().map(|(by, noted)| Ok((by, noted.role.role(vocabulary)?)));
     let roles: Vec<(String, Role)> = roles.collect::<Result<_>>()?;
-    let (_, first) = roles.first().ok_or_else(mismatch)?;
-    let drafts = courses(site, sent)?;
-    let (courses, mut left_out) = (drafts.file(), drafts.left_out);
-    notes.extend(drafts.notes);
-    let (mut offers, refused) = courses.offers(vocabulary);
-    left_out.extend(refused);
-    // Costs are compared in one currency: that of the first.
-    let currency = offers.first().map(|offered| offered.offer.cost().currency.clone());
-    offers.retain(|offered| {
-        let counts = Some(&offered.offer.cost().currency) == currency.as_ref();
-        if !counts {
-            left_out.push(format!("{}: it costs {}", shown(offered.offer.title()), offered.offer.cost()));
-        }
-        counts
-    });
+    let (_, first) = roles.first().ok_or_else(no_job)?;
+    let (mut catalogue, currency) = (Catalogue::default(), sent.parsed::<Currency>("currency")?);
+    for file in sent.files.iter().filter(|file| file.field == "courses") {
+        notes.extend(catalogue.add(&input(file)?, currency.as_ref(), vocabulary)?);
+    }
+    let (courses, mut left_out) = (Comparable::new(catalogue.offers, currency.as_ref())?, catalogue.left_out);
+    let priced =
+        |Offered { offer, .. }: &Offered| format!("{}: it costs {}", shown(offer.title()), offer.cost());
+    left_out.extend(courses.others.iter().map(priced));
     let by = if sent.get("by") == "days" { By::Days } else { By::Cost };
-    let path = currency.map(|currency| {
-        PathReport::new(first, holdings, &offers, by, Cost { amount: 0, currency }, vocabulary)
-    });
+    let path = (!courses.offers.is_empty()).then(|| courses.path(first, holdings, by, vocabulary));
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
     let gaps = roles.iter().map(|(_, role)| GapReport::new(role, holdings, vocabulary)).collect();
     Ok(Found { gaps, demand, path, left_out, notes })

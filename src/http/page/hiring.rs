@@ -1,7 +1,6 @@
 //! An employer's draft of a job: read from a text, struck out and added to, announced. The draft travels in its form.
 
 use knackmesh_protocol::{
-    notice::Announced,
     role::excluding,
     skill::{Level, Tier},
     text::shown,
@@ -19,7 +18,7 @@ use super::{
 };
 use crate::{
     api::Error,
-    client::jobs::roles::{NeedLine, RoleFile},
+    client::jobs::{NeedLine, RoleFile},
 };
 
 /// The first draft: of a file rather than of a text, and of a text rather than of an occupation.
@@ -47,7 +46,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
 async fn announce(site: &Site, role: &RoleFile, sent: &Sent) -> Result<(), Error> {
     let here = |refusal| Error { hint: "change the draft below".to_owned(), ..Error::from(refusal) };
     let role = role.role(site.vocabulary()).map_err(here)?;
-    announcing::announce(site, vec![Announced::Role(Box::new(role))], sent).await
+    site.client().jobs().post_job(role, announcing::lease_ms(sent)?).await.map(drop)
 }
 
 /// What can be refused comes last, so that all else is kept.

@@ -22,10 +22,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::{
-        postings::{Application, Board, Job},
-        report::{GapReport, PathReport},
-    },
+    client::jobs::{Application, Board, Comparable, GapReport, Job},
 };
 
 const PLACE: &str = "/jobs";
@@ -50,14 +47,14 @@ pub(super) async fn one(site: &Site, language: Language, asked: Sent) -> Outcome
     let market = Market::read(site, language).await?;
     let found = site.work(move |site| {
         let job = find(&market.board, &asked)?;
-        let application = job.application(&market.holdings, site.vocabulary()).ok();
+        let application = site.client().jobs().application(job, &market.holdings, site.vocabulary()).ok();
         Some((job.notice.clone(), market.job(job, &asked), application))
     });
     let Some((notice, job, application)) = found.await? else { return gone(language) };
     let body = html! {
         (job)
         @match &application {
-            Some(application) => { (applying(language, &notice.id.to_string(), application, &application.preview(site).await?)) }
+            Some(application) => { (applying(language, &notice.id.to_string(), application, &site.client().jobs().preview(application).await?)) }
             None => { p.note { (language.say("apply-none")) } }
         }
         p { (language.say("apply-at")) " " code { (notice.content.page().unwrap_or_default()) } }
@@ -71,12 +68,14 @@ pub(super) async fn apply(site: &Site, sent: &Sent) -> Outcome {
         let message = "the job or your badges changed since you looked";
         Error::new(Exit::Refused, message, "look at the job once more")
     };
-    let (board, holdings) = (Board::read(site).await?, growing::holdings(site).await?);
-    let application = find(&board, sent).ok_or_else(changed)?.application(&holdings, site.vocabulary())?;
-    if digest(&application.preview(site).await?) != sent.get("seen") {
+    let jobs = site.client().jobs();
+    let (board, (holdings, _)) = (jobs.board().await?, jobs.holdings().await?);
+    let application =
+        jobs.application(find(&board, sent).ok_or_else(changed)?, &holdings, site.vocabulary())?;
+    if digest(&jobs.preview(&application).await?) != sent.get("seen") {
         return Err(changed());
     }
-    let text = application.present(site).await?.presentation;
+    let text = format!("{}\n", jobs.apply(&application).await?.presentation);
     Ok(Answer::File("application/json", "application.json".to_owned(), text.into_bytes()))
 }
 
@@ -104,7 +103,8 @@ fn digest(credentials: &[String]) -> String {
 
 impl Market {
     async fn read(site: &Site, language: Language) -> Result<Self, Error> {
-        let (board, holdings) = (Board::read(site).await?, growing::holdings(site).await?);
+        let jobs = site.client().jobs();
+        let (board, (holdings, _)) = (jobs.board().await?, jobs.holdings().await?);
         Ok(Market { site: site.clone(), language, board, holdings, names: Names::read(site).await? })
     }
 
@@ -182,20 +182,23 @@ impl Market {
         }
     }
 
-    /// Costs are compared in one currency: that which was chosen, else that of most courses.
+    /// Costs are compared in one currency: that which was chosen, else the default, else that of most courses.
     fn way(&self, role: &Role, asked: &Sent) -> Markup {
         let language = self.language;
         let any = !asked.get("any").is_empty();
-        let (mut offers, others) = self.board.offered(role, any, |issuer| self.names.of(language, issuer));
+        let (offers, others) = self.board.offered(role, any, |issuer| self.names.of(language, issuer));
         let mut currencies = BTreeMap::<Currency, usize>::new();
         for offered in &offers {
             *currencies.entry(offered.offer.cost().currency.clone()).or_default() += 1;
         }
         let chosen: Option<Currency> = asked.get("currency").parse().ok();
-        let first = currencies.iter().max_by_key(|(one, count)| (Some(*one) == chosen.as_ref(), **count));
+        let default = Comparable::currency_of(&offers, None).ok();
+        let first = currencies.iter().max_by_key(|(one, count)| {
+            (Some(*one) == chosen.as_ref(), Some(*one) == default.as_ref(), **count)
+        });
         let currency = first.map(|(currency, _)| currency);
         let choices = choices(language, asked, &currencies, currency, others);
-        let Some(currency) = currency.cloned() else {
+        let Some(Ok(courses)) = currency.map(|currency| Comparable::new(offers, Some(currency))) else {
             return html! {
                 section.panel {
                     h2 { (language.say("grow-way")) }
@@ -204,10 +207,8 @@ impl Market {
                 }
             };
         };
-        offers.retain(|offered| offered.offer.cost().currency == currency);
         let by = if asked.get("by") == "days" { By::Days } else { By::Cost };
-        let nothing = Cost { amount: 0, currency };
-        let path = PathReport::new(role, &self.holdings, &offers, by, nothing, self.site.vocabulary());
+        let path = courses.path(role, &self.holdings, by, self.site.vocabulary());
         growing::way(language, &path, &choices)
     }
 }

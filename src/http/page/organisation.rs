@@ -1,20 +1,16 @@
 //! An organisation in numbers: a map, or two of them side by side.
 
-use knackmesh_protocol::{role::Cost, skill::Level};
 use maud::{Markup, PreEscaped, html};
 
 use super::{
-    dates, parts,
+    dates, growing, parts,
     sent::Sent,
     site::{Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
     api::{Error, Exit},
-    client::{
-        jobs::roles::usual_role,
-        workforce::maps::{MapReport, Planned, WhatIfReport, map_in},
-    },
+    client::workforce::{Comparison, MapReport, WhatIfReport},
 };
 
 const PLACE: &str = "/organisation";
@@ -60,27 +56,21 @@ pub(super) async fn look(site: &Site, language: Language, sent: Sent) -> Outcome
 }
 
 fn compared(site: &Site, language: Language, sent: &Sent) -> Result<Markup, Error> {
-    let maps =
-        sent.files.iter().map(|file| map_in(&file.bytes, &file.name)).collect::<Result<Vec<_>, _>>()?;
-    let vocabulary = site.vocabulary();
+    let (client, vocabulary) = (site.client(), site.vocabulary());
+    let maps = sent.files.iter().map(|file| client.workforce().read_map(&growing::input(file)?));
+    let maps = maps.collect::<Result<Vec<_>, _>>()?;
     match maps.as_slice() {
         [one] => Ok(mapped(language, &MapReport::new(one.body(), vocabulary))),
         [first, second] => {
-            let mut planned = Vec::<Planned>::new();
+            let mut options = Comparison::default();
             if !sent.get("role").is_empty() {
-                let role = usual_role(sent.get("role"), vocabulary)?.role(vocabulary)?;
-                let people = sent.parsed("people")?.unwrap_or(1);
-                planned.push((role.title().to_owned(), role.must().to_vec(), people));
+                let role = client.jobs().role_for(sent.get("role"), vocabulary)?.role.role(vocabulary)?;
+                options.planned.push((role, sent.parsed("people")?.unwrap_or(1)));
             }
-            let level = Level::try_from(3).unwrap_or(Level::MIN);
-            let nothing = Cost {
-                amount: 0,
-                currency: "EUR"
-                    .parse()
-                    .map_err(|_| Error::new(Exit::Failed, "no currency", "report this"))?,
-            };
-            let maps = [first.body(), second.body()];
-            Ok(both(language, &WhatIfReport::new(maps, level, &planned, &[], nothing, vocabulary)))
+            Ok(both(
+                language,
+                &client.workforce().compare([first.body(), second.body()], options, vocabulary)?,
+            ))
         }
         _ => Err(Error::new(Exit::Usage, "one map is shown, or two are compared", "choose one or two files")),
     }

@@ -11,25 +11,15 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{
-        ContractOrder, ContractReply, ContractReport, ContractRow, Error, Exit, Invitation, NeedRow,
-        Position, Reply, Request, Seating,
-    },
-    client::mismatch,
+    api::{ContractReport, ContractRow, Error, Exit, NeedRow, Position, Seating},
+    client::team::invitation,
 };
 
 const PLACE: &str = "/projects";
 
-async fn ask(site: &Site, order: ContractOrder) -> Result<ContractReply, Error> {
-    match site.ask(Request::Contract(Box::new(order))).await? {
-        Reply::Contract(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
 /// Every contract of the home, and a field for the line by which somebody is invited.
 pub(super) async fn list(site: &Site, language: Language) -> Outcome {
-    let ContractReply::Rows(rows) = ask(site, ContractOrder::List).await? else { return Err(mismatch()) };
+    let rows = site.client().team().list().await?;
     let title = language.say("menu-projects");
     let one = |row: &ContractRow| {
         html! {
@@ -93,18 +83,13 @@ fn because(language: Language, why: Option<Why>) -> Markup {
 
 /// One of them, once it has come.
 pub(super) async fn show(site: &Site, language: Language, id: &str) -> Outcome {
-    let reply = ask(site, ContractOrder::Show { contract: id.to_owned() }).await?;
-    let report = match reply {
-        ContractReply::One(report) => report,
-        ContractReply::Awaited => {
-            let title = language.say("project-awaited");
-            let body = html! {
-                div.head { h1 { (title) } p { (language.say("project-awaited-why")) } }
-                p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
-            };
-            return Screen::of(title, PLACE, body);
-        }
-        _ => return Err(mismatch()),
+    let Some(report) = site.client().team().get(id).await? else {
+        let title = language.say("project-awaited");
+        let body = html! {
+            div.head { h1 { (title) } p { (language.say("project-awaited-why")) } }
+            p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
+        };
+        return Screen::of(title, PLACE, body);
     };
     let names = Names::read(site).await?;
     let row = &report.row;
@@ -227,40 +212,29 @@ fn next(language: Language, report: &ContractReport) -> Markup {
 
 /// Does what the owner says about a contract.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let contract = sent.get("contract").to_owned();
-    let order = match sent.get("what") {
+    let (team, contract, seat) = (site.client().team(), sent.get("contract"), sent.get("seat"));
+    let report = match sent.get("what") {
         "read" => {
-            let line = sent.get("line").rsplit(' ').next().unwrap_or_default();
-            let invitation: Invitation = line.parse().map_err(|e: crate::api::NotAnInvitation| {
-                Error::new(Exit::Usage, e.to_string(), "copy the line once more, whole")
-            })?;
+            let invitation = invitation(sent.get("line").rsplit(' ').next().unwrap_or_default())?;
             let to = format!("{PLACE}/{}", invitation.contract);
-            ask(site, ContractOrder::Follow(invitation)).await?;
+            team.follow(invitation).await?;
             return Ok(Answer::Go(to));
         }
         "forget" => {
-            ask(site, ContractOrder::Forget { contract }).await?;
+            team.forget(contract).await?;
             return Ok(Answer::Go(PLACE.to_owned()));
         }
-        "join" => ContractOrder::Join { contract: contract.clone(), seat: sent.get("seat").to_owned() },
-        "assign" if sent.get("seat").is_empty() => {
-            ContractOrder::Assign { contract: contract.clone(), seats: Vec::new() }
-        }
+        "join" => team.join(contract, seat).await?,
+        "assign" if seat.is_empty() => team.assign(contract, Vec::new()).await?,
         "assign" => {
             let who = sent.get("who").parse().map_err(|_| {
                 Error::new(Exit::Usage, "nobody is named for the seat", "choose somebody of the list")
             })?;
-            ContractOrder::Assign {
-                contract: contract.clone(),
-                seats: vec![(sent.get("seat").to_owned(), Some(who))],
-            }
+            team.assign(contract, vec![(seat.to_owned(), Some(who))]).await?
         }
-        "finish" => ContractOrder::Finish { contract: contract.clone() },
-        "agree" => ContractOrder::Agree { contract: contract.clone() },
+        "finish" => team.finish(contract).await?,
+        "agree" => team.agree(contract).await?,
         _ => return Ok(Answer::Nothing),
     };
-    match ask(site, order).await? {
-        ContractReply::One(report) => Ok(Answer::Go(format!("{PLACE}/{}", report.row.id))),
-        _ => Ok(Answer::Go(format!("{PLACE}/{contract}"))),
-    }
+    Ok(Answer::Go(format!("{PLACE}/{}", report.row.id)))
 }

@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{ContractOrder, ContractReply, Error, Exit, Invitation, Proposal, Reply},
+    api::{Code, ContractOrder, ContractReply, Error, Exit, Invitation, Proposal, Reply},
     clock::now,
     home::HomeError,
     service::{Answer, OpenHome, publication::consent::Given},
@@ -68,11 +68,13 @@ impl OpenHome {
             [one] => Ok(*one),
             [] if name.is_empty() => {
                 let hint = "`knack contract new FILE` makes one, `knack contract join` reads one";
-                Err(Error::new(Exit::Usage, "no contract is held here", hint))
+                Err(Error::new(Exit::Usage, "no contract is held here", hint)
+                    .with_code(Code::CONTRACT_NOT_FOUND))
             }
             [] => {
                 let message = format!("no contract `{}` is held here", shown(&name));
-                Err(Error::new(Exit::Usage, message, "see `knack contract status`"))
+                Err(Error::new(Exit::Usage, message, "see `knack contract status`")
+                    .with_code(Code::CONTRACT_NOT_FOUND))
             }
             _ if name.is_empty() => {
                 let message = format!("this home holds {} contracts", found.len());
@@ -162,7 +164,7 @@ impl OpenHome {
         let contract = self.contract_named(name)?;
         let held = self.hold(contract).await?.ok_or_else(|| {
             let hint = "start your node with `knack up`, and wait until the sponsor's runs, too";
-            Error::new(Exit::Network, "the contract has not come yet", hint)
+            Error::new(Exit::Network, "the contract has not come yet", hint).with_code(Code::CONTRACT_PENDING)
         })?;
         Ok((contract, held))
     }
@@ -227,7 +229,8 @@ impl OpenHome {
         let terms = held.contract().body();
         let seat = Self::seat(terms, seat)?;
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`"));
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`")
+                .with_code(Code::CONTRACT_STEP_REFUSED));
         }
         let mut chosen: Vec<(Credential, Vec<SkillId>)> = Vec::new();
         let proofs = self.proofs_for(terms, seat).await?;
@@ -235,7 +238,7 @@ impl OpenHome {
             let (credential, skill) = proof.ok_or_else(|| {
                 let message = format!("no credential of yours proves {}", self.need_in_words(need));
                 let hint = "the contract says whose credentials count: `knack contract status ID`; import one with `knack import FILE`";
-                Error::new(Exit::Refused, message, hint)
+                Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN)
             })?;
             match chosen.iter_mut().find(|(known, _)| *known == credential) {
                 Some((_, skills)) => skills.push(skill),
@@ -321,7 +324,8 @@ impl OpenHome {
             return Ok(());
         }
         let hint = "members say `knack contract join` and `knack contract agree`";
-        Err(Error::new(Exit::Refused, "that is for the sponsor to say", hint))
+        Err(Error::new(Exit::Refused, "that is for the sponsor to say", hint)
+            .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 
     async fn assign(&mut self, name: &str, wanted: Vec<(String, Option<Did>)>) -> Result<Id, Error> {
@@ -329,7 +333,8 @@ impl OpenHome {
         self.check_sponsor(&held)?;
         let terms = held.contract().body();
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`"));
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`")
+                .with_code(Code::CONTRACT_STEP_REFUSED));
         }
         let before: Vec<Option<Id>> =
             held.roster().map(|roster| roster.body().joins().collect()).unwrap_or_default();
@@ -367,7 +372,7 @@ impl OpenHome {
                     let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
                         let message = format!("{did} has not asked for the seat {}", shown(&terms.seats()[seat].name));
                         let hint = "people ask for a seat with `knack contract join`; `knack contract status ID` lists them";
-                        Error::new(Exit::Refused, message, hint)
+                        Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
                     })?;
                     Some(chosen.id())
                 }
@@ -405,7 +410,8 @@ impl OpenHome {
         let own = self.identity.root.public();
         let Some(finish) = held.finish() else {
             let hint = "wait until the sponsor runs `knack contract finish`";
-            return Err(Error::new(Exit::Refused, "the sponsor has not said that it is done", hint));
+            return Err(Error::new(Exit::Refused, "the sponsor has not said that it is done", hint)
+                .with_code(Code::CONTRACT_STEP_REFUSED));
         };
         if held.agreed(finish.id()).contains(&own) {
             return Ok(contract);
@@ -418,7 +424,8 @@ impl OpenHome {
                 Exit::Refused,
                 "you have no seat on this team",
                 "see `knack contract status ID`",
-            ));
+            )
+            .with_code(Code::CONTRACT_STEP_REFUSED));
         }
         let agree = Agree { contract, member: own, finish: finish.id() };
         self.say(contract, &[Part::Agree(Signed::sign(agree, &self.identity.root))])?;
@@ -437,7 +444,8 @@ impl OpenHome {
         });
         let broken: Vec<String> = broken.collect();
         let message = format!("the contract is {}: {}", standing.state.name(), broken.join("; "));
-        Err(Error::new(Exit::Refused, message, "see `knack contract status ID`"))
+        Err(Error::new(Exit::Refused, message, "see `knack contract status ID`")
+            .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 
     /// Does what is left to do once a contract is complete: the sponsor awards, and a member takes in what it was awarded.

@@ -1,1 +1,89 @@
+//! Posting a job, applying to it, and the path to it.
 
+use std::fs;
+
+use serde_json::Value;
+
+use crate::harness::{Knack, text, visitor::Visitor};
+
+const ROLE: &str = r#"{"title": "Platform engineer", "must": [{"skill": "rust", "level": 3}, {"skill": "SQL", "level": 2}]}"#;
+const PAGE: &str = "https://mill.example/jobs/7";
+
+fn written(home: &Knack, name: &str, content: &str) -> String {
+    let file = home.file(name);
+    fs::write(&file, content).expect("written");
+    file
+}
+
+fn encoded(fields: &[(&str, &str)]) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
+}
+
+/// The value of a hidden form field.
+fn hidden(page: &str, name: &str) -> String {
+    let (_, rest) = page.split_once(&format!("name=\"{name}\" value=\"")).expect("the field");
+    rest.split('"').next().expect("a value").replace("&quot;", "\"").replace("&amp;", "&")
+}
+
+#[test]
+fn a_job_is_posted_and_withdrawn_alike() {
+    let mut mill = Knack::new("mill");
+    mill.up(&[]);
+    let role = written(&mill, "role.json", ROLE);
+    let by_command = mill.json(&["role", "publish", &role, "--apply", PAGE]);
+    mill.json(&["role", "withdraw", "Platform engineer"]);
+
+    let browser = Visitor::of(&mill);
+    let draft = hidden(&browser.upload("/announce/job/draft", &[], ("jobs", ROLE)), "draft");
+    let fields = [("draft", draft.as_str()), ("title", "Platform engineer"), ("apply", PAGE)];
+    let response =
+        browser.post("/announce/job", &(encoded(&fields) + "&need-0=must&need-1=must&for=7&what=announce"));
+    assert!(response.starts_with("HTTP/1.1 303"), "{response}");
+    let by_browser = mill.json(&["role", "list", "--own"]);
+    assert_eq!(by_browser[0]["content"], by_command[0]["content"]);
+
+    browser.post("/announce/withdraw", &encoded(&[("id", &text(&by_browser[0]["id"]))]));
+    assert_eq!(mill.json(&["role", "list", "--own"]), serde_json::json!([]));
+}
+
+#[test]
+fn an_application_discloses_the_same_credentials() {
+    let [school, mut ada] = Knack::cast(["school", "ada"]);
+    school.award(&ada, "rust", 4);
+    school.award(&ada, "kubernetes", 3);
+    ada.up(&[]);
+    let role = written(&ada, "role.json", ROLE);
+    let id = text(&ada.json(&["role", "publish", &role, "--apply", PAGE])[0]["id"]);
+    let out = ada.file("application.json");
+    let report = ada.json(&["apply", &id, "--out", &out]);
+    assert_eq!(report["shows"].as_array().map(Vec::len), Some(1), "{report}");
+    let by_command = fs::read_to_string(out).expect("written");
+
+    let browser = Visitor::of(&ada);
+    let seen = hidden(&browser.get(&format!("/job?id={id}")), "seen");
+    let response = browser.post("/job", &encoded(&[("id", &id), ("seen", &seen)]));
+    let (_, by_browser) = response.split_once("\r\n\r\n").expect("a body");
+    assert!(by_browser.ends_with('\n') && by_command.ends_with('\n'));
+    let [first, second] =
+        [by_command.as_str(), by_browser].map(|file| serde_json::from_str::<Value>(file).expect("JSON"));
+    for member in ["/verifiableCredential", "/holder", "/proof/challenge", "/proof/domain"] {
+        assert!(first.pointer(member).is_some(), "{member}: {first}");
+        assert_eq!(first.pointer(member), second.pointer(member), "{member}");
+    }
+}
+
+#[test]
+fn a_path_compares_courses_in_the_same_currency() {
+    let mut ada = Knack::new("ada");
+    ada.json(&["profile", "--claim", "rust=3"]);
+    ada.up(&[]);
+    let table = "title,gains,cost,days\nLondon,SQL,100 GBP,2\nBerlin,SQL,390 EUR,5\n";
+    let (role, courses) = (written(&ada, "role.json", ROLE), written(&ada, "courses.csv", table));
+    let browser = Visitor::of(&ada);
+    for (currency, flags, course) in [("", &[][..], "Berlin"), ("GBP", &["--currency", "GBP"], "London")] {
+        let path = ada.json(&[&["path", &role, "--offers", &courses], flags].concat());
+        assert_eq!(path["steps"][0]["title"], course);
+        let page = browser.upload("/grow", &[("text", ROLE), ("currency", currency)], ("courses", table));
+        assert!(page.contains(&format!("<h3>{course}</h3>")), "{page}");
+    }
+}
