@@ -13,7 +13,7 @@ use tokio::{
 };
 
 use crate::{
-    api::{Reply, Request},
+    client::{Client, Connection},
     socket::Handle,
 };
 
@@ -24,10 +24,11 @@ use crate::{
 pub async fn serve(at: SocketAddr, node: Handle) -> io::Result<(SocketAddr, tokio::task::JoinHandle<()>)> {
     let listener = TcpListener::bind(at).await?;
     let address = listener.local_addr()?;
+    let node = Client::connected(None, Connection::Node(node));
     Ok((address, tokio::spawn(accept(listener, node))))
 }
 
-async fn accept(listener: TcpListener, node: Handle) {
+async fn accept(listener: TcpListener, node: Client) {
     let room = std::sync::Arc::new(Semaphore::new(limits::METRICS_CONNECTIONS_MAX));
     loop {
         let stream = match listener.accept().await {
@@ -51,7 +52,7 @@ async fn accept(listener: TcpListener, node: Handle) {
     }
 }
 
-async fn answer(mut stream: TcpStream, node: Handle) -> io::Result<()> {
+async fn answer(mut stream: TcpStream, node: Client) -> io::Result<()> {
     let mut head = Vec::new();
     while !head.windows(4).any(|four| four == b"\r\n\r\n") {
         if head.len() >= limits::METRICS_HEAD_BYTES_MAX {
@@ -65,8 +66,8 @@ async fn answer(mut stream: TcpStream, node: Handle) -> io::Result<()> {
     }
     let line = head.split(|byte| *byte == b'\r').next().unwrap_or_default();
     match asked(line) {
-        Asked::Metrics => match node.ask(Request::Metrics).await {
-            Ok(Reply::Metrics(text)) => respond(&mut stream, "200 OK", &text).await,
+        Asked::Metrics => match node.admin().metrics().await {
+            Ok(text) => respond(&mut stream, "200 OK", &text).await,
             _ => respond(&mut stream, "503 Service Unavailable", "the node does not answer\n").await,
         },
         Asked::Nothing => respond(&mut stream, "404 Not Found", "there is /metrics alone\n").await,

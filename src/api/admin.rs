@@ -1,11 +1,39 @@
 //! The state of a home and its node.
 
 pub(crate) mod network;
+pub(crate) mod outcome;
 
 use knackmesh_protocol::{message::Replica, peer::Placement, skill::SkillId, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::{
+    api::{Code, Error, Exit, Refusal, method::Method, rfc3339},
+    settings::SettingError,
+};
+
+impl Code {
+    /// A backup was sealed with another passphrase.
+    pub const WRONG_PASSPHRASE: Code = Code::new("wrong_passphrase");
+    /// A file is no backup of a home.
+    pub const NOT_A_BACKUP: Code = Code::new("not_a_backup");
+    /// A backup cannot be read, or there is no room to decrypt it.
+    pub const BACKUP_UNREADABLE: Code = Code::new("backup_unreadable");
+    /// A backup cannot replace a home that has been used.
+    pub const HOME_NOT_BLANK: Code = Code::new("home_not_blank");
+    /// An invitation holds something that is neither a node's address nor a domain.
+    pub const INVALID_INVITATION: Code = Code::new("invalid_invitation");
+    /// The settings would be invalid after a change.
+    pub const INVALID_SETTINGS: Code = Code::new("invalid_settings");
+}
+
+/// Asks a running node to shut down. Its loop answers, and then ends.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Stop;
+
+impl Method for Stop {
+    const NAME: &'static str = "node.stop";
+    type Output = ();
+}
 
 /// The state of a node.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -96,4 +124,24 @@ pub struct ProtocolsRow {
     pub identify: String,
     /// Gossip topics begin with this.
     pub gossip: String,
+}
+
+impl From<SettingError> for Error {
+    fn from(e: SettingError) -> Self {
+        match e {
+            SettingError::Home(e) => e.into(),
+            SettingError::Refused(why) => Error::new(
+                Exit::Usage,
+                format!("the settings stay as they are: {why}"),
+                "see `knack config show` for the keys that there are, and docs/configuration.md",
+            )
+            .with_code(Code::INVALID_SETTINGS),
+        }
+    }
+}
+
+impl From<SettingError> for Refusal {
+    fn from(e: SettingError) -> Self {
+        Error::from(e).into()
+    }
 }

@@ -1,5 +1,6 @@
 //! What is asked of a home that keeps a log or cosigns others, and what it says.
 
+pub(crate) mod outcome;
 pub(crate) mod report;
 
 use std::path::PathBuf;

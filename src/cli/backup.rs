@@ -4,12 +4,8 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde::Serialize;
 
-use super::{Outcome, Screen, client, mismatch, secret::passphrase};
-use crate::{
-    api::{Error, Exit, Reply, Request},
-    backup,
-    home::Home,
-};
+use super::{Outcome, Screen, client, secret::passphrase};
+use crate::{backup, home::Home};
 
 /// Keep the whole home in one encrypted file
 ///
@@ -54,20 +50,13 @@ impl Args {
             Report { file: None, did, bytes: None, credentials: None, issued: None, recovery_words };
         if let Some(file) = &self.file {
             let phrase = passphrase(self.passphrase_file.as_deref(), true)?;
-            let session = client(home);
-            let Reply::Archived { path, credentials, issued } = session.request(Request::Archive).await?
-            else {
-                return Err(mismatch());
-            };
             let bar = screen.progress("encrypting");
-            let sealed = seal(&path, file, phrase);
-            // It is readable by whoever can read the home, and no longer.
-            let _ = std::fs::remove_file(&path);
+            let written = client(home).admin().backup(file, &phrase).await;
             bar.finish_and_clear();
-            report.bytes = Some(sealed?);
-            (report.credentials, report.issued) = (Some(credentials), Some(issued));
+            let written = written?;
+            report.bytes = Some(written.bytes);
+            (report.credentials, report.issued) = (Some(written.credentials), Some(written.issued));
             report.file = Some(file.display().to_string());
-            let Reply::BackedUp = session.request(Request::BackedUp).await? else { return Err(mismatch()) };
         }
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
@@ -81,23 +70,4 @@ impl Args {
         });
         Ok(ExitCode::SUCCESS)
     }
-}
-
-/// Encrypts the file at `plain` into `file`: whole, or not at all. Returns its size.
-fn seal(plain: &std::path::Path, file: &std::path::Path, phrase: String) -> Result<u64, Error> {
-    let refused = |e: &dyn std::fmt::Display| {
-        Error::new(
-            Exit::Failed,
-            format!("{}: {e}", file.display()),
-            "name a place where you may write and that has room",
-        )
-    };
-    let dir = file.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(std::path::Path::new("."));
-    let mut sealed =
-        tempfile::Builder::new().prefix(super::writing::PARTIAL).tempfile_in(dir).map_err(|e| refused(&e))?;
-    backup::seal(plain, sealed.as_file_mut(), phrase).map_err(|e| refused(&e))?;
-    sealed.as_file().sync_all().map_err(|e| refused(&e))?;
-    let bytes = sealed.as_file().metadata().map_err(|e| refused(&e))?.len();
-    sealed.persist(file).map_err(|e| refused(&e.error))?;
-    Ok(bytes)
 }

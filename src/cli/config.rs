@@ -5,11 +5,7 @@ use std::process::ExitCode;
 use clap::Subcommand;
 
 use super::{Outcome, Screen};
-use crate::{
-    api::{Error, Exit},
-    home::Home,
-    settings::{self, SettingError},
-};
+use crate::{home::Home, settings};
 
 /// Show or change the settings of this home
 ///
@@ -42,25 +38,6 @@ enum Order {
         /// Its key, such as `issuer.name`
         key: String,
     },
-}
-
-impl From<SettingError> for Error {
-    fn from(e: SettingError) -> Self {
-        match e {
-            SettingError::Home(e) => e.into(),
-            SettingError::Refused(why) => Error::new(
-                Exit::Usage,
-                format!("the settings stay as they are: {why}"),
-                "see `knack config show` for the keys that there are, and docs/configuration.md",
-            ),
-        }
-    }
-}
-
-impl From<SettingError> for crate::api::Refusal {
-    fn from(e: SettingError) -> Self {
-        Error::from(e).into()
-    }
 }
 
 impl Args {

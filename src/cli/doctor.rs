@@ -3,11 +3,7 @@
 use std::process::ExitCode;
 
 use super::{Outcome, Screen, client, screen};
-use crate::{
-    api::{DoctorReport, State},
-    client::admin::diagnosis,
-    home::Home,
-};
+use crate::{api::State, home::Home};
 
 /// Say what is wrong with this home and its node, and what to do
 ///
@@ -19,13 +15,7 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut checks = diagnosis::of_home(home);
-        if checks[0].state != State::Wrong {
-            let condition = client(home).admin().condition().await.map_err(Into::into);
-            checks.extend(diagnosis::of_node(&condition));
-        }
-        let healthy = checks.iter().all(|check| check.state != State::Wrong);
-        let report = DoctorReport { healthy, checks };
+        let report = client(home).admin().doctor().await?;
         screen.show(&report, || {
             for check in &report.checks {
                 let (style, word) = match check.state {
@@ -40,6 +30,6 @@ impl Args {
                 }
             }
         });
-        Ok(if healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+        Ok(if report.healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 }

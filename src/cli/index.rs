@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-use super::{Outcome, Screen, screen::counted};
-use crate::{home::Home, node::Node};
+use super::{Outcome, Screen, client, screen::counted};
+use crate::home::Home;
 
 /// Look after the search index
 #[derive(Debug, clap::Args)]
@@ -30,7 +30,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Command::Rebuild(Rebuild {}) = self.command;
         let progress = screen.progress("making the index anew from the store");
-        let report = Node::rebuild_index(home)?;
+        let report = client(home).admin().rebuild_index()?;
         progress.finish_and_clear();
         screen.show(&report, || data!("the index holds {}", counted(report.summaries, "summary")));
         Ok(ExitCode::SUCCESS)

@@ -2,9 +2,7 @@
 
 use std::process::ExitCode;
 
-use serde::Serialize;
-
-use super::{Outcome, Screen};
+use super::{Outcome, Screen, client};
 use crate::home::Home;
 
 /// Set up a home: keys, settings, an empty store
@@ -14,21 +12,12 @@ use crate::home::Home;
 #[command(after_help = "Example:\n  knack --home ~/work-identity init")]
 pub struct Args {}
 
-#[derive(Serialize)]
-struct Report {
-    home: String,
-    did: String,
-    created: bool,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let created = home.init()?;
-        let did = home.keys()?.root.did().to_string();
-        let report = Report { home: home.dir().display().to_string(), did, created };
+        let report = client(home).admin().init()?;
         screen.show(&report, || {
             data!("{}", report.did);
-            if created {
+            if report.created {
                 screen.say(&format!(
                     "set up {}; give the DID above to those who issue credentials to you",
                     report.home

@@ -3,11 +3,10 @@
 use std::process::ExitCode;
 
 use qrcode::{QrCode, render::unicode::Dense1x2};
-use serde::Serialize;
 
-use super::{Outcome, Screen, client, mismatch};
+use super::{Outcome, Screen, client};
 use crate::{
-    api::{Error, Exit, Reply, Request},
+    api::{Error, Exit},
     home::Home,
     network::Audience,
 };
@@ -23,40 +22,9 @@ pub struct Args {
     qr: bool,
 }
 
-#[derive(Serialize)]
-struct Report {
-    /// What the other person runs.
-    invite: String,
-    addresses: Vec<String>,
-    /// For whom it works: `machine`, `local_network` or `internet`.
-    works_for: &'static str,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Condition(condition) = client(home).request(Request::Condition).await? else {
-            return Err(mismatch());
-        };
-        let Some(network) = condition.network else {
-            return Err(Error::new(
-                Exit::Failed,
-                "no node runs for this home, so there is nobody to be joined",
-                "start one with `knack up`, and run this beside it",
-            ));
-        };
-        let Some((reach, addresses)) = network.invitation() else {
-            return Err(Error::new(
-                Exit::Network,
-                "this node has no address that others could dial",
-                "name addresses with `listen` in config.toml; `knack doctor` says more",
-            ));
-        };
-        let works_for = match reach {
-            Audience::Machine => "machine",
-            Audience::LocalNetwork => "local_network",
-            Audience::Relayed | Audience::Internet => "internet",
-        };
-        let report = Report { invite: format!("knack join {}", addresses.join(" ")), addresses, works_for };
+        let report = client(home).admin().invite().await?;
         let code = match self.qr {
             true => Some(QrCode::new(&report.invite).map_err(|e| {
                 Error::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr")
@@ -70,7 +38,7 @@ impl Args {
                 let light = (Dense1x2::Light, Dense1x2::Dark);
                 data!("{}", code.render::<Dense1x2>().dark_color(light.1).light_color(light.0).build());
             }
-            match reach {
+            match report.audience {
                 Audience::Machine => screen.say("this works on this machine alone: the node listens on loopback"),
                 Audience::LocalNetwork => screen.say(
                     "this works within your local network; for the internet, forward the node's port, or join others first (`knack doctor`)",

@@ -1,37 +1,22 @@
 //! `knack log`.
 
-mod cosigners;
 mod disavow;
-mod entries;
 mod export;
 mod publish;
 mod recover;
 mod serve;
 
-use std::process::ExitCode;
+use std::{process::ExitCode, sync::Mutex};
 
 use clap::{Subcommand, builder::NonEmptyStringValueParser};
-use knackmesh_protocol::{
-    credential::Credential,
-    id::Id,
-    log::{Policy, Proof, SignedCheckpoint, VerifierKey},
-    text::shown,
-};
+use knackmesh_protocol::{log::VerifierKey, text::shown};
 use serde::Serialize;
 
-use self::{
-    cosigners::{Cosigners, Place},
-    entries::Entries,
-};
-use super::{
-    Client, Outcome, Screen, client, mismatch, source,
-    writing::{Written, write_whole},
-};
+use super::{Client, Outcome, Screen, client, writing::Written};
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request},
-    files::Found,
+    api::{Exit, LogState},
+    client::tlog::{Place, Progress, Start},
     home::Home,
-    node::id_of,
 };
 
 /// Keep a log of what you issue that nobody can rewrite, and cosign those of others
@@ -131,22 +116,14 @@ impl Args {
         let session = client(home);
         match self.action {
             Action::Start { name, cosigner, quorum, after } => {
-                let least = quorum.unwrap_or(cosigner.len() / 2 + 1);
-                let policy = Policy::any_of(least, &cosigner).map_err(|e| {
-                    Error::new(
-                        Exit::Usage,
-                        e.to_string(),
-                        "name each cosigner once, and a quorum that they can reach",
-                    )
-                })?;
-                start(&session, name, &policy, after, screen).await
+                start(&session, Start { name, cosigners: cosigner, quorum, after }, screen).await
             }
-            Action::Publish(args) => args.run(&session, home, screen).await,
-            Action::Check => check(&session, home, screen).await,
+            Action::Publish(args) => args.run(&session, screen).await,
+            Action::Check => check(&session, screen).await,
             Action::Proof { files } => proofs(&session, &files, screen).await,
             Action::Erase { file } => erase(&session, &file, screen).await,
-            Action::Recover(args) => args.run(&session, home, screen).await,
-            Action::Disavow(args) => args.run(&session, home, screen).await,
+            Action::Recover(args) => args.run(&session, screen).await,
+            Action::Disavow(args) => args.run(&session, screen).await,
             Action::Cosign { log, name, copy } => cosign(&session, log, name, copy, screen).await,
             Action::Export(args) => args.run(&session, screen).await,
             Action::Serve(args) => args.run(home, screen).await,
@@ -154,34 +131,25 @@ impl Args {
     }
 }
 
-async fn ask(session: &Client, order: LogOrder) -> Result<LogReply, Error> {
-    match session.request(Request::Log(order)).await? {
-        Reply::Log(reply) => Ok(reply),
-        _ => Err(mismatch()),
+/// Shows a spinner while witnesses are asked, and prints warnings.
+fn observer(screen: &Screen) -> impl Fn(Progress) + Sync {
+    let spinner = Mutex::new(None);
+    move |progress| match (progress, spinner.lock()) {
+        (Progress::Warning(line), _) => screen.say(&line),
+        (Progress::Asking, Ok(mut bar)) => *bar = Some(screen.progress("asking cosigners")),
+        (Progress::Asked, Ok(mut bar)) => bar.take().iter().for_each(|bar| bar.finish_and_clear()),
+        (_, Err(_)) => {}
     }
 }
 
-async fn state(session: &Client, order: LogOrder) -> Result<LogState, Error> {
-    match ask(session, order).await? {
-        LogReply::State(state) => Ok(*state),
-        _ => Err(mismatch()),
-    }
-}
-
-async fn start(session: &Client, name: String, policy: &Policy, after: bool, screen: &Screen) -> Outcome {
-    let reply = ask(session, LogOrder::Start { name, policy: policy.to_string(), after }).await?;
-    let LogReply::Started { key, recovery_words } = reply else { return Err(mismatch()) };
-    #[derive(Serialize)]
-    struct Report {
-        log: String,
-        recovery_words: String,
-    }
-    let report = Report { log: key, recovery_words };
+async fn start(session: &Client, start: Start, screen: &Screen) -> Outcome {
+    let cosigners = start.cosigners.len();
+    let report = session.tlog().start(start).await?;
     screen.show(&report, || {
         data!("{}", report.log);
         data!("{}", report.recovery_words);
         screen.say("write these 24 words down, in this order: they are kept nowhere, and the log commits to them for the day its key is stolen");
-        match policy.cosigners().count() {
+        match cosigners {
             0 => screen.say("nobody cosigns this log, so its dates are your own word"),
             _ => screen.say("give the first line to your cosigners: `knack log cosign VKEY`"),
         }
@@ -197,17 +165,7 @@ async fn cosign(
     copy: bool,
     screen: &Screen,
 ) -> Outcome {
-    let order = LogOrder::Cosign { log: log.as_ref().map(ToString::to_string), name, copy };
-    let LogReply::Cosigns { cosigner, node } = ask(session, order).await? else { return Err(mismatch()) };
-    #[derive(Serialize)]
-    struct Report {
-        log: Option<String>,
-        cosigner: String,
-        /// What `knack log start --cosigner` takes to ask this home's node.
-        at_node: String,
-    }
-    let report =
-        Report { log: log.map(|log| log.name().to_owned()), at_node: format!("{cosigner}@{node}"), cosigner };
+    let report = session.tlog().cosign(log.as_ref(), name, copy).await?;
     screen.show(&report, || {
         data!("{}", report.cosigner);
         let Some(log) = report.log.as_deref().map(shown) else {
@@ -222,33 +180,9 @@ async fn cosign(
     Ok(ExitCode::SUCCESS)
 }
 
-async fn check(session: &Client, home: &Home, screen: &Screen) -> Outcome {
-    let LogReply::Checked { mut wrong, unrecorded } = ask(session, LogOrder::Check).await? else {
-        return Err(mismatch());
-    };
-    let state = state(session, LogOrder::State).await?;
-    let (last, entries) = (publish::signed(&state)?, Entries::own(session, state.size).await?);
-    let heard = Cosigners::new(home, &state)?.ask(&last, last.state().size, &entries.tree, screen).await;
-    wrong.extend(heard.ahead);
-    #[derive(Serialize)]
-    struct Report {
-        log: String,
-        entries: u64,
-        pending: u64,
-        /// Cosigners who said now that they know of nothing newer.
-        cosigners: Vec<String>,
-        wrong: Vec<String>,
-        /// Entries that are no padding, and of which this home has no record.
-        unrecorded: usize,
-    }
-    let report = Report {
-        log: state.key,
-        entries: state.size,
-        pending: state.pending,
-        cosigners: heard.signed,
-        wrong,
-        unrecorded,
-    };
+async fn check(session: &Client, screen: &Screen) -> Outcome {
+    let report = session.tlog().check(observer(screen)).await?;
+    let unrecorded = report.unrecorded;
     screen.show(&report, || {
         data!("{}: {} entries, {} issued since", shown(&report.log), report.entries, report.pending);
         data!("cosigners that know of nothing newer: {}", report.cosigners.len());
@@ -266,67 +200,16 @@ async fn check(session: &Client, home: &Home, screen: &Screen) -> Outcome {
     Ok(ExitCode::from(Exit::Failed as u8))
 }
 
-/// The one credential in a file.
-fn credential(file: &str) -> Result<Credential, Error> {
-    let Found { mut parts, .. } = source::open_file(file.as_ref())?;
-    let refuse = |why: String| {
-        Error::new(Exit::Usage, format!("{file}: {why}"), "name a file with one credential that you issued")
-    };
-    let part = parts
-        .pop()
-        .filter(|_| parts.is_empty())
-        .ok_or_else(|| refuse("it holds several documents".to_owned()))?;
-    let opened = part.opened.map_err(|e| refuse(e.to_string()))?;
-    Credential::parse(&opened.text).map_err(|e| refuse(e.to_string()))
-}
-
 async fn proofs(session: &Client, files: &[String], screen: &Screen) -> Outcome {
-    let size = state(session, LogOrder::State).await?.size;
-    let tree = Entries::own(session, size).await?.tree;
-    let mut written = Vec::new();
-    for file in files {
-        let id = credential(file)?.id();
-        let LogReply::Found { opening, checkpoint } = ask(session, LogOrder::Find { credential: id }).await?
-        else {
-            return Err(mismatch());
-        };
-        let refuse = |what: &str, hint: &str| Error::new(Exit::Failed, format!("{file}: {what}"), hint);
-        let opening = opening
-            .ok_or_else(|| refuse("it has no entry in the log", "issue it, then `knack log publish`"))?;
-        let checkpoint = checkpoint.ok_or_else(|| {
-            refuse("too few cosigners have signed a state with it", "run `knack log publish` again")
-        })?;
-        let proof = prove(opening.entry, &opening.salt, &checkpoint, &tree)?;
-        let path = beside(file);
-        write_whole(path.as_ref(), proof.to_string().as_bytes())?;
-        written.push(Written { file: path });
-    }
+    let written = session.tlog().write_proofs(files).await?;
+    let written: Vec<_> = written.into_iter().map(|file| Written { file }).collect();
     screen
         .show(&written, || written.iter().for_each(|written| screen.say(&format!("wrote {}", written.file))));
     Ok(ExitCode::SUCCESS)
 }
 
-/// The proof of an entry in a signed state.
-fn prove(
-    entry: u64,
-    salt: &Id,
-    checkpoint: &str,
-    tree: &knackmesh_protocol::log::Tree,
-) -> Result<Proof, Error> {
-    let checkpoint = SignedCheckpoint::parse(checkpoint).map_err(|_| mismatch())?;
-    let path = tree.inclusion(entry, checkpoint.state().size).ok_or_else(mismatch)?;
-    Ok(Proof { salt: salt.0, index: entry, path, checkpoint })
-}
-
-/// Where the proof of the credential in a file is.
-pub(super) fn beside(file: &str) -> String {
-    format!("{file}.tlog-proof")
-}
-
 async fn erase(session: &Client, file: &str, screen: &Screen) -> Outcome {
-    let credential = credential(file)?;
-    let order = LogOrder::Erase { credential: credential.id(), id: id_of(&credential) };
-    let LogReply::Erased(erased) = ask(session, order).await? else { return Err(mismatch()) };
+    let erased = session.tlog().erase(file).await?;
     #[derive(Serialize)]
     struct Report {
         erased: bool,

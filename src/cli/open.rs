@@ -9,12 +9,12 @@ use std::{
 
 use serde::Serialize;
 
-use super::{Outcome, PATIENCE, Screen};
+use super::{Outcome, Screen, client};
 use crate::{
-    api::{Error, Exit, Reply, Request},
+    api::{Error, Exit},
+    client::PATIENCE,
     home::{Home, HomeError},
     http::page::Door,
-    socket,
 };
 
 /// Open your page in the browser
@@ -71,12 +71,7 @@ impl Args {
 
 /// Whether a node runs for the home.
 async fn is_up(home: &Home) -> Result<bool, Error> {
-    match socket::request(&home.socket(), &Request::Status).await {
-        None => Ok(false),
-        Some(Ok(Reply::Status(status))) => Ok(status.running),
-        Some(Ok(_)) => Err(super::mismatch()),
-        Some(Err(refusal)) => Err(refusal),
-    }
+    Ok(client(home).admin().node_status().await?.is_some_and(|status| status.running))
 }
 
 /// Starts a node that outlives this command, and waits until it answers and has its page.

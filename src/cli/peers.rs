@@ -2,11 +2,8 @@
 
 use std::{process::ExitCode, time::Duration};
 
-use super::{Outcome, Screen, ask, mismatch, screen::table};
-use crate::{
-    api::{PeerRow, Reply, Request},
-    home::Home,
-};
+use super::{Outcome, Screen, client, screen::table};
+use crate::{api::PeerRow, home::Home};
 
 /// List the connected nodes
 ///
@@ -18,7 +15,7 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Peers(peers) = ask(home, Request::Peers).await? else { return Err(mismatch()) };
+        let peers = client(home).admin().peers().await?;
         screen.show(&peers, || {
             let columns = ["peer id", "address", "dialled by", "path", "ping", "agent", "since", "role"];
             let mut rows = table(columns);

@@ -10,8 +10,7 @@ use knackmesh_protocol::key::SecretKey;
 
 use crate::{
     api::{Error, Exit},
-    backup::{self, PASSPHRASE_CHARACTERS_MIN as CHARACTERS_MIN},
-    descriptors,
+    backup, descriptors,
     files::encoding,
 };
 
@@ -31,10 +30,6 @@ pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error
             phrase
         }
     };
-    if new && backup::normalised(&phrase).chars().count() < CHARACTERS_MIN {
-        let message = format!("a passphrase has at least {CHARACTERS_MIN} characters");
-        return Err(Error::new(Exit::Usage, message, "take five or six words that do not belong together"));
-    }
     Ok(phrase)
 }
 

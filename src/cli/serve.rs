@@ -9,18 +9,16 @@ use std::{
 use clap::Subcommand;
 use serde::Serialize;
 
-use super::{Outcome, Screen, ending::Ending};
+use super::{Outcome, Screen, client, ending::Ending};
 use crate::{
-    api::{Error, Exit, Request},
+    api::{Error, Exit},
     fetch::{FetchConfig, Fetcher},
     home::Home,
     http::{
         Keeper,
         vc_api::{self, ServeError},
     },
-    node::{Node, NodeError, Running, ShelfError},
-    socket,
-    store::StoreError,
+    node::{Node, Running},
 };
 
 /// Serve other programs
@@ -138,7 +136,7 @@ impl VcApi {
                 Err(e) => screen.say(&format!("the address has no JSON form: {e}")),
             }
         }
-        let served = server.run_until(ending.asked()).await;
+        let served = server.run_until(ended(&mut ending, node.as_ref())).await;
         stop(node).await?;
         served.map_err(|e| Error::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
         screen.say("stopped");
@@ -162,7 +160,7 @@ fn of_this_machine(url: &str) -> bool {
 /// The node that runs for this home, or one that is started here, which has to be stopped.
 pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Error> {
     for _ in 0..20 {
-        if socket::request(&home.socket(), &Request::Status).await.is_some() {
+        if !matches!(client(home).admin().node_status().await, Ok(None)) {
             return Ok((Keeper::Socket(home.socket()), None));
         }
         match Node::open(home) {
@@ -171,13 +169,22 @@ pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Err
                 return Ok((Keeper::Here(running.handle.clone()), Some(running)));
             }
             // A node is starting or another command is at work: its socket will be there, or its lock gone.
-            Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) => {
+            Err(e) if e.is_locked() => {
                 tokio::time::sleep(Duration::from_millis(150)).await;
             }
             Err(e) => return Err(e.into()),
         }
     }
     Err(Error::new(Exit::Failed, "the home is in use", "wait for the other command to end"))
+}
+
+/// Waits for a signal, or until the node that was started here ends, as after `knack down`.
+pub(super) async fn ended(ending: &mut Ending, node: Option<&Running>) {
+    let Some(node) = node else { return ending.asked().await };
+    tokio::select! {
+        () = ending.asked() => {}
+        () = node.ended() => {}
+    }
 }
 
 pub(super) async fn stop(node: Option<Running>) -> Result<(), Error> {

@@ -5,17 +5,10 @@ use std::process::ExitCode;
 use knackmesh_protocol::message::Replica;
 
 use super::{
-    Outcome, Screen, client, lease, mismatch,
+    Outcome, Screen, client, lease,
     screen::{self, counted},
 };
-use crate::{
-    api::{
-        Reply, Request,
-        publication::state::{FullStatus, GetPublication},
-    },
-    home::Home,
-    taxonomies,
-};
+use crate::{api::publication::state::FullStatus, home::Home, taxonomies};
 
 /// Show the state of this home's node
 ///
@@ -27,8 +20,7 @@ pub struct Args {}
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
-        let Reply::Status(status) = session.request(Request::Status).await? else { return Err(mismatch()) };
-        let publication = session.call_if_known(&GetPublication).await?;
+        let (status, publication) = session.admin().full_status().await?;
         screen.show(&FullStatus { node: &status, publication: &publication }, || {
             let until = status
                 .published_until

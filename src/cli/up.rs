@@ -11,14 +11,10 @@ use serde::Serialize;
 use tempfile::NamedTempFile;
 use tokio::sync::watch;
 
-use super::{
-    Outcome, PATIENCE, Screen,
-    ending::Ending,
-    fitting,
-    restore::{adopt, vacate},
-};
+use super::{Outcome, Screen, client, ending::Ending, fitting};
 use crate::{
     api::{Error, Exit},
+    client::PATIENCE,
     descriptors,
     home::{Config, Home},
     http::{
@@ -27,8 +23,7 @@ use crate::{
     },
     metrics,
     network::Network,
-    node::{Node, NodeError, Running, ShelfError},
-    store::StoreError,
+    node::{Node, Running},
     webhook,
 };
 
@@ -157,7 +152,7 @@ impl Args {
         let mut door = None;
         // A backup that its owner chose on the page takes the place of a home in which nothing was done.
         while let Some((archive, page)) = self.serve(home, screen, &mut ending, door).await? {
-            if let Err(refusal) = vacate(home).and_then(|()| adopt(home, archive)) {
+            if let Err(refusal) = client(home).admin().adopt(archive) {
                 screen.say(&format!("the backup was not restored: {refusal}; {}", refusal.hint));
             }
             door = Some(page);
@@ -253,6 +248,10 @@ impl Args {
             }
         };
         running.run_until(ended).await?;
+        // After `knack down` the node has ended first.
+        if let Some(page) = page {
+            page.stop().await;
+        }
         if let Some((_, serving)) = metrics {
             serving.abort();
         }
@@ -305,7 +304,7 @@ async fn open(home: &Home) -> Result<Node, Error> {
     let end = Instant::now() + PATIENCE;
     loop {
         match Node::open(home) {
-            Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) => {
+            Err(e) if e.is_locked() => {
                 if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
                     return Err(Error::new(
                         Exit::Failed,

@@ -21,7 +21,6 @@ use knackmesh_protocol::{
 };
 
 use super::{Keeper, listener::Serving};
-use crate::api::{LogOrder, LogReply, Reply, Request};
 
 /// A cosigner that listens.
 #[derive(Debug)]
@@ -56,9 +55,9 @@ impl Server {
 }
 
 async fn answer(keeper: &Keeper, call: Call) -> Answer {
-    let order = Request::Log(LogOrder::Answer(call));
-    match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), keeper.ask(order)).await {
-        Ok(Ok(Reply::Log(LogReply::Answered(answer)))) => answer,
+    let client = keeper.client(None);
+    match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), client.tlog().answer(call)).await {
+        Ok(Ok(answer)) => answer,
         _ => Answer::unavailable(),
     }
 }

@@ -51,7 +51,7 @@ use self::{
 pub use self::{opened::Opened, requests::read_query, shelf::ShelfError, witness::Witness};
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport, Refusal, Request, error::as_refusal},
+    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, error::as_refusal, method::Method},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkConfig, NetworkError, Protocols, Trial},
     service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, open_home::OpenError},
@@ -90,6 +90,13 @@ pub enum NodeError {
     /// The control socket.
     #[error("the control socket: {0}")]
     Control(#[from] std::io::Error),
+}
+
+impl NodeError {
+    /// Whether another process has the home open.
+    pub(crate) fn is_locked(&self) -> bool {
+        matches!(self, NodeError::Shelf(ShelfError::Store(StoreError::Locked(_))))
+    }
 }
 
 impl From<StoreError> for NodeError {
@@ -194,7 +201,12 @@ impl Running {
         self.run_until(std::future::ready(())).await
     }
 
-    /// Lets the node run until `signal` resolves, then stops it.
+    /// Resolves when the node has ended: at a client's request, or by an error.
+    pub(crate) async fn ended(&self) {
+        self.stop.closed().await;
+    }
+
+    /// Lets the node run until `signal` resolves, then stops it. A client may stop it earlier.
     ///
     /// # Errors
     /// Why it ended before, or what it could not make durable.
@@ -420,6 +432,10 @@ impl Node {
                         if let Err(e) = self.errand(request, sender).await {
                             break Err(e);
                         }
+                    }
+                    Pending::Call(call, sender) if call.method == Stop::NAME => {
+                        let _ = sender.send(api::method::encode(&()));
+                        break Ok(());
                     }
                     Pending::Call(call, sender) => {
                         let _ = sender.send(self.own.invoke(call).await);

@@ -3,7 +3,10 @@
 use std::{
     fs,
     io::{BufRead, BufReader, Read, Write},
-    os::unix::{fs::PermissionsExt, net::UnixStream},
+    os::unix::{
+        fs::PermissionsExt,
+        net::{UnixListener, UnixStream},
+    },
     path::Path,
     process::{Command, Stdio},
 };
@@ -53,6 +56,44 @@ fn a_second_node_for_one_home_is_refused_and_the_first_goes_on() {
     assert_eq!(home.status()["running"], false, "a socket left by a killed node misleads nobody");
     home.up(&[]);
     assert_eq!(home.status()["running"], true);
+}
+
+#[test]
+fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
+    let home = Knack::new("home");
+    let idle = home.run(&["down"]).ok();
+    assert!(idle.stderr.contains("no node runs"), "{idle:?}");
+    for command in [
+        &["up", "--listen", "/ip4/127.0.0.1/tcp/0"][..],
+        &["serve", "vc-api", "--listen", "127.0.0.1:0"],
+        &["log", "serve", "--listen", "127.0.0.1:0"],
+    ] {
+        let mut process =
+            home.command(command).arg("--json").stdout(Stdio::piped()).spawn().expect("the program runs");
+        let mut stdout = BufReader::new(process.stdout.take().expect("piped"));
+        stdout.read_line(&mut String::new()).expect("ready");
+        assert_eq!(home.json(&["down"]), serde_json::json!({"stopped": true}), "{command:?}");
+        // This command does not wait for the lock.
+        home.json(&["index", "rebuild"]);
+        assert!(process.wait().expect("our child").success(), "{command:?}");
+        assert!(!home.home().join("control.sock").exists());
+        assert_eq!(home.json(&["down"])["stopped"], false);
+    }
+}
+
+#[test]
+fn down_says_how_to_stop_a_node_of_an_earlier_release() {
+    let home = Knack::new("home");
+    let earlier = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
+    std::thread::spawn(move || {
+        let (mut stream, _) = earlier.accept().expect("a command");
+        BufReader::new(&stream).read_line(&mut String::new()).expect("a request");
+        let message = "the node does not understand the command: missing field `command`";
+        let refusal = serde_json::json!({"err": {"exit": "usage", "message": message, "hint": ""}});
+        writeln!(stream, "{refusal}").expect("sent");
+    });
+    let refused = home.run(&["down"]);
+    assert!(refused.code == Some(1) && refused.stderr.contains("SIGTERM"), "{refused:?}");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::{
     cli::{
         Outcome, Screen,
         ending::Ending,
-        serve::{keeper, stop},
+        serve::{ended, keeper, stop},
     },
     home::Home,
     http::cosigner,
@@ -54,7 +54,7 @@ impl Args {
                 data!("{line}");
             }
         }
-        let served = server.run_until(ending.asked()).await;
+        let served = server.run_until(ended(&mut ending, node.as_ref())).await;
         stop(node).await?;
         served.map_err(|e| Error::new(Exit::Failed, format!("the server: {e}"), "start it again"))?;
         screen.say("stopped");

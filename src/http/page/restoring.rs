@@ -1,18 +1,14 @@
 //! A backup in the place of a home in which nothing was done yet: the first thing for whoever has used Knack before.
 
 use maud::html;
-use tempfile::NamedTempFile;
 
 use super::{
+    joining::advised,
     sent::Sent,
     site::{Outcome, Screen, Site},
     words::Language,
 };
-use crate::{
-    api::{Error, Exit},
-    backup::{self, BackupError},
-    home::Home,
-};
+use crate::api::{Code, Error, Exit};
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let is_blank = site.status().await?.blank;
@@ -35,40 +31,19 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     Screen::of(title, "/", body)
 }
 
-/// Decrypts a backup into the home's folder.
-fn open(home: &Home, sealed: &[u8], phrase: String) -> Result<NamedTempFile, Error> {
-    let room =
-        |e: std::io::Error| Error::new(Exit::Failed, e.to_string(), "free some space on this computer");
-    let mut file = NamedTempFile::new_in(home.dir()).map_err(room)?;
-    std::io::Write::write_all(&mut file, sealed).map_err(room)?;
-    let mut plain = tempfile::Builder::new().prefix("restoring-").tempfile_in(home.dir()).map_err(room)?;
-    backup::open(file.path(), plain.as_file_mut(), phrase).map_err(|e| {
-        let hint = match &e {
-            BackupError::Passphrase => "go back, and try again; without the passphrase nobody can read it",
-            BackupError::Io(_) => "free some space on this computer, and try again",
-            _ => "go back, and choose a file that Knack saved as a backup",
-        };
-        Error::new(Exit::Usage, e.to_string(), hint)
-    })?;
-    Ok(plain)
-}
-
 /// Hands the backup to the program that runs the node, which begins anew with it.
 pub(super) async fn restore(site: &Site, language: Language, sent: Sent) -> Outcome {
-    if !site.status().await?.blank {
-        let message = "this home has been used already";
-        return Err(Error::new(
-            Exit::Refused,
-            message,
-            "restore the backup into a new home: `knack restore`",
-        ));
-    }
-    let plain = site
-        .work(move |site| match sent.files.first() {
-            Some(file) => open(site.home(), &file.bytes, sent.verbatim("phrase").to_owned()),
-            None => Err(Error::new(Exit::Usage, "no file was chosen", "go back, and choose your backup")),
-        })
-        .await??;
+    let Some(file) = sent.files.first() else {
+        return Err(Error::new(Exit::Usage, "no file was chosen", "go back, and choose your backup"));
+    };
+    let staged = site.client().admin().stage(file.bytes.clone(), sent.verbatim("phrase")).await;
+    // A fault of the form, not of the server.
+    let plain = staged.map_err(|error| advised(language, error)).map_err(|error| {
+        match [Code::WRONG_PASSPHRASE, Code::NOT_A_BACKUP, Code::BACKUP_UNREADABLE].contains(&error.code) {
+            true => Error { exit: Exit::Usage, ..error },
+            false => error,
+        }
+    })?;
     if !site.restore(plain) {
         return Err(Error::new(Exit::Refused, "a backup is being restored", "wait for a moment"));
     }

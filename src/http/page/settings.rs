@@ -9,17 +9,13 @@ use super::{
     site::{Outcome, Screen, Site},
     words::Language,
 };
-use crate::{
-    api::{CheckRow, ConditionReport, NetworkReport, Reply, Request, State},
-    client::{admin::diagnosis, mismatch},
-};
+use crate::api::{CheckRow, ConditionReport, NetworkReport, State};
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let status = site.status().await?;
-    let Reply::Condition(condition) = site.ask(Request::Condition).await? else { return Err(mismatch()) };
+    let condition = site.client().admin().condition().await?;
     let recognised = recognising::list(site).await?;
-    let mut checks = site.work(|site| diagnosis::of_home(site.home())).await?;
-    checks.extend(diagnosis::of_node(&Ok((*condition).clone())));
+    let checks = site.client().admin().doctor().await?.checks;
     let rules = answering::rules(site, language).await?;
     let title = language.say("menu-settings");
     let body = html! {

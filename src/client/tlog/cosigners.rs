@@ -1,6 +1,6 @@
 //! Asking cosigners: through the home's node, or over HTTP as C2SP tlog-witness has it.
 
-use std::{path::PathBuf, str::FromStr, time::Duration};
+use std::{str::FromStr, time::Duration};
 
 use futures::future::join_all;
 use knackmesh_protocol::{
@@ -15,20 +15,20 @@ use knackmesh_protocol::{
     wire,
 };
 
-use super::{entries::Entries, mismatch, source};
+use super::{Observer, Progress, entries::Entries};
 use crate::{
-    api::{Error, LogOrder, LogReply, LogState, Reply, Request},
-    cli::Screen,
+    api::{Code, Error, LogOrder, LogState},
+    client::{Client, mismatch, wallet::source},
     fetch::Fetcher,
     home::Home,
-    network, socket,
+    network,
 };
 
 /// How long a node is left alone that says that it is busy: a long copy uses up its budget.
 const PAUSE: Duration = Duration::from_secs(2);
 
 /// Where a cosigner is asked.
-pub(super) enum Place {
+pub(crate) enum Place {
     /// Below a URL.
     Web(String),
     /// At its node, and where that listens if this is known.
@@ -65,7 +65,7 @@ pub(super) struct Cosigner {
 /// All of them.
 pub(super) struct Cosigners {
     fetcher: Fetcher,
-    socket: PathBuf,
+    node: Client,
     all: Vec<Cosigner>,
     pub log: VerifierKey,
     pub policy: Policy,
@@ -99,7 +99,7 @@ impl Cosigners {
         let all = policy.cosigners().map(cosigner).collect::<Result<_, Error>>()?;
         Ok(Cosigners {
             fetcher: source::fetcher(Some(home), false)?,
-            socket: home.socket(),
+            node: Client::of_socket(home),
             all,
             log,
             policy,
@@ -111,14 +111,13 @@ impl Cosigners {
         match &cosigner.place {
             Place::Web(url) => self.post(url, call).await,
             Place::Node(node, address) => {
-                let order =
-                    Request::Log(LogOrder::Ask { node: node.clone(), address: address.clone(), call });
-                let answer = self.order(&order).await?;
+                let order = LogOrder::Ask { node: node.clone(), address: address.clone(), call };
+                let answer = self.order(order.clone()).await?;
                 if !matches!(answer, Answer::Said { status: 429, .. }) {
                     return Ok(answer);
                 }
                 tokio::time::sleep(PAUSE).await;
-                self.order(&order).await
+                self.order(order).await
             }
         }
     }
@@ -129,13 +128,11 @@ impl Cosigners {
             .await
     }
 
-    async fn order(&self, order: &Request) -> Result<Answer, String> {
-        match socket::request(&self.socket, order).await {
-            Some(Ok(Reply::Log(LogReply::Answered(answer)))) => Ok(answer),
-            Some(Ok(_)) => Err(mismatch().message),
-            Some(Err(refusal)) => Err(format!("{}; {}", refusal.message, refusal.hint)),
-            None => Err("no node runs for this home; start one: `knack up`".to_owned()),
-        }
+    async fn order(&self, order: LogOrder) -> Result<Answer, String> {
+        self.node.tlog().answered(order).await.map_err(|error| match error.code == Code::NODE_STOPPED {
+            true => "no node runs for this home; start one: `knack up`".to_owned(),
+            false => format!("{}; {}", error.message, error.hint),
+        })
     }
 
     async fn post(&self, url: &str, call: Call) -> Result<Answer, String> {
@@ -154,7 +151,12 @@ impl Cosigners {
     }
 
     /// Hands those of `signed` who keep a copy what it lacks; who has all of `entries` then.
-    pub async fn fill_copies(&self, signed: &[String], entries: &Entries, screen: &Screen) -> Vec<String> {
+    pub async fn fill_copies(
+        &self,
+        signed: &[String],
+        entries: &Entries,
+        progress: &Observer<'_>,
+    ) -> Vec<String> {
         let fill = async |cosigner: &Cosigner| {
             // Cosigners of other makers keep no copies, and do not know the question.
             let held = self.call(cosigner, Call::Held(self.log.to_string())).await;
@@ -165,7 +167,11 @@ impl Cosigners {
                 match self.call(cosigner, Call::Keep { log: self.log.to_string(), piece }).await {
                     Ok(Answer::Held { copied: has, .. }) if has == Some(copied) => {}
                     other => {
-                        screen.say(&format!("the copy at {} is behind: {}", cosigner.name, why_not(other)));
+                        progress(Progress::Warning(format!(
+                            "the copy at {} is behind: {}",
+                            cosigner.name,
+                            why_not(other)
+                        )));
                         return None;
                     }
                 }
@@ -182,15 +188,15 @@ impl Cosigners {
         checkpoint: &SignedCheckpoint,
         old: u64,
         tree: &Tree,
-        screen: &Screen,
+        progress: &Observer<'_>,
     ) -> Collected {
         let mut only = checkpoint.clone();
         only.note = checkpoint.note.only(&self.log);
-        let bar = screen.progress("asking cosigners");
+        progress(Progress::Asking);
         let answers =
             self.all.iter().map(async |cosigner| (cosigner, self.ask_one(cosigner, &only, old, tree).await));
         let answers = join_all(answers).await;
-        bar.finish_and_clear();
+        progress(Progress::Asked);
         let mut collected = Collected::default();
         for (cosigner, answer) in answers {
             let name = cosigner.name.clone();
@@ -203,7 +209,7 @@ impl Cosigners {
                     "{name} has signed a state of {size} entries, and this home knows of {}",
                     tree.size()
                 )),
-                Said::Refused(why) => screen.say(&format!("{name} did not sign: {why}")),
+                Said::Refused(why) => progress(Progress::Warning(format!("{name} did not sign: {why}"))),
             }
         }
         collected

@@ -1,15 +1,16 @@
-//! The entries of a log with their tree, as commands hold them and write them as files.
+//! The entries of a log with their tree, as workflows hold them and write them as files.
 
 use std::path::Path;
 
 use knackmesh_protocol::log::{Hash, SignedCheckpoint, Tree, VerifierKey, copy::Piece, tiles, tree};
 
-use super::{ask, mismatch, source};
+use super::Tlog;
 use crate::{
     api::{Error, Exit, LogOrder, LogReply},
-    cli::{
-        Client,
-        writing::{folder, write_copy, write_whole},
+    client::{
+        issuer::writing::{folder, write_copy, write_whole},
+        mismatch,
+        wallet::source::File,
     },
 };
 
@@ -25,16 +26,16 @@ pub(super) struct Entries {
 
 impl Entries {
     /// The first `size` of the home's log.
-    pub async fn own(session: &Client, size: u64) -> Result<Self, Error> {
+    pub async fn own(tlog: &Tlog<'_>, size: u64) -> Result<Self, Error> {
         let mut entries = Entries::default();
-        entries.read(session, size).await?;
+        entries.read(tlog, size).await?;
         Ok(entries)
     }
 
     /// Reads those of the home's log up to `size` that are not here yet.
-    pub async fn read(&mut self, session: &Client, size: u64) -> Result<(), Error> {
+    pub async fn read(&mut self, tlog: &Tlog<'_>, size: u64) -> Result<(), Error> {
         while self.size() < size {
-            match ask(session, LogOrder::Entries { from: self.size() }).await? {
+            match tlog.ask(LogOrder::Entries { from: self.size() }).await? {
                 LogReply::Entries(page) if !page.0.is_empty() => self.extend(&page.0, size),
                 _ => return Err(mismatch()),
             }
@@ -82,7 +83,7 @@ pub(super) fn published(folder: &Path, log: &VerifierKey) -> Result<Option<Signe
     if !file.exists() {
         return Ok(None);
     }
-    let there = SignedCheckpoint::parse(&source::signed_lines(&file)?);
+    let there = SignedCheckpoint::parse(&File::read(&file)?.signed_lines()?);
     there.and_then(|there| there.check(log).map(|()| Some(there))).map_err(|e| {
         Error::new(Exit::Refused, format!("{}: {e}", file.display()), "name a folder of its own for each log")
     })

@@ -1,0 +1,98 @@
+//! The results of setting up, backing up, restoring and joining.
+
+use knackmesh_protocol::time::Timestamp;
+use serde::Serialize;
+
+use crate::{
+    api::{NetworkReport, rfc3339},
+    network::Audience,
+};
+
+/// A home that is set up.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct InitReport {
+    /// Its folder.
+    pub home: String,
+    /// Its DID.
+    pub did: String,
+    /// Whether anything had to be created.
+    pub created: bool,
+}
+
+/// A backup that was written.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct BackupReport {
+    /// Its size.
+    pub bytes: u64,
+    /// Credentials held.
+    pub credentials: usize,
+    /// Credentials issued.
+    pub issued: u64,
+}
+
+/// A restored home.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct RestoreReport {
+    /// Its folder.
+    pub home: String,
+    /// Its DID.
+    pub did: String,
+    /// When the backup was made.
+    #[serde(with = "rfc3339::optional")]
+    pub made: Option<Timestamp>,
+    /// Credentials held.
+    pub credentials: usize,
+    /// Credentials issued.
+    pub issued: u64,
+    /// Whether it holds data of candidates, who may have asked for erasure after the backup.
+    #[serde(skip)]
+    pub has_candidates: bool,
+}
+
+/// A network that was joined.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct JoinReport {
+    /// Always true: it is an error when nobody answers.
+    pub joined: bool,
+    /// Nodes connected with.
+    pub nodes: usize,
+    /// The bootstrap addresses, as they are kept in the settings.
+    pub addresses: Vec<String>,
+    /// Whether a node runs on.
+    pub running: bool,
+}
+
+/// An invitation to join the network by this node.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct InviteReport {
+    /// What the other person runs.
+    pub invite: String,
+    /// The addresses in it.
+    pub addresses: Vec<String>,
+    /// For whom it works: `machine`, `local_network` or `internet`.
+    pub works_for: &'static str,
+    /// The same, with relayed addresses told apart.
+    #[serde(skip)]
+    pub audience: Audience,
+}
+
+impl InviteReport {
+    /// What an invitation begins with.
+    pub(crate) const COMMAND: &str = "knack join ";
+
+    /// `None` when the node has no address that others could dial.
+    pub(crate) fn of(network: &NetworkReport) -> Option<Self> {
+        let (audience, addresses) = network.invitation()?;
+        let works_for = match audience {
+            Audience::Machine => "machine",
+            Audience::LocalNetwork => "local_network",
+            Audience::Relayed | Audience::Internet => "internet",
+        };
+        let invite = format!("{}{}", Self::COMMAND, addresses.join(" "));
+        Some(InviteReport { invite, addresses, works_for, audience })
+    }
+}

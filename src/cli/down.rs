@@ -1,0 +1,35 @@
+//! `knack down`.
+
+use std::process::ExitCode;
+
+use serde::Serialize;
+
+use super::{Outcome, Screen, client};
+use crate::home::Home;
+
+/// Stop your node
+///
+/// Ends this home's running node cleanly, and waits until it has released the home. What you published stays on other nodes until
+/// its lease ends. Exits with 0 also when no node runs.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  knack down\n  knack down --json")]
+pub struct Args {}
+
+#[derive(Serialize)]
+struct Report {
+    /// Whether a node was running.
+    stopped: bool,
+}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let progress = screen.progress("stopping the node");
+        let stopped = client(home).admin().stop().await;
+        progress.finish_and_clear();
+        let report = Report { stopped: stopped? };
+        screen.show(&report, || {
+            screen.say(if report.stopped { "stopped" } else { "no node runs for this home" })
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}

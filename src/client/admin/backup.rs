@@ -1,0 +1,213 @@
+//! Backing a home up, and restoring it.
+
+use std::{
+    fs,
+    io::{self, Write},
+    path::Path,
+};
+
+use knackmesh_protocol::key::SecretKey;
+use tempfile::NamedTempFile;
+
+use super::{Admin, BackupReport, RestoreReport, did};
+use crate::{
+    api::{Code, Error, Exit, Reply, Request},
+    backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
+    client::{issuer::writing::PARTIAL, mismatch},
+    clock::now,
+    home::{Home, HomeError},
+    node::random_number,
+    store::{Store, unpack},
+};
+
+impl Admin<'_> {
+    /// Writes the whole home into one encrypted file, in place of an earlier one. A node may run meanwhile. The passphrase is trimmed
+    /// and normalised to NFC.
+    ///
+    /// # Errors
+    /// When the passphrase is too short, or the file cannot be written.
+    pub async fn backup(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<BackupReport, Error> {
+        let file = file.as_ref().to_owned();
+        let (bytes, credentials, issued) =
+            self.archive(passphrase, move |plain, phrase| seal(plain, &file, phrase)).await?;
+        Ok(BackupReport { bytes, credentials, issued })
+    }
+
+    /// The same backup in memory, for a download.
+    pub(crate) async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
+        let in_memory = |plain: &Path, phrase| {
+            let mut sealed = NamedTempFile::new().map_err(no_room)?;
+            backup::seal(plain, sealed.as_file_mut(), phrase).map_err(no_room)?;
+            fs::read(sealed.path()).map_err(no_room)
+        };
+        Ok(self.archive(passphrase, in_memory).await?.0)
+    }
+
+    /// Archives the home, has `seal` encrypt the archive, and records the time. Also returns the numbers of credentials held and issued.
+    async fn archive<T: Send + 'static>(
+        &self,
+        passphrase: &str,
+        seal: impl FnOnce(&Path, String) -> Result<T, Error> + Send + 'static,
+    ) -> Result<(T, usize, u64), Error> {
+        if backup::normalised(passphrase).chars().count() < PASSPHRASE_CHARACTERS_MIN {
+            let message = format!("a passphrase has at least {PASSPHRASE_CHARACTERS_MIN} characters");
+            return Err(Error::new(
+                Exit::Usage,
+                message,
+                "take five or six words that do not belong together",
+            ));
+        }
+        let Reply::Archived { path, credentials, issued } = self.client.request(Request::Archive).await?
+        else {
+            return Err(mismatch());
+        };
+        let phrase = passphrase.to_owned();
+        let sealed = self.blocking(move |_| {
+            let sealed = seal(&path, phrase);
+            // It is readable by whoever can read the home, and no longer.
+            let _ = fs::remove_file(&path);
+            sealed
+        });
+        let sealed = sealed.await?;
+        reply!(self, Request::BackedUp, Reply::BackedUp => (sealed, credentials, issued))
+    }
+
+    /// Replaces an unused home, such as that of [`Client::init`](crate::Client::init), with a backup. Nothing is published from it
+    /// until its owner publishes again.
+    ///
+    /// # Errors
+    /// [`Code::WRONG_PASSPHRASE`], [`Code::NOT_A_BACKUP`], [`Code::BACKUP_UNREADABLE`], [`Code::HOME_NOT_BLANK`]; or when a node runs.
+    pub async fn restore(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<RestoreReport, Error> {
+        let (file, phrase) = (file.as_ref().to_owned(), passphrase.to_owned());
+        self.client.release().await;
+        self.blocking(move |home| {
+            vacate(home)?;
+            home.make()?;
+            let plain = decrypt(home, &file, phrase)
+                .map_err(|e| Error { message: format!("{}: {}", file.display(), e.message), ..e })?;
+            adopt(home, plain)?;
+            let store = Store::open(home)?;
+            Ok(RestoreReport {
+                made: store.restored()?.map(|restored| restored.made),
+                credentials: store.credential_count()?,
+                issued: store.issued.count()?,
+                has_candidates: !store.inquiries.all(true)?.is_empty()
+                    || !store.shortlist.all(now())?.is_empty(),
+                ..empty(home)?
+            })
+        })
+        .await
+    }
+
+    /// Makes a home with the DID of this root key, and nothing else.
+    pub(crate) fn restore_key(&self, root: &SecretKey) -> Result<RestoreReport, Error> {
+        let home = self.client.home()?;
+        vacate(home)?;
+        home.init_with_root_key(root)?;
+        empty(home)
+    }
+
+    /// The first step of restoring, for callers who want its error before they ask for a secret.
+    pub(crate) fn vacate(&self) -> Result<(), Error> {
+        vacate(self.client.home()?)
+    }
+
+    /// Decrypts a backup into the folder of an unused home whose node runs. [`Admin::adopt`] takes it once the node has stopped.
+    pub(crate) async fn stage(
+        &self,
+        sealed: impl AsRef<[u8]> + Send + 'static,
+        passphrase: &str,
+    ) -> Result<NamedTempFile, Error> {
+        if !self.status().await?.blank {
+            let hint = "restore the backup into a new home: `knack restore`";
+            return Err(Error::new(Exit::Refused, "this home has been used already", hint)
+                .with_code(Code::HOME_NOT_BLANK));
+        }
+        let phrase = passphrase.to_owned();
+        self.blocking(move |home| {
+            let mut file = NamedTempFile::new_in(home.dir()).map_err(no_room)?;
+            file.write_all(sealed.as_ref()).map_err(no_room)?;
+            decrypt(home, file.path(), phrase)
+        })
+        .await
+    }
+
+    /// Replaces an unused home with a staged backup.
+    pub(crate) fn adopt(&self, staged: NamedTempFile) -> Result<(), Error> {
+        self.vacate()?;
+        adopt(self.client.home()?, staged)
+    }
+}
+
+/// Encrypts the file at `plain` into `file`: whole, or not at all. Returns its size.
+fn seal(plain: &Path, file: &Path, phrase: String) -> Result<u64, Error> {
+    let refused = |e: &dyn std::fmt::Display| {
+        Error::new(
+            Exit::Failed,
+            format!("{}: {e}", file.display()),
+            "name a place where you may write and that has room",
+        )
+    };
+    let dir = file.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let mut sealed = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(dir).map_err(|e| refused(&e))?;
+    backup::seal(plain, sealed.as_file_mut(), phrase).map_err(|e| refused(&e))?;
+    sealed.as_file().sync_all().map_err(|e| refused(&e))?;
+    let bytes = sealed.as_file().metadata().map_err(|e| refused(&e))?.len();
+    sealed.persist(file).map_err(|e| refused(&e.error))?;
+    Ok(bytes)
+}
+
+/// Makes room in a home in which nothing was done yet, and refuses to replace another.
+fn vacate(home: &Home) -> Result<(), Error> {
+    if home.is_kept() {
+        if !Store::open(home)?.is_blank()? {
+            return Err(
+                Error::from(HomeError::Occupied(home.dir().to_owned())).with_code(Code::HOME_NOT_BLANK)
+            );
+        }
+        let own = home.own();
+        fs::remove_file(&own).map_err(|e| HomeError::Io(own, e))?;
+    }
+    Ok(())
+}
+
+/// Decrypts a backup into the home's folder.
+fn decrypt(home: &Home, file: &Path, phrase: String) -> Result<NamedTempFile, Error> {
+    let mut plain = tempfile::Builder::new().prefix("restoring-").tempfile_in(home.dir()).map_err(no_room)?;
+    backup::open(file, plain.as_file_mut(), phrase).map_err(|e| {
+        let (code, hint) = match &e {
+            BackupError::Passphrase => {
+                (Code::WRONG_PASSPHRASE, "try again; without the passphrase nobody can read it")
+            }
+            BackupError::Io(_) => (
+                Code::BACKUP_UNREADABLE,
+                "name a file that `knack backup` wrote, and see that there is room for it",
+            ),
+            _ => (Code::NOT_A_BACKUP, "name a file that `knack backup` wrote"),
+        };
+        Error::new(Exit::Failed, e.to_string(), hint).with_code(code)
+    })?;
+    Ok(plain)
+}
+
+/// Makes a home of an archive that lies in its folder, decrypted.
+fn adopt(home: &Home, plain: NamedTempFile) -> Result<(), Error> {
+    let files = unpack(plain.path(), now(), random_number()?)?;
+    home.put(&files)?;
+    // With this file the home is one.
+    let refused = |e: io::Error, hint: &str| Error::new(Exit::Failed, e.to_string(), hint);
+    plain.as_file().sync_all().map_err(|e| refused(e, "check the disk"))?;
+    plain.persist_noclobber(home.own()).map_err(|e| refused(e.error, "restore into an empty home"))?;
+    home.init()?;
+    Ok(())
+}
+
+/// The report of a home that has only its keys.
+fn empty(home: &Home) -> Result<RestoreReport, Error> {
+    let (home, did) = (home.dir().display().to_string(), did(home)?);
+    Ok(RestoreReport { home, did, made: None, credentials: 0, issued: 0, has_candidates: false })
+}
+
+fn no_room(e: impl std::fmt::Display) -> Error {
+    Error::new(Exit::Failed, e.to_string(), "free some space and try again")
+}
