@@ -1,5 +1,6 @@
 //! What an issuer asks of its node, and what it is told.
 
+pub(crate) mod batch;
 pub(crate) mod escrow;
 pub(crate) mod report;
 
@@ -12,8 +13,23 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::api::IssuedRow;
+use crate::api::{Code, IssuedRow};
 pub use crate::store::Registered;
+
+impl Code {
+    /// The register has no credential with that id.
+    pub const NOT_ISSUED: Code = Code::new("not_issued");
+    /// The credential has no status, so it cannot be revoked or suspended.
+    pub const NO_STATUS: Code = Code::new("no_status");
+    /// The home has no status list of that name.
+    pub const STATUS_LIST_UNKNOWN: Code = Code::new("status_list_unknown");
+    /// The home was restored from a backup, and has not read its published status lists since.
+    pub const STATUS_OUTDATED: Code = Code::new("status_outdated");
+    /// An evidence policy is malformed.
+    pub const EVIDENCE_POLICY: Code = Code::new("evidence_policy");
+    /// The evidence for a skill reaches no level.
+    pub const EVIDENCE_INSUFFICIENT: Code = Code::new("evidence_insufficient");
+}
 
 /// An achievement credential to sign.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -70,6 +86,12 @@ impl IssueOrder {
     /// A credential that says no more than that.
     pub fn new(to: Did, skills: Vec<String>, level: Level) -> Self {
         IssueOrder { to: Some(to), ..IssueOrder::of(skills, level) }
+    }
+
+    /// Whom it is for, as the issuer's own table calls them.
+    pub(crate) fn recipient(&self) -> String {
+        let known = self.registered.name.clone().or_else(|| self.registered.email.clone());
+        known.or_else(|| self.to.as_ref().map(ToString::to_string)).unwrap_or_default()
     }
 
     /// The same for whoever is still to be named.

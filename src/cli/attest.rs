@@ -7,9 +7,9 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use super::{Outcome, Screen, ask, issue::PromiseFile, mismatch, screen::instant};
+use super::{Outcome, Screen, client, issue::PromiseFile, screen::instant};
 use crate::{
-    api::{AttestOrder, Error, Exit, Reply, Request},
+    api::{Error, Exit},
     home::Home,
     taxonomies,
 };
@@ -70,9 +70,7 @@ impl Args {
             });
             return Ok(ExitCode::SUCCESS);
         }
-        let order = AttestOrder { promise: text, passed: !self.failed };
-        let Reply::Attested(key) = ask(home, Request::Attest(order)).await? else { return Err(mismatch()) };
-        let attested = Attested { key };
+        let attested = Attested { key: client(home).issuer().attest(text, !self.failed).await? };
         screen.show(&attested, || match &attested.key {
             Some(key) => data!("{key}"),
             None => data!("noted: not earned"),

@@ -2,7 +2,6 @@
 
 mod batch;
 mod copies;
-mod folder;
 
 use std::{
     path::{Path, PathBuf},
@@ -19,17 +18,17 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, ask, level, mismatch, sound_did,
+    Outcome, Screen, client, level, sound_did,
     writing::{self, Reserved},
 };
+pub(super) use crate::client::issuer::{is_token, printed};
 use crate::{
-    api::{Error, Exit, IssueOrder, PromiseOrder, Reply, Request, rfc3339},
+    api::{Error, Exit, rfc3339},
     batch::valid_for_ms,
+    client::issuer::Badge,
     clock::now,
     home::Home,
     node::id_of,
-    service::names,
-    taxonomies,
 };
 
 /// Room that is taken for the file of a credential before it is issued.
@@ -152,7 +151,7 @@ pub(super) struct Written {
 impl Written {
     /// A credential that was issued as `text`.
     pub(super) fn new(path: &Path, text: &str, format: Format, algorithm: Algorithm) -> Result<Self, Error> {
-        let credential = Credential::parse(text).map_err(|_| mismatch())?;
+        let credential = Credential::parse(text).map_err(unexpected)?;
         Ok(Written {
             file: path.display().to_string(),
             copies: Vec::new(),
@@ -188,61 +187,36 @@ impl Args {
 }
 
 impl One {
-    /// The skills and their level. A credential without skills states its own name.
-    fn awarded(&self, home: &Home) -> Result<(Vec<String>, Level), Error> {
-        let mut skills = self.skill.clone();
-        if skills.is_empty() {
-            skills.extend(self.achievement.iter().map(|name| format!("credential:{name}")));
-        }
-        if let Some(level) = self.level {
-            return Ok((skills, level));
-        }
-        let (vocabulary, mut level) = (taxonomies::vocabulary(home), Level::MIN);
-        for name in &mut skills {
-            let read = names::concept(name, &vocabulary)?;
-            let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
-                Error::new(
-                    Exit::Usage,
-                    format!("the skill `{name}` needs --level"),
-                    "add --level N, from 1 to 5",
-                )
-            })?;
-            level = level.max(usual);
-            if id != read {
-                *name = id.to_string();
-            }
-        }
-        Ok((skills, level))
-    }
-
     async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let keys = match (self.copies, &self.copy_to) {
             (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &self.to)?,
             _ => Vec::new(),
         };
-        let (skills, level) = self.awarded(home)?;
-        let order = IssueOrder {
+        let badge = Badge {
+            to: self.to,
+            skills: self.skill,
+            level: self.level,
             achievement: self.achievement,
             issuer_name: self.issuer_name,
-            valid_for_ms: self.expires,
             format: self.format,
-            algorithm: Some(self.alg),
+            algorithm: self.alg,
             status: self.status,
-            file: self.out.as_deref().map(absolute),
-            ..IssueOrder::new(self.to, skills, level)
+            valid_for_ms: self.expires,
+            file: self.out.clone(),
         };
         if let (Some(assessor), Some(by), Some(criteria), Some(out)) =
             (self.if_attested_by, self.by, self.criteria, &self.out)
         {
-            let order = PromiseOrder { issue: order, criteria, assessor, attest_by: now().plus_ms(by) };
-            return promise(home, screen, order, out).await;
+            let file = Reserved::new(out, 4 * ROOM_BYTES)?;
+            let promise = client(home).issuer().escrow(badge, assessor.clone(), criteria.clone(), by).await?;
+            return PromiseFile { assessor: assessor.to_string(), criteria, promise }
+                .write(file, out, screen);
         }
         if !keys.is_empty() {
-            return copies::issue(home, screen, order, &keys, self.out.as_deref()).await;
+            return copies::issue(home, screen, badge, &keys).await;
         }
         let file = self.out.as_deref().map(|path| Reserved::new(path, ROOM_BYTES)).transpose()?;
-        let reply = ask(home, Request::Issue(Box::new(order))).await?;
-        let Reply::Issued(text) = reply else { return Err(mismatch()) };
+        let text = client(home).issuer().issue(badge).await?;
         let printed = printed(&text)?;
         if self.status {
             screen.say(PUBLISH);
@@ -270,37 +244,20 @@ pub(super) struct PromiseFile {
     pub promise: String,
 }
 
-async fn promise(home: &Home, screen: &Screen, order: PromiseOrder, out: &Path) -> Outcome {
-    let file = Reserved::new(out, 4 * ROOM_BYTES)?;
-    let (assessor, criteria) = (order.assessor.to_string(), order.criteria.clone());
-    let Reply::Promised(promise) = ask(home, Request::Promise(Box::new(order))).await? else {
-        return Err(mismatch());
-    };
-    let promise = PromiseFile { assessor, criteria, promise };
-    file.write((serde_json::to_string_pretty(&promise).map_err(|_| mismatch())? + "\n").as_bytes())?;
-    let written = writing::Written { file: out.display().to_string() };
-    screen.show(&written, || {
-        screen.say(&format!("wrote {}: hand it to its holder, who shows it to the assessor", written.file))
-    });
-    Ok(ExitCode::SUCCESS)
-}
-
-/// The path of a file that is written now, as another command finds it.
-pub(super) fn absolute(path: &Path) -> String {
-    std::path::absolute(path).unwrap_or_else(|_| path.to_owned()).display().to_string()
-}
-
-/// A credential as it is written into a file: JSON in lines, a token as it is.
-pub(super) fn printed(text: &str) -> Result<String, Error> {
-    if is_token(text) {
-        return Ok(text.to_owned());
+impl PromiseFile {
+    fn write(&self, file: Reserved, out: &Path, screen: &Screen) -> Outcome {
+        file.write((serde_json::to_string_pretty(self).map_err(unexpected)? + "\n").as_bytes())?;
+        let written = writing::Written { file: out.display().to_string() };
+        screen.show(&written, || {
+            screen
+                .say(&format!("wrote {}: hand it to its holder, who shows it to the assessor", written.file))
+        });
+        Ok(ExitCode::SUCCESS)
     }
-    let value: serde_json::Value = serde_json::from_str(text).map_err(|_| mismatch())?;
-    serde_json::to_string_pretty(&value).map_err(|_| mismatch())
 }
 
-pub(super) fn is_token(text: &str) -> bool {
-    !text.starts_with('{')
+fn unexpected(cause: impl std::fmt::Display) -> Error {
+    Error::new(Exit::Failed, cause.to_string(), "report this")
 }
 
 /// The names of formats.

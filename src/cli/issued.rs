@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, IssuedRow, Registered, Standing},
-    client::issuer::awards::register,
+    client::issuer::Filter,
     home::Home,
 };
 
@@ -43,14 +43,15 @@ fn standings() -> impl TypedValueParser<Value = Standing> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let session = client(home);
-        let mut rows = register::issued(&mut &session.clone()).await?;
+        let client = client(home);
+        let mut rows = client.issuer().register(&Filter::default()).await?;
         let all = rows.len();
-        rows.retain(|row| self.has(row));
+        let filter = Filter { text: self.text, batch: self.batch, standing: self.standing };
+        rows.retain(|row| filter.matches(row));
         screen.show(&rows, || {
             if rows.is_empty() {
-                match (self.standing, all) {
-                    (Some(standing), 1..) if self.text.is_none() && self.batch.is_none() => {
+                match (filter.standing, all) {
+                    (Some(standing), 1..) if filter.text.is_none() && filter.batch.is_none() => {
                         let all = counted(all, "credential");
                         screen.say(&format!("{all} issued, and the standing of none is: {standing}"));
                     }
@@ -72,27 +73,11 @@ impl Args {
             }
             data!("{lines}");
         });
-        if let Err(doubt @ crate::api::Refusal { exit: Exit::Refused, .. }) =
-            register::require_current_status(&mut &session.clone()).await
+        if let Err(doubt @ Error { exit: Exit::Refused, .. }) = client.issuer().require_current_status().await
         {
             screen.say(&format!("{}; {}", doubt.message, doubt.hint));
         }
         Ok(ExitCode::SUCCESS)
-    }
-}
-
-impl Args {
-    fn has(&self, row: &IssuedRow) -> bool {
-        let is_text = |text: &String| {
-            let Registered { name, email, .. } = &row.registered;
-            let texts =
-                [Some(&row.id), row.name.as_ref(), row.subject.as_ref(), name.as_ref(), email.as_ref()];
-            let sought = text.to_lowercase();
-            texts.into_iter().flatten().any(|own| own.to_lowercase().contains(&sought))
-        };
-        self.standing.is_none_or(|standing| row.standing == standing)
-            && self.batch.as_ref().is_none_or(|batch| row.registered.batch.as_ref() == Some(batch))
-            && self.text.as_ref().is_none_or(is_text)
     }
 }
 

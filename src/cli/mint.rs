@@ -71,7 +71,7 @@ impl Args {
         let minting = Minting::new(scan.report, &self.dir, self.to, &self.skill)?;
         folder(&self.out)?;
         let mut minted = Vec::new();
-        for one in minting.sign(&client(home)).await? {
+        for one in client(home).issuer().mint(&minting).await? {
             let path = self.out.join(&one.file);
             write_new(&path, format!("{}\n", one.text).as_bytes())?;
             minted.push(Minted {

@@ -1,16 +1,14 @@
 //! `knack revoke`, and what it has in common with `knack suspend` and `knack reinstate`.
 
-mod which;
-
 use std::process::ExitCode;
 
 use knackmesh_protocol::credential::status::Purpose;
 use serde::Serialize;
 
-pub(super) use self::which::Which;
-use super::{Outcome, Screen, client, mismatch, screen::counted};
+use super::{Outcome, Screen, client, screen::counted};
 use crate::{
-    api::{Error, Exit, IssuedRow, Reply, Request, StatusOrder},
+    api::{Error, Exit},
+    client::issuer::{StatusChange, revocation::Selection},
     home::Home,
 };
 
@@ -34,20 +32,28 @@ pub struct Args {
     reason: Option<String>,
 }
 
-/// A change of status, as it is reported.
-#[derive(Serialize)]
-struct Report {
-    changed: bool,
-    #[serde(flatten)]
-    row: IssuedRow,
-    list: String,
+/// Credentials that this home issued.
+#[derive(Debug, clap::Args)]
+pub(super) struct Which {
+    /// Their ids, which `knack issued` lists; their files; a holder's DID or address; or a table with a column `id`, `did` or `email`,
+    /// such as the issued.csv of a batch
+    #[arg(value_name = "ID|FILE|HOLDER", required_unless_present = "batch")]
+    credentials: Vec<String>,
+
+    /// Those of the batch with this name
+    #[arg(long, value_name = "NAME")]
+    batch: Option<String>,
+
+    /// All that a holder has, where it is more than one
+    #[arg(long)]
+    all: bool,
 }
 
 /// What came of one of several.
 #[derive(Serialize)]
 #[serde(untagged)]
 enum One {
-    Changed(Box<Report>),
+    Changed(Box<StatusChange>),
     Refused { id: String, error: Error },
 }
 
@@ -65,18 +71,16 @@ pub(super) async fn change(
     (purpose, set): (Purpose, bool),
     reason: Option<String>,
 ) -> Outcome {
-    let session = client(home);
-    let names_one = which.names_one();
-    let ids = which.ids(&session, screen).await?;
+    let Which { credentials, batch, all } = which;
+    let names_one = batch.is_none() && credentials.len() == 1;
+    let selection = Selection::read(&credentials, batch, all, |note| screen.say(note))?;
+    let client = client(home);
+    let ids = client.issuer().select(&selection).await?;
     let is_one = names_one && ids.len() == 1;
     let mut all = Vec::new();
     for id in ids {
-        let order = StatusOrder { id: id.clone(), purpose: purpose.clone(), set, reason: reason.clone() };
-        match session.request(Request::SetStatus(order)).await {
-            Ok(Reply::StatusSet { changed, row, list }) => {
-                all.push(One::Changed(Box::new(Report { changed, row: *row, list })));
-            }
-            Ok(_) => return Err(mismatch()),
+        match client.issuer().change_status(&id, (purpose.clone(), set), reason.as_deref()).await {
+            Ok(change) => all.push(One::Changed(Box::new(change))),
             // What was done is told all the same.
             Err(error) if !is_one => all.push(One::Refused { id, error }),
             Err(error) => return Err(error),

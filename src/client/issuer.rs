@@ -1,15 +1,56 @@
 //! Issuing and revoking credentials.
 
 pub(crate) mod awards;
+mod badge;
+mod batch;
+pub(crate) mod did;
 pub(crate) mod evidence;
+mod folder;
 pub(crate) mod minting;
+pub(crate) mod reissue;
+pub(crate) mod revocation;
+pub(crate) mod status_lists;
+pub(crate) mod writing;
 
 use knackmesh_protocol::credential::Format;
 
-use super::Client;
-use crate::api::{Error, IssueOrder, IssuedPage, PublishedList, Reply, Request, SignOrder, StatusListRow};
+pub use self::{
+    badge::Badge,
+    batch::{BatchOptions, BatchPlan, FolderPlan, Roster},
+    revocation::Filter,
+    status_lists::StatusExport,
+};
+pub(crate) use self::{
+    badge::{is_token, printed},
+    folder::MANIFEST,
+};
+use super::{Client, mismatch};
+use crate::api::{
+    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply, Request,
+    SignOrder, StatusListRow, StatusOrder,
+};
+pub use crate::{
+    api::issuer::{
+        batch::{BatchReport, BatchRow, SkipReason, Skipped},
+        report::{ExportedList, IssuedRow, Standing, StatusChange},
+    },
+    batch::{Fault, Template},
+};
 
 /// Issuing and revoking credentials.
+///
+/// ```no_run
+/// use knackmesh::{Client, client::issuer::Badge};
+/// use knackmesh_protocol::{key::Did, skill::Level};
+///
+/// # async fn example(holder: Did, level: Level) -> Result<(), knackmesh::Error> {
+/// let school = Client::open("school")?;
+/// let mut badge = Badge::new(holder, "rust", level);
+/// badge.achievement = Some("Rust course".to_owned());
+/// println!("{}", school.issuer().issue(badge).await?);
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Issuer<'a> {
@@ -39,5 +80,42 @@ impl Issuer<'_> {
         published: Vec<PublishedList>,
     ) -> Result<Vec<StatusListRow>, Error> {
         reply!(self, Request::StatusLists { format, published }, Reply::StatusLists(lists) => lists)
+    }
+
+    /// One status list, signed now.
+    pub(crate) async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
+        reply!(self, Request::StatusList { name, format }, Reply::StatusList(text) => text)
+    }
+
+    /// Signs a presentation that somebody else put together, and returns its text.
+    pub(crate) async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
+        reply!(self, Request::Present(order), Reply::Presented(text) => text)
+    }
+
+    /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
+    pub(crate) async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
+        reply!(self, Request::Attest(AttestOrder { promise, passed }), Reply::Attested(key) => key)
+    }
+
+    /// Signs a credential for each skill of `minting`.
+    pub(crate) async fn mint(&self, minting: &minting::Minting) -> Result<Vec<minting::Minted>, Error> {
+        Ok(minting.sign(self.client).await?)
+    }
+
+    /// Issues, or with `dry` only checks, and returns a result for each order.
+    async fn issue_many(
+        &self,
+        orders: Vec<IssueOrder>,
+        dry: bool,
+    ) -> Result<Vec<Result<Issued, Refusal>>, Error> {
+        let asked = orders.len();
+        match self.client.request(Request::IssueMany { orders, dry }).await? {
+            Reply::IssuedMany(all) if all.len() == asked => Ok(all),
+            _ => Err(mismatch()),
+        }
+    }
+
+    async fn set_status(&self, order: StatusOrder) -> Result<StatusChange, Error> {
+        reply!(self, Request::SetStatus(order), Reply::StatusSet { changed, row, list } => StatusChange { changed, row: *row, list })
     }
 }

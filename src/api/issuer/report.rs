@@ -67,6 +67,37 @@ pub struct StatusRow {
     pub reason: Option<String>,
 }
 
+/// The result of a revocation, suspension or reinstatement.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct StatusChange {
+    /// Whether anything changed.
+    pub changed: bool,
+    /// The credential as it stands now.
+    #[serde(flatten)]
+    pub row: IssuedRow,
+    /// The URL of the status list that must be published again.
+    pub list: String,
+}
+
+/// A status list that was written to a file.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ExportedList {
+    /// The last part of its URL.
+    pub name: String,
+    /// Where it must be published.
+    pub url: String,
+    /// The file.
+    pub file: String,
+    /// Revocation or suspension.
+    pub purpose: Purpose,
+    /// How many credentials have an index in it.
+    pub credentials: u64,
+    /// How many of them it revokes or suspends.
+    pub set: u64,
+}
+
 impl fmt::Display for Standing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(match self {

@@ -9,9 +9,7 @@ use std::{
 
 use encoding_rs::Encoding;
 use knackmesh_protocol::{
-    credential::Format,
-    limits::{CSV_BYTES_MAX, CSV_FAULTS_MAX, ISSUE_AT_ONCE_MAX, TEMPLATE_BYTES_MAX},
-    skill::Level,
+    limits::{CSV_BYTES_MAX, CSV_FAULTS_MAX, TEMPLATE_BYTES_MAX},
     text::shown,
 };
 use serde::Serialize;
@@ -22,15 +20,12 @@ use super::{
         Outcome, Screen, client,
         screen::{short, table},
     },
-    PUBLISH, absolute,
-    folder::{Folder, MANIFEST, Name},
-    printed,
+    PUBLISH,
 };
 use crate::{
-    api::{Error, Exit, IssueOrder},
-    batch::{Batch, Fault, Row, Table, Template},
-    client::issuer::awards::{Award, Awards, Repeat, Skipped, ask_some},
-    clock::now,
+    api::{Error, Exit},
+    batch::{Fault, Table, Template},
+    client::issuer::{BatchOptions, BatchReport, MANIFEST, Roster, Skipped},
     files::encoding,
     home::Home,
 };
@@ -95,41 +90,6 @@ fn code_page(name: &str) -> Result<&'static Encoding, String> {
     encoding::named(name).ok_or_else(|| "name one such as utf-8, windows-1252 or shift_jis".to_owned())
 }
 
-#[derive(Serialize)]
-struct Report {
-    out: String,
-    dry_run: bool,
-    /// Credentials that were issued now; none when it was dry.
-    issued: usize,
-    /// Those that would be, when it was dry.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    would_issue: Option<usize>,
-    /// Those that were issued in an earlier run.
-    issued_before: usize,
-    /// Those that were revoked, since new ones replace them.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    replaced: Vec<String>,
-    /// People who get no badge because of an earlier one.
-    skipped: Vec<Skipped>,
-    /// How the table was read, and what was left out of it.
-    notes: Vec<String>,
-    manifest: Option<String>,
-    credentials: Vec<Line>,
-}
-
-#[derive(Serialize)]
-struct Line {
-    line: u64,
-    /// Nothing for who is known by an address.
-    did: String,
-    achievement: String,
-    skills: Vec<String>,
-    level: Level,
-    id: String,
-    file: String,
-    issued_before: bool,
-}
-
 /// A table that will not do, as `--json` tells it.
 #[derive(Serialize)]
 struct Faulty<'a> {
@@ -140,69 +100,40 @@ struct Faulty<'a> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (template, bytes) = (self.template()?, read(&self.people, CSV_BYTES_MAX)?);
-        let out = self.out();
-        let wanted: Vec<&str> = template.columns().into_iter().collect();
-        let table = match Table::read(&bytes, &wanted, self.encoding) {
-            Ok(table) => table,
+        let (out, has_status) = (self.out(), template.has_status());
+        let Args { reissue, award_revoked, by_email, encoding, .. } = self;
+        let options = BatchOptions { reissue, award_revoked, by_email, encoding };
+        let roster = match Roster::read(template, &bytes, options) {
+            Ok(roster) => roster,
             Err(fault) => return Ok(self.faulty(&[fault], None, screen)),
         };
-        let content = template.content();
-        let identity = template.identity();
-        let (batch, rows, mut faults) = Batch::new(table, template, self.by_email, now());
-        batch
+        roster
             .table()
             .notes()
             .iter()
             .for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
-        let session = client(home);
-        let repeat = Repeat { reissue: self.reissue, award_revoked: self.award_revoked };
-        let bar = screen.counter("checking", rows.len());
-        let (mut awards, found) =
-            Awards::look(&mut &session.clone(), &batch, &rows, repeat, |rows| bar.inc(rows)).await?;
+        let client = client(home);
+        let bar = screen.counter("checking", roster.rows());
+        let checked = client.issuer().check_batch(&roster, |rows| bar.inc(rows)).await?;
         bar.finish_and_clear();
-        faults.extend(found);
-        if !faults.is_empty() {
-            faults.sort();
-            faults.truncate(CSV_FAULTS_MAX);
-            return Ok(self.faulty(&faults, Some(batch.table()), screen));
-        }
-        let mut folder = Folder::look(&out, (&content, &identity), &bytes, self.resume)?;
-        awards.skip_unregistered(&batch, |id| !self.award_revoked && folder.has(id));
-        self.name_skipped(&awards.skipped, screen);
-        awards.outdated().for_each(|note| screen.say(&note));
-        let extension = extension(batch.template().format());
-        let mut name = |(row, award): &(Row, Award)| {
-            folder.name(&award.id, &award.person, row.line, &row.stem, extension)
+        let folder = match checked {
+            Ok(plan) => plan.into_folder(&out, self.resume)?,
+            Err(faults) => return Ok(self.faulty(&faults, Some(roster.table()), screen)),
         };
-        let names: Vec<Name> = awards.granted.iter().map(&mut name).collect();
-        let mut report = report(&out, &batch, &awards, &names, self.dry_run);
-        report.skipped = std::mem::take(&mut awards.skipped);
+        let (plan, renamed) = (folder.plan(), folder.renamed());
+        self.name_skipped(plan.skipped(), screen);
+        plan.outdated().for_each(|note| screen.say(&note));
         if self.dry_run {
-            let first = awards.first_new(&mut &session.clone(), &batch).await?;
+            let (report, first) = (folder.preview(), client.issuer().sample(plan).await?);
             screen.show(&report, || preview(&report, first.as_ref(), screen));
-            evaded(&names, screen);
-            return Ok(ExitCode::SUCCESS);
+        } else {
+            let (new, before) = plan.counts();
+            let bar = screen.counter("issuing", new + before);
+            let report = client.issuer().issue_into_folder(folder, |rows| bar.inc(rows)).await?;
+            bar.finish_and_clear();
+            screen.show(&report, || tell(&report, &out, has_status, screen));
         }
-        folder.begin()?;
-        let bar = screen.counter("issuing", names.len());
-        let all: Vec<_> = awards.granted.iter().zip(&names).collect();
-        for some in all.chunks(ISSUE_AT_ONCE_MAX) {
-            let order = |((row, award), name): &(&(Row, Award), &Name)| IssueOrder {
-                file: Some(absolute(&out.join(&name.file))),
-                ..award.order(&batch, row)
-            };
-            let orders = some.iter().map(order).collect();
-            for ((_, name), one) in some.iter().zip(ask_some(&mut &session.clone(), orders, false).await?) {
-                folder.write(&name.file, &(printed(&one?.text)? + "\n"))?;
-            }
-            bar.inc(some.len() as u64);
-        }
-        bar.finish_and_clear();
-        let kept = awards.revoke_replaced(&mut &session.clone(), &mut report.replaced).await?;
-        folder.finish()?;
-        report.manifest = Some(out.join(MANIFEST).display().to_string());
-        screen.show(&report, || tell(&report, &out, kept, batch.template().has_status(), screen));
-        evaded(&names, screen);
+        evaded(&renamed, screen);
         Ok(ExitCode::SUCCESS)
     }
 
@@ -276,10 +207,8 @@ impl Args {
 }
 
 /// Says which files have other names than they would have, since other credentials have those.
-fn evaded(names: &[Name], screen: &Screen) {
-    let evaded: Vec<&str> =
-        names.iter().filter(|name| name.is_evaded).map(|name| name.file.as_str()).collect();
-    if let [first, others @ ..] = evaded.as_slice() {
+fn evaded(names: &[String], screen: &Screen) {
+    if let [first, others @ ..] = names {
         let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
         screen.say(&format!(
             "a number is in the name of {first}{more}: the name without it is another credential's, which stays"
@@ -287,41 +216,7 @@ fn evaded(names: &[Name], screen: &Screen) {
     }
 }
 
-fn report(out: &Path, batch: &Batch, awards: &Awards, names: &[Name], dry_run: bool) -> Report {
-    let line = |((row, award), name): (&(Row, Award), &Name)| {
-        let order = batch.order(row, 0, false)?;
-        Some(Line {
-            line: row.line,
-            did: order.to.map(String::from).unwrap_or_default(),
-            achievement: order.achievement.unwrap_or_default(),
-            skills: order.skills,
-            level: award.held_level.unwrap_or(order.level),
-            id: award.id.clone(),
-            file: name.file.clone(),
-            issued_before: award.is_held,
-        })
-    };
-    let credentials: Vec<Line> = awards.granted.iter().zip(names).filter_map(line).collect();
-    let issued_before = credentials.iter().filter(|line| line.issued_before).count();
-    let new = credentials.len() - issued_before;
-    let (issued, would_issue) = if dry_run { (0, Some(new)) } else { (new, None) };
-    let out = out.display().to_string();
-    Report {
-        out,
-        dry_run,
-        issued,
-        would_issue,
-        issued_before,
-        replaced: Vec::new(),
-        skipped: Vec::new(),
-        notes: batch.table().notes().iter().cloned().chain(awards.outdated()).collect(),
-        manifest: None,
-        credentials,
-    }
-}
-
-/// Says what was done. `kept` badges that were replaced have no status, and cannot be revoked.
-fn tell(report: &Report, out: &Path, kept: usize, has_status: bool, screen: &Screen) {
+fn tell(report: &BatchReport, out: &Path, has_status: bool, screen: &Screen) {
     data!("issued {} credentials into {}", report.issued, report.out);
     if report.issued_before > 0 {
         screen.say(&format!(
@@ -332,7 +227,7 @@ fn tell(report: &Report, out: &Path, kept: usize, has_status: bool, screen: &Scr
     if !report.replaced.is_empty() {
         screen.say(&format!("{} older ones were revoked", report.replaced.len()));
     }
-    if kept > 0 {
+    if let kept @ 1.. = report.irrevocable {
         screen.say(&format!(
             "{kept} older ones have no status and stay valid: ask their holders to delete them"
         ));
@@ -343,7 +238,7 @@ fn tell(report: &Report, out: &Path, kept: usize, has_status: bool, screen: &Scr
     screen.say(&format!("{} lists them all", out.join(MANIFEST).display()));
 }
 
-fn preview(report: &Report, first: Option<&Map<String, Value>>, screen: &Screen) {
+fn preview(report: &BatchReport, first: Option<&Map<String, Value>>, screen: &Screen) {
     let mut lines = table(["line", "did", "achievement", "skills", "level", "file", ""]);
     for line in report.credentials.iter().take(PREVIEW_ROWS_MAX) {
         lines.add_row([
@@ -384,14 +279,6 @@ fn preview(report: &Report, first: Option<&Map<String, Value>>, screen: &Screen)
     let count = report.would_issue.unwrap_or_default();
     screen.say(&format!("{count} credentials would be issued into {}", report.out));
     screen.say("nothing was issued; leave --dry-run out to issue them");
-}
-
-fn extension(format: Format) -> &'static str {
-    match format {
-        Format::Jcs | Format::Rdfc => "json",
-        Format::VcJwt => "jwt",
-        Format::SdJwt => "sd-jwt",
-    }
 }
 
 /// Reads a file, up to one byte over the bound, which the reader of its content refuses.

@@ -1,20 +1,14 @@
 //! `knack issue --copies`: the same credential again, for keys that its holder uses once.
 
-use std::{
-    path::{Path, PathBuf},
-    process::ExitCode,
-};
+use std::{path::Path, process::ExitCode};
 
-use knackmesh_protocol::{
-    credential::Format,
-    did,
-    key::{Algorithm, Did},
-};
+use knackmesh_protocol::{credential::Format, did, key::Did};
 
-use super::{ROOM_BYTES, Written, absolute, printed};
+use super::{ROOM_BYTES, Written, printed};
 use crate::{
-    api::{Error, Exit, IssueOrder, Reply, Request},
-    cli::{Outcome, Screen, ask, mismatch, source, writing::Reserved},
+    api::{Error, Exit},
+    cli::{Outcome, Screen, client, source, writing::Reserved},
+    client::issuer::Badge,
     home::Home,
 };
 
@@ -50,46 +44,22 @@ pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Resu
     Ok(keys)
 }
 
-/// Issues `order` and the same to each of `keys`; files are `out`, `out.1`, and so on.
-pub(super) async fn issue(
-    home: &Home,
-    screen: &Screen,
-    order: IssueOrder,
-    keys: &[Did],
-    out: Option<&Path>,
-) -> Outcome {
-    let file = |n: usize, path: &Path| match n {
-        0 => path.to_owned(),
-        n => PathBuf::from(format!("{}.{n}", path.display())),
-    };
-    let room = |path| (0..=keys.len()).map(|n| Reserved::new(&file(n, path), ROOM_BYTES)).collect();
-    let files: Option<Vec<Reserved>> = out.map(room).transpose()?;
-    let (format, algorithm) = (order.format, order.algorithm.unwrap_or(Algorithm::EdDsa));
-    let copy = |(to, n): (&Did, usize)| IssueOrder {
-        to: Some(to.clone()),
-        file: out.map(|path| absolute(&file(n, path))),
-        ..order.clone()
-    };
-    let copies = keys.iter().zip(1..).map(copy);
-    let orders: Vec<IssueOrder> = std::iter::once(order.clone()).chain(copies).collect();
-    let Reply::IssuedMany(issued) = ask(home, Request::IssueMany { orders, dry: false }).await? else {
-        return Err(mismatch());
-    };
-    let texts = issued.into_iter().map(|one| printed(&one?.text)).collect::<Result<Vec<String>, Error>>()?;
-    let Some((path, files)) = out.zip(files) else {
+/// Issues `badge`, and the same to each of `keys`.
+pub(super) async fn issue(home: &Home, screen: &Screen, badge: Badge, keys: &[Did]) -> Outcome {
+    let paths: Vec<_> = (0..=keys.len()).filter_map(|n| badge.file_of_copy(n)).collect();
+    let files = paths.iter().map(|path| Reserved::new(path, ROOM_BYTES)).collect::<Result<Vec<_>, _>>()?;
+    let (format, algorithm) = (badge.format, badge.algorithm);
+    let issued = client(home).issuer().issue_with_copies(badge, keys).await?;
+    let texts = issued.iter().map(|text| printed(text)).collect::<Result<Vec<String>, Error>>()?;
+    let ([path, copies @ ..], [original, ..]) = (paths.as_slice(), texts.as_slice()) else {
         screen.show(&texts, || texts.iter().for_each(|text| data!("{text}")));
         return Ok(ExitCode::SUCCESS);
     };
-    let mut written = None;
-    for ((n, text), reserved) in texts.into_iter().enumerate().zip(files) {
-        let file = file(n, path);
-        reserved.write(format!("{text}\n").as_bytes())?;
-        match &mut written {
-            None => written = Some(Written::new(&file, &text, format, algorithm)?),
-            Some(Written { copies, .. }) => copies.push(file.display().to_string()),
-        }
+    for (text, file) in texts.iter().zip(files) {
+        file.write(format!("{text}\n").as_bytes())?;
     }
-    let written = written.ok_or_else(mismatch)?;
+    let copies = copies.iter().map(|path| path.display().to_string()).collect();
+    let written = Written { copies, ..Written::new(path, original, format, algorithm)? };
     screen.show(&written, || {
         screen.say(&format!("wrote {}", written.file));
         screen.say(&format!("and {} copies beside it", written.copies.len()));

@@ -14,14 +14,13 @@ use knackmesh_protocol::{
     text::shown,
     time::Timestamp,
 };
-use serde::Serialize;
 use serde_json::{Map, Value};
 
-use self::register::{Register, require_current_status};
+use self::register::Register;
+use super::{Issuer, SkipReason, Skipped};
 use crate::{
-    api::{Exit, IssueOrder, Issued, IssuedRow, Refusal, Reply, Request, Standing, StatusOrder},
+    api::{Error, Exit, IssueOrder, Issued, IssuedRow, Refusal, Standing, StatusOrder},
     batch::{Batch, Fault, Row},
-    client::jobs::inputs::{Answering, mismatch},
 };
 
 /// Badges of one award, of which all but the last were revoked or replaced.
@@ -37,6 +36,7 @@ pub(crate) struct Repeat {
 }
 
 /// The plan for a table.
+#[derive(Debug)]
 pub(crate) struct Awards {
     /// Rows that get or keep a badge, in their order.
     pub granted: Vec<(Row, Award)>,
@@ -46,28 +46,9 @@ pub(crate) struct Awards {
     register: Register,
 }
 
-/// A row that gets no badge.
-#[derive(Debug, Serialize)]
-pub(crate) struct Skipped {
-    pub line: u64,
-    pub person: String,
-    /// The earlier badge.
-    pub id: String,
-    pub reason: SkipReason,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum SkipReason {
-    Revoked,
-    Suspended,
-    /// It was issued, but is not in the register: the home was restored, or the record erased.
-    Unregistered,
-}
-
 impl SkipReason {
     /// Why an earlier badge rules out a new one, if it does.
-    pub fn of(earlier: &IssuedRow, award_revoked: bool) -> Option<Self> {
+    pub(crate) fn of(earlier: &IssuedRow, award_revoked: bool) -> Option<Self> {
         match earlier.standing {
             Standing::Revoked if !award_revoked => Some(Self::Revoked),
             Standing::Suspended => Some(Self::Suspended),
@@ -76,7 +57,7 @@ impl SkipReason {
     }
 
     /// What happened to the badge, and what to do about it.
-    pub fn explain(self) -> (&'static str, &'static str) {
+    pub(crate) fn explain(self) -> (&'static str, &'static str) {
         let again = "--award-revoked awards a new one";
         match self {
             Self::Revoked => ("the badge was revoked", again),
@@ -99,7 +80,7 @@ impl Skipped {
 }
 
 /// What a row gets.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(crate) struct Award {
     /// The credential's id.
     pub id: String,
@@ -163,12 +144,12 @@ impl Award {
 impl Awards {
     /// Asks the home about every row, and issues nothing. The faults are those that only the home can find.
     pub async fn look(
-        home: &mut impl Answering,
+        issuer: Issuer<'_>,
         batch: &Batch,
         rows: &[Row],
         repeat: Repeat,
         progress: impl Fn(u64),
-    ) -> Result<(Self, Vec<Fault>), Refusal> {
+    ) -> Result<(Self, Vec<Fault>), Error> {
         let mut awards: Vec<Award> = rows.iter().map(|_| Award::default()).collect();
         let mut refusals: Vec<(usize, Refusal)> = Vec::new();
         let mut open: Vec<usize> = (0..rows.len()).collect();
@@ -181,7 +162,8 @@ impl Awards {
                 };
                 let named: Vec<String> =
                     orders.iter().map(|order| person(order).unwrap_or_default()).collect();
-                for ((at, person), one) in some.iter().zip(named).zip(ask_some(home, orders, true).await?) {
+                for ((at, person), one) in some.iter().zip(named).zip(issuer.issue_many(orders, true).await?)
+                {
                     let award = &mut awards[*at];
                     award.person = person;
                     match if award.number > REISSUED_MAX { Err(too_often()) } else { one } {
@@ -197,9 +179,9 @@ impl Awards {
             open.retain(|at| !awards[*at].is_settled);
         }
         if awards.iter().any(|award| !award.replaced.is_empty()) {
-            require_current_status(home).await?;
+            issuer.require_current_status().await?;
         }
-        let register = Register::read(home).await?;
+        let register = Register::read(issuer).await?;
         let mut plan = Awards { granted: Vec::new(), skipped: Vec::new(), superseded: Vec::new(), register };
         for (row, award) in rows.iter().zip(awards) {
             plan.add(batch, row, award, repeat);
@@ -258,22 +240,22 @@ impl Awards {
     /// What the first badge says that would be issued.
     pub async fn first_new(
         &self,
-        home: &mut impl Answering,
+        issuer: Issuer<'_>,
         batch: &Batch,
-    ) -> Result<Option<Map<String, Value>>, Refusal> {
+    ) -> Result<Option<Map<String, Value>>, Error> {
         let Some((row, award)) = self.granted.iter().find(|(_, award)| !award.is_held) else {
             return Ok(None);
         };
-        let issued = ask_some(home, vec![award.order(batch, row)], true).await?;
+        let issued = issuer.issue_many(vec![award.order(batch, row)], true).await?;
         Ok(issued.into_iter().flatten().next().and_then(|one| one.unsigned))
     }
 
     /// Revokes the badges that others took the place of, and adds them to `revoked`; how many have no status, and cannot be.
     pub async fn revoke_replaced(
         &self,
-        home: &mut impl Answering,
+        issuer: Issuer<'_>,
         revoked: &mut Vec<String>,
-    ) -> Result<usize, Refusal> {
+    ) -> Result<usize, Error> {
         let mut kept = 0;
         for id in self.granted.iter().flat_map(|(_, award)| &award.replaced) {
             if self.register.get(id).is_some_and(|row| row.standing == Standing::NoStatus) {
@@ -282,7 +264,7 @@ impl Awards {
             }
             let reason = Some("replaced by a new one".to_owned());
             let order = StatusOrder { id: id.clone(), purpose: Purpose::Revocation, set: true, reason };
-            home.answer(Request::SetStatus(order)).await?;
+            issuer.set_status(order).await?;
             revoked.push(id.clone());
         }
         Ok(kept)
@@ -292,19 +274,6 @@ impl Awards {
 fn too_often() -> Refusal {
     let message = format!("this badge was issued again {REISSUED_MAX} times already");
     Refusal::new(Exit::Refused, message, "change `batch` in the template")
-}
-
-/// Has the home issue, or with `dry` only see.
-pub(crate) async fn ask_some(
-    home: &mut impl Answering,
-    orders: Vec<IssueOrder>,
-    dry: bool,
-) -> Result<Vec<Result<Issued, Refusal>>, Refusal> {
-    let asked = orders.len();
-    match home.answer(Request::IssueMany { orders, dry }).await? {
-        Reply::IssuedMany(all) if all.len() == asked => Ok(all),
-        _ => Err(mismatch()),
-    }
 }
 
 /// What the home says is wrong. What it says of every row and of no cell is told once: the template or the home's settings are at fault.

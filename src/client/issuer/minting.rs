@@ -14,7 +14,7 @@ use serde_json::{Map, Value, json};
 
 use super::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did};
 use crate::{
-    api::{Exit, Refusal, Registered, Reply, Request, SignOrder},
+    api::{Code, Error, Exit, Refusal, Registered, Reply, Request, SignOrder},
     client::jobs::inputs::{Answering, mismatch},
     clock::now,
     service::random_id,
@@ -49,6 +49,16 @@ impl Minting {
     /// # Errors
     /// Where a repository does not show that its author is `to`, or a skill reaches no level.
     pub fn new(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Refusal> {
+        Ok(Self::select(report, dir, to, skills)?)
+    }
+
+    /// [`Minting::new`], with error codes.
+    pub(crate) fn select(
+        report: EvidenceReport,
+        dir: &Path,
+        to: Did,
+        skills: &[String],
+    ) -> Result<Self, Error> {
         if let Some(author) = &report.author
             && !names_did(dir, author, to.as_str())
         {
@@ -56,7 +66,7 @@ impl Minting {
             let hint = format!(
                 "have them commit a file `{NAMED_IN}` with their DID in it, at the top of the repository"
             );
-            return Err(Refusal::new(Exit::Refused, message, hint));
+            return Err(Error::new(Exit::Refused, message, hint));
         }
         let reached = |name: &String| {
             let is_it =
@@ -64,7 +74,8 @@ impl Minting {
             report.rows.iter().find(is_it).and_then(|row| Some((row.clone(), row.level?))).ok_or_else(|| {
                 let message =
                     format!("the counts for `{name}` reach no level of the policy (nothing-reached)");
-                Refusal::new(Exit::Refused, message, "see what does: `knack evidence scan DIR`")
+                Error::new(Exit::Refused, message, "see what does: `knack evidence scan DIR`")
+                    .with_code(Code::EVIDENCE_INSUFFICIENT)
             })
         };
         let ticked = skills.iter().map(reached).collect::<Result<_, _>>()?;

@@ -6,52 +6,18 @@ use maud::{Markup, html};
 use super::{
     dates,
     parts::tag,
-    publishing::{self, Health},
+    publishing,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, IssuedRow, Reply, Request, Standing, StatusListRow, StatusOrder},
-    client::mismatch,
+    api::{Error, Exit, IssuedRow, Standing, StatusListRow},
+    client::issuer::{Filter, status_lists::Health},
 };
 
 /// The newest that are listed.
 const NEWEST: usize = 100;
-
-/// What was issued and has `sought` in it, the newest first; and how many there are.
-async fn rows(site: &Site, sought: &str) -> Result<(Vec<IssuedRow>, usize), Error> {
-    let sought = sought.to_lowercase();
-    let has = |row: &IssuedRow| {
-        let registered = &row.registered;
-        let texts =
-            [row.name.as_ref(), registered.name.as_ref(), registered.email.as_ref(), row.subject.as_ref()];
-        texts.into_iter().flatten().any(|text| text.to_lowercase().contains(&sought))
-    };
-    let (mut found, mut count, mut next) = (Vec::new(), 0, Some(0));
-    while let Some(from) = next {
-        let Reply::IssuedList(page) = site.ask(Request::Issued { from }).await? else {
-            return Err(mismatch());
-        };
-        let fitting: Vec<IssuedRow> =
-            page.rows.into_iter().filter(|row| sought.is_empty() || has(row)).collect();
-        count += fitting.len();
-        found.extend(fitting);
-        // The last ones are the newest.
-        found.drain(..found.len().saturating_sub(NEWEST));
-        next = page.next;
-    }
-    found.reverse();
-    Ok((found, count))
-}
-
-/// The status lists, signed now.
-async fn lists(site: &Site) -> Result<Vec<StatusListRow>, Error> {
-    match site.ask(Request::StatusLists { format: Format::Jcs, published: Vec::new() }).await? {
-        Reply::StatusLists(lists) => Ok(lists),
-        _ => Err(mismatch()),
-    }
-}
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     draw(site, language, asked, &[]).await
@@ -59,14 +25,17 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 
 /// Asks the issuer's website for its lists, and says how they are.
 pub(super) async fn look(site: &Site, language: Language) -> Outcome {
-    let found = publishing::look(site, &lists(site).await?).await?;
+    let found = site.client().issuer().check_published().await?;
     draw(site, language, &Sent::default(), &found).await
 }
 
 async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) -> Outcome {
     let sought = asked.get("q");
-    let (rows, count) = rows(site, sought).await?;
-    let (lists, log) = (lists(site).await?, publishing::log(site).await);
+    let issuer = site.client().issuer();
+    let filter = Filter { text: Some(sought.to_owned()), ..Filter::default() };
+    let (mut rows, count) = issuer.newest(&filter, NEWEST).await?;
+    rows.reverse();
+    let (lists, log) = (issuer.status_lists(Format::Jcs, Vec::new()).await?, issuer.log_state().await.ok());
     let title = language.say("menu-awarded");
     let body = html! {
         div.row-head {
@@ -185,30 +154,22 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
 
 /// Cancels a badge, puts it on hold, or ends that.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let (purpose, set) = match sent.get("do") {
-        "revoke" => (Purpose::Revocation, true),
-        "suspend" => (Purpose::Suspension, true),
-        "reinstate" => (Purpose::Suspension, false),
+    let (issuer, id) = (site.client().issuer(), sent.get("id"));
+    let reason = Some(sent.get("why")).filter(|why| !why.is_empty());
+    match sent.get("do") {
+        "revoke" => issuer.revoke(id, reason).await?,
+        "suspend" => issuer.suspend(id, reason).await?,
+        "reinstate" => issuer.reinstate(id).await?,
         _ => {
             return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do"));
         }
     };
-    let reason = Some(sent.get("why")).filter(|why| !why.is_empty()).map(str::to_owned);
-    let order = StatusOrder { id: sent.get("id").to_owned(), purpose, set, reason };
-    match site.ask(Request::SetStatus(order)).await? {
-        Reply::StatusSet { .. } => Ok(Answer::Go("/awarded".to_owned())),
-        _ => Err(mismatch()),
-    }
+    Ok(Answer::Go("/awarded".to_owned()))
 }
 
 /// A list, signed now.
 pub(super) async fn save(site: &Site, name: &str) -> Outcome {
-    match site.ask(Request::StatusList { name: name.to_owned(), format: Format::Jcs }).await? {
-        Reply::StatusList(text) => Ok(Answer::File(
-            "application/vc",
-            name.replace(|c: char| !c.is_ascii_alphanumeric(), "-"),
-            text.into_bytes(),
-        )),
-        _ => Err(mismatch()),
-    }
+    let text = site.client().issuer().status_list(name.to_owned(), Format::Jcs).await?;
+    let name = name.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+    Ok(Answer::File("application/vc", name, text.into_bytes()))
 }

@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use knackmesh_protocol::limits::{ISSUE_AT_ONCE_MAX, PAGE_BATCHES_MAX};
+use knackmesh_protocol::limits::PAGE_BATCHES_MAX;
 use maud::{Markup, html};
 
 use super::{
@@ -16,8 +16,8 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, IssueOrder},
-    batch::{Batch, Fault, Table, Template},
-    client::issuer::awards::{Awards, Repeat, SkipReason, Skipped, ask_some},
+    batch::{Fault, Template},
+    client::issuer::{BatchOptions, BatchPlan, Roster, SkipReason, Skipped},
     clock::now,
     files::pack,
 };
@@ -29,11 +29,7 @@ const LISTED: usize = 100;
 #[derive(Debug)]
 struct Prepared {
     number: u64,
-    /// What the node is asked for, with the name of the file, and whether it was awarded before.
-    orders: Vec<(IssueOrder, String, bool)>,
-    skipped: Vec<Skipped>,
-    /// How the table was read.
-    notes: Vec<String>,
+    plan: BatchPlan,
     /// The badges in one file, once they are signed.
     signed: Mutex<Option<Arc<Vec<u8>>>>,
 }
@@ -48,10 +44,10 @@ impl Tables {
         tables.iter().find(|table| table.number == number).cloned()
     }
 
-    fn add(&self, orders: Vec<(IssueOrder, String, bool)>, skipped: Vec<Skipped>, notes: Vec<String>) -> u64 {
+    fn add(&self, plan: BatchPlan) -> u64 {
         let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let number = tables.back().map_or(1, |last| last.number + 1);
-        tables.push_back(Arc::new(Prepared { number, orders, skipped, notes, signed: Mutex::new(None) }));
+        tables.push_back(Arc::new(Prepared { number, plan, signed: Mutex::new(None) }));
         while tables.len() > PAGE_BATCHES_MAX {
             tables.pop_front();
         }
@@ -148,32 +144,22 @@ pub(super) fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// Checks a table, and issues nothing.
-pub(super) async fn check(mut site: &Site, language: Language, sent: Sent) -> Outcome {
+pub(super) async fn check(site: &Site, language: Language, sent: Sent) -> Outcome {
     let template = template(&sent, site.has_status_lists()?)?;
     let Some(file) = sent.files.first() else {
         return Err(Error::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
     };
     let bytes = file.bytes.clone();
-    let read = move |_: &Site| {
-        let wanted: Vec<&str> = template.columns().into_iter().collect();
-        let table = Table::read(&bytes, &wanted, None).map_err(|fault| vec![fault])?;
-        let (batch, rows, faults) = Batch::new(table, template, false, now());
-        if faults.is_empty() { Ok((batch, rows)) } else { Err(faults) }
+    let options =
+        BatchOptions { award_revoked: !sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
+    let roster = match site.work(move |_| Roster::read(template, &bytes, options)).await? {
+        Ok(roster) => roster,
+        Err(fault) => return faulty(language, &[fault]),
     };
-    let (batch, rows) = match site.work(read).await? {
-        Ok(good) => good,
+    let number = match site.client().issuer().check_batch(&roster, drop).await? {
+        Ok(plan) => site.tables().add(plan),
         Err(faults) => return faulty(language, &faults),
     };
-    let repeat = Repeat { reissue: false, award_revoked: !sent.get("award-revoked").is_empty() };
-    let (awards, faults) = Awards::look(&mut site, &batch, &rows, repeat, drop).await?;
-    if !faults.is_empty() {
-        return faulty(language, &faults);
-    }
-    let orders = awards.granted.iter().map(|(row, award)| {
-        (award.order(&batch, row), format!("{}-{}.json", row.line, row.stem), award.is_held)
-    });
-    let notes = batch.table().notes().iter().cloned().chain(awards.outdated()).collect();
-    let number = site.tables().add(orders.collect(), awards.skipped, notes);
     Ok(Answer::Go(format!("/award/{number}")))
 }
 
@@ -201,8 +187,7 @@ fn faulty(language: Language, faults: &[Fault]) -> Outcome {
 /// A table that was found good: all of it, before and after it is signed.
 pub(super) async fn look(site: &Site, language: Language, number: u64) -> Outcome {
     let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
-    let before = table.orders.iter().filter(|(.., before)| *before).count();
-    let badges = table.orders.len() - before;
+    let (badges, before) = table.plan.counts();
     let is_signed = table.signed.lock().unwrap_or_else(PoisonError::into_inner).is_some();
     let issuer = site.home().config()?.issuer;
     let by = match issuer.name.or(issuer.did.map(String::from)) {
@@ -225,12 +210,12 @@ pub(super) async fn look(site: &Site, language: Language, number: u64) -> Outcom
             }
         } @else {
             div.head { h1 { (title) } p { (language.say("award-ready-why")) } }
-            @if let Some((first, ..)) = table.orders.first() { (reads(language, first, &by)) }
+            @if let Some((first, _)) = table.plan.badges().next() { (reads(language, &first, &by)) }
         }
-        (parts::notes(&language.say("award-notes"), &table.notes))
-        (skipped(language, &table.skipped))
-        (people(language, &table))
-        @if !is_signed && !table.orders.is_empty() {
+        (parts::notes(&language.say("award-notes"), &table.plan.notes()))
+        (skipped(language, table.plan.skipped()))
+        (people(language, &table.plan, badges + before))
+        @if !is_signed && badges + before > 0 {
             form method="post" action="/award/sign" {
                 p.actions {
                     button.main-action name="number" value=(number) { (language.with("award-sign", [("badges", badges.into())])) }
@@ -288,13 +273,13 @@ fn skipped(language: Language, skipped: &[Skipped]) -> Markup {
     }
 }
 
-fn people(language: Language, table: &Prepared) -> Markup {
+fn people(language: Language, plan: &BatchPlan, all: usize) -> Markup {
     html! {
         section {
             h2 { (language.say("award-who")) }
             div.panel {
                 table.table role="table" {
-                    caption { (language.with("award-listed", [("all", table.orders.len().into()), ("listed", table.orders.len().min(LISTED).into())])) }
+                    caption { (language.with("award-listed", [("all", all.into()), ("listed", all.min(LISTED).into())])) }
                     thead role="rowgroup" {
                         tr role="row" {
                             th scope="col" role="columnheader" { (language.say("award-person")) }
@@ -303,12 +288,12 @@ fn people(language: Language, table: &Prepared) -> Markup {
                         }
                     }
                     tbody role="rowgroup" {
-                        @for (order, _, before) in table.orders.iter().take(LISTED) {
+                        @for (order, before) in plan.badges().take(LISTED) {
                             tr role="row" {
-                                th scope="row" role="rowheader" { (who(order)) }
+                                th scope="row" role="rowheader" { (order.recipient()) }
                                 td role="cell" data-name=(language.say("word-level")) { (parts::level(language, order.level)) }
                                 td role="cell" data-name=(language.say("award-state")) {
-                                    (language.say(if *before { "award-had" } else { "award-new" }))
+                                    (language.say(if before { "award-had" } else { "award-new" }))
                                 }
                             }
                         }
@@ -319,28 +304,11 @@ fn people(language: Language, table: &Prepared) -> Markup {
     }
 }
 
-/// Whom a badge is for, as the issuer's own table calls them.
-fn who(order: &IssueOrder) -> String {
-    let known = order.registered.name.clone().or_else(|| order.registered.email.clone());
-    known.or_else(|| order.to.as_ref().map(ToString::to_string)).unwrap_or_default()
-}
-
 /// Signs all badges of a table. Whoever has one of it already gets the same again, so that what was interrupted can be begun anew.
-pub(super) async fn sign(mut site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn sign(site: &Site, sent: &Sent) -> Outcome {
     let number = sent.get("number").parse().unwrap_or_default();
     let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
-    let mut badges = Vec::new();
-    for some in table.orders.chunks(ISSUE_AT_ONCE_MAX) {
-        let orders = some.iter().map(|(order, ..)| order.clone()).collect();
-        for ((order, name, _), issued) in some.iter().zip(ask_some(&mut site, orders, false).await?) {
-            let issued = issued?;
-            if issued.revoked {
-                let message = format!("the badge of {} was revoked after the table was checked", who(order));
-                return Err(Error::new(Exit::Refused, message, "check the table again"));
-            }
-            badges.push((name.clone(), issued.text));
-        }
-    }
+    let badges = site.client().issuer().issue_batch(&table.plan, drop).await?;
     let packed = site.work(move |_| pack(&badges)).await?;
     let packed =
         packed.map_err(|e| Error::new(Exit::Failed, e.to_string(), "free some memory, and sign again"))?;

@@ -14,7 +14,7 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit},
+    api::{Code, Error, Exit},
     client::issuer::{
         evidence::{EvidenceRow, NAMED_IN, Scan, policy_in},
         minting::Minting,
@@ -77,7 +77,7 @@ pub(super) async fn sign(site: &Site, language: Language, sent: Sent) -> Outcome
         Ok::<_, Error>((counted.minting(&own), counted))
     });
     let minted = match work.await?? {
-        (Ok(minting), _) => minting.sign(site).await?,
+        (Ok(minting), _) => site.client().issuer().mint(&minting).await?,
         (Err(refusal), counted) => return counted.show(language, Some(&refusal)),
     };
     let files: Vec<_> = minted.into_iter().map(|one| (one.file, one.text)).collect();
@@ -93,7 +93,7 @@ fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Error> {
     }
     let policy = match sent.get("policy") {
         "" => Policy::default(),
-        text => policy_in(text, "the policy")?,
+        text => policy_in(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY))?,
     };
     let scan = Scan::of(folder, Some(sent.get("author")), &policy, site.vocabulary())?;
     Ok((policy, scan))
@@ -116,7 +116,7 @@ impl Counted {
         if sent.get("seen") != self.digest() {
             return refuse("the folder changed since you looked", "read the counts once more");
         }
-        Ok(Minting::new(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)?)
+        Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)
     }
 
     fn digest(&self) -> String {

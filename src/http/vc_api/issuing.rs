@@ -15,10 +15,7 @@ use super::{
     problem::Problem,
     server::{Api, Profile, json_answer},
 };
-use crate::{
-    api::{PresentOrder, Registered, Reply, Request, SignOrder},
-    client::mismatch,
-};
+use crate::api::{PresentOrder, Registered, SignOrder};
 
 /// Signs `credential`.
 pub(super) async fn issue(State(api): State<Api>, body: Body) -> Result<Response, Problem> {
@@ -49,9 +46,7 @@ pub(super) async fn issue(State(api): State<Api>, body: Body) -> Result<Response
         status_url: status.then(|| api.status_url.as_ref().clone()),
         registered: Registered::default(),
     };
-    let Reply::Issued(text) = api.sources.keeper.ask(Request::Sign(order)).await? else {
-        return Err(mismatch().into());
-    };
+    let text = api.sources.keeper.client(None).issuer().sign(order).await?;
     let signed =
         api.work.run(move || Credential::parse(&text).map(|signed| presentation::embed(&signed))).await??;
     Ok(json_answer(StatusCode::CREATED, &json!({"verifiableCredential": signed})))
@@ -68,9 +63,7 @@ pub(super) async fn present(State(api): State<Api>, body: Body) -> Result<Respon
     let document = api.work.run(move || says_what_it_means(&document).map(|()| document)).await??;
     let Options { challenge, domain, .. } = options;
     let order = PresentOrder { document, format: api.profile.format, challenge, domain };
-    let Reply::Presented(text) = api.sources.keeper.ask(Request::Present(order)).await? else {
-        return Err(mismatch().into());
-    };
+    let text = api.sources.keeper.client(None).issuer().sign_presentation(order).await?;
     let signed = presentation::embed_text(&text)?;
     Ok(json_answer(StatusCode::CREATED, &json!({"verifiablePresentation": signed})))
 }

@@ -13,7 +13,6 @@ use knackmesh_protocol::{
 use tracing::{debug, info};
 
 use crate::{
-    api::{Reply, Request},
     clock::now,
     fetch::Fetcher,
     http::Keeper,
@@ -80,10 +79,8 @@ impl Sources {
             let mut names =
                 self.own_lists.iter().filter_map(|base| url.strip_prefix(&**base)?.strip_prefix('/'));
             let Some(name) = names.next() else { continue };
-            let request = Request::StatusList { name: name.to_owned(), format: Format::Jcs };
-            match self.keeper.ask(request).await {
-                Ok(Reply::StatusList(text)) => lists.push(OwnList { url, text, at: now() }),
-                Ok(_) => {}
+            match self.keeper.client(None).issuer().status_list(name.to_owned(), Format::Jcs).await {
+                Ok(text) => lists.push(OwnList { url, text, at: now() }),
                 Err(e) => info!(url, error = %e, "a status list of our own is not there"),
             }
         }

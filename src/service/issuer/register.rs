@@ -25,7 +25,7 @@ use serde_json::Value;
 use super::issuance::{is_p256_key, random_number, refusal};
 use crate::{
     api::{
-        Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
+        Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
         StatusRow,
     },
     clock::now,
@@ -50,7 +50,7 @@ impl OpenHome {
         let issued = &self.store.issued;
         let Some(record) = issued.get(&order.id)? else {
             let message = format!("this home has issued no credential with the id {}", order.id);
-            return Err(Error::new(Exit::Failed, message, "see `knack issued`"));
+            return Err(Error::new(Exit::Failed, message, "see `knack issued`").with_code(Code::NOT_ISSUED));
         };
         let Some(place) = record.place else {
             let message = "it was issued without a status, so nobody would learn of it";
@@ -58,7 +58,8 @@ impl OpenHome {
                 Exit::Refused,
                 message,
                 "issue with --status what you may have to revoke",
-            ));
+            )
+            .with_code(Code::NO_STATUS));
         };
         if !PURPOSES.contains(&order.purpose) {
             let message = format!("its status says nothing of {}", order.purpose);
@@ -99,7 +100,7 @@ impl OpenHome {
                             "{name} may lack what was revoked after the backup from which this home was restored"
                         ),
                         "read the published one first: `knack status-list export --out DIR --from DIR|URL`",
-                    )),
+                    ).with_code(Code::STATUS_OUTDATED)),
                     false => Ok(Reply::StatusList(list.text)),
                 };
             }
@@ -108,7 +109,8 @@ impl OpenHome {
             Exit::Failed,
             format!("this home has no status list {}", shown(name)),
             "see `knack status-list export`",
-        ))
+        )
+        .with_code(Code::STATUS_LIST_UNKNOWN))
     }
 
     /// Every status list. What is published now is read before.

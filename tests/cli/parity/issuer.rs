@@ -1,1 +1,91 @@
+//! Issuing and revoking. The HTTP API has no route for either.
 
+use std::{
+    fs,
+    io::{Read, Write},
+    net::TcpStream,
+};
+
+use knackmesh::files;
+use knackmesh_protocol::credential::import::Form;
+use serde_json::Value;
+
+use crate::harness::{Knack, text, visitor::Visitor};
+
+const NAMES: [&str; 2] = ["Rust course", "Rust workshop"];
+
+/// The name of each credential in a file.
+fn credentials(bytes: &[u8]) -> Vec<Option<String>> {
+    let name = |part: files::Part| match part.opened.expect("it opens").form {
+        Form::Credential(credential) => credential.name(),
+        _ => panic!("not a credential"),
+    };
+    files::open(bytes).expect("it opens").parts.into_iter().map(name).collect()
+}
+
+/// A binary file from the web UI.
+fn download(home: &Knack, path: &str) -> Vec<u8> {
+    let link = text(&home.json(&["open", "--print"])["url"]);
+    let (host, sign_in) = link.trim_start_matches("http://").split_once('/').expect("a URL");
+    let get = |path: &str, cookie: &str| {
+        let (mut stream, mut response) = (TcpStream::connect(host).expect("it listens"), Vec::new());
+        write!(
+            stream,
+            "GET {path} HTTP/1.1\r\nHost: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n"
+        )
+        .expect("sent");
+        stream.read_to_end(&mut response).expect("a response");
+        let end = response.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head");
+        (String::from_utf8_lossy(&response[..end]).into_owned(), response.split_off(end + 4))
+    };
+    let (head, _) = get(&format!("/{sign_in}"), "");
+    let cookie = head.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
+    get(path, cookie.expect("a cookie")).1
+}
+
+/// One field of each entry of the register.
+fn register(school: &Knack, field: &str) -> Vec<String> {
+    let rows = school.json(&["issued"]);
+    rows.as_array().expect("a list").iter().map(|row: &Value| text(&row[field])).collect()
+}
+
+#[test]
+fn a_second_badge_with_another_name_is_issued_by_both() {
+    let [by_command, mut by_page, ada] = Knack::cast(["command", "page", "ada"]);
+    let table = format!("did,name\n{},Ada", ada.did());
+    let people = by_command.file("people.csv");
+    fs::write(&people, &table).expect("written");
+    by_page.up(&[]);
+    let visitor = Visitor::of(&by_page);
+    for (name, number) in NAMES.into_iter().zip(1..) {
+        let (template, out) = (by_command.file("course.toml"), by_command.file(&format!("out-{number}")));
+        let toml = format!("achievement = \"{name}\"\nskills = [\"rust\"]\nlevel = 3\nbatch = \"1\"\n");
+        fs::write(&template, toml).expect("written");
+        let report = by_command.json(&["issue", "batch", &people, "--template", &template, "--out", &out]);
+        let file = fs::read(format!("{out}/{}", text(&report["credentials"][0]["file"]))).expect("a badge");
+        assert_eq!(credentials(&file), [Some(name.to_owned())]);
+
+        let fields = [("badge", name), ("skill", "rust"), ("level", "3"), ("round", "1")];
+        visitor.upload("/award", &fields, ("table", &table));
+        visitor.post("/award/sign", &format!("number={number}"));
+        let zip = download(&by_page, &format!("/award/{number}/badges.zip"));
+        assert_eq!(credentials(&zip), credentials(&file));
+    }
+    assert_eq!(register(&by_command, "name"), NAMES);
+    assert_eq!(register(&by_page, "name"), NAMES);
+}
+
+#[test]
+fn both_find_a_badge_by_its_id_and_refuse_to_revoke_it_without_a_status() {
+    let [mut school, ada] = Knack::cast(["school", "ada"]);
+    school.run(&["issue", "--to", &ada.did(), "--achievement", NAMES[0]]).ok();
+    let id = register(&school, "id").remove(0);
+    school.up(&[]);
+    let visitor = Visitor::of(&school);
+    assert_eq!(school.json(&["issued", &id])[0]["name"], NAMES[0]);
+    assert!(visitor.get(&format!("/awarded?q={id}")).contains(NAMES[0]));
+
+    let why = "was issued without a status";
+    assert!(school.run(&["revoke", &id]).stderr.contains(why));
+    assert!(visitor.post("/awarded", &format!("id={id}&do=revoke")).contains(why));
+}

@@ -2,41 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{credential::Format, key::Did};
+use knackmesh_protocol::key::Did;
 
 use crate::{
-    api::{Exit, IssuedRow, Refusal, Registered, Reply, Request},
+    api::{Error, IssuedRow, Registered},
     batch::is_same_achievement,
-    client::jobs::inputs::{Answering, mismatch},
+    client::issuer::{Filter, Issuer},
 };
 
-/// Everything that a home has issued, oldest first.
-pub(crate) async fn issued(home: &mut impl Answering) -> Result<Vec<IssuedRow>, Refusal> {
-    let (mut rows, mut next) = (Vec::new(), Some(0));
-    while let Some(from) = next {
-        let Reply::IssuedList(page) = home.answer(Request::Issued { from }).await? else {
-            return Err(mismatch());
-        };
-        rows.extend(page.rows);
-        next = page.next;
-    }
-    Ok(rows)
-}
-
-/// Refuses while a restored home may not know of revocations: replacing a badge would undo them.
-pub(crate) async fn require_current_status(home: &mut impl Answering) -> Result<(), Refusal> {
-    let request = Request::StatusLists { format: Format::Jcs, published: Vec::new() };
-    let Reply::StatusLists(lists) = home.answer(request).await? else { return Err(mismatch()) };
-    if lists.iter().any(|list| list.outdated) {
-        return Err(Refusal::new(
-            Exit::Refused,
-            "this home was restored from a backup and does not know what was revoked since",
-            "read the published lists first: `knack status-list export --out DIR --from DIR|URL`",
-        ));
-    }
-    Ok(())
-}
-
+#[derive(Debug)]
 pub(crate) struct Register {
     rows: Vec<IssuedRow>,
     by_id: BTreeMap<String, usize>,
@@ -45,8 +19,8 @@ pub(crate) struct Register {
 }
 
 impl Register {
-    pub async fn read(home: &mut impl Answering) -> Result<Self, Refusal> {
-        let rows = issued(home).await?;
+    pub async fn read(issuer: Issuer<'_>) -> Result<Self, Error> {
+        let rows = issuer.register(&Filter::default()).await?;
         let by_id = rows.iter().enumerate().map(|(at, row)| (row.id.clone(), at)).collect();
         let mut by_person = BTreeMap::<_, Vec<usize>>::new();
         for (at, row) in rows.iter().enumerate() {

@@ -1,32 +1,38 @@
-//! Which of the credentials that a home issued are meant: by id, file, table, holder or batch.
+//! The register of issued credentials, and changes of their status.
 
 use std::{fs, path::Path};
 
-use knackmesh_protocol::{credential::import::Form, limits::CSV_BYTES_MAX, text::shown};
+use knackmesh_protocol::{
+    credential::{Format, import::Form, status::Purpose},
+    limits::CSV_BYTES_MAX,
+    text::shown,
+};
 
-use super::super::{Client, Screen};
+use super::{Issuer, StatusChange};
 use crate::{
-    api::{Error, Exit, IssuedRow},
+    api::{Code, Error, Exit, IssuedRow, Registered, Standing, StatusOrder},
     batch::Table,
-    client::issuer::awards::register,
     files,
     node::id_of,
 };
 
-/// Credentials that this home issued.
-#[derive(Debug, clap::Args)]
-pub(in super::super) struct Which {
-    /// Their ids, which `knack issued` lists; their files; a holder's DID or address; or a table with a column `id`, `did` or `email`,
-    /// such as the issued.csv of a batch
-    #[arg(value_name = "ID|FILE|HOLDER", required_unless_present = "batch")]
-    credentials: Vec<String>,
+/// Which entries of the register are listed. The default lists all.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Filter {
+    /// Text in the id, the achievement, or the holder's name, address or DID. Case is ignored.
+    pub text: Option<String>,
+    /// The name of a batch.
+    pub batch: Option<String>,
+    /// The status.
+    pub standing: Option<Standing>,
+}
 
-    /// Those of the batch with this name
-    #[arg(long, value_name = "NAME")]
+/// Credentials that this home issued, named by id, file, table, holder or batch.
+pub(crate) struct Selection {
+    named: Vec<Named>,
     batch: Option<String>,
-
-    /// All that a holder has, where it is more than one
-    #[arg(long)]
+    /// Whether a holder may stand for several credentials.
     all: bool,
 }
 
@@ -37,36 +43,128 @@ enum Named {
     Holder(String),
 }
 
-impl Which {
-    /// Whether one thing is named.
-    pub fn names_one(&self) -> bool {
-        self.batch.is_none() && self.credentials.len() == 1
-    }
-
-    /// Their ids, each once.
+impl Issuer<'_> {
+    /// The credentials that this home has issued, oldest first.
     ///
     /// # Errors
-    /// [`Error`] when one of them is none of this home's, or it is not clear which is meant.
-    pub async fn ids(self, session: &Client, screen: &Screen) -> Result<Vec<String>, Error> {
+    /// When the home cannot be read.
+    pub async fn register(&self, filter: &Filter) -> Result<Vec<IssuedRow>, Error> {
+        Ok(self.newest(filter, usize::MAX).await?.0)
+    }
+
+    /// Revokes a credential for good. `reason` is kept in the register, and not published.
+    ///
+    /// Verifiers learn of it once the list from [`Issuer::export_status_lists`] is published.
+    ///
+    /// # Errors
+    /// [`Code::NOT_ISSUED`] for an unknown id; [`Code::NO_STATUS`] when the credential was issued without a status.
+    pub async fn revoke(&self, id: &str, reason: Option<&str>) -> Result<StatusChange, Error> {
+        self.change_status(id, (Purpose::Revocation, true), reason).await
+    }
+
+    /// Suspends a credential until it is reinstated.
+    ///
+    /// # Errors
+    /// As [`Issuer::revoke`].
+    pub async fn suspend(&self, id: &str, reason: Option<&str>) -> Result<StatusChange, Error> {
+        self.change_status(id, (Purpose::Suspension, true), reason).await
+    }
+
+    /// Ends a suspension. A revoked credential stays revoked.
+    ///
+    /// # Errors
+    /// As [`Issuer::revoke`].
+    pub async fn reinstate(&self, id: &str) -> Result<StatusChange, Error> {
+        self.change_status(id, (Purpose::Suspension, false), None).await
+    }
+
+    pub(crate) async fn change_status(
+        &self,
+        id: &str,
+        (purpose, set): (Purpose, bool),
+        reason: Option<&str>,
+    ) -> Result<StatusChange, Error> {
+        self.set_status(StatusOrder { id: id.to_owned(), purpose, set, reason: reason.map(str::to_owned) })
+            .await
+    }
+
+    /// The last `most` matching entries, oldest first, and how many match.
+    pub(crate) async fn newest(
+        &self,
+        filter: &Filter,
+        most: usize,
+    ) -> Result<(Vec<IssuedRow>, usize), Error> {
+        let (mut rows, mut count, mut next) = (Vec::new(), 0, Some(0));
+        while let Some(from) = next {
+            let mut page = self.issued_page(from).await?;
+            page.rows.retain(|row| filter.matches(row));
+            count += page.rows.len();
+            rows.extend(page.rows);
+            rows.drain(..rows.len().saturating_sub(most));
+            next = page.next;
+        }
+        Ok((rows, count))
+    }
+
+    /// The ids of a selection, each once. Fails when one is not this home's, or it is unclear which is meant.
+    pub(crate) async fn select(&self, selection: &Selection) -> Result<Vec<String>, Error> {
+        let Selection { named, batch, all } = selection;
+        if let ([Named::Id(id)], None) = (named.as_slice(), batch) {
+            return Ok(vec![id.clone()]);
+        }
+        let rows = self.register(&Filter { batch: batch.clone(), ..Filter::default() }).await?;
+        if let (Some(batch), []) = (batch, rows.as_slice()) {
+            let message = format!("nothing was issued in a batch called `{}`", shown(batch));
+            return Err(Error::new(Exit::Failed, message, "`knack issued` lists what was issued"));
+        }
+        choose(&rows, named, *all)
+    }
+
+    /// Refuses while a restored home may not know of revocations: replacing a badge would undo them.
+    pub(crate) async fn require_current_status(&self) -> Result<(), Error> {
+        if self.status_lists(Format::Jcs, Vec::new()).await?.iter().any(|list| list.outdated) {
+            return Err(Error::new(
+                Exit::Refused,
+                "this home was restored from a backup and does not know what was revoked since",
+                "read the published lists first: `knack status-list export --out DIR --from DIR|URL`",
+            )
+            .with_code(Code::STATUS_OUTDATED));
+        }
+        Ok(())
+    }
+}
+
+impl Filter {
+    pub(crate) fn matches(&self, row: &IssuedRow) -> bool {
+        let is_text = |text: &String| {
+            let Registered { name, email, .. } = &row.registered;
+            let texts =
+                [Some(&row.id), row.name.as_ref(), row.subject.as_ref(), name.as_ref(), email.as_ref()];
+            let sought = text.to_lowercase();
+            texts.into_iter().flatten().any(|own| own.to_lowercase().contains(&sought))
+        };
+        self.standing.is_none_or(|standing| row.standing == standing)
+            && self.batch.as_ref().is_none_or(|batch| row.registered.batch.as_ref() == Some(batch))
+            && self.text.as_ref().is_none_or(is_text)
+    }
+}
+
+impl Selection {
+    /// Each of `names` is an id, a holder, or the path of a file. `note` is told what was skipped in files.
+    pub fn read(
+        names: &[String],
+        batch: Option<String>,
+        all: bool,
+        note: impl Fn(&str),
+    ) -> Result<Self, Error> {
         let mut named = Vec::new();
-        for text in &self.credentials {
+        for text in names {
             match fs::metadata(text).is_ok_and(|file| file.is_file()) {
-                true => named.extend(of_file(Path::new(text), screen)?),
+                true => named.extend(of_file(Path::new(text), &note)?),
                 false => named.push(of_text(text)),
             }
         }
-        if let ([Named::Id(id)], None) = (named.as_slice(), &self.batch) {
-            return Ok(vec![id.clone()]);
-        }
-        let mut rows = register::issued(&mut &session.clone()).await?;
-        if let Some(batch) = &self.batch {
-            rows.retain(|row| row.registered.batch.as_ref() == Some(batch));
-            if rows.is_empty() {
-                let message = format!("nothing was issued in a batch called `{}`", shown(batch));
-                return Err(Error::new(Exit::Failed, message, "`knack issued` lists what was issued"));
-            }
-        }
-        choose(&rows, &named, self.all)
+        Ok(Selection { named, batch, all })
     }
 }
 
@@ -82,7 +180,7 @@ fn of_text(text: &str) -> Named {
 }
 
 /// The credentials in a file, or those that a table names.
-fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Error> {
+fn of_file(path: &Path, note: &impl Fn(&str)) -> Result<Vec<Named>, Error> {
     let refuse = |message: String| {
         let message = format!("{}: {message}", path.display());
         Error::new(Exit::Failed, message, "name the credential by its id, which `knack issued` lists")
@@ -90,15 +188,15 @@ fn of_file(path: &Path, screen: &Screen) -> Result<Vec<Named>, Error> {
     let bytes = fs::read(path).map_err(|e| refuse(e.to_string()))?;
     if is_table(path) && bytes.len() <= CSV_BYTES_MAX {
         let table = Table::read(&bytes, &["id"], None).map_err(|fault| refuse(fault.message))?;
-        table.notes().iter().for_each(|note| screen.say(&format!("{}: {note}", path.display())));
+        table.notes().iter().for_each(|text| note(&format!("{}: {text}", path.display())));
         return of_table(&table, |line| {
-            screen.say(&format!("{}:{line}: skipped: the row names nobody", path.display()))
+            note(&format!("{}:{line}: skipped: the row names nobody", path.display()))
         })
         .map_err(|why| refuse(why.to_owned()));
     }
     let found = files::open(&bytes).map_err(|e| refuse(format!("not a credential that knack reads: {e}")))?;
     for name in &found.passed_over {
-        screen.say(&format!("{}: skipped {}: not a credential", path.display(), shown(name)));
+        note(&format!("{}: skipped {}: not a credential", path.display(), shown(name)));
     }
     let mut ids = Vec::new();
     for part in &found.parts {
@@ -176,7 +274,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
-    use crate::{api::Standing, store::Registered};
 
     fn row(id: &str, subject: &str, email: &str) -> IssuedRow {
         IssuedRow {

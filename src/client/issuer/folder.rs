@@ -16,10 +16,10 @@ use std::{
 use knackmesh_protocol::{credential::Credential, id::Id, limits::CREDENTIAL_BYTES_MAX};
 use serde::{Deserialize, Serialize};
 
+use super::writing::{PARTIAL, write_copy, write_whole};
 use crate::{
     api::{Error, Exit},
     batch::is_same_achievement,
-    cli::writing::{PARTIAL, write_copy, write_whole},
     home::private_dir,
     node::id_of,
 };
@@ -27,7 +27,7 @@ use crate::{
 const JOURNAL: &str = "batch.json";
 
 /// The list of what a batch issued.
-pub(super) const MANIFEST: &str = "issued.csv";
+pub(crate) const MANIFEST: &str = "issued.csv";
 
 /// The columns of the list.
 const COLUMNS: [&str; 4] = ["line", "did", "id", "file"];
@@ -36,6 +36,7 @@ const COLUMNS: [&str; 4] = ["line", "did", "id", "file"];
 const EXTENSIONS: [&str; 3] = ["json", "jwt", "sd-jwt"];
 
 /// A folder that is of a batch, or will be.
+#[derive(Debug)]
 pub(super) struct Folder {
     dir: PathBuf,
     journal: Journal,
@@ -55,6 +56,7 @@ struct Held {
 }
 
 /// A name for a credential's file.
+#[derive(Debug)]
 pub(super) struct Name {
     /// The name.
     pub file: String,
@@ -91,11 +93,10 @@ impl Folder {
     pub fn look(
         dir: &Path,
         (template, award): (&str, &[String; 2]),
-        table: &[u8],
+        table: Id,
         resume: bool,
     ) -> Result<Self, Error> {
-        let hash = |bytes: &[u8]| Id::of(bytes).to_string();
-        let (template, table) = (hash(template.as_bytes()), hash(table));
+        let (template, table) = (Id::of(template.as_bytes()).to_string(), table.to_string());
         let journal = Journal { template, award: Some(award.clone()), table, rows: 0, finished: false };
         let found = read(dir)?;
         let shown = dir.display();
@@ -278,9 +279,9 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let award = ["b".to_owned(), "First aid".to_owned()];
         fs::write(dir.path().join(JOURNAL), "{\"template\":\"t\"}").unwrap();
-        assert!(Folder::look(dir.path(), ("t", &award), b"", false).is_err(), "no journal");
+        assert!(Folder::look(dir.path(), ("t", &award), Id::of(b""), false).is_err(), "no journal");
         fs::remove_file(dir.path().join(JOURNAL)).unwrap();
-        let look = |table: &[u8]| Folder::look(dir.path(), ("t", &award), table, false).unwrap();
+        let look = |table: &[u8]| Folder::look(dir.path(), ("t", &award), Id::of(table), false).unwrap();
         let named = |folder: &mut Folder, id: &str, line, stem: &str| {
             let Name { file, is_evaded } = folder.name(id, "did:web:a.example", line, stem, "json");
             (file, is_evaded)
@@ -303,12 +304,12 @@ mod tests {
         assert_eq!(manifest, expected);
 
         fs::write(dir.path().join(MANIFEST), "line;did;id;file\n").unwrap();
-        let refused = Folder::look(dir.path(), ("t", &award), b"second", false).err().unwrap();
+        let refused = Folder::look(dir.path(), ("t", &award), Id::of(b"second"), false).err().unwrap();
         assert!(refused.message.contains("would be replaced"), "{refused:?}");
         fs::remove_file(dir.path().join(MANIFEST)).unwrap();
-        assert!(Folder::look(dir.path(), ("mended", &award), b"second", false).is_ok());
+        assert!(Folder::look(dir.path(), ("mended", &award), Id::of(b"second"), false).is_ok());
         let other = ["b".to_owned(), "Welding".to_owned()];
-        let refused = Folder::look(dir.path(), ("mended", &other), b"second", false).err().unwrap();
+        let refused = Folder::look(dir.path(), ("mended", &other), Id::of(b"second"), false).err().unwrap();
         assert!(refused.message.contains("another batch"), "{refused:?}");
     }
 }
