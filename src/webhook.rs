@@ -12,11 +12,8 @@ use sha2::Sha256;
 use tokio::{sync::watch, task::JoinSet};
 
 use crate::{
-    api::{
-        Error,
-        inquiry::delivery::{AcknowledgeEvent, Event, ListEvents},
-        method::{self, Call, Method},
-    },
+    api::inquiry::delivery::Event,
+    client::{Client, Connection},
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
     home::{Config, Home, HomeError, write_new},
@@ -57,7 +54,7 @@ fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
 }
 
 /// Tells it until it is taken, or given up.
-async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, node: Handle) {
+async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, client: Client) {
     let (id, body) = (format!("msg_{}", &event.id.to_string()[..32]), event.body.to_string());
     let mut pause = FIRST_PAUSE;
     for left in (0..WEBHOOK_TRIES_MAX).rev() {
@@ -70,7 +67,7 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, no
         ];
         let why = match fetcher.post(&url, headers, body.clone().into_bytes()).await {
             Ok((200..300, _)) => {
-                if let Err(error) = call(&node, &AcknowledgeEvent(event.id)).await {
+                if let Err(error) = client.inquiry().acknowledge_event(event.id).await {
                     tracing::debug!(%error, "the event may be sent again");
                 }
                 return;
@@ -92,10 +89,6 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, no
     }
 }
 
-async fn call<M: Method>(node: &Handle, params: &M) -> Result<M::Output, Error> {
-    method::decode(node.call(Call::of(params)?).await?)
-}
-
 /// Tells the webhook of the settings, if there is one, whenever `news` changes. Ends with the node, or when it is dropped.
 ///
 /// # Errors
@@ -114,12 +107,13 @@ pub fn start(
             Some((url.clone(), secret(home)?, Fetcher::new(&settings, None)?))
         }
     };
+    let client = Client::connected(Some(home), Connection::Node(node));
     Ok(async move {
         let Some((url, secret, fetcher)) = told else { return };
         let (mut known, mut on_their_way) = (BTreeSet::new(), JoinSet::new());
         loop {
             news.mark_unchanged();
-            let events = call(&node, &ListEvents).await.unwrap_or_else(|error| {
+            let events = client.inquiry().events().await.unwrap_or_else(|error| {
                 tracing::warn!(%error, "the webhook's events cannot be read");
                 Vec::new()
             });
@@ -132,7 +126,7 @@ pub fn start(
                     url.clone(),
                     secret.clone(),
                     event,
-                    node.clone(),
+                    client.clone(),
                 ));
             }
             if news.changed().await.is_err() {

@@ -7,10 +7,21 @@ use std::fmt;
 use knackmesh_protocol::{key::Did, skill::SkillId, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    api::{ChecksRow, SkillRow, rfc3339},
-    store::Askers,
-};
+use crate::api::{ChecksRow, Code, SkillRow, rfc3339};
+pub use crate::store::Askers;
+
+impl Code {
+    /// There is no inquiry with this number.
+    pub const INQUIRY_NOT_FOUND: Code = Code::new("inquiry_not_found");
+    /// A field of the inquiry is missing or out of bounds.
+    pub const INQUIRY_INVALID: Code = Code::new("inquiry_invalid");
+    /// The inquiry was answered already.
+    pub const INQUIRY_ANSWERED: Code = Code::new("inquiry_answered");
+    /// The inquiry is not accepted, or was ended.
+    pub const CONVERSATION_CLOSED: Code = Code::new("conversation_closed");
+    /// No published credential proves the skills that are to be shared.
+    pub const SKILLS_UNPROVEN: Code = Code::new("skills_unproven");
+}
 
 /// What to do with inquiries that wait for people.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -2,9 +2,18 @@
 
 pub(crate) mod consent;
 pub(crate) mod preview;
+pub(crate) mod report;
 pub(crate) mod state;
 
 use serde::{Deserialize, Serialize};
+
+use crate::api::Code;
+pub(crate) use crate::store::NETWORK;
+
+impl Code {
+    /// The number or DID names no entry in the record of consent.
+    pub const CONSENT_NOT_FOUND: Code = Code::new("consent_not_found");
+}
 
 /// Whether proofs are attached to what is published.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,12 +1,20 @@
 //! Searching the network.
 
+pub(crate) mod explanation;
 pub(crate) mod report;
 pub(crate) mod shortlist;
 
 use knackmesh_protocol::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{Code, rfc3339};
+
+impl Code {
+    /// The shortlist has no such number.
+    pub const NOT_SHORTLISTED: Code = Code::new("not_shortlisted");
+    /// The candidate has not accepted the inquiry, or their presentation does not verify.
+    pub const CANDIDATE_UNVERIFIED: Code = Code::new("candidate_unverified");
+}
 
 /// A query to run.
 #[derive(Clone, Debug, Serialize, Deserialize)]

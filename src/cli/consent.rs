@@ -8,14 +8,13 @@ use clap::Subcommand;
 use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
-    Outcome, Screen, ask, client, mismatch,
+    Outcome, Screen, client,
     screen::{instant, short, table},
     writing::{Written, write_new},
 };
 use crate::{
-    api::{ConsentOrder, ConsentReply, ConsentRow, Error, Reply, Request, exports::ConsentRecords},
+    api::{ConsentRow, Error, publication::NETWORK},
     home::Home,
-    store::NETWORK,
 };
 
 /// See what you consented to, and take the signed records along
@@ -77,19 +76,8 @@ pub struct SeenBy {
     newest: usize,
 }
 
-pub(super) async fn order(home: &Home, order: ConsentOrder) -> Result<ConsentReply, Error> {
-    match ask(home, Request::Consent(order)).await? {
-        Reply::Consent(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
 async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<Vec<ConsentRow>, Error> {
-    let ConsentReply::Rows(mut rows) =
-        order(home, ConsentOrder::List { most: most.saturating_add(1), shown }).await?
-    else {
-        return Err(mismatch());
-    };
+    let mut rows = client(home).publication().consents(most.saturating_add(1), shown).await?;
     if rows.len() > most || rows.len() == DISCLOSED_ROWS_MAX {
         rows.truncate(most);
         screen.say(&format!(
@@ -98,26 +86,6 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
         ));
     }
     Ok(rows)
-}
-
-async fn records(home: &Home) -> Result<Vec<serde_json::Value>, Error> {
-    let (session, mut records) = (client(home), Vec::new());
-    loop {
-        let page = session.call(&ConsentRecords { skip: records.len() }).await?;
-        if page.is_empty() {
-            return Ok(records);
-        }
-        for text in page {
-            records.push(serde_json::from_str(&text).map_err(|_| mismatch())?);
-        }
-    }
-}
-
-async fn one(home: &Home, number: u64) -> Result<ConsentRow, Error> {
-    match order(home, ConsentOrder::Show { number }).await? {
-        ConsentReply::One(row) => Ok(*row),
-        _ => Err(mismatch()),
-    }
 }
 
 fn recipient(row: &ConsentRow) -> String {
@@ -159,7 +127,7 @@ impl Args {
                 });
             }
             Action::Show { number } => {
-                let row = one(home, number).await?;
+                let row = client(home).publication().consent(number).await?;
                 screen.show(&row, || {
                     data!(
                         "to         {}",
@@ -177,8 +145,8 @@ impl Args {
             Action::Verify { file } => return verification::run(&file, screen),
             Action::Export { number, out } => {
                 let all = match number {
-                    Some(number) => one(home, number).await?.record.ok_or_else(mismatch)?,
-                    None => records(home).await?.into(),
+                    Some(number) => client(home).publication().consent_record(number).await?,
+                    None => client(home).publication().consent_records().await?.into(),
                 };
                 write_new(&out, format!("{all:#}\n").as_bytes())?;
                 let written = Written { file: out.display().to_string() };

@@ -2,25 +2,17 @@
 
 use std::{fs, path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{
-    limits::SCORE_FILE_BYTES_MAX,
-    ranking::{Recomputed, ScoreStatement, Standing, Term},
-    signed::{Signed, Statement},
-    summary::Summary,
-    time::Timestamp,
-    wire,
-};
-use serde::Serialize;
+use knackmesh_protocol::limits::SCORE_FILE_BYTES_MAX;
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, client,
     screen::{BAD, GOOD, STRONG, instant},
     writing::write_new,
 };
 use crate::{
-    api::{Error, Exit, Reply, Request, ScoreFile, grouped},
+    api::{Error, Exit, ScoreFile, grouped},
+    client::search::ScoreReport,
     home::Home,
-    taxonomies,
 };
 
 /// Reckon a score again, from what both sides signed
@@ -43,67 +35,23 @@ pub struct Args {
     out: Option<PathBuf>,
 }
 
-#[derive(Serialize)]
-struct Report {
-    /// Whether the same came out.
-    same: bool,
-    seeker: String,
-    /// The pseudonym of whom it is about.
-    view: String,
-    query: String,
-    #[serde(with = "crate::api::rfc3339")]
-    time: Timestamp,
-    points: u64,
-    /// What comes out here.
-    computed: i64,
-    terms: Vec<Term>,
-    standing: Vec<Standing>,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let file = match self.what.parse::<usize>() {
-            Ok(rank) => match ask(home, Request::Score { rank }).await? {
-                Reply::Score(file) => file,
-                _ => return Err(mismatch()),
-            },
+            Ok(rank) => client(home).search().score(rank).await?,
             Err(_) => read(&self.what)?,
         };
         if let Some(out) = &self.out {
             write_new(out, (serde_json::to_string_pretty(&file).unwrap_or_default() + "\n").as_bytes())?;
             screen.say(&format!("{} can be given to the candidate", out.display()));
         }
-        let statement: Signed<ScoreStatement> = decoded(&file.statement)?;
-        let summary: Signed<Summary> = decoded(&file.summary)?;
-        let stated = statement.body();
-        let recomputed = stated.recompute(&summary, &taxonomies::vocabulary(home)).map_err(|e| {
-            Error::new(
-                Exit::Failed,
-                e.to_string(),
-                "ask for the taxonomy and the version by which it was made",
-            )
-        })?;
-        let computed = match recomputed {
-            Recomputed::Same => i64::try_from(stated.points).unwrap_or(i64::MAX),
-            Recomputed::Different { computed, .. } => computed,
-        };
-        let report = Report {
-            same: recomputed == Recomputed::Same,
-            seeker: stated.seeker.did().to_string(),
-            view: summary.body().view().to_string(),
-            query: stated.query.to_string(),
-            time: stated.time,
-            points: stated.points,
-            computed,
-            terms: stated.terms.clone(),
-            standing: stated.standing.clone(),
-        };
+        let report = client(home).search().recompute(&file)?;
         screen.show(&report, || print(&report));
         Ok(if report.same { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
     }
 }
 
-fn print(report: &Report) {
+fn print(report: &ScoreReport) {
     data!("scored by  {}", report.seeker);
     data!("on         {}", instant(report.time));
     data!("query      {}", report.query);
@@ -131,10 +79,4 @@ fn read(path: &str) -> Result<ScoreFile, Error> {
     }
     let text = fs::read_to_string(path).map_err(|e| refuse(e.to_string()))?;
     serde_json::from_str(&text).map_err(|e| refuse(e.to_string()))
-}
-
-fn decoded<T: Statement>(hex: &str) -> Result<Signed<T>, Error> {
-    let refuse = |why: String| Error::new(Exit::NotVerified, why, "ask for the file again");
-    let bytes = wire::unhex(hex).ok_or_else(|| refuse("the file is damaged".to_owned()))?;
-    Signed::decode(&bytes).map_err(|e| refuse(format!("a part of the file is not signed as it says: {e}")))
 }

@@ -10,10 +10,7 @@ mod message;
 mod rules;
 mod sent;
 
-use std::{
-    process::ExitCode,
-    time::{Duration, Instant},
-};
+use std::process::ExitCode;
 
 use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 
@@ -23,45 +20,25 @@ pub use self::{
     sent::Args as Sent,
 };
 use super::{
-    Outcome, Screen, ask, client, mismatch,
+    Outcome, Screen, client,
     screen::{instant, print_checks, short, table, yes},
 };
 use crate::{
     api::{
-        Error, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Reply, Request,
-        RulesReport,
-        inquiry::delivery::{Delivery, Track, Tracked, Tracking},
+        InquiryReport, InquiryRow, RulesReport,
+        inquiry::delivery::{Delivery, Tracked, Tracking},
     },
+    client::inquiry::{Askers, Dispatch, Pending, normalised},
     home::Home,
 };
 
-/// How long a command waits for the other node before it reports an item as queued.
-const DELIVERY_WAIT: Duration = Duration::from_secs(3);
-
-async fn order(home: &Home, order: InquiryOrder) -> Result<InquiryReply, Error> {
-    match ask(home, Request::Inquiries(Box::new(order))).await? {
-        Reply::Inquiries(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
-/// The delivery state of what was just sent, after a short wait for the other node.
-async fn await_delivery(home: &Home, screen: &Screen, sent: &InquiryReply) -> Result<Tracked, Error> {
-    let Reply::Status(status) = ask(home, Request::Status).await? else { return Err(mismatch()) };
-    let end = Instant::now() + DELIVERY_WAIT;
-    loop {
-        let tracked = client(home).call_if_known(&Track::of(sent)).await?;
-        if tracked.latest().all(|delivery| *delivery != Delivery::Queued) {
-            return Ok(tracked);
-        }
-        if !status.running || Instant::now() >= end {
-            screen.say(match status.running {
-                true => "their node has not confirmed it: yours keeps trying while it runs",
-                false => "no node runs for this home: it is sent when you start one with `knack up`",
-            });
-            return Ok(tracked);
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
+/// Says why an item is still queued, if one is.
+fn note_pending(dispatch: &Dispatch, screen: &Screen) {
+    if let Some(pending) = dispatch.pending {
+        screen.say(match pending {
+            Pending::Unconfirmed => "their node has not confirmed it: yours keeps trying while it runs",
+            Pending::NoNode => "no node runs for this home: it is sent when you start one with `knack up`",
+        });
     }
 }
 
@@ -72,10 +49,9 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 
 /// Lists inquiries.
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
-    let reply = order(home, InquiryOrder::List { sent }).await?;
-    let InquiryReply::Rows(rows) = &reply else { return Err(mismatch()) };
-    let tracked = client(home).call_if_known(&Track::of(&reply)).await?;
-    screen.show(&tracked.to_json(&reply), || {
+    let rows = client(home).inquiry().list(sent).await?;
+    let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+    screen.show(&tracked.annotate(&rows), || {
         if rows.is_empty() {
             screen.say(if sent {
                 "you have asked nobody: `knack inquire RANK`"
@@ -84,7 +60,7 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
             });
             return;
         }
-        print_rows(rows, sent, &tracked);
+        print_rows(&rows, sent, &tracked);
     });
     Ok(ExitCode::SUCCESS)
 }
@@ -116,10 +92,8 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
 
 /// Shows one inquiry.
 async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
-    let InquiryReply::One(report) = order(home, InquiryOrder::Show { number, quietly: false }).await? else {
-        return Err(mismatch());
-    };
-    let tracked = client(home).call_if_known(&Track(vec![number])).await?;
+    let report = client(home).inquiry().show(number, false).await?;
+    let tracked = client(home).inquiry().track(vec![number]).await?;
     let tracking = tracked.of(number);
     screen.show(&tracking.annotate(&report), || print_one(&report, tracking));
     Ok(ExitCode::SUCCESS)
@@ -188,9 +162,9 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
 
 fn print_rules(rules: &RulesReport) {
     let from = match rules.from {
-        crate::store::Askers::Anyone => "anyone",
-        crate::store::Askers::Organisations => "organisations that you recognise",
-        crate::store::Askers::Nobody => "nobody",
+        Askers::Anyone => "anyone",
+        Askers::Organisations => "organisations that you recognise",
+        Askers::Nobody => "nobody",
     };
     data!("may ask    {from}");
     data!("a day      {}", rules.a_day.map_or_else(|| "as many as come".to_owned(), |most| most.to_string()));
@@ -209,22 +183,21 @@ fn written(text: &str) -> Result<String, String> {
         bytes if bytes > LETTER_TEXT_BYTES_MAX => {
             Err(format!("it has {bytes} bytes, {LETTER_TEXT_BYTES_MAX} at most"))
         }
-        _ => Ok(text.replace("\r\n", "\n").replace('\t', " ")),
+        _ => Ok(normalised(text)),
     }
 }
 
 /// Prints what an answer came to.
-async fn answered(home: &Home, screen: &Screen, reply: InquiryReply) -> Outcome {
-    let InquiryReply::One(report) = &reply else { return Err(mismatch()) };
-    let kind = report.letters.last().map(|letter| letter.kind.as_str());
-    if report.row.state == InquiryState::Declined && kind != Some("declined") {
+async fn answered(home: &Home, screen: &Screen, report: &InquiryReport) -> Outcome {
+    let Some(dispatch) = client(home).inquiry().await_answer(report).await? else {
         screen.show(report, || data!("declined; nobody is told"));
         return Ok(ExitCode::SUCCESS);
-    }
-    let tracked = await_delivery(home, screen, &reply).await?;
-    screen.show(&tracked.to_json(&reply), || {
+    };
+    note_pending(&dispatch, screen);
+    let tracked = dispatch.tracked;
+    screen.show(&tracked.of(report.row.number).annotate(report), || {
         let delivery = tracked.latest().next().unwrap_or(&Delivery::Queued);
-        match kind {
+        match report.letters.last().map(|letter| letter.kind.as_str()) {
             Some("wrote") => data!("message {delivery}"),
             _ => data!("{}; {delivery}", report.row.state),
         }

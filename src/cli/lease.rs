@@ -3,13 +3,7 @@
 use std::time::Duration;
 
 use super::{Client, Screen, client, screen::instant};
-use crate::{
-    api::{
-        ClaimsOrder, Exit, ProofsOrder, Reply, Request,
-        publication::state::{GetPublication, PublicationState},
-    },
-    home::Home,
-};
+use crate::{api::publication::state::PublicationState, home::Home};
 
 /// How often a running node looks at its lease.
 const EVERY: Duration = Duration::from_secs(2);
@@ -30,14 +24,7 @@ pub(super) fn notice(state: &PublicationState) -> Option<String> {
 
 /// What to say if the profile or its credentials have changed since they were published.
 pub(super) async fn draft_notice(session: &Client, state: &PublicationState) -> Option<&'static str> {
-    // A preview without proofs would lack the claims of single-use copies.
-    state.published.as_ref().filter(|published| published.proofs().is_empty())?;
-    let preview =
-        Request::Preview { present: None, proofs: ProofsOrder::default(), claims: ClaimsOrder::default() };
-    let differs = match session.request(preview).await {
-        Ok(Reply::Preview(draft)) => state.differs_from(&draft.content),
-        other => other.is_err_and(|refusal| refusal.exit == Exit::NoConsent),
-    };
+    let differs = session.publication().is_outdated(state).await;
     differs.then_some("your profile differs from what is published: see `knack preview`, then `knack publish` or `knack withdraw`")
 }
 
@@ -46,7 +33,8 @@ pub(super) async fn announce(home: &Home, screen: &Screen) {
     let mut last = None;
     loop {
         // A node that cannot answer now is asked again.
-        if let Ok(state) = client(home).call(&GetPublication).await {
+        let state = client(home).publication().state().await;
+        if let Ok(state) = state {
             let current = notice(&state);
             current.iter().filter(|_| current != last).for_each(|line| screen.say(line));
             last = current;

@@ -4,11 +4,8 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::key::Did;
 
-use super::{Outcome, Screen, ask, mismatch, screen::instant};
-use crate::{
-    api::{Exit, Reply, Request},
-    home::Home,
-};
+use super::{Outcome, Screen, client, screen::instant};
+use crate::{api::Exit, home::Home};
 
 /// Look a view's newest record up in the distributed hash table
 ///
@@ -24,9 +21,9 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let bar = screen.progress("asking the hash table");
-        let answer = ask(home, Request::Lookup { view: self.view }).await;
+        let answer = client(home).search().lookup(self.view).await;
         bar.finish_and_clear();
-        let Reply::Record(record) = answer? else { return Err(mismatch()) };
+        let record = answer?;
         screen.show(&record, || match (&record.record, record.expires) {
             (Some(kind), Some(expires)) => {
                 let headline = record.content.as_ref().map_or("", |c| c.headline());

@@ -8,12 +8,13 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Outcome, Screen, ask, client, mismatch,
+    Outcome, Screen, client,
     publish::Chosen,
     screen::{STRONG, WEAK},
 };
 use crate::{
-    api::{PreviewReport, ProofsOrder, Reply, Request, publication::state::GetPublication},
+    api::{PreviewReport, ProofsOrder},
+    client::publication::Publish,
     home::Home,
     taxonomies,
 };
@@ -43,10 +44,11 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let proofs = ProofsOrder { attach: self.proofs, linkable: self.linkable };
-        let request = Request::Preview { present: self.present, proofs, claims: self.claims.into() };
-        let Reply::Preview(preview) = ask(home, request).await? else { return Err(mismatch()) };
+        let draft =
+            Publish { present: self.present, proofs, claims: self.claims.into(), ..Publish::default() };
+        let preview = client(home).publication().preview(draft).await?;
         screen.show(&preview, || print(&preview, &taxonomies::vocabulary(home)));
-        if client(home).call_if_known(&GetPublication).await?.differs_from(&preview.content) {
+        if client(home).publication().state().await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
         }
         Ok(ExitCode::SUCCESS)

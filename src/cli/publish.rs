@@ -1,21 +1,21 @@
 //! `knack publish`.
 
-use std::{
-    process::ExitCode,
-    time::{Duration, Instant},
-};
+use std::process::ExitCode;
 
-use knackmesh_protocol::consent::Present;
-use serde::Serialize;
+use knackmesh_protocol::{consent::Present, limits::LEASE_DEFAULT_MS};
 
 use super::{
-    Outcome, Screen, ask, duration_ms, mismatch,
+    Outcome, Screen, client, duration_ms,
     screen::{self, counted, instant},
 };
 use crate::{
-    api::{ClaimsOrder, ClockRow, Error, InquiryOrder, PlacementRow, ProofsOrder, Reply, Request},
+    api::{ClaimsOrder, ProofsOrder},
+    client::{inquiry::Rules, publication::Publish},
     home::Home,
 };
+
+// The help states the client's default as text.
+const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000);
 
 /// Publish what `knack preview` shows, for a limited time
 ///
@@ -72,87 +72,29 @@ impl From<Chosen> for ClaimsOrder {
     }
 }
 
-/// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
-const PLACING: Duration = Duration::from_secs(5);
-
-#[derive(Serialize)]
-struct Report {
-    view: String,
-    #[serde(with = "crate::api::rfc3339")]
-    published_until: knackmesh_protocol::time::Timestamp,
-    present: Present,
-    claims: usize,
-    bytes: usize,
-    peers: usize,
-    announced: bool,
-    proofs: usize,
-    linked: bool,
-    left_out: Vec<String>,
-    /// How well it is placed so far; null where no node runs or nobody is connected.
-    placement: Option<PlacementRow>,
-    /// How far this machine's clock is from those of others, where that keeps people from finding it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    clock: Option<ClockRow>,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if !self.hide_from.is_empty() {
             let hidden = self.hide_from.join(", ");
-            let rules = InquiryOrder::Rules {
-                from: None,
-                a_day: None,
-                hide_from: self.hide_from,
-                show_to: Vec::new(),
-            };
-            ask(home, Request::Inquiries(Box::new(rules))).await?;
+            client(home).inquiry().rules(Rules { hide_from: self.hide_from, ..Rules::default() }).await?;
             screen.say(&format!(
                 "inquiries from {hidden} do not reach you; who looks there still sees what you publish"
             ));
         }
         let order = ProofsOrder { attach: self.proofs, linkable: self.linkable };
-        let request = Request::Publish {
+        let publish = Publish {
             lease_ms: self.lease,
             present: self.present,
             proofs: order,
             claims: self.claims.into(),
         };
-        let reply = ask(home, request).await?;
-        let Reply::Published {
-            view,
-            until,
-            peers,
-            claims,
-            present,
-            bytes,
-            announced,
-            proofs,
-            linked,
-            left_out,
-            clock,
-        } = reply
-        else {
-            return Err(mismatch());
-        };
-        if linked {
+        let bar = screen.progress("asking nodes to keep it");
+        let published = client(home).publication().publish(publish).await;
+        bar.finish_and_clear();
+        let report = published?;
+        if report.linked {
             screen.say("these proofs link your pseudonym to your DID, or to an earlier publication");
         }
-        let placement =
-            if announced && peers > 0 && clock.is_none() { placed(home, screen).await? } else { None };
-        let report = Report {
-            view,
-            published_until: until,
-            present,
-            claims,
-            bytes,
-            peers,
-            announced,
-            proofs,
-            linked,
-            left_out,
-            placement,
-            clock,
-        };
         screen.show(&report, || {
             data!(
                 "published {} ({} bytes) as {} until {}",
@@ -179,21 +121,4 @@ impl Args {
         screen.say("try: set the clock that is wrong, and have it kept right (NTP); then publish again");
         Ok(ExitCode::FAILURE)
     }
-}
-
-/// How well the summary is placed when that is done, or has taken long enough.
-async fn placed(home: &Home, screen: &Screen) -> Result<Option<PlacementRow>, Error> {
-    let bar = screen.progress("asking nodes to keep it");
-    let until = Instant::now() + PLACING;
-    let placement = loop {
-        let Reply::Status(status) = ask(home, Request::Status).await? else { return Err(mismatch()) };
-        let is_open =
-            |row: &PlacementRow| row.in_progress || row.replicated + row.under_replicated.len() == 0;
-        if !status.placement.as_ref().is_some_and(is_open) || Instant::now() >= until {
-            break status.placement;
-        }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    };
-    bar.finish_and_clear();
-    Ok(placement)
 }

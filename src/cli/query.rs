@@ -2,17 +2,19 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::vocabulary::Vocabulary;
-use serde::Serialize;
-
-use super::{Outcome, Screen, ask, duration_ms, mismatch, screen::print_query};
+use super::{Outcome, Screen, client, duration_ms, screen::print_query};
 use crate::{
-    api::{Error, Exit, QueryOrder, Reply, Request},
-    client::jobs::{adverts::JobQuery, roles::people_meeting},
+    api::{Error, Exit},
+    client::{
+        jobs::{adverts::JobQuery, roles::people_meeting},
+        search::Query,
+    },
     home::Home,
-    node::read_query,
     taxonomies,
 };
+
+// The help states the client's default as text.
+const _: () = assert!(Query::DEADLINE_MS == 5_000);
 
 /// Ask the network for people
 ///
@@ -55,7 +57,7 @@ pub struct Args {
     explain: bool,
 
     /// At most so many results
-    #[arg(long, value_name = "N", default_value_t = 10)]
+    #[arg(long, value_name = "N", default_value_t = Query::TOP)]
     top: usize,
 
     /// The longest the query may take
@@ -63,11 +65,11 @@ pub struct Args {
     deadline: u64,
 
     /// For what you ask, as the holders will read it
-    #[arg(long, value_name = "TEXT", default_value = "recruitment")]
+    #[arg(long, value_name = "TEXT", default_value = Query::PURPOSE)]
     purpose: String,
 
     /// For how many days you keep what is presented
-    #[arg(long, value_name = "DAYS", default_value_t = 30)]
+    #[arg(long, value_name = "DAYS", default_value_t = Query::RETENTION_DAYS)]
     retention: u32,
 
     /// Ask for status lists and keys that are lacking; the candidates' credentials name the servers, which learn that somebody
@@ -80,35 +82,31 @@ pub struct Args {
     contact: String,
 }
 
-/// How a query is read.
-#[derive(Serialize)]
-struct Explanation {
-    query: String,
-    /// What other nodes are asked.
-    canonical: String,
-    understood: Vec<String>,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let JobQuery { query, notes } = self.asked(home)?;
-        if self.explain {
-            return explain(query, notes, &taxonomies::vocabulary(home), screen);
-        }
-        let order = QueryOrder {
-            query,
+        let JobQuery { query: role, notes } = self.read_role(home)?;
+        let query = Query {
+            text: self.query.unwrap_or_default(),
+            exact: self.exact,
+            without: self.without,
             top: self.top,
             deadline_ms: self.deadline,
             purpose: self.purpose,
             retention_days: self.retention,
             contact: self.contact,
             fetch: self.fetch,
+            role,
+            notes,
         };
+        if self.explain {
+            let report = client(home).search().explain(query)?;
+            screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));
+            return Ok(ExitCode::SUCCESS);
+        }
         let bar = screen.progress("asking the network");
-        let answer = ask(home, Request::Query(order)).await;
+        let found = client(home).search().query(query).await;
         bar.finish_and_clear();
-        let Reply::Found(mut report) = answer? else { return Err(mismatch()) };
-        report.understood.extend(notes);
+        let report = found?;
         for note in &report.understood {
             screen.say(note);
         }
@@ -124,38 +122,14 @@ impl Args {
         screen.say("try: `knack up --bootstrap MULTIADDR` with the address of a node of the network");
         Ok(ExitCode::from(Exit::Network as u8))
     }
-}
 
-impl Args {
-    /// The query as it was typed, after what `--role` asks for; and notes on how that file was read.
-    fn asked(&self, home: &Home) -> Result<JobQuery, Error> {
-        let typed = self.query.clone().unwrap_or_default();
+    /// The query for the file of `--role`, and notes on how it was read.
+    fn read_role(&self, home: &Home) -> Result<JobQuery, Error> {
+        let Some(file) = &self.role else { return Ok(JobQuery { query: String::new(), notes: Vec::new() }) };
         let vocabulary = taxonomies::vocabulary(home);
-        let (role, notes) = match &self.role {
-            None => (String::new(), Vec::new()),
-            Some(file) if self.exact => (people_meeting(file, &vocabulary)?, Vec::new()),
-            Some(file) => {
-                JobQuery::of_file(file, usize::MAX, &vocabulary).map(|job| (job.query, job.notes))?
-            }
-        };
-        let is_exact = self.exact && !typed.is_empty();
-        let mut parts =
-            vec![if !role.is_empty() && typed.contains(" OR ") { format!("({typed})") } else { typed }];
-        parts.insert(0, role);
-        parts.extend(is_exact.then(|| "match:exact".to_owned()));
-        parts.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
-        parts.retain(|part| !part.is_empty());
-        Ok(JobQuery { query: parts.join(" "), notes })
+        Ok(match self.exact {
+            true => JobQuery { query: people_meeting(file, &vocabulary)?, notes: Vec::new() },
+            false => JobQuery::of_file(file, usize::MAX, &vocabulary)?,
+        })
     }
-}
-
-fn explain(query: String, notes: Vec<String>, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
-    let parsed = read_query(&query, vocabulary)?;
-    let report = Explanation {
-        query,
-        canonical: parsed.query.to_string(),
-        understood: [parsed.notes, notes].concat(),
-    };
-    screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));
-    Ok(ExitCode::SUCCESS)
 }

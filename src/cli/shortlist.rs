@@ -5,12 +5,12 @@ use std::{path::PathBuf, process::ExitCode};
 use clap::{Subcommand, ValueEnum};
 
 use super::{
-    Outcome, Screen, ask, mismatch,
+    Outcome, Screen, client,
     screen::{instant, short, table},
     writing::{Written, write_whole},
 };
 use crate::{
-    api::{ListedRow, Reply, Request, ShortlistOrder},
+    api::ListedRow,
     client::search::export::{consent, csv, html, skills},
     home::Home,
 };
@@ -76,17 +76,18 @@ enum Form {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let (order, export) = match self.action {
-            Action::Add { note, inquiry: Some(inquiry), .. } => {
-                (ShortlistOrder::AddAccepted { inquiry, note }, None)
+        let (rows, export) = {
+            let client = client(home);
+            let search = client.search();
+            match self.action {
+                Action::Add { note, inquiry: Some(inquiry), .. } => {
+                    (search.shortlist_accepted(inquiry, &note).await?, None)
+                }
+                Action::Add { ranks, note, .. } => (search.shortlist_ranks(ranks, &note).await?, None),
+                Action::List => (search.shortlist().await?, None),
+                Action::Remove { number } => (search.remove_from_shortlist(number).await?, None),
+                Action::Export { form, out } => (search.shortlist().await?, Some((form, out))),
             }
-            Action::Add { ranks, note, .. } => (ShortlistOrder::Add { ranks, note }, None),
-            Action::List => (ShortlistOrder::List, None),
-            Action::Remove { number } => (ShortlistOrder::Remove { number }, None),
-            Action::Export { form, out } => (ShortlistOrder::List, Some((form, out))),
-        };
-        let Reply::Shortlist(rows) = ask(home, Request::Shortlist(order)).await? else {
-            return Err(mismatch());
         };
         let Some((form, out)) = export else {
             screen.show(&rows, || match rows.is_empty() {

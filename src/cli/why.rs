@@ -2,13 +2,8 @@
 
 use std::process::ExitCode;
 
-use serde::Serialize;
-
-use super::{Outcome, Screen, ask, mismatch, screen::print_why};
-use crate::{
-    api::{Reply, Request, ResultRow},
-    home::Home,
-};
+use super::{Outcome, Screen, client, screen::print_why};
+use crate::home::Home;
 
 /// Explain a result of the last query
 ///
@@ -21,18 +16,9 @@ pub struct Args {
     rank: usize,
 }
 
-#[derive(Serialize)]
-struct Report {
-    query: String,
-    result: Box<ResultRow>,
-}
-
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Reply::Why { query, result } = ask(home, Request::Why { rank: self.rank }).await? else {
-            return Err(mismatch());
-        };
-        let report = Report { query, result };
+        let report = client(home).search().why(self.rank).await?;
         screen.show(&report, || {
             screen.say(&format!("query: {}", report.query));
             print_why(&report.result);

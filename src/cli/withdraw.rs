@@ -3,21 +3,15 @@
 use std::process::ExitCode;
 
 use clap::Subcommand;
-use knackmesh_protocol::time::Timestamp;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, ask, client,
-    consent::order,
-    mismatch,
+    Outcome, Screen, client,
     screen::{counted, instant, short, table},
 };
 use crate::{
-    api::{
-        ConsentOrder, ConsentReply, ConsentRow, DeletionRow, DeletionsReport, Error, Reply, Request,
-        inquiry::delivery::{Delivery, GetRecordGap},
-        rfc3339,
-    },
+    api::{DeletionRow, DeletionsReport, inquiry::delivery::Delivery},
+    client::publication::{ErasureReport, WithdrawReport},
     home::Home,
 };
 
@@ -56,30 +50,6 @@ enum Action {
 }
 
 #[derive(Serialize)]
-struct Report {
-    was_published: bool,
-    asked: usize,
-    acknowledged: usize,
-    refused: usize,
-    announced: bool,
-    /// What was shown to somebody and is to be deleted, where that was asked for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    recalled: Option<Recalled>,
-}
-
-/// Whose consent ended.
-#[derive(Serialize)]
-struct Recalled {
-    /// Those who are asked to delete it.
-    asked: Vec<ConsentRow>,
-    /// Those whom the holder must tell.
-    not_reached: Vec<ConsentRow>,
-    /// The date of the backup that this home was restored from: later recipients may be missing.
-    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
-    unrecorded_since: Option<Timestamp>,
-}
-
-#[derive(Serialize)]
 struct Status<'a> {
     confirmed: Vec<StatusRow<'a>>,
     waiting: Vec<StatusRow<'a>>,
@@ -98,23 +68,18 @@ impl Args {
             return status(home, screen).await;
         }
         if self.from.is_some() {
-            let recalled = recall(home, self.from).await?;
+            let recalled = client(home).publication().request_erasure(self.from).await?;
             screen.show(&recalled, || tell(&recalled, screen));
             return Ok(ExitCode::SUCCESS);
         }
         let bar = screen.progress("withdrawing");
-        let answer = ask(home, Request::Withdraw).await;
+        let withdrawn = match self.all {
+            true => client(home).publication().withdraw_all().await,
+            false => client(home).publication().withdraw().await,
+        };
         bar.finish_and_clear();
-        let Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } = answer? else {
-            return Err(mismatch());
-        };
-        let partly = |e: Error| Error {
-            message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
-            hint: "fix that, then run `knack withdraw --all` again".to_owned(),
-            ..e
-        };
-        let recalled = if self.all { Some(recall(home, None).await.map_err(partly)?) } else { None };
-        let report = Report { was_published, asked, acknowledged, refused, announced, recalled };
+        let report = withdrawn?;
+        let WithdrawReport { was_published, asked, acknowledged, refused, announced, .. } = report;
         screen.show(&report, || {
             if !was_published {
                 data!("this home has no current publication");
@@ -145,17 +110,7 @@ impl Args {
     }
 }
 
-async fn recall(home: &Home, from: Option<String>) -> Result<Recalled, Error> {
-    let unrecorded_since = client(home).call_if_known(&GetRecordGap).await?.filter(|_| from.is_none());
-    match order(home, ConsentOrder::Recall { from }).await? {
-        ConsentReply::Recalled { asked, not_reached } => {
-            Ok(Recalled { asked, not_reached, unrecorded_since })
-        }
-        _ => Err(mismatch()),
-    }
-}
-
-fn tell(recalled: &Recalled, screen: &Screen) {
+fn tell(recalled: &ErasureReport, screen: &Screen) {
     let count = recalled.asked.len();
     if count > 0 {
         data!(
@@ -180,9 +135,7 @@ fn tell(recalled: &Recalled, screen: &Screen) {
 }
 
 async fn status(home: &Home, screen: &Screen) -> Outcome {
-    let ConsentReply::Deletions(report) = order(home, ConsentOrder::Deletions).await? else {
-        return Err(mismatch());
-    };
+    let report = client(home).publication().deletions().await?;
     let DeletionsReport { confirmed, waiting } = &report;
     let tracked = |row| StatusRow { row, delivery: row.delivery() };
     let status = Status {

@@ -1,10 +1,198 @@
 //! Inquiries between a searcher and a candidate, and their messages.
 
-use super::Client;
+mod delivery;
+
+pub(crate) use self::delivery::{Dispatch, Pending};
+use super::{Client, search::Query};
+pub use crate::api::{InviteOrder, inquiry::Askers};
+use crate::{
+    api::{
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply, Request, RulesReport,
+        trust::witnesses::GetPresented,
+    },
+    fetch::{FetchConfig, Fetcher},
+    verify::{Asker, Question, recheck},
+};
 
 /// Inquiries between a searcher and a candidate, and their messages.
+///
+/// Inquiries, answers and messages are queued in the outbox, and delivered while the home's node runs.
+///
+/// ```no_run
+/// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
+/// use knackmesh::client::inquiry::InviteOrder;
+///
+/// // The best result of the last query.
+/// let invite = InviteOrder { ranks: vec![1], ..InviteOrder::new("Night nurse", "jobs@example.org") };
+/// for row in client.inquiry().send(invite).await? {
+///     println!("inquiry {} is {}", row.number, row.state);
+/// }
+/// # Ok(()) }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Inquiries<'a> {
     pub(super) client: &'a Client,
+}
+
+/// A candidate's answer to an inquiry. The default proves the skills that were asked for, and says nothing else.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Accept {
+    /// Skills to prove, by URI or name, instead of those that were asked for.
+    pub share: Vec<String>,
+    /// Agree to talk, and present no credential.
+    pub bare: bool,
+    /// Where the candidate is reached; may be empty.
+    pub contact: String,
+    /// A message; may be empty.
+    pub text: String,
+}
+
+/// A change of who may send inquiries. The default changes nothing.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Rules {
+    /// Who may ask.
+    pub from: Option<Askers>,
+    /// How many inquiries are accepted a day; 0 for no limit.
+    pub a_day: Option<u32>,
+    /// Domains to block.
+    pub hide_from: Vec<String>,
+    /// Domains to unblock.
+    pub show_to: Vec<String>,
+}
+
+impl InviteOrder {
+    pub(crate) const PURPOSE: &str = "hiring";
+    pub(crate) const REPLY_BY_MS: u64 = 7 * 24 * 3600 * 1000;
+    pub(crate) const RETENTION_DAYS: u32 = Query::RETENTION_DAYS;
+
+    /// An inquiry without recipients, with the defaults of `knack inquire`: for hiring, open for seven days, kept for 30.
+    pub fn new(role: impl Into<String>, contact: impl Into<String>) -> InviteOrder {
+        InviteOrder {
+            ranks: Vec::new(),
+            people: Vec::new(),
+            purpose: InviteOrder::PURPOSE.to_owned(),
+            role: role.into(),
+            text: String::new(),
+            retention_days: InviteOrder::RETENTION_DAYS,
+            contact: contact.into(),
+            reply_by_ms: InviteOrder::REPLY_BY_MS,
+            organisation: None,
+        }
+    }
+}
+
+impl Inquiries<'_> {
+    /// Sends an inquiry to candidates whom the last query found.
+    ///
+    /// # Errors
+    /// When a recipient is not among the results, or a field is out of bounds.
+    pub async fn send(&self, invite: InviteOrder) -> Result<Vec<InquiryRow>, Error> {
+        self.rows(InquiryOrder::Inquire(InviteOrder { text: normalised(&invite.text), ..invite })).await
+    }
+
+    /// The inquiries that this home sent, or those that it received, oldest first.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn list(&self, sent: bool) -> Result<Vec<InquiryRow>, Error> {
+        self.rows(InquiryOrder::List { sent }).await
+    }
+
+    /// One inquiry with its messages. It is marked as read, unless `quietly` is set.
+    ///
+    /// # Errors
+    /// When there is no such inquiry.
+    pub async fn show(&self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
+        self.one(InquiryOrder::Show { number, quietly }).await
+    }
+
+    /// Accepts a received inquiry, and presents credentials to its sender.
+    ///
+    /// # Errors
+    /// When the inquiry is not open, or no published credential proves the skills.
+    pub async fn accept(&self, number: u64, accept: Accept) -> Result<InquiryReport, Error> {
+        let Accept { share, bare, contact, text } = accept;
+        self.one(InquiryOrder::Accept { number, share, bare, contact, text: normalised(&text) }).await
+    }
+
+    /// Declines a received inquiry. Its sender is told only if there is a reason.
+    ///
+    /// # Errors
+    /// When the inquiry is not open.
+    pub async fn decline(&self, number: u64, reason: Option<&str>) -> Result<InquiryReport, Error> {
+        self.one(InquiryOrder::Decline { number, reason: reason.map(normalised) }).await
+    }
+
+    /// Writes to the other party of an accepted inquiry.
+    ///
+    /// # Errors
+    /// When the inquiry is not accepted or was ended, or the text is too long.
+    pub async fn write(&self, number: u64, text: &str) -> Result<InquiryReport, Error> {
+        self.one(InquiryOrder::Write { number, text: normalised(text) }).await
+    }
+
+    /// Ends a conversation.
+    ///
+    /// # Errors
+    /// When there is no such inquiry, or it cannot be ended.
+    pub async fn end(&self, number: u64) -> Result<InquiryReport, Error> {
+        self.one(InquiryOrder::End { number }).await
+    }
+
+    /// Blocks or unblocks a searcher, who is named by a DID or by the number of an inquiry. Blocking deletes their inquiries.
+    ///
+    /// # Errors
+    /// When `who` names no searcher.
+    pub async fn block(&self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
+        self.rules_after(InquiryOrder::Block { who: who.to_owned(), blocked }).await
+    }
+
+    /// Changes who may send inquiries, and returns the rules.
+    ///
+    /// # Errors
+    /// When a domain is not valid.
+    pub async fn rules(&self, change: Rules) -> Result<RulesReport, Error> {
+        let Rules { from, a_day, hide_from, show_to } = change;
+        self.rules_after(InquiryOrder::Rules { from, a_day, hide_from, show_to }).await
+    }
+
+    /// Fetches the status lists and keys of the credentials presented for an inquiry, so that [`Inquiries::show`] verifies with them.
+    ///
+    /// `on_fetch` is called before a server is asked. Returns the reasons of the fetches that failed.
+    ///
+    /// # Errors
+    /// When there is no such inquiry, or the home's fetch settings cannot be used.
+    pub async fn recheck(
+        &self,
+        number: u64,
+        on_fetch: &(dyn Fn(&Question<'_>) + Sync),
+    ) -> Result<Vec<String>, Error> {
+        let texts = self.client.call(&GetPresented { inquiry: number }).await?;
+        // Slow servers must not keep the home locked.
+        self.client.release().await;
+        let home = self.client.home()?;
+        let fetcher = Fetcher::new(&FetchConfig::from(&home.config()?.fetch), Some(home.cache()))
+            .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
+        Ok(recheck(&texts, &Asker::new(&fetcher, on_fetch)).await)
+    }
+
+    async fn rows(&self, order: InquiryOrder) -> Result<Vec<InquiryRow>, Error> {
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rows(rows)) => rows)
+    }
+
+    async fn one(&self, order: InquiryOrder) -> Result<InquiryReport, Error> {
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::One(one)) => *one)
+    }
+
+    async fn rules_after(&self, order: InquiryOrder) -> Result<RulesReport, Error> {
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rules(rules)) => rules)
+    }
+}
+
+/// A message without the control characters that forms and editors add.
+pub(crate) fn normalised(text: &str) -> String {
+    text.replace("\r\n", "\n").replace('\t', " ")
 }

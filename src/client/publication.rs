@@ -1,10 +1,172 @@
 //! Publishing and withdrawing the holder's summary, and the records of consent.
 
+mod consent;
+
+use std::time::{Duration, Instant};
+
+use knackmesh_protocol::{consent::Present, limits::LEASE_DEFAULT_MS};
+
+pub(crate) use self::consent::RECORD_TYPE;
+pub use self::consent::verify_records;
 use super::Client;
+pub use crate::api::{
+    ClaimsOrder, ProofsOrder,
+    publication::report::{ErasureReport, PublishReport, RecordCheck, WithdrawReport},
+};
+use crate::api::{
+    Error, Exit, PlacementRow, PreviewReport, Reply, Request,
+    publication::state::{GetPublication, PublicationState},
+};
+
+/// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
+const PLACING: Duration = Duration::from_secs(5);
 
 /// Publishing and withdrawing the holder's summary, and the records of consent.
+///
+/// ```no_run
+/// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
+/// use knackmesh::client::publication::Publish;
+///
+/// let published = client.publication().publish(Publish::default()).await?;
+/// println!("listed as {} until {}", published.view, published.published_until);
+/// let withdrawn = client.publication().withdraw().await?;
+/// println!("{} of {} nodes confirmed", withdrawn.acknowledged, withdrawn.asked);
+/// # Ok(()) }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Publication<'a> {
     pub(super) client: &'a Client,
+}
+
+/// What to publish. The default is a lease of one day, no proofs, and the policy and claims of the last publication.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Publish {
+    /// For how long; seven days at most.
+    pub lease_ms: u64,
+    /// Who gets a presentation at once. `None` keeps the policy of the last publication, which is `ask` at first.
+    pub present: Option<Present>,
+    /// Which proofs are attached.
+    pub proofs: ProofsOrder,
+    /// Which claims are published.
+    pub claims: ClaimsOrder,
+}
+
+impl Default for Publish {
+    fn default() -> Self {
+        Publish {
+            lease_ms: LEASE_DEFAULT_MS,
+            present: None,
+            proofs: ProofsOrder::default(),
+            claims: ClaimsOrder::default(),
+        }
+    }
+}
+
+impl Publication<'_> {
+    /// What a stranger would see after [`Publication::publish`]. Nothing is sent.
+    ///
+    /// # Errors
+    /// When there is nothing to publish, or a chosen claim does not exist.
+    pub async fn preview(&self, publish: Publish) -> Result<PreviewReport, Error> {
+        let Publish { present, proofs, claims, .. } = publish;
+        reply!(self, Request::Preview { present, proofs, claims }, Reply::Preview(preview) => *preview)
+    }
+
+    /// Records the holder's consent, publishes the summary, and waits up to five seconds for replicas to store it.
+    ///
+    /// # Errors
+    /// When there is nothing to publish, a chosen claim does not exist, or the lease is too long.
+    pub async fn publish(&self, publish: Publish) -> Result<PublishReport, Error> {
+        let mut report = self.announce(publish).await?;
+        if report.announced && report.peers > 0 && report.clock.is_none() {
+            report.placement = self.await_placement().await?;
+        }
+        Ok(report)
+    }
+
+    /// Publishes without waiting for replicas.
+    pub(crate) async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
+        let Publish { lease_ms, present, proofs, claims } = publish;
+        reply!(
+            self,
+            Request::Publish { lease_ms, present, proofs, claims },
+            Reply::Published {
+                view, until, peers, claims, present, bytes, announced, proofs, linked, left_out, clock,
+            } => PublishReport {
+                view,
+                published_until: until,
+                present,
+                claims,
+                bytes,
+                peers,
+                announced,
+                proofs,
+                linked,
+                left_out,
+                placement: None,
+                clock,
+            }
+        )
+    }
+
+    /// How well the summary is placed when that is done, or has taken long enough.
+    async fn await_placement(&self) -> Result<Option<PlacementRow>, Error> {
+        let until = Instant::now() + PLACING;
+        let is_open =
+            |row: &PlacementRow| row.in_progress || row.replicated + row.under_replicated.len() == 0;
+        loop {
+            let placement = self.client.admin().status().await?.placement;
+            if !placement.as_ref().is_some_and(is_open) || Instant::now() >= until {
+                return Ok(placement);
+            }
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    }
+
+    /// Withdraws all that was published until now, and counts the nodes that confirm it.
+    ///
+    /// # Errors
+    /// When the withdrawal can be neither saved nor delivered. Nodes that refuse it are counted in the report.
+    pub async fn withdraw(&self) -> Result<WithdrawReport, Error> {
+        reply!(
+            self,
+            Request::Withdraw,
+            Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } => {
+                WithdrawReport { was_published, asked, acknowledged, refused, announced, recalled: None }
+            }
+        )
+    }
+
+    /// Withdraws, and asks every recipient of a presentation to erase it.
+    ///
+    /// # Errors
+    /// As [`Publication::withdraw`], or when the erasure requests cannot be queued after the withdrawal.
+    pub async fn withdraw_all(&self) -> Result<WithdrawReport, Error> {
+        let report = self.withdraw().await?;
+        let recalled = self.request_erasure(None).await.map_err(|e| Error {
+            message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
+            hint: "fix that, then run `knack withdraw --all` again".to_owned(),
+            ..e
+        })?;
+        Ok(WithdrawReport { recalled: Some(recalled), ..report })
+    }
+
+    /// What is published now, and the state of its lease.
+    pub(crate) async fn state(&self) -> Result<PublicationState, Error> {
+        self.client.call_if_known(&GetPublication).await
+    }
+
+    /// Whether the profile or its credentials have changed since they were published.
+    pub(crate) async fn is_outdated(&self, state: &PublicationState) -> bool {
+        // A preview without proofs would lack the claims of single-use copies.
+        if state.published.as_ref().is_none_or(|published| !published.proofs().is_empty()) {
+            return false;
+        }
+        match self.preview(Publish::default()).await {
+            Ok(draft) => state.differs_from(&draft.content),
+            Err(error) => error.exit == Exit::NoConsent,
+        }
+    }
 }

@@ -1,20 +1,146 @@
 //! Searching for people, and the shortlist.
 
 pub(crate) mod export;
+mod score;
+mod shortlist;
+
+use knackmesh_protocol::key::Did;
 
 use super::Client;
-use crate::api::{Error, QueryOrder, QueryReport, Reply, Request};
+pub use crate::api::search::explanation::{Explanation, ScoreReport, WhyReport};
+use crate::{
+    api::{Error, QueryOrder, QueryReport, RecordReport, Reply, Request},
+    node::read_query,
+    taxonomies,
+};
 
 /// Searching for people, and the shortlist.
+///
+/// ```no_run
+/// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
+/// use knackmesh::client::search::Query;
+///
+/// for result in client.search().query(Query::new("rust>=3 region:DE")).await?.results {
+///     println!("{}. {}, verified: {}", result.rank, result.holder, result.verified);
+/// }
+/// # Ok(()) }
+/// ```
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Search<'a> {
     pub(super) client: &'a Client,
 }
 
+/// A query, with the data-use terms that candidates read.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Query {
+    /// The text, in the query language.
+    pub text: String,
+    /// Leave out related skills and similar occupations.
+    pub exact: bool,
+    /// Occupations and skills to strike out of how a job title is read.
+    pub without: Vec<String>,
+    /// At most so many results.
+    pub top: usize,
+    /// The longest the query may take.
+    pub deadline_ms: u64,
+    /// For what presentations are requested.
+    pub purpose: String,
+    /// For how many days presentations are kept.
+    pub retention_days: u32,
+    /// Where holders reach the searcher about their data.
+    pub contact: String,
+    /// Fetch missing status lists and keys. Their servers learn that somebody verifies.
+    pub fetch: bool,
+    /// The query for a job advert or a role, which `text` narrows.
+    pub(crate) role: String,
+    /// How that advert was read.
+    pub(crate) notes: Vec<String>,
+}
+
+impl Query {
+    pub(crate) const TOP: usize = 10;
+    pub(crate) const DEADLINE_MS: u64 = 5_000;
+    pub(crate) const PURPOSE: &str = "recruitment";
+    pub(crate) const RETENTION_DAYS: u32 = 30;
+
+    /// A query with the defaults of `knack query`: ten results within five seconds, kept for 30 days for recruitment.
+    pub fn new(text: impl Into<String>) -> Query {
+        Query {
+            text: text.into(),
+            exact: false,
+            without: Vec::new(),
+            top: Query::TOP,
+            deadline_ms: Query::DEADLINE_MS,
+            purpose: Query::PURPOSE.to_owned(),
+            retention_days: Query::RETENTION_DAYS,
+            contact: String::new(),
+            fetch: false,
+            role: String::new(),
+            notes: Vec::new(),
+        }
+    }
+
+    /// The role, the text and the options, as one query.
+    fn full_text(&self) -> String {
+        let Query { text, role, .. } = self;
+        let narrowing =
+            if !role.is_empty() && text.contains(" OR ") { format!("({text})") } else { text.clone() };
+        let mut parts = vec![role.clone(), narrowing];
+        parts.extend((self.exact && !text.is_empty()).then(|| "match:exact".to_owned()));
+        parts.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
+        parts.retain(|part| !part.is_empty());
+        parts.join(" ")
+    }
+}
+
 impl Search<'_> {
+    /// Asks the own index and the network for people, and verifies what they present.
+    ///
+    /// # Errors
+    /// When the query cannot be read, or a setting is out of bounds. Reaching no other node is not an error: see the report's coverage.
+    pub async fn query(&self, query: Query) -> Result<QueryReport, Error> {
+        let text = query.full_text();
+        let Query { top, deadline_ms, purpose, retention_days, contact, fetch, notes, .. } = query;
+        let order = QueryOrder { query: text, top, deadline_ms, purpose, retention_days, contact, fetch };
+        let mut report = self.run(order).await?;
+        report.understood.extend(notes);
+        Ok(report)
+    }
+
     /// Runs a query with every setting given.
     pub(crate) async fn run(&self, order: QueryOrder) -> Result<QueryReport, Error> {
         reply!(self, Request::Query(order), Reply::Found(report) => *report)
+    }
+
+    /// Says how a query is read, and asks nobody.
+    ///
+    /// # Errors
+    /// When the query cannot be read.
+    pub fn explain(&self, query: Query) -> Result<Explanation, Error> {
+        let text = query.full_text();
+        let parsed = read_query(&text, &taxonomies::vocabulary(self.client.home()?))?;
+        Ok(Explanation {
+            query: text,
+            canonical: parsed.query.to_string(),
+            understood: [parsed.notes, query.notes].concat(),
+        })
+    }
+
+    /// The result of the last query at a rank, counted from 1.
+    ///
+    /// # Errors
+    /// When there was no query, or it has no such rank.
+    pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
+        reply!(self, Request::Why { rank }, Reply::Why { query, result } => WhyReport { query, result: *result })
+    }
+
+    /// The newest record of a pseudonym in the DHT.
+    ///
+    /// # Errors
+    /// When no node runs, or the DID is not a pseudonym.
+    pub async fn lookup(&self, view: Did) -> Result<RecordReport, Error> {
+        reply!(self, Request::Lookup { view }, Reply::Record(record) => *record)
     }
 }

@@ -6,7 +6,7 @@ use knackmesh_protocol::{id::Id, time::Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::api::{DeletionRow, InquiryReply, method::Method, rfc3339};
+use crate::api::{DeletionRow, InquiryRow, method::Method, rfc3339};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
@@ -84,16 +84,6 @@ impl Method for Track {
     type Output = Tracked;
 }
 
-impl Track {
-    pub fn of(reply: &InquiryReply) -> Self {
-        Track(match reply {
-            InquiryReply::Rows(rows) => rows.iter().map(|row| row.number).collect(),
-            InquiryReply::One(report) => vec![report.row.number],
-            InquiryReply::Rules(_) => Vec::new(),
-        })
-    }
-}
-
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Tracked(pub BTreeMap<u64, Tracking>);
 
@@ -108,12 +98,8 @@ impl Tracked {
     }
 
     /// What `--json` prints and the API returns.
-    pub fn to_json(&self, reply: &InquiryReply) -> Value {
-        match reply {
-            InquiryReply::Rows(rows) => rows.iter().map(|row| self.of(row.number).annotate(row)).collect(),
-            InquiryReply::One(report) => self.of(report.row.number).annotate(report),
-            InquiryReply::Rules(rules) => json!(rules),
-        }
+    pub fn annotate(&self, rows: &[InquiryRow]) -> Value {
+        rows.iter().map(|row| self.of(row.number).annotate(row)).collect()
     }
 }
 

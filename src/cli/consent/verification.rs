@@ -4,42 +4,17 @@
 
 use std::{fs::File, io::Read, path::Path, process::ExitCode};
 
-use knackmesh_protocol::{
-    credential::data_integrity::{self, Binding},
-    did::Documents,
-    json,
-    limits::CREDENTIAL_BYTES_MAX,
-    text::shown,
-};
-use serde::Serialize;
-use serde_json::{Value, value::RawValue};
+use knackmesh_protocol::text::shown;
+use serde_json::Value;
 
 use crate::{
     api::{Error, Exit},
     cli::{Outcome, Screen, source},
+    client::publication::{RECORD_TYPE, verify_records},
 };
 
-const TYPE: &str = "dpv:ConsentRecord";
-
-#[derive(Serialize)]
-struct Checked {
-    verified: bool,
-    /// Present only when it is verified.
-    record: Option<Value>,
-    reason: Option<String>,
-}
-
 pub(super) fn run(file: &Path, screen: &Screen) -> Outcome {
-    let text = source::read(file)?;
-    let records = match serde_json::from_str::<Vec<&RawValue>>(&text) {
-        Ok(list) if !list.is_empty() => list.into_iter().map(RawValue::get).collect(),
-        _ => vec![text.as_str()],
-    };
-    let check = |text| match verify(text) {
-        Ok(record) => Checked { verified: true, record: Some(record), reason: None },
-        Err(reason) => Checked { verified: false, record: None, reason: Some(reason) },
-    };
-    let checked: Vec<Checked> = records.into_iter().map(check).collect();
+    let checked = verify_records(&source::read(file)?);
     screen.show(&checked, || {
         for (one, number) in checked.iter().zip(1..) {
             match &one.record {
@@ -51,19 +26,6 @@ pub(super) fn run(file: &Path, screen: &Screen) -> Outcome {
     });
     let passed = checked.iter().all(|one| one.verified);
     Ok(if passed { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
-}
-
-fn verify(text: &str) -> Result<Value, String> {
-    let record = json::parse(text, CREDENTIAL_BYTES_MAX).map_err(|e| e.to_string())?;
-    let is_record = record["@type"].as_array().is_some_and(|types| types.iter().any(|one| one == TYPE));
-    let document = record.as_object().filter(|_| is_record).ok_or("it is not a consent record")?;
-    let subject = record["dpv:hasDataSubject"]["@id"].as_str().ok_or("it names no data subject")?;
-    let proofs = data_integrity::verify(document, &Binding::ASSERTION, &Documents::new())
-        .map_err(|e| e.to_string())?;
-    if !proofs.verified.iter().filter_map(|proof| proof.controller.did()).any(|did| did.as_str() == subject) {
-        return Err("its data subject did not sign it".to_owned());
-    }
-    Ok(record)
 }
 
 fn describe(record: &Value) -> String {
@@ -79,7 +41,7 @@ pub(in crate::cli) fn redirect(file: &str, refusal: Error) -> Error {
     let mut head = Vec::new();
     let is_read = Path::new(file).is_file()
         && File::open(file).and_then(|file| file.take(1024).read_to_end(&mut head)).is_ok();
-    if !is_read || !String::from_utf8_lossy(&head).contains(TYPE) {
+    if !is_read || !String::from_utf8_lossy(&head).contains(RECORD_TYPE) {
         return refusal;
     }
     Error::new(

@@ -1,9 +1,9 @@
 //! `knack accept`.
 
-use super::{answered, order, written};
+use super::{answered, written};
 use crate::{
-    api::InquiryOrder,
-    cli::{Outcome, Screen},
+    cli::{Outcome, Screen, client},
+    client::inquiry::Accept,
     home::Home,
 };
 
@@ -42,8 +42,8 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { number, share, bare, contact, message } = self;
-        let accept = InquiryOrder::Accept { number, share, bare, contact, text: message.unwrap_or_default() };
-        let reply = order(home, accept).await?;
-        answered(home, screen, reply).await
+        let accept = Accept { share, bare, contact, text: message.unwrap_or_default() };
+        let report = client(home).inquiry().accept(number, accept).await?;
+        answered(home, screen, &report).await
     }
 }

@@ -2,10 +2,9 @@
 
 use std::process::ExitCode;
 
-use super::{order, print_rules};
+use super::print_rules;
 use crate::{
-    api::{InquiryOrder, InquiryReply},
-    cli::{Outcome, Screen, mismatch},
+    cli::{Outcome, Screen, client},
     home::Home,
 };
 
@@ -26,8 +25,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let block = InquiryOrder::Block { who: self.who, blocked: !self.undo };
-        let InquiryReply::Rules(rules) = order(home, block).await? else { return Err(mismatch()) };
+        let rules = client(home).inquiry().block(&self.who, !self.undo).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }

@@ -1,9 +1,8 @@
 //! `knack decline`.
 
-use super::{answered, order, written};
+use super::{answered, written};
 use crate::{
-    api::InquiryOrder,
-    cli::{Outcome, Screen},
+    cli::{Outcome, Screen, client},
     home::Home,
 };
 
@@ -24,7 +23,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let reply = order(home, InquiryOrder::Decline { number: self.number, reason: self.reason }).await?;
-        answered(home, screen, reply).await
+        let report = client(home).inquiry().decline(self.number, self.reason.as_deref()).await?;
+        answered(home, screen, &report).await
     }
 }

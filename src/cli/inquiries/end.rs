@@ -1,9 +1,8 @@
 //! `knack end`.
 
-use super::{answered, order};
+use super::answered;
 use crate::{
-    api::InquiryOrder,
-    cli::{Outcome, Screen},
+    cli::{Outcome, Screen, client},
     home::Home,
 };
 
@@ -18,7 +17,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let reply = order(home, InquiryOrder::End { number: self.number }).await?;
-        answered(home, screen, reply).await
+        let report = client(home).inquiry().end(self.number).await?;
+        answered(home, screen, &report).await
     }
 }

@@ -4,12 +4,15 @@ use std::{fs, path::PathBuf};
 
 use knackmesh_protocol::limits::ORGANISATION_BYTES_MAX;
 
-use super::{await_delivery, exit_code, order, print_rows, written};
+use super::{exit_code, note_pending, print_rows, written};
 use crate::{
-    api::{Error, Exit, InquiryOrder, InquiryReply, InquiryState, InviteOrder, inquiry::delivery::Delivery},
-    cli::{Outcome, Screen, lasting_ms, mismatch},
+    api::{Error, Exit, InviteOrder},
+    cli::{Outcome, Screen, client, lasting_ms},
     home::Home,
 };
+
+// The help states the client's default as text.
+const _: () = assert!(InviteOrder::REPLY_BY_MS == 7 * 24 * 3600 * 1000);
 
 /// Ask people whom the last query found whether they want to talk
 ///
@@ -38,7 +41,7 @@ pub struct Args {
     message: Option<String>,
 
     /// For what you ask
-    #[arg(long, value_name = "TEXT", default_value = "hiring")]
+    #[arg(long, value_name = "TEXT", default_value = InviteOrder::PURPOSE)]
     purpose: String,
 
     /// Until when you wait for an answer, 30 days at most
@@ -46,7 +49,7 @@ pub struct Args {
     reply_by: u64,
 
     /// For how many days you keep what is presented
-    #[arg(long, value_name = "DAYS", default_value_t = 30)]
+    #[arg(long, value_name = "DAYS", default_value_t = InviteOrder::RETENTION_DAYS)]
     retention: u32,
 
     /// A credential about your DID by which an organisation says that you act for it
@@ -70,18 +73,11 @@ impl Args {
             reply_by_ms: self.reply_by,
             organisation,
         };
-        let sent = order(home, InquiryOrder::Inquire(invite)).await?;
-        let tracked = await_delivery(home, screen, &sent).await?;
-        let InquiryReply::Rows(mut rows) = sent else { return Err(mismatch()) };
-        for row in &mut rows {
-            row.state = match tracked.of(row.number).latest {
-                Some(Delivery::Delivered { .. }) => InquiryState::Waiting,
-                Some(Delivery::Failed { .. }) => InquiryState::Undeliverable,
-                Some(Delivery::Queued) | None => row.state,
-            };
-        }
-        screen
-            .show(&tracked.to_json(&InquiryReply::Rows(rows.clone())), || print_rows(&rows, true, &tracked));
+        let mut rows = client(home).inquiry().send(invite).await?;
+        let dispatch = client(home).inquiry().await_sent(&mut rows).await?;
+        note_pending(&dispatch, screen);
+        let tracked = dispatch.tracked;
+        screen.show(&tracked.annotate(&rows), || print_rows(&rows, true, &tracked));
         Ok(exit_code(&tracked))
     }
 }

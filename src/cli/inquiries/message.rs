@@ -1,9 +1,8 @@
 //! `knack message`.
 
-use super::{answered, order, written};
+use super::{answered, written};
 use crate::{
-    api::InquiryOrder,
-    cli::{Outcome, Screen},
+    cli::{Outcome, Screen, client},
     home::Home,
 };
 
@@ -24,7 +23,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let reply = order(home, InquiryOrder::Write { number: self.number, text: self.text }).await?;
-        answered(home, screen, reply).await
+        let report = client(home).inquiry().write(self.number, &self.text).await?;
+        answered(home, screen, &report).await
     }
 }

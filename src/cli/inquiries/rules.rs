@@ -4,12 +4,11 @@ use std::process::ExitCode;
 
 use clap::ValueEnum;
 
-use super::{order, print_rules};
+use super::print_rules;
 use crate::{
-    api::{InquiryOrder, InquiryReply},
-    cli::{Outcome, Screen, mismatch},
+    cli::{Outcome, Screen, client},
+    client::inquiry::{Askers, Rules},
     home::Home,
-    store::Askers,
 };
 
 /// Say who may ask you, and how often
@@ -49,9 +48,8 @@ impl Args {
             From::Organisations => Askers::Organisations,
             From::Nobody => Askers::Nobody,
         });
-        let rules =
-            InquiryOrder::Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
-        let InquiryReply::Rules(rules) = order(home, rules).await? else { return Err(mismatch()) };
+        let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
+        let rules = client(home).inquiry().rules(change).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }

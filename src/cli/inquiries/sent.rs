@@ -2,10 +2,9 @@
 
 use super::{list, one};
 use crate::{
-    api::trust::witnesses::GetPresented,
     cli::{Outcome, Screen, client, source},
     home::Home,
-    verify::{Asker, Question, recheck},
+    verify::Question,
 };
 
 /// See what became of your inquiries
@@ -24,10 +23,9 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if let Some(inquiry) = self.number.filter(|_| self.fetch) {
-            let texts = client(home).call(&GetPresented { inquiry }).await?;
             let tell = |question: &Question<'_>| source::announce(question, screen);
-            let asker = Asker::new(&source::fetcher(Some(home), false)?, &tell);
-            recheck(&texts, &asker).await.iter().for_each(|problem| screen.say(problem));
+            let problems = client(home).inquiry().recheck(inquiry, &tell).await?;
+            problems.iter().for_each(|problem| screen.say(problem));
         }
         match self.number {
             Some(number) => one(home, screen, number).await,

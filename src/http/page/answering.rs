@@ -12,13 +12,9 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryState, RulesReport, ShowableRow,
-        inquiry::delivery::Tracking,
-    },
-    client::mismatch,
+    api::{Error, Exit, InquiryReport, InquiryState, RulesReport, ShowableRow, inquiry::delivery::Tracking},
+    client::inquiry::{Accept, Askers, Rules},
     clock::now,
-    store::Askers,
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -160,30 +156,20 @@ fn refuse(language: Language, report: &InquiryReport) -> Markup {
 }
 
 /// Agrees, and shows what was ticked.
-pub(super) fn accept(number: u64, sent: &Sent, text: String) -> InquiryOrder {
+pub(super) fn acceptance(sent: &Sent) -> Accept {
     let share: Vec<String> = sent.all("share").map(str::to_owned).collect();
-    InquiryOrder::Accept {
-        number,
+    Accept {
         bare: share.is_empty(),
         share,
         contact: sent.get("contact").to_owned(),
-        text,
+        text: sent.get("text").to_owned(),
     }
-}
-
-/// A change of the rules, or a look at them.
-const fn rule(from: Option<Askers>, a_day: Option<u32>) -> InquiryOrder {
-    InquiryOrder::Rules { from, a_day, hide_from: Vec::new(), show_to: Vec::new() }
 }
 
 /// Who may ask the owner, and how often.
 pub(super) async fn rules(site: &Site, language: Language) -> Result<Markup, Error> {
-    let order = rule(None, None);
-    let InquiryReply::Rules(RulesReport { from, a_day, blocked, hidden_from }) =
-        inbox::order(site, order).await?
-    else {
-        return Err(mismatch());
-    };
+    let RulesReport { from, a_day, blocked, hidden_from } =
+        site.client().inquiry().rules(Rules::default()).await?;
     let a_day = a_day.unwrap_or(0);
     let mut choices = A_DAY.to_vec();
     // What was chosen elsewhere stays.
@@ -263,39 +249,36 @@ pub(super) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
 }
 
 pub(super) async fn change_rules(site: &Site, sent: &Sent) -> Outcome {
-    let order = match sent.get("unblock") {
-        "" if !sent.get("show-to").is_empty() => InquiryOrder::Rules {
-            from: None,
-            a_day: None,
-            hide_from: Vec::new(),
-            show_to: vec![sent.get("show-to").to_owned()],
-        },
-        "" => InquiryOrder::Rules {
-            from: Some(match sent.get("from") {
-                "organisations" => Askers::Organisations,
-                "nobody" => Askers::Nobody,
-                "anyone" => Askers::Anyone,
-                _ => {
-                    return Err(Error::new(Exit::Usage, "the form is incomplete", "choose who may ask you"));
-                }
-            }),
-            a_day: Some(sent.get("a-day"))
-                .filter(|most| !most.is_empty())
-                .map(str::parse)
-                .transpose()
-                .map_err(|_| {
-                    Error::new(Exit::Usage, "the daily limit is not a number", "choose one from the list")
-                })?,
-            hide_from: sent
-                .get("hide-from")
-                .split([' ', ','])
-                .filter(|name| !name.is_empty())
-                .map(str::to_owned)
-                .collect(),
-            show_to: Vec::new(),
-        },
-        who => InquiryOrder::Block { who: who.to_owned(), blocked: false },
+    let inquiries = site.client().inquiry();
+    match sent.get("unblock") {
+        "" => inquiries.rules(rules_of(sent)?).await?,
+        who => inquiries.block(who, false).await?,
     };
-    inbox::order(site, order).await?;
     Ok(Answer::Go("/settings#rules".to_owned()))
+}
+
+fn rules_of(sent: &Sent) -> Result<Rules, Error> {
+    if !sent.get("show-to").is_empty() {
+        return Ok(Rules { show_to: vec![sent.get("show-to").to_owned()], ..Rules::default() });
+    }
+    Ok(Rules {
+        from: Some(match sent.get("from") {
+            "organisations" => Askers::Organisations,
+            "nobody" => Askers::Nobody,
+            "anyone" => Askers::Anyone,
+            _ => {
+                return Err(Error::new(Exit::Usage, "the form is incomplete", "choose who may ask you"));
+            }
+        }),
+        a_day: Some(sent.get("a-day")).filter(|most| !most.is_empty()).map(str::parse).transpose().map_err(
+            |_| Error::new(Exit::Usage, "the daily limit is not a number", "choose one from the list"),
+        )?,
+        hide_from: sent
+            .get("hide-from")
+            .split([' ', ','])
+            .filter(|name| !name.is_empty())
+            .map(str::to_owned)
+            .collect(),
+        show_to: Vec::new(),
+    })
 }

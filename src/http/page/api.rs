@@ -2,7 +2,12 @@
 //!
 //! `openapi.json` describes it. A script brings a token; a browser that was let in may ask as well.
 
+mod home;
 mod inquiring;
+mod publication;
+mod search;
+
+use std::pin::Pin;
 
 use axum::{
     body::Bytes,
@@ -10,8 +15,7 @@ use axum::{
     http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Response},
 };
-use knackmesh_protocol::{consent::Present, limits::LEASE_DEFAULT_MS};
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
 use super::{
@@ -20,12 +24,8 @@ use super::{
     tokens::{self, May},
 };
 use crate::{
-    api::{
-        ClaimsOrder, ConsentOrder, ConsentReply, Error, Exit, ProfileOrder, ProofsOrder, QueryOrder, Reply,
-        Request as Order, ShortlistOrder, TrustOrder,
-        publication::state::{FullStatus, GetPublication},
-    },
-    client::mismatch,
+    api::{Error, Exit},
+    client::Client,
     home::Home,
 };
 
@@ -35,48 +35,102 @@ pub(super) const ROOT: &str = "/api/v1/";
 /// Rows of a list at once.
 const AT_ONCE: usize = 256;
 
-/// A search. What is left out is as for `knack query`.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Search {
-    query: String,
-    #[serde(default = "ten")]
-    top: usize,
-    #[serde(default = "deadline")]
-    deadline_ms: u64,
-    #[serde(default = "recruitment")]
-    purpose: String,
-    #[serde(default = "thirty")]
-    retention_days: u32,
-    #[serde(default)]
-    contact: String,
+/// One operation of `openapi.json`.
+struct Route {
+    method: Method,
+    /// Below [`ROOT`]. It may end in `{number}`.
+    path: &'static str,
+    needs: May,
+    handler: for<'a> fn(&'a Client, &'a Input) -> Handling<'a>,
 }
 
-const fn ten() -> usize {
-    10
-}
-const fn deadline() -> u64 {
-    5_000
-}
-const fn thirty() -> u32 {
-    30
-}
-fn recruitment() -> String {
-    "recruitment".to_owned()
+type Json = Result<Value, Error>;
+type Handling<'a> = Pin<Box<dyn Future<Output = Json> + Send + 'a>>;
+
+macro_rules! routes {
+    ($($method:ident $path:literal, $needs:ident => $handler:path;)*) => {
+        &[$(Route {
+            method: Method::$method,
+            path: $path,
+            needs: May::$needs,
+            handler: |client, input| Box::pin($handler(client, input)),
+        }),*]
+    };
 }
 
-/// A publication.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Publication {
-    #[serde(default = "day")]
-    lease_ms: u64,
-    #[serde(default)]
-    present: Present,
+static ROUTES: &[Route] = routes! {
+    GET "status", Read => home::status;
+    GET "peers", Read => home::peers;
+    GET "profile", Read => home::profile;
+    GET "credentials", Read => home::credentials;
+    GET "disclosures", Read => home::disclosures;
+    GET "issued", Read => home::issued;
+    GET "trust", Read => home::trust;
+
+    GET "preview", Read => publication::preview;
+    GET "consent", Read => publication::consent;
+    GET "seen-by", Read => publication::seen_by;
+    GET "deletions", Read => publication::deletions;
+    POST "publish", Publish => publication::publish;
+    POST "withdraw", Publish => publication::withdraw;
+
+    GET "shortlist", Read => search::shortlist;
+    POST "query", Query => search::query;
+
+    GET "inquiries", Read => inquiring::sent;
+    GET "inquiries/{number}", Read => inquiring::show;
+    GET "inbox", Read => inquiring::received;
+    GET "inbox/{number}", Read => inquiring::show;
+    GET "rules", Read => inquiring::rules;
+    POST "inquire", Inquire => inquiring::inquire;
+    POST "message", Inquire => inquiring::message;
+    POST "end", Inquire => inquiring::end;
+    POST "accept", Publish => inquiring::accept;
+    POST "decline", Publish => inquiring::decline;
+    POST "block", Publish => inquiring::block;
+    POST "rules", Publish => inquiring::change_rules;
+};
+
+/// The route of a request, and the number in its path.
+fn route(method: &Method, path: &str) -> Option<(&'static Route, u64)> {
+    let method = if method == Method::HEAD { &Method::GET } else { method };
+    let mut routes = ROUTES.iter().filter(|route| route.method == *method);
+    routes.find_map(|route| match route.path.strip_suffix("{number}") {
+        Some(prefix) => Some((route, path.strip_prefix(prefix)?.parse().ok()?)),
+        None => (route.path == path).then_some((route, 0)),
+    })
 }
 
-const fn day() -> u64 {
-    LEASE_DEFAULT_MS
+/// What a handler gets of a request.
+#[derive(Default)]
+struct Input {
+    /// The number in the path, if the route has one.
+    number: u64,
+    /// The query string of a GET.
+    parameters: Sent,
+    /// The body of a POST.
+    body: Bytes,
+}
+
+impl Input {
+    async fn read(request: Request, number: u64) -> Result<Input, Error> {
+        if request.method() == Method::POST {
+            let body = Bytes::from_request(request, &()).await.map_err(|e| wrong(&e))?;
+            return Ok(Input { number, body, ..Input::default() });
+        }
+        let parameters = Sent::of(request.uri().query().unwrap_or_default().as_bytes())?;
+        Ok(Input { number, parameters, ..Input::default() })
+    }
+
+    fn json<T: DeserializeOwned>(&self) -> Result<T, Error> {
+        serde_json::from_slice(if self.body.is_empty() { b"{}" } else { &self.body }).map_err(|e| wrong(&e))
+    }
+
+    /// The first row of the requested page, and the row after its last.
+    fn page(&self) -> Result<(usize, usize), Error> {
+        let from: usize = self.parameters.parsed("from")?.unwrap_or(0);
+        Ok((from, from.saturating_add(AT_ONCE)))
+    }
 }
 
 /// Whether a request comes from a script: no page of another site can make a browser send this header here.
@@ -112,12 +166,11 @@ pub(super) fn permissions(home: &Home, headers: &HeaderMap, is_owner: bool) -> V
 
 pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Response {
     let path = request.uri().path().strip_prefix(ROOT).unwrap_or_default().to_owned();
-    let reads = [Method::GET, Method::HEAD].contains(request.method());
-    let needed = match (reads, path.as_str()) {
-        (true, _) => May::Read,
-        (false, "query") => May::Query,
-        (false, "inquire" | "message" | "end") => May::Inquire,
-        (false, _) => May::Publish,
+    let route = route(request.method(), &path);
+    let needed = match route {
+        Some((route, _)) => route.needs,
+        None if [Method::GET, Method::HEAD].contains(request.method()) => May::Read,
+        None => May::Publish,
     };
     if may.is_empty() {
         return unauthorized();
@@ -130,17 +183,15 @@ pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Respon
         let message = format!("this token may not {}", needed.name());
         return refused(StatusCode::FORBIDDEN, &message, "make another with `knack token new`");
     }
-    let query = request.uri().query().unwrap_or_default().to_owned();
-    let outcome = match reads {
-        true => read(site, &path, &query).await,
-        false if request.method() == Method::POST => act(site, &path, request).await,
-        false => Ok(None),
+    let Some((route, number)) = route else {
+        return refused(StatusCode::NOT_FOUND, "there is nothing at this path", "see /api/v1/openapi.json");
+    };
+    let outcome = match Input::read(request, number).await {
+        Ok(input) => (route.handler)(site.client(), &input).await,
+        Err(error) => Err(error),
     };
     match outcome {
-        Ok(Some(value)) => ([(header::CONTENT_TYPE, "application/json")], value.to_string()).into_response(),
-        Ok(None) => {
-            refused(StatusCode::NOT_FOUND, "there is nothing at this path", "see /api/v1/openapi.json")
-        }
+        Ok(value) => ([(header::CONTENT_TYPE, "application/json")], value.to_string()).into_response(),
         Err(refusal) => {
             let status = match refusal.exit {
                 Exit::Failed | Exit::Network => StatusCode::SERVICE_UNAVAILABLE,
@@ -158,103 +209,9 @@ fn refused(status: StatusCode, message: &str, hint: &str) -> Response {
     (status, [(header::CONTENT_TYPE, "application/json")], error.to_string()).into_response()
 }
 
-fn value(of: impl Serialize) -> Result<Option<Value>, Error> {
-    let value = serde_json::to_value(of);
-    value
-        .map(Some)
+fn value(of: impl Serialize) -> Json {
+    serde_json::to_value(of)
         .map_err(|e| Error::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))
-}
-
-async fn read(site: &Site, path: &str, query: &str) -> Result<Option<Value>, Error> {
-    let asked = Sent::of(query.as_bytes())?;
-    if let Some(order) = inquiring::read(path) {
-        return inquiring::answer(site, order).await;
-    }
-    let from: usize = asked.parsed("from")?.unwrap_or(0);
-    let end = from.saturating_add(AT_ONCE);
-    let order = match path {
-        "status" => Order::Status,
-        "peers" => Order::Peers,
-        "profile" => Order::Profile(ProfileOrder::default()),
-        "trust" => Order::Trust(TrustOrder::List),
-        "disclosures" => Order::Disclosures { newest: end },
-        "consent" => Order::Consent(ConsentOrder::List { most: end, shown: false }),
-        "seen-by" => Order::Consent(ConsentOrder::List { most: end, shown: true }),
-        "deletions" => Order::Consent(ConsentOrder::Deletions),
-        "shortlist" => Order::Shortlist(ShortlistOrder::List),
-        "issued" => Order::Issued { from: from as u64 },
-        "credentials" => Order::Credentials { names: Vec::new(), skip: from, most: Some(AT_ONCE) },
-        "preview" => {
-            let present = asked.parsed("present")?;
-            Order::Preview { present, proofs: ProofsOrder::default(), claims: ClaimsOrder::default() }
-        }
-        _ => return Ok(None),
-    };
-    match site.ask(order).await? {
-        Reply::Status(node) => {
-            value(FullStatus { node: &node, publication: &site.call(&GetPublication).await? })
-        }
-        Reply::Peers(rows) => value(rows),
-        Reply::Profile(report) => value(report),
-        Reply::Trust(report) => value(report.entries),
-        Reply::Disclosures(rows) => value(rows.get(from..).unwrap_or_default()),
-        Reply::Consent(ConsentReply::Rows(rows)) => value(rows.get(from..).unwrap_or_default()),
-        Reply::Consent(ConsentReply::Deletions(report)) => value(report),
-        Reply::Shortlist(rows) => value(rows),
-        Reply::IssuedList(page) => value(page),
-        Reply::Credentials(rows) => value(rows),
-        Reply::Preview(report) => value(report),
-        _ => Err(mismatch()),
-    }
-}
-
-async fn act(site: &Site, path: &str, request: Request) -> Result<Option<Value>, Error> {
-    match path {
-        "query" => {
-            let Search { query, top, deadline_ms, purpose, retention_days, contact } = body(request).await?;
-            let order =
-                QueryOrder { query, top, deadline_ms, purpose, retention_days, contact, fetch: false };
-            match site.ask(Order::Query(order)).await? {
-                Reply::Found(report) => value(report),
-                _ => Err(mismatch()),
-            }
-        }
-        "publish" => {
-            let Publication { lease_ms, present } = body(request).await?;
-            let order = Order::Publish {
-                lease_ms,
-                present: Some(present),
-                proofs: ProofsOrder::default(),
-                claims: ClaimsOrder::default(),
-            };
-            let Reply::Published { view, until, peers, claims, bytes, announced, .. } =
-                site.ask(order).await?
-            else {
-                return Err(mismatch());
-            };
-            Ok(Some(json!({
-                "view": view, "published_until": until.to_string(), "present": present, "claims": claims, "bytes": bytes,
-                "peers": peers, "announced": announced,
-            })))
-        }
-        "withdraw" => match site.ask(Order::Withdraw).await? {
-            Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } => Ok(Some(json!({
-                "was_published": was_published, "asked": asked, "acknowledged": acknowledged, "refused": refused,
-                "announced": announced,
-            }))),
-            _ => Err(mismatch()),
-        },
-        path if inquiring::PATHS.contains(&path) => {
-            let order = inquiring::order(path, &body::<Value>(request).await?)?;
-            inquiring::answer(site, order).await
-        }
-        _ => Ok(None),
-    }
-}
-
-async fn body<T: DeserializeOwned>(request: Request) -> Result<T, Error> {
-    let bytes = Bytes::from_request(request, &()).await.map_err(|e| wrong(&e))?;
-    serde_json::from_slice(if bytes.is_empty() { b"{}" } else { &bytes }).map_err(|e| wrong(&e))
 }
 
 fn wrong(e: &dyn std::fmt::Display) -> Error {

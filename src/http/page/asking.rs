@@ -18,13 +18,10 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, InquiryReport, InquiryState, InviteOrder, PresentedReport, Reply, Request,
-        ResultRow, inquiry::delivery::Tracking, trust::witnesses::GetPresented,
+        Error, Exit, InquiryReport, InquiryState, InviteOrder, PresentedReport, ResultRow,
+        inquiry::delivery::Tracking,
     },
-    client::mismatch,
     clock::now,
-    fetch::{FetchConfig, Fetcher},
-    verify::{Asker, recheck},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -89,8 +86,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 
 /// Credentials by which the owner may act for somebody: their ids and names.
 async fn acting(site: &Site) -> Result<Vec<(String, String)>, Error> {
-    let order = Request::Credentials { names: Vec::new(), skip: 0, most: Some(OWN_MAX) };
-    let Reply::Credentials(rows) = site.ask(order).await? else { return Err(mismatch()) };
+    let rows = site.client().wallet().credentials_page(Vec::new(), 0, Some(OWN_MAX)).await?;
     let verified = rows.into_iter().filter(|row| row.checks.verified);
     Ok(verified.map(|row| (row.checks.id, row.checks.credential)).collect())
 }
@@ -152,9 +148,7 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Error> {
     if id.is_empty() {
         return Ok(None);
     }
-    let Reply::Texts(texts) = site.ask(Request::Texts { skip: 0, most: None }).await? else {
-        return Err(mismatch());
-    };
+    let texts = site.client().wallet().texts_page(0, None).await?;
     let is_it =
         |text: &String| Credential::parse(text).is_ok_and(|credential| credential.id().to_string() == id);
     let wrong = |message| Error::new(Exit::Usage, message, "go back, and ask without it");
@@ -174,7 +168,7 @@ pub(super) async fn send(site: &Site, sent: &Sent) -> Outcome {
         people: sent.all("person").map(str::to_owned).collect(),
         purpose: sent.get("purpose").to_owned(),
         role: sent.get("role").to_owned(),
-        text: sent.get("text").replace("\r\n", "\n").replace('\t', " "),
+        text: sent.get("text").to_owned(),
         retention_days: sent.get("keep").parse().map_err(|_| wrong())?,
         contact: sent.get("contact").to_owned(),
         // The bound is a month, and the way to the node takes a moment.
@@ -184,7 +178,7 @@ pub(super) async fn send(site: &Site, sent: &Sent) -> Outcome {
     if order.people.is_empty() {
         return Err(wrong());
     }
-    inbox::order(site, InquiryOrder::Inquire(order)).await?;
+    site.client().inquiry().send(order).await?;
     Ok(Answer::Go("/inbox".to_owned()))
 }
 
@@ -251,10 +245,7 @@ pub(super) async fn answered(
 /// Asks the issuers of what was presented for its status today.
 pub(super) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
     let Ok(inquiry) = sent.get("inquiry").parse() else { return Ok(Answer::Nothing) };
-    let texts = site.call(&GetPresented { inquiry }).await?;
-    let fetcher = Fetcher::new(&FetchConfig::from(&site.home().config()?.fetch), Some(site.home().cache()))
-        .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
-    match recheck(&texts, &Asker::new(&fetcher, &|_| {})).await.as_slice() {
+    match site.client().inquiry().recheck(inquiry, &|_| {}).await?.as_slice() {
         [] => Ok(Answer::Go(format!("/inbox/{inquiry}"))),
         problems => Err(Error::new(Exit::Network, problems.join("; "), "try again later")),
     }

@@ -20,14 +20,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{ClaimRow, CoverageRow, Error, Exit, QueryOrder, QueryReport, Reply, Request, ResultRow, grouped},
-    client::mismatch,
+    api::{ClaimRow, CoverageRow, Error, Exit, QueryReport, ResultRow, grouped},
+    client::search::Query,
 };
 
 /// People on one screen.
 const TOP: usize = 20;
-/// How long others are waited for.
-const DEADLINE_MS: u64 = 5_000;
 /// How long a browser waits for the results before it is told how to come back.
 const PATIENCE: Duration = Duration::from_secs(10);
 
@@ -177,23 +175,11 @@ pub(super) fn find(site: &Site, language: Language, sent: &Sent) -> Outcome {
     if wanted.skills.is_empty() {
         return Err(Error::new(Exit::Usage, "no skill is named", "name a skill or an occupation"));
     }
-    let order = QueryOrder {
-        query: wanted.query(),
-        top: TOP,
-        deadline_ms: DEADLINE_MS,
-        purpose: "recruitment".to_owned(),
-        retention_days: 30,
-        contact: String::new(),
-        fetch: false,
-    };
+    let query = Query { top: TOP, ..Query::new(wanted.query()) };
     let (done, outcome) = watch::channel(None);
     let asking = site.clone();
     tokio::spawn(async move {
-        let found = match asking.ask(Request::Query(order)).await {
-            Ok(Reply::Found(report)) => Ok(report),
-            Ok(_) => Err(mismatch()),
-            Err(refusal) => Err(refusal),
-        };
+        let found = asking.client().search().query(query).await.map(Box::new);
         done.send_replace(Some(found));
     });
     Ok(Answer::Go(format!("/find/{}", site.searches().add(wanted, outcome))))

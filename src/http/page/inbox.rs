@@ -10,34 +10,22 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::{
-    api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, Reply, Request,
-        inquiry::delivery::{Delivery, Track, Tracking},
-    },
-    client::mismatch,
+use crate::api::{
+    Error, Exit, InquiryReport, InquiryRow, InquiryState,
+    inquiry::delivery::{Delivery, Tracking},
 };
-
-/// What the node says to an order about inquiries.
-pub(super) async fn order(site: &Site, order: InquiryOrder) -> Result<InquiryReply, Error> {
-    match site.ask(Request::Inquiries(Box::new(order))).await? {
-        Reply::Inquiries(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
 
 /// Those sent or those received, the newest first.
 async fn rows(site: &Site, sent: bool) -> Result<Vec<InquiryRow>, Error> {
-    let InquiryReply::Rows(mut rows) = order(site, InquiryOrder::List { sent }).await? else {
-        return Err(mismatch());
-    };
+    let mut rows = site.client().inquiry().list(sent).await?;
     rows.reverse();
     Ok(rows)
 }
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let (received, sent) = (rows(site, false).await?, rows(site, true).await?);
-    let tracked = site.call(&Track(received.iter().chain(&sent).map(|row| row.number).collect())).await?;
+    let numbers = received.iter().chain(&sent).map(|row| row.number).collect();
+    let tracked = site.client().inquiry().track(numbers).await?;
     let (waiting, answered): (Vec<_>, Vec<_>) =
         received.iter().partition(|row| row.state == InquiryState::Waiting);
     let lists =
@@ -124,10 +112,8 @@ pub(super) fn state(language: Language, row: &InquiryRow) -> Markup {
 
 /// One with all that was written, which its owner has seen then.
 pub(super) async fn one(site: &Site, language: Language, number: u64) -> Outcome {
-    let InquiryReply::One(report) = order(site, InquiryOrder::Show { number, quietly: false }).await? else {
-        return Err(mismatch());
-    };
-    let tracked = site.call(&Track(vec![number])).await?;
+    let report = site.client().inquiry().show(number, false).await?;
+    let tracked = site.client().inquiry().track(vec![number]).await?;
     let body = match report.row.sent {
         true => asking::answered(site, language, &report, tracked.of(number)).await?,
         false => answering::asked(site, language, &report, tracked.of(number)).await?,
@@ -199,19 +185,27 @@ pub(super) fn end(language: Language, report: &InquiryReport) -> Markup {
 pub(super) async fn act(site: &Site, sent: &Sent) -> Outcome {
     let incomplete = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
     let number: u64 = sent.get("number").parse().map_err(|_| incomplete())?;
-    let text = |name: &str| sent.get(name).replace("\r\n", "\n").replace('\t', " ");
-    let (wanted, to) = match sent.get("do") {
-        "accept" => (answering::accept(number, sent, text("text")), format!("/inbox/{number}")),
-        "decline" => {
-            let reason = Some(text("reason")).filter(|reason| !reason.is_empty());
-            (InquiryOrder::Decline { number, reason }, format!("/inbox/{number}"))
+    let (inquiries, mut to) = (site.client().inquiry(), format!("/inbox/{number}"));
+    match sent.get("do") {
+        "accept" => {
+            inquiries.accept(number, answering::acceptance(sent)).await?;
         }
-        // Nothing of theirs is left to look at.
-        "block" => (InquiryOrder::Block { who: number.to_string(), blocked: true }, "/inbox".to_owned()),
-        "write" => (InquiryOrder::Write { number, text: text("text") }, format!("/inbox/{number}#letters")),
-        "end" => (InquiryOrder::End { number }, format!("/inbox/{number}")),
+        "decline" => {
+            inquiries.decline(number, Some(sent.get("reason")).filter(|reason| !reason.is_empty())).await?;
+        }
+        "block" => {
+            inquiries.block(&number.to_string(), true).await?;
+            // Nothing of theirs is left to look at.
+            to = "/inbox".to_owned();
+        }
+        "write" => {
+            inquiries.write(number, sent.get("text")).await?;
+            to.push_str("#letters");
+        }
+        "end" => {
+            inquiries.end(number).await?;
+        }
         _ => return Err(incomplete()),
-    };
-    order(site, wanted).await?;
+    }
     Ok(Answer::Go(to))
 }

@@ -17,11 +17,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{
-        ClaimsOrder, Error, Exit, PreviewReport, ProofsOrder, Reply, Request,
-        publication::state::GetPublication,
-    },
-    client::mismatch,
+    api::{ClaimsOrder, Error, Exit, PreviewReport},
+    client::publication::Publish,
     clock::now,
 };
 
@@ -47,11 +44,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 }
 
 async fn preview(site: &Site, present: Option<Present>, claims: ClaimsOrder) -> Result<PreviewReport, Error> {
-    let order = Request::Preview { present, proofs: ProofsOrder::default(), claims };
-    match site.ask(order).await? {
-        Reply::Preview(preview) => Ok(*preview),
-        _ => Err(mismatch()),
-    }
+    site.client().publication().preview(Publish { present, claims, ..Publish::default() }).await
 }
 
 /// What tells one content from another, so that nothing else is published than what was on the screen.
@@ -69,7 +62,7 @@ async fn draw(site: &Site, language: Language, asked: &Sent, is_changed: bool) -
         found => found,
     };
     let (names, status) = (Names::read(site).await?, site.status().await?);
-    let publication = site.call(&GetPublication).await?;
+    let publication = site.client().publication().state().await?;
     let live = html! { @if let Some(content) = &publication.published { (published(site, language, content, &names)) } };
     let preview = match found {
         Ok(preview) => preview,
@@ -278,11 +271,7 @@ pub(super) async fn publish(site: &Site, language: Language, sent: &Sent) -> Out
         "same" => site.status().await?.published_until.map_or(DAY_MS, |until| until.since_ms(now())),
         days => days.parse::<u64>().ok().filter(|days| DAYS.contains(days)).ok_or_else(unclear)? * DAY_MS,
     };
-    match site
-        .ask(Request::Publish { lease_ms, present: Some(present), proofs: ProofsOrder::default(), claims })
-        .await?
-    {
-        Reply::Published { .. } => Ok(Answer::Go("/".to_owned())),
-        _ => Err(mismatch()),
-    }
+    let publish = Publish { lease_ms, present: Some(present), claims, ..Publish::default() };
+    site.client().publication().announce(publish).await?;
+    Ok(Answer::Go("/".to_owned()))
 }

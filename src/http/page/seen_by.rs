@@ -11,44 +11,21 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::{
-    api::{
-        ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionsReport, Error, Reply, Request,
-        inquiry::delivery::GetRecordGap,
-    },
-    client::mismatch,
-};
+use crate::api::{ConsentRow, ConsentState, DeletionsReport};
 
 /// The newest that are listed.
 const NEWEST: usize = 100;
-
-async fn order(site: &Site, order: ConsentOrder) -> Result<ConsentReply, Error> {
-    match site.ask(Request::Consent(order)).await? {
-        Reply::Consent(reply) => Ok(reply),
-        _ => Err(mismatch()),
-    }
-}
-
-/// Who was asked to delete something since the last withdrawal, and who has.
-pub(super) async fn deletions(site: &Site) -> Result<DeletionsReport, Error> {
-    match order(site, ConsentOrder::Deletions).await? {
-        ConsentReply::Deletions(report) => Ok(report),
-        _ => Err(mismatch()),
-    }
-}
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     draw(site, language, &[]).await
 }
 
 async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Outcome {
-    let ConsentReply::Rows(rows) = order(site, ConsentOrder::List { most: NEWEST, shown: true }).await?
-    else {
-        return Err(mismatch());
-    };
-    let (names, deletions) = (Names::read(site).await?, deletions(site).await?);
+    let publication = site.client().publication();
+    let rows = publication.consents(NEWEST, true).await?;
+    let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
     let (given, past): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.state == ConsentState::Given);
-    let gap = site.call(&GetRecordGap).await?;
+    let gap = publication.unrecorded_since().await?;
     let title = language.say("menu-seen-by");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
@@ -150,9 +127,7 @@ fn confirmed(language: Language, deletions: &DeletionsReport) -> Markup {
 
 /// The signed record of what was agreed to, to be saved.
 pub(super) async fn receipt(site: &Site, number: u64) -> Outcome {
-    let ConsentReply::One(row) = order(site, ConsentOrder::Show { number }).await? else {
-        return Err(mismatch());
-    };
+    let row = site.client().publication().consent(number).await?;
     let Some(record) = row.record else { return Ok(Answer::Nothing) };
     let text = serde_json::to_vec_pretty(&record).unwrap_or_default();
     Ok(Answer::File("application/json", "receipt.json".to_owned(), text))
@@ -161,11 +136,9 @@ pub(super) async fn receipt(site: &Site, number: u64) -> Outcome {
 /// Has one recipient delete what was shown.
 pub(super) async fn recall(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let from = Some(sent.get("recall").to_owned()).filter(|number| !number.is_empty());
-    match order(site, ConsentOrder::Recall { from }).await? {
-        ConsentReply::Recalled { not_reached, .. } if not_reached.is_empty() => {
-            Ok(Answer::Go("/seen-by".to_owned()))
-        }
-        ConsentReply::Recalled { not_reached, .. } => draw(site, language, &not_reached).await,
-        _ => Err(mismatch()),
+    let not_reached = site.client().publication().request_erasure(from).await?.not_reached;
+    match not_reached.is_empty() {
+        true => Ok(Answer::Go("/seen-by".to_owned())),
+        false => draw(site, language, &not_reached).await,
     }
 }

@@ -12,22 +12,12 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, ListedRow, Reply, Request, ShortlistOrder},
-    client::{
-        mismatch,
-        search::export::{csv, html as to_print},
-    },
+    api::{Error, Exit, ListedRow},
+    client::search::export::{csv, html as to_print},
 };
 
-async fn order(site: &Site, order: ShortlistOrder) -> Result<Vec<ListedRow>, Error> {
-    match site.ask(Request::Shortlist(order)).await? {
-        Reply::Shortlist(rows) => Ok(rows),
-        _ => Err(mismatch()),
-    }
-}
-
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
-    let rows = order(site, ShortlistOrder::List).await?;
+    let rows = site.client().search().shortlist().await?;
     let names = Names::read(site).await?;
     let title = language.say("shortlist");
     let body = html! {
@@ -81,7 +71,7 @@ fn line(language: Language, row: &ListedRow, names: &Names) -> Markup {
 
 /// The list as a file to be saved.
 pub(super) async fn save(site: &Site, name: &str) -> Outcome {
-    let rows = order(site, ShortlistOrder::List).await?;
+    let rows = site.client().search().shortlist().await?;
     let (kind, text) = match name {
         "shortlist.csv" => ("text/csv; charset=utf-8", csv(&rows)?),
         "shortlist.html" => ("text/html; charset=utf-8", to_print(&rows)),
@@ -93,11 +83,11 @@ pub(super) async fn save(site: &Site, name: &str) -> Outcome {
 /// Puts whoever agreed on the list, with what was proven, or takes somebody off.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let number = |name| sent.get(name).parse::<u64>().ok();
-    let wanted = match (number("inquiry"), number("remove")) {
-        (Some(inquiry), _) => ShortlistOrder::AddAccepted { inquiry, note: sent.get("note").to_owned() },
-        (None, Some(number)) => ShortlistOrder::Remove { number },
+    let search = site.client().search();
+    match (number("inquiry"), number("remove")) {
+        (Some(inquiry), _) => search.shortlist_accepted(inquiry, sent.get("note")).await?,
+        (None, Some(number)) => search.remove_from_shortlist(number).await?,
         _ => return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
     };
-    order(site, wanted).await?;
     Ok(Answer::Go("/shortlist".to_owned()))
 }

@@ -6,13 +6,13 @@ use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, html};
 
 use super::{
-    dates, seen_by,
+    dates,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{DeletionRow, Error, Reply, Request, StatusReport, publication::state::GetPublication},
-    client::mismatch,
+    api::{DeletionRow, Error, StatusReport},
+    client::publication::WithdrawReport,
     clock::now,
 };
 
@@ -31,7 +31,7 @@ pub(super) struct Hiding {
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let status = site.status().await?;
-    let publication = site.call(&GetPublication).await?;
+    let publication = site.client().publication().state().await?;
     let hiding = match status.published_until {
         Some(_) => None,
         None => hidden_since(site).await?,
@@ -66,7 +66,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
 /// What became of the last withdrawal: what this page did, and who has confirmed since.
 async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     let own = *site.hiding().lock().unwrap_or_else(PoisonError::into_inner);
-    let deletions = seen_by::deletions(site).await?;
+    let deletions = site.client().publication().deletions().await?;
     let of = |rows: &[DeletionRow]| {
         rows.iter().filter(|row| row.to.is_none()).map(|row| row.since).collect::<Vec<_>>()
     };
@@ -202,9 +202,7 @@ fn next(language: Language, status: &StatusReport) -> Markup {
 /// Ends the publication. The node goes on with it when the browser does not wait.
 pub(super) async fn hide(site: &Site) -> Outcome {
     let until = site.status().await?.published_until;
-    let Reply::Withdrawn { asked, acknowledged, .. } = site.ask(Request::Withdraw).await? else {
-        return Err(mismatch());
-    };
+    let WithdrawReport { asked, acknowledged, .. } = site.client().publication().withdraw().await?;
     let hiding = Hiding { at: now(), asked, acknowledged, until };
     *site.hiding().lock().unwrap_or_else(PoisonError::into_inner) = Some(hiding);
     Ok(Answer::Go("/".to_owned()))

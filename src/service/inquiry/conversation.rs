@@ -19,7 +19,7 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder,
+        Code, Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder,
         LetterRow, Promises, Reply, RulesReport, ShowableRow, inquiry::delivery::Delivery,
     },
     clock::now,
@@ -113,6 +113,7 @@ impl OpenHome {
     ) -> Result<InquiryRow, Error> {
         let refuse = |e: knackmesh_protocol::inquiry::InquiryError| {
             Error::new(Exit::Usage, e.to_string(), "see `knack inquire --help`")
+                .with_code(Code::INQUIRY_INVALID)
         };
         let undertaking = Undertaking {
             purpose: order.purpose.clone(),
@@ -246,6 +247,7 @@ impl OpenHome {
         self.store.inquiries.get(number)?.ok_or_else(|| {
             let message = format!("there is no inquiry {number}");
             Error::new(Exit::Usage, message, "see `knack inbox` and `knack inquiries`")
+                .with_code(Code::INQUIRY_NOT_FOUND)
         })
     }
 
@@ -328,7 +330,8 @@ impl OpenHome {
                 Exit::Refused,
                 "it was answered already",
                 "write: `knack message N TEXT`",
-            ));
+            )
+            .with_code(Code::INQUIRY_ANSWERED));
         }
         if now() >= thread.inquiry.body().reply_by() {
             return Err(Error::new(Exit::Refused, "its time is over", "nothing was sent"));
@@ -378,7 +381,7 @@ impl OpenHome {
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
             let hint = "name others with --share (`knack credentials` lists them), or show none with --bare";
-            Error::new(Exit::Refused, message, hint)
+            Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)
         })?;
         let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
         disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
@@ -422,7 +425,8 @@ impl OpenHome {
         };
         if !may {
             let message = format!("inquiry {number} is not accepted, or was ended");
-            return Err(Error::new(Exit::Refused, message, "see `knack inbox` and `knack inquiries`"));
+            return Err(Error::new(Exit::Refused, message, "see `knack inbox` and `knack inquiries`")
+                .with_code(Code::CONVERSATION_CLOSED));
         }
         if !is_ending && self.store.inquiries.journal(number)?.erased.is_some() {
             let message = format!("the conversation of inquiry {number} was deleted");

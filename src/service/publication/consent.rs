@@ -24,8 +24,8 @@ use serde_json::json;
 use super::consent_record::record;
 use crate::{
     api::{
-        ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error, Exit,
-        Reply, inquiry::delivery::GetRecordGap,
+        Code, ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error,
+        Exit, Reply, inquiry::delivery::GetRecordGap,
     },
     clock::now,
     service::{Answer, OpenHome, inquiry::delivery::TIMED_OUT},
@@ -385,4 +385,5 @@ fn failure(deletion: &Deletion) -> Option<String> {
 fn missing(which: &str) -> Error {
     let message = format!("`{}` names nothing that somebody may keep", shown(which));
     Error::new(Exit::Usage, message, "see `knack seen-by` and `knack consent list`")
+        .with_code(Code::CONSENT_NOT_FOUND)
 }

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{
-        Error, Exit, FoundRow, InquiryState, PresentedReport, QueryReport, Reply, ResultRow, ScoreFile,
+        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, QueryReport, Reply, ResultRow, ScoreFile,
         ShortlistOrder, SkillRow,
     },
     clock::now,
@@ -62,7 +62,8 @@ impl OpenHome {
                 true => Ok(()),
                 false => {
                     let message = format!("there is no number {number} on the shortlist");
-                    Err(Error::new(Exit::Usage, message, "see `knack shortlist list`"))
+                    Err(Error::new(Exit::Usage, message, "see `knack shortlist list`")
+                        .with_code(Code::NOT_SHORTLISTED))
                 }
             },
         }
@@ -109,7 +110,8 @@ impl OpenHome {
             (acceptance, thread.summary, report.row.state)
         else {
             let message = format!("nobody has accepted inquiry {number}");
-            return Err(Error::new(Exit::NotVerified, message, "see `knack inquiries`"));
+            return Err(Error::new(Exit::NotVerified, message, "see `knack inquiries`")
+                .with_code(Code::CANDIDATE_UNVERIFIED));
         };
         let unproven = FoundRow {
             skills: Vec::new(),
@@ -130,7 +132,8 @@ impl OpenHome {
                     Exit::NotVerified,
                     message,
                     format!("see `knack inquiries {number}`"),
-                ));
+                )
+                .with_code(Code::CANDIDATE_UNVERIFIED));
             }
             None => (report.row.with, retention_end.unwrap_or_default(), unproven),
         };

@@ -1,19 +1,15 @@
 //! Inquiries by scripts: what commands of the same names do.
 
-use serde::{Deserialize, de::DeserializeOwned};
-use serde_json::Value;
+use serde::Deserialize;
 
-use super::{value, wrong};
+use super::{Input, Json, value};
 use crate::{
-    api::{Error, InquiryOrder, InviteOrder, inquiry::delivery::Track},
-    http::page::{inbox, site::Site},
-    store::Askers,
+    api::{InquiryReport, InviteOrder},
+    client::{
+        Client,
+        inquiry::{Accept, Askers, Rules},
+    },
 };
-
-/// Paths to which orders are posted.
-pub(super) const PATHS: [&str; 7] = ["inquire", "accept", "decline", "message", "end", "block", "rules"];
-
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// A question to people whom the last query found, by rank or by pseudonym.
 #[derive(Debug, Deserialize)]
@@ -27,24 +23,26 @@ struct Question {
     contact: String,
     #[serde(default)]
     message: String,
-    #[serde(default = "hiring")]
-    purpose: String,
-    #[serde(default = "week")]
-    reply_by_ms: u64,
-    #[serde(default = "thirty")]
-    retention_days: u32,
-    #[serde(default)]
+    purpose: Option<String>,
+    reply_by_ms: Option<u64>,
+    retention_days: Option<u32>,
     organisation: Option<String>,
 }
 
-fn hiring() -> String {
-    "hiring".to_owned()
-}
-const fn week() -> u64 {
-    7 * DAY_MS
-}
-const fn thirty() -> u32 {
-    30
+impl From<Question> for InviteOrder {
+    fn from(asked: Question) -> Self {
+        let default = InviteOrder::new(asked.role, asked.contact);
+        InviteOrder {
+            ranks: asked.ranks,
+            people: asked.people,
+            purpose: asked.purpose.unwrap_or(default.purpose),
+            text: asked.message,
+            retention_days: asked.retention_days.unwrap_or(default.retention_days),
+            reply_by_ms: asked.reply_by_ms.unwrap_or(default.reply_by_ms),
+            organisation: asked.organisation,
+            ..default
+        }
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -92,7 +90,7 @@ struct Block {
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Rules {
+struct NewRules {
     #[serde(default)]
     from: Option<Askers>,
     #[serde(default)]
@@ -103,91 +101,94 @@ struct Rules {
     show_to: Vec<String>,
 }
 
-/// What a path to be read asks for. A script that looks leaves the news to the owner.
-pub(super) fn read(path: &str) -> Option<InquiryOrder> {
-    match path {
-        "inquiries" => Some(InquiryOrder::List { sent: true }),
-        "inbox" => Some(InquiryOrder::List { sent: false }),
-        "rules" => order(path, &Value::Object(serde_json::Map::new())).ok(),
-        _ => {
-            let number = path.strip_prefix("inquiries/").or(path.strip_prefix("inbox/"))?;
-            Some(InquiryOrder::Show { number: number.parse().ok()?, quietly: true })
-        }
-    }
+pub(super) async fn sent(client: &Client, _: &Input) -> Json {
+    list(client, true).await
 }
 
-fn fields<T: DeserializeOwned>(body: &Value) -> Result<T, Error> {
-    T::deserialize(body).map_err(|e| wrong(&e))
+pub(super) async fn received(client: &Client, _: &Input) -> Json {
+    list(client, false).await
 }
 
-/// What a body posted to one of [`PATHS`] orders.
-pub(super) fn order(path: &str, body: &Value) -> Result<InquiryOrder, Error> {
-    Ok(match path {
-        "inquire" => {
-            let asked: Question = fields(body)?;
-            InquiryOrder::Inquire(InviteOrder {
-                ranks: asked.ranks,
-                people: asked.people,
-                purpose: asked.purpose,
-                role: asked.role,
-                text: asked.message,
-                retention_days: asked.retention_days,
-                contact: asked.contact,
-                reply_by_ms: asked.reply_by_ms,
-                organisation: asked.organisation,
-            })
-        }
-        "accept" => {
-            let Yes { number, share, bare, contact, message } = fields(body)?;
-            InquiryOrder::Accept { number, share, bare, contact, text: message }
-        }
-        "decline" => {
-            let No { number, reason } = fields(body)?;
-            InquiryOrder::Decline { number, reason }
-        }
-        "message" => {
-            let Message { number, text } = fields(body)?;
-            InquiryOrder::Write { number, text }
-        }
-        "end" => InquiryOrder::End { number: fields::<Number>(body)?.number },
-        "block" => {
-            let Block { who, undo } = fields(body)?;
-            InquiryOrder::Block { who, blocked: !undo }
-        }
-        _ => {
-            let Rules { from, a_day, hide_from, show_to } = fields(body)?;
-            InquiryOrder::Rules { from, a_day, hide_from, show_to }
-        }
-    })
+async fn list(client: &Client, sent: bool) -> Json {
+    let rows = client.inquiry().list(sent).await?;
+    let numbers = rows.iter().map(|row| row.number).collect();
+    Ok(client.inquiry().track(numbers).await?.annotate(&rows))
 }
 
-pub(super) async fn answer(site: &Site, order: InquiryOrder) -> Result<Option<Value>, Error> {
-    let reply = inbox::order(site, order).await?;
-    value(site.call(&Track::of(&reply)).await?.to_json(&reply))
+/// A script that looks leaves the news to the owner.
+pub(super) async fn show(client: &Client, input: &Input) -> Json {
+    let report = client.inquiry().show(input.number, true).await?;
+    Ok(client.inquiry().track(vec![input.number]).await?.of(input.number).annotate(&report))
+}
+
+pub(super) async fn inquire(client: &Client, input: &Input) -> Json {
+    let mut rows = client.inquiry().send(input.json::<Question>()?.into()).await?;
+    let dispatch = client.inquiry().await_sent(&mut rows).await?;
+    Ok(dispatch.tracked.annotate(&rows))
+}
+
+pub(super) async fn accept(client: &Client, input: &Input) -> Json {
+    let Yes { number, share, bare, contact, message } = input.json()?;
+    let accept = Accept { share, bare, contact, text: message };
+    answered(client, client.inquiry().accept(number, accept).await?).await
+}
+
+pub(super) async fn decline(client: &Client, input: &Input) -> Json {
+    let No { number, reason } = input.json()?;
+    answered(client, client.inquiry().decline(number, reason.as_deref()).await?).await
+}
+
+pub(super) async fn message(client: &Client, input: &Input) -> Json {
+    let Message { number, text } = input.json()?;
+    answered(client, client.inquiry().write(number, &text).await?).await
+}
+
+pub(super) async fn end(client: &Client, input: &Input) -> Json {
+    let Number { number } = input.json()?;
+    answered(client, client.inquiry().end(number).await?).await
+}
+
+async fn answered(client: &Client, report: InquiryReport) -> Json {
+    let dispatch = client.inquiry().await_answer(&report).await?.unwrap_or_default();
+    Ok(dispatch.tracked.of(report.row.number).annotate(&report))
+}
+
+pub(super) async fn block(client: &Client, input: &Input) -> Json {
+    let Block { who, undo } = input.json()?;
+    value(client.inquiry().block(&who, !undo).await?)
+}
+
+pub(super) async fn rules(client: &Client, _: &Input) -> Json {
+    value(client.inquiry().rules(Rules::default()).await?)
+}
+
+pub(super) async fn change_rules(client: &Client, input: &Input) -> Json {
+    let NewRules { from, a_day, hide_from, show_to } = input.json()?;
+    value(client.inquiry().rules(Rules { from, a_day, hide_from, show_to }).await?)
 }
 
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use serde_json::json;
+    use axum::http::Method;
 
-    use super::*;
+    use super::{super::route, *};
+
+    fn posted(body: &'static str) -> Input {
+        Input { body: body.into(), ..Input::default() }
+    }
 
     #[test]
     fn bodies_say_what_is_ordered_and_nothing_unknown() {
-        let asked =
-            order("inquire", &json!({ "ranks": [1], "role": "Nurse", "contact": "a@b.example" })).unwrap();
-        assert!(
-            matches!(asked, InquiryOrder::Inquire(order) if order.reply_by_ms == 7 * DAY_MS && order.ranks == [1])
-        );
-        assert!(matches!(order("end", &json!({ "number": 3 })), Ok(InquiryOrder::End { number: 3 })));
-        for (path, body) in
-            [("inquire", json!({})), ("end", json!({ "number": 3, "now": true })), ("accept", json!([]))]
-        {
-            assert!(order(path, &body).is_err(), "{path}");
-        }
-        assert!(matches!(read("inbox/7"), Some(InquiryOrder::Show { number: 7, quietly: true })));
-        assert!(read("inbox/x").is_none() && read("status").is_none());
+        let question = posted(r#"{ "ranks": [1], "role": "Nurse", "contact": "a@b.example" }"#);
+        let asked = InviteOrder::from(question.json::<Question>().unwrap());
+        assert_eq!((asked.reply_by_ms, asked.ranks), (7 * 24 * 3600 * 1000, vec![1]));
+        assert_eq!(posted(r#"{ "number": 3 }"#).json::<Number>().unwrap().number, 3);
+        assert!(posted("{}").json::<Question>().is_err());
+        assert!(posted(r#"{ "number": 3, "now": true }"#).json::<Number>().is_err());
+        assert!(posted("[]").json::<Yes>().is_err());
+        assert_eq!(route(&Method::GET, "inbox/7").unwrap().1, 7);
+        assert!(route(&Method::GET, "inbox/x").is_none() && route(&Method::POST, "status").is_none());
     }
 }
