@@ -68,8 +68,13 @@ fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
         &["serve", "vc-api", "--listen", "127.0.0.1:0"],
         &["log", "serve", "--listen", "127.0.0.1:0"],
     ] {
-        let mut process =
-            home.command(command).arg("--json").stdout(Stdio::piped()).spawn().expect("the program runs");
+        let mut process = home
+            .command(command)
+            .arg("--json")
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("the program runs");
         let mut stdout = BufReader::new(process.stdout.take().expect("piped"));
         stdout.read_line(&mut String::new()).expect("ready");
         assert_eq!(home.json(&["down"]), serde_json::json!({"stopped": true}), "{command:?}");

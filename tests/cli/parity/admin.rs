@@ -6,6 +6,8 @@ use std::{
     net::TcpStream,
 };
 
+use knackmesh::home::Home;
+
 use crate::harness::{Knack, finish, text, until, visitor::Visitor};
 
 const PHRASE: &str = "seven quiet rivers ";
@@ -73,8 +75,12 @@ fn web_ui_restores(sealed: &[u8], did: &str) {
     let new = running("new");
     let (head, _) = post(&new, "/restore", PHRASE, sealed);
     assert!(head.starts_with("HTTP/1.1 200"), "{head}");
-    // The node starts again, on the restored home.
-    until("the backup is restored", || new.run(&["status"]).stdout.contains(did).then_some(()));
+    // The node starts again, on the restored home. A command meanwhile would open the home, and be in its way.
+    let home = Home::find(Some(new.home().to_owned())).expect("a home");
+    let has_keys = || home.keys().is_ok_and(|keys| keys.root.did().to_string() == did);
+    until("the backup is restored", || (has_keys() && home.socket().exists()).then_some(()));
+    assert_eq!(new.did(), did);
+    assert!(!new.talk().contains("not restored"), "{}", new.talk());
 }
 
 #[test]
