@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use super::{Outcome, Screen, client, duration_ms, screen::print_query};
+use super::{Outcome, Screen, announced::input, client, duration_ms, screen::print_query};
 use crate::{
     api::{Error, Exit},
     client::{
@@ -129,7 +129,7 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         Ok(match self.exact {
             true => JobQuery { query: people_meeting(file, &vocabulary)?, notes: Vec::new() },
-            false => JobQuery::of_file(file, usize::MAX, &vocabulary)?,
+            false => JobQuery::of(&input(file)?, usize::MAX, &vocabulary)?,
         })
     }
 }

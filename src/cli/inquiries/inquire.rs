@@ -8,6 +8,7 @@ use super::{exit_code, note_pending, print_rows, written};
 use crate::{
     api::{Error, Exit, InviteOrder},
     cli::{Outcome, Screen, client, lasting_ms},
+    client::jobs::inputs::Input,
     home::Home,
 };
 
@@ -59,7 +60,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let (role, more) = role(&self.role)?;
+        let (role, more) = role(&self.role, screen)?;
         let text = [more, self.message].into_iter().flatten().collect::<Vec<_>>().join("\n\n");
         let organisation = self.organisation.map(|path| credential(&path)).transpose()?;
         let invite = InviteOrder {
@@ -83,7 +84,7 @@ impl Args {
 }
 
 /// The name of the work and, from a file, its description.
-fn role(given: &str) -> Result<(String, Option<String>), Error> {
+fn role(given: &str, screen: &Screen) -> Result<(String, Option<String>), Error> {
     let path = PathBuf::from(given);
     if !path.is_file() {
         return Ok((given.trim().to_owned(), None));
@@ -95,7 +96,9 @@ fn role(given: &str) -> Result<(String, Option<String>), Error> {
             "shorten the advert, or give its title with --role and a link to it with --message",
         )
     };
-    let text = written(&crate::client::jobs::inputs::document_text(&path)?).map_err(refuse)?;
+    let (text, notes) = Input::open(&path)?.text()?;
+    notes.iter().for_each(|note| screen.say(&format!("{}: {note}", path.display())));
+    let text = written(&text).map_err(refuse)?;
     let (name, rest) = text.split_once('\n').unwrap_or((&text, ""));
     Ok((name.trim().to_owned(), Some(rest.trim().to_owned()).filter(|rest| !rest.is_empty())))
 }
