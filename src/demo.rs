@@ -31,8 +31,13 @@ use tempfile::TempDir;
 pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
     api::{
-        Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, Refusal, Reply,
-        Request, StatusReport, TrustOrder,
+        Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, Refusal,
+        StatusReport,
+    },
+    client::{
+        Client,
+        publication::{Publish, WithdrawReport},
+        trust::Entry,
     },
     home::{Config, Home},
     node::{Node, Running},
@@ -186,6 +191,7 @@ struct Actor {
     name: String,
     home: Home,
     node: Running,
+    client: Client,
     did: Did,
     view: String,
 }
@@ -200,6 +206,7 @@ impl Actor {
         let node = Node::open(&home)?.start(&config).await?;
         Ok(Actor {
             name: name.to_owned(),
+            client: Client::of_node(&home, &node),
             home,
             node,
             did: keys.root.did(),
@@ -207,19 +214,27 @@ impl Actor {
         })
     }
 
-    async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
-        self.node
-            .handle
-            .ask(request)
-            .await
-            .map_err(|e| Refusal { message: format!("{}: {}", self.name, e.message), ..e })
+    /// Says in an error whose it is.
+    fn named<T>(&self, result: Result<T, Error>) -> Result<T, Refusal> {
+        result.map_err(|e| Refusal::new(e.exit, format!("{}: {}", self.name, e.message), e.hint))
     }
 
     async fn status(&self) -> Result<StatusReport, Refusal> {
-        match self.ask(Request::Status).await? {
-            Reply::Status(status) => Ok(*status),
-            _ => Err(broken(&self.name, "answered another question")),
-        }
+        self.named(self.client.admin().status().await)
+    }
+
+    async fn query(&self, order: QueryOrder) -> Result<QueryReport, Refusal> {
+        self.named(self.client.search().run(order).await)
+    }
+
+    async fn publish(&self, lease_ms: u64, present: Option<Present>) -> Result<(), Refusal> {
+        let publish = Publish { lease_ms, present, ..Publish::default() };
+        self.named(self.client.publication().announce(publish).await).map(drop)
+    }
+
+    async fn trust(&self, issuer: &Actor, name: &str) -> Result<(), Refusal> {
+        let entry = Entry { name: Some(name.to_owned()), ..Entry::default() };
+        self.named(self.client.trust().add(issuer.did.clone(), entry).await).map(drop)
     }
 
     /// Waits until the own index holds `count` summaries.
@@ -287,9 +302,7 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     steps.begin("professionals get their credentials", professionals.len());
 
     for (issuer, name) in issuers.iter().zip(ISSUERS).take(RECOGNISED) {
-        let (issuer, name) = (issuer.did.clone(), Some(name.to_owned()));
-        let order = TrustOrder::Add { issuer, name, distrusted: false, skills: Vec::new() };
-        employer.ask(Request::Trust(order)).await?;
+        employer.trust(issuer, name).await?;
     }
     let (mut issued, mut expired) = (0, Instant::now());
     for actor in &professionals {
@@ -322,10 +335,8 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     steps.begin("Ines withdraws", 1);
     let ines = professionals.iter().find(|a| part(&a.name).is_ok_and(|r| r.part == Part::Withdraws));
     let ines = ines.ok_or_else(|| broken("the cast", "has nobody who withdraws"))?;
-    let (asked, acknowledged) = match ines.ask(Request::Withdraw).await? {
-        Reply::Withdrawn { asked, acknowledged, .. } => (asked, acknowledged),
-        _ => return Err(broken(&ines.name, "answered another question")),
-    };
+    let WithdrawReport { asked, acknowledged, .. } =
+        ines.named(ines.client.publication().withdraw().await)?;
     employer.knows(published - 1).await?;
     steps.done(
         "withdraw",
@@ -349,9 +360,7 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     steps.done("wait", "Grace changed a stored credential; Farid's credential expired");
 
     steps.begin("the employer asks", 1);
-    let Reply::Found(query) = employer.ask(Request::Query(question(QUERY.to_owned()))).await? else {
-        return Err(broken("Employer", "answered another question"));
-    };
+    let query = employer.query(question(QUERY.to_owned())).await?;
     steps.done("query", &format!("the employer asked: {QUERY}"));
 
     steps.begin("the employer asks the three best whether they want to talk", 1);
@@ -396,7 +405,7 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
         "three people without badges published what their CVs say; the employer searched with a job advert",
     );
 
-    let report = conclude(*query, &professionals, (inquiries, backdated, growth), steps.timings)?;
+    let report = conclude(query, &professionals, (inquiries, backdated, growth), steps.timings)?;
     let everybody = issuers.into_iter().chain(professionals).chain([employer]);
     try_join_all(everybody.map(|actor| actor.node.stop())).await?;
     Ok(WholeReport { report, by_advert })
@@ -459,14 +468,18 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> R
             valid_for_ms: Some(life_ms),
             ..IssueOrder::new(actor.did.clone(), vec![(*skill).to_owned()], level(*n)?)
         };
-        let Reply::Issued(text) = issuers[*issuer].ask(Request::Issue(Box::new(order))).await? else {
-            return Err(broken(ISSUERS[*issuer], "answered another question"));
-        };
-        actor.ask(Request::Import(ImportOrder { name: format!("{skill}.json"), text, email: None })).await?;
+        let text = issuers[*issuer].named(issuers[*issuer].client.issuer().sign_badge(order).await)?;
+        actor.named(
+            actor
+                .client
+                .wallet()
+                .store(ImportOrder { name: format!("{skill}.json"), text, email: None })
+                .await,
+        )?;
         issued += 1;
     }
     let profile = ProfileOrder { terms: Some(terms), claim, drop: Vec::new() };
-    actor.ask(Request::Profile(profile)).await?;
+    actor.named(actor.client.wallet().profile(profile).await)?;
     Ok(issued)
 }
 
@@ -490,15 +503,7 @@ async fn publish_expiring(actor: &Actor, role: &Role, issuers: &[Actor]) -> Resu
 
 async fn publish(actor: &Actor, role: &Role) -> Result<(), Refusal> {
     let present = if role.part == Part::Asks { Present::Ask } else { Present::Anyone };
-    actor
-        .ask(Request::Publish {
-            lease_ms: 3_600_000,
-            present: Some(present),
-            proofs: Default::default(),
-            claims: Default::default(),
-        })
-        .await
-        .map(drop)
+    actor.publish(3_600_000, Some(present)).await
 }
 
 /// Stops the node, raises the level in each stored credential, and starts the node again: what a dishonest holder could do.

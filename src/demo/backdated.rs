@@ -24,7 +24,7 @@ const STATED: &str = "2019-06-30T00:00:00Z";
 
 impl Actor {
     async fn log(&self, order: LogOrder) -> Result<LogReply, Refusal> {
-        match self.ask(Request::Log(order)).await? {
+        match self.named(self.client.request(Request::Log(order)).await)? {
             Reply::Log(reply) => Ok(reply),
             _ => Err(broken(&self.name, "answered another question")),
         }
@@ -63,9 +63,7 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
         awarded: Some(stated),
         ..IssueOrder::new(holder.clone(), vec!["rust".to_owned()], level)
     };
-    let Reply::Issued(text) = academy.ask(Request::Issue(Box::new(order))).await? else {
-        return Err(failed("issued nothing"));
-    };
+    let text = academy.named(academy.client.issuer().sign_badge(order).await)?;
     let credential = Credential::parse(&text).map_err(|e| failed(&e.to_string()))?;
 
     for cosigner in cosigners {

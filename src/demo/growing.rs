@@ -15,18 +15,18 @@ use serde::Serialize;
 
 use super::{
     Actor, PATIENCE, broken,
-    inquiries::{invitation, order, settled},
+    inquiries::{invitation, settled},
     question,
 };
 use crate::{
-    api::{
-        ImportOrder, InquiryOrder, InquiryReply, InquiryState, IssueOrder, QueryReport, Refusal, Reply,
-        Request,
-    },
-    client::jobs::{
-        inputs::holding,
-        offers::Offered,
-        report::{PathReport, readiness},
+    api::{ImportOrder, InquiryState, IssueOrder, QueryReport, Refusal},
+    client::{
+        inquiry::Accept,
+        jobs::{
+            inputs::holding,
+            offers::Offered,
+            report::{PathReport, readiness},
+        },
     },
 };
 
@@ -96,21 +96,15 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
     let path = PathReport::new(&role, &held(person).await?, &offers, Default::default(), free, &vocabulary);
 
     let issue = IssueOrder::new(person.did.clone(), vec![LACKING.to_owned()], level);
-    let Reply::Issued(text) = school.ask(Request::Issue(Box::new(issue))).await? else {
-        return Err(broken(&school.name, "answered another question"));
-    };
-    person.ask(Request::Import(ImportOrder { name: "sql.json".to_owned(), text, email: None })).await?;
-    let publish = Request::Publish {
-        lease_ms: DAY_MS,
-        present: Some(Present::Anyone),
-        proofs: Default::default(),
-        claims: Default::default(),
-    };
-    person.ask(publish).await?;
+    let text = school.named(school.client.issuer().sign_badge(issue).await)?;
+    person.named(
+        person.client.wallet().store(ImportOrder { name: "sql.json".to_owned(), text, email: None }).await,
+    )?;
+    person.publish(DAY_MS, Some(Present::Anyone)).await?;
     let percent_after = readiness(&role, &held(person).await?, &vocabulary).percent();
 
     let rank = found(employer, person, &role).await?;
-    order(employer, InquiryOrder::Inquire(invitation(vec![rank], JOB))).await?;
+    employer.named(employer.client.inquiry().send(invitation(vec![rank], JOB)).await)?;
     let answer = agreed(employer, person).await?;
     if path.steps.is_empty() || path.percent >= percent_after || percent_after != 100 {
         return Err(broken(&person.name, "did not grow into the job"));
@@ -127,31 +121,27 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
 }
 
 async fn announce(actor: &Actor, content: Announced) -> Result<(), Refusal> {
-    actor.ask(Request::Announce { contents: vec![content], lease_ms: DAY_MS }).await.map(drop)
+    actor.named(actor.client.jobs().post(vec![content], DAY_MS).await).map(drop)
 }
 
 async fn held(person: &Actor) -> Result<Vec<Holding>, Refusal> {
-    match person.ask(Request::Holdings).await? {
-        Reply::Holdings { holdings, .. } => Ok(holdings),
-        _ => Err(broken(&person.name, "answered another question")),
-    }
+    Ok(person.named(person.client.jobs().holdings().await)?.0)
 }
 
 /// The role and the offer, once the person's node knows them.
 async fn seen(person: &Actor) -> Result<(Role, Offer), Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        if let Reply::Notices(rows) = person.ask(Request::Notices { skip: 0, most: 10 }).await? {
-            let (mut role, mut offer) = (None, None);
-            for row in rows {
-                match row.content {
-                    Announced::Role(found) => role = Some(*found),
-                    Announced::Offer(found) => offer = Some(*found),
-                }
+        let rows = person.named(person.client.jobs().postings(0, 10).await)?;
+        let (mut role, mut offer) = (None, None);
+        for row in rows {
+            match row.content {
+                Announced::Role(found) => role = Some(*found),
+                Announced::Offer(found) => offer = Some(*found),
             }
-            if let Some(both) = role.zip(offer) {
-                return Ok(both);
-            }
+        }
+        if let Some(both) = role.zip(offer) {
+            return Ok(both);
         }
         tokio::time::sleep(PAUSE).await;
     }
@@ -163,10 +153,8 @@ async fn found(employer: &Actor, person: &Actor, role: &Role) -> Result<usize, R
     let query = role.query().map_err(|e| broken(JOB, &e.to_string()))?.to_string();
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        let Reply::Found(report) = employer.ask(Request::Query(question(query.clone()))).await? else {
-            return Err(broken(&employer.name, "answered another question"));
-        };
-        let QueryReport { results, .. } = *report;
+        let report = employer.query(question(query.clone())).await?;
+        let QueryReport { results, .. } = report;
         if let Some(row) = results.iter().find(|row| row.view == person.view && row.verified) {
             return Ok(row.rank);
         }
@@ -180,7 +168,8 @@ async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Refusal> {
     let text = "Yes. When do I start?".to_owned();
     let number = numbered(person, false).await?;
     let contact = "ben@example.org".to_owned();
-    order(person, InquiryOrder::Accept { number, share: Vec::new(), bare: false, contact, text }).await?;
+    person
+        .named(person.client.inquiry().accept(number, Accept { contact, text, ..Accept::default() }).await)?;
     let report = settled(employer, numbered(employer, true).await?, InquiryState::Accepted).await?;
     Ok(report.letters.first().map(|letter| letter.text.clone()).unwrap_or_default())
 }
@@ -189,9 +178,8 @@ async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Refusal> {
 async fn numbered(actor: &Actor, sent: bool) -> Result<u64, Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        if let InquiryReply::Rows(rows) = order(actor, InquiryOrder::List { sent }).await?
-            && let Some(row) = rows.iter().find(|row| row.role == JOB)
-        {
+        let rows = actor.named(actor.client.inquiry().list(sent).await)?;
+        if let Some(row) = rows.iter().find(|row| row.role == JOB) {
             return Ok(row.number);
         }
         tokio::time::sleep(PAUSE).await;

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{Actor, broken, question};
-use crate::api::{ProfileOrder, QueryReport, Refusal, Reply, Request};
+use crate::api::{ProfileOrder, QueryReport, Refusal};
 
 const ADVERT: &str = "\
 Staff Nurse, Surgical Ward
@@ -65,19 +65,17 @@ pub(super) async fn search(
     for (person, (_, cv)) in people.iter().zip(CVS) {
         let claims = extract(cv, Genre::Cv, &mut linker, &vocabulary).claims();
         let claim = claims.into_iter().map(|(skill, level)| (skill.to_string(), level)).collect();
-        person.ask(Request::Profile(ProfileOrder { claim, ..ProfileOrder::default() })).await?;
-        let (proofs, claims) = Default::default();
-        person.ask(Request::Publish { lease_ms: LEASE_DEFAULT_MS, present: None, proofs, claims }).await?;
+        person
+            .named(person.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
+        person.publish(LEASE_DEFAULT_MS, None).await?;
     }
     employer.knows(known + people.len()).await?;
     let job = Job::of_advert(&extract(ADVERT, Genre::Advert, &mut linker, &vocabulary));
     let job = job.ok_or_else(|| broken("the advert", "was not understood"))?;
-    let Reply::Found(found) = employer.ask(Request::Query(question(job.to_string()))).await? else {
-        return Err(broken("Employer", "answered another question"));
-    };
+    let found = employer.query(question(job.to_string())).await?;
     if !found.results.iter().map(|row| &row.view).eq(people.iter().take(2).map(|person| &person.view)) {
         return Err(broken("the advert", "did not find just Mara and Noel, in this order"));
     }
     try_join_all(people.into_iter().map(|person| person.node.stop())).await?;
-    Ok(AdvertSearch { advert: ADVERT, found: *found })
+    Ok(AdvertSearch { advert: ADVERT, found })
 }

@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 use serde::Serialize;
 
 use super::{Actor, PATIENCE, broken};
-use crate::api::{
-    InquiryOrder, InquiryReply, InquiryReport, InquiryState, InviteOrder, QueryReport, Refusal, Reply,
-    Request,
+use crate::{
+    api::{InquiryReport, InquiryState, InviteOrder, QueryReport, Refusal},
+    client::inquiry::Accept,
 };
 
 /// For which work the employer asks.
@@ -40,16 +40,16 @@ pub(super) async fn asked(
     else {
         return Err(broken("the employer", "found fewer than three"));
     };
-    let invite = InquiryOrder::Inquire(invitation(vec![first, second, third], ROLE));
-    let InquiryReply::Rows(sent) = order(employer, invite).await? else {
-        return Err(broken("Employer", "answered another question"));
-    };
+    let sent =
+        employer.named(employer.client.inquiry().send(invitation(vec![first, second, third], ROLE)).await)?;
     let number = arrived(willing).await?;
-    let (share, contact) = (Vec::new(), "ada@example.org".to_owned());
+    let contact = "ada@example.org".to_owned();
     let text = "Gladly. When?".to_owned();
-    order(willing, InquiryOrder::Accept { number, share, bare: false, contact, text }).await?;
+    willing.named(
+        willing.client.inquiry().accept(number, Accept { contact, text, ..Accept::default() }).await,
+    )?;
     let number = arrived(busy).await?;
-    order(busy, InquiryOrder::Decline { number, reason: None }).await?;
+    busy.named(busy.client.inquiry().decline(number, None).await)?;
     arrived(away).await?;
     let reports = [0, 1, 2].map(|at| sent.get(at).map_or(0, |row| row.number));
     let answer = settled(employer, reports[0], InquiryState::Accepted).await?;
@@ -82,20 +82,12 @@ pub(super) fn invitation(ranks: Vec<usize>, role: &str) -> InviteOrder {
     }
 }
 
-pub(super) async fn order(actor: &Actor, order: InquiryOrder) -> Result<InquiryReply, Refusal> {
-    match actor.ask(Request::Inquiries(Box::new(order))).await? {
-        Reply::Inquiries(reply) => Ok(reply),
-        _ => Err(broken(&actor.name, "answered another question")),
-    }
-}
-
 /// The number of the inquiry once it is in somebody's inbox.
 async fn arrived(actor: &Actor) -> Result<u64, Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        if let InquiryReply::Rows(rows) = order(actor, InquiryOrder::List { sent: false }).await?
-            && let Some(row) = rows.first()
-        {
+        let rows = actor.named(actor.client.inquiry().list(false).await)?;
+        if let Some(row) = rows.first() {
             return Ok(row.number);
         }
         tokio::time::sleep(Duration::from_millis(20)).await;
@@ -111,11 +103,9 @@ pub(super) async fn settled(
 ) -> Result<InquiryReport, Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        if let InquiryReply::One(report) =
-            order(employer, InquiryOrder::Show { number, quietly: false }).await?
-            && report.row.state == state
-        {
-            return Ok(*report);
+        let report = employer.named(employer.client.inquiry().show(number, false).await)?;
+        if report.row.state == state {
+            return Ok(report);
         }
         tokio::time::sleep(Duration::from_millis(20)).await;
     }

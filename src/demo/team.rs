@@ -21,8 +21,7 @@ use tempfile::TempDir;
 use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{
     api::{
-        ContractOrder, ContractReply, ContractReport, Exit, ImportOrder, Invitation, IssueOrder, Proposal,
-        QueryOrder, QueryReport, Refusal, Reply, Request, TrustOrder,
+        ContractReport, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder, QueryReport, Refusal,
     },
     clock::now,
     node::skill_named,
@@ -87,11 +86,9 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     for Place { needs: (skill, at), who, .. } in SEATS {
         let holder = find(members, who)?;
         let order = IssueOrder::new(holder.did.clone(), vec![skill.to_owned()], level(at)?);
-        let Reply::Issued(text) = college.ask(Request::Issue(Box::new(order))).await? else {
-            return Err(broken(&college.name, "answered another question"));
-        };
+        let text = college.named(college.client.issuer().sign_badge(order).await)?;
         let name = format!("{skill}.json");
-        holder.ask(Request::Import(ImportOrder { name, text, email: None })).await?;
+        holder.named(holder.client.wallet().store(ImportOrder { name, text, email: None }).await)?;
     }
     steps.done("issue", "Ada and Ben have a badge each by City College; Chloe has only her own word");
 
@@ -111,7 +108,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
         quorum: 2,
         ends: now().plus_ms(86_400_000),
     };
-    let contract = one(mill, ContractOrder::New(proposal)).await?;
+    let contract = mill.named(mill.client.team().propose(proposal).await)?;
     let invitation: Invitation = contract
         .invitation
         .parse()
@@ -122,11 +119,10 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     steps.begin("people ask for seats", members.len());
     let mut refused = BTreeMap::new();
     for member in members {
-        member.ask(Request::Contract(Box::new(ContractOrder::Follow(invitation.clone())))).await?;
+        member.named(member.client.team().follow(invitation.clone()).await)?;
         seen(member, &id, |_| true).await?;
         let seat = SEATS.iter().find(|seat| seat.who == member.name).map_or(SEATS[0].name, |seat| seat.name);
-        let order = ContractOrder::Join { contract: id.clone(), seat: seat.to_owned() };
-        match (one(member, order).await, member.name == UNPROVEN) {
+        match (member.named(member.client.team().join(&id, seat).await), member.name == UNPROVEN) {
             (Ok(_), false) => {}
             (Err(refusal), true) => {
                 let why = refusal.message.trim_start_matches(UNPROVEN).trim_start_matches(": ").to_owned();
@@ -145,18 +141,18 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     );
 
     steps.begin("Mill gives the seats", 1);
-    one(mill, ContractOrder::Assign { contract: id.clone(), seats: Vec::new() }).await?;
+    mill.named(mill.client.team().assign(&id, Vec::new()).await)?;
     for actor in members {
         seen(actor, &id, |report| report.row.state == State::Active).await?;
     }
     steps.done("assign", "every seat is filled, and all nodes agree on that without anybody in the middle");
 
     steps.begin("the work is done", 1);
-    one(mill, ContractOrder::Finish { contract: id.clone() }).await?;
+    mill.named(mill.client.team().finish(&id).await)?;
     for Place { who, .. } in SEATS {
         let member = find(members, who)?;
         seen(member, &id, |report| report.finished).await?;
-        one(member, ContractOrder::Agree { contract: id.clone() }).await?;
+        member.named(member.client.team().agree(&id).await)?;
     }
     for Place { who, .. } in SEATS {
         seen(find(members, who)?, &id, |report| !report.awarded.is_empty()).await?;
@@ -167,19 +163,10 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
 
     steps.begin("they are found by what they earned", 1);
     for Place { who, .. } in SEATS {
-        let publish = Request::Publish {
-            lease_ms: 3_600_000,
-            present: Some(Present::Anyone),
-            proofs: Default::default(),
-            claims: Default::default(),
-        };
-        find(members, who)?.ask(publish).await?;
+        find(members, who)?.publish(3_600_000, Some(Present::Anyone)).await?;
     }
     forge.knows(SEATS.len()).await?;
-    let (issuer, name) = (mill.did.clone(), Some(mill.name.clone()));
-    forge
-        .ask(Request::Trust(TrustOrder::Add { issuer, name, distrusted: false, skills: Vec::new() }))
-        .await?;
+    forge.trust(mill, &mill.name).await?;
     let order = QueryOrder {
         query: QUERY.to_owned(),
         top: 10,
@@ -189,9 +176,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
         contact: "demo@example.org".to_owned(),
         fetch: false,
     };
-    let Reply::Found(query) = forge.ask(Request::Query(order)).await? else {
-        return Err(broken(&forge.name, "answered another question"));
-    };
+    let query = forge.query(order).await?;
     for Place { who, .. } in SEATS {
         let view = &find(members, who)?.view;
         if !query.results.iter().any(|row| row.view == *view && row.verified && row.recognised) {
@@ -204,20 +189,13 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
         .iter()
         .flat_map(|actor| [actor.view.clone(), actor.did.to_string()].map(|key| (key, actor.name.clone())));
     let report =
-        TeamReport { contract, refused, query: *query, names: names.collect(), timings_ms: steps.timings };
+        TeamReport { contract, refused, query: query, names: names.collect(), timings_ms: steps.timings };
     try_join_all(cast.into_iter().map(|actor| actor.node.stop())).await?;
     Ok(report)
 }
 
 fn find<'a>(members: &'a [Actor], name: &str) -> Result<&'a Actor, Refusal> {
     members.iter().find(|actor| actor.name == name).ok_or_else(|| broken(name, "is not in the cast"))
-}
-
-async fn one(actor: &Actor, order: ContractOrder) -> Result<ContractReport, Refusal> {
-    match actor.ask(Request::Contract(Box::new(order))).await? {
-        Reply::Contract(ContractReply::One(report)) => Ok(*report),
-        _ => Err(broken(&actor.name, "answered another question")),
-    }
 }
 
 /// The contract once it stands so for somebody.
@@ -228,12 +206,10 @@ async fn seen(
 ) -> Result<ContractReport, Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
-        let order = ContractOrder::Show { contract: contract.to_owned() };
-        if let Reply::Contract(ContractReply::One(report)) =
-            actor.ask(Request::Contract(Box::new(order))).await?
+        if let Some(report) = actor.named(actor.client.team().get(contract).await)?
             && is_so(&report)
         {
-            return Ok(*report);
+            return Ok(report);
         }
         tokio::time::sleep(Duration::from_millis(20)).await;
     }

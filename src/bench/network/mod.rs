@@ -339,8 +339,3 @@ fn failed(what: &dyn Display) -> Refusal {
         "fewer nodes with --nodes, or a machine that has less to do; RUST_LOG=info shows what a node says";
     Refusal::new(Exit::Failed, what.to_string(), hint)
 }
-
-/// A node answered another kind of question: our own mistake.
-fn mismatch() -> Refusal {
-    Refusal::new(Exit::Failed, "a node answered another question", "report this")
-}

@@ -10,14 +10,14 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use super::{Settings, mismatch};
+use super::{Settings, failed};
 use crate::{
-    api::{Exit, ImportOrder, IssueOrder, ProfileOrder, Refusal, Reply, Request},
+    api::{ImportOrder, IssueOrder, ProfileOrder, Refusal, Reply, Request},
+    client::{Client, publication::Publish},
     home::{Config, Home},
     network::Trial,
     node::{Node, Running},
     sim::streams::{below, place, stream},
-    socket,
 };
 
 /// Skills that people have, besides the one of the crowd.
@@ -39,7 +39,7 @@ impl Skills {
         let mut skills: Vec<_> = vocabulary.skills().iter().map(|s| (s.idf, s.id.clone())).collect();
         skills.sort();
         let mut skills: Vec<SkillId> = skills.into_iter().map(|(_, id)| id).take(SKILLS + 1).collect();
-        let crowded = skills.pop().ok_or_else(mismatch)?;
+        let crowded = skills.pop().ok_or_else(|| failed(&"there is no skill to ask for"))?;
         Ok(Skills { common: skills, crowded })
     }
 }
@@ -92,7 +92,7 @@ pub async fn prepare(
     if let Some((proven, claimed)) = own.split_first() {
         let order = IssueOrder::new(keys.root.did(), vec![proven.to_string()], level());
         let Reply::Issued(text) = issuer.execute(Request::Issue(Box::new(order))).await? else {
-            return Err(mismatch());
+            return Err(failed(&"the issuer issued nothing"));
         };
         node.execute(Request::Import(ImportOrder { name: "credential.json".into(), text, email: None }))
             .await?;
@@ -112,22 +112,16 @@ pub fn trial(settings: &Settings) -> Trial {
 }
 
 impl Person {
-    /// Asks the running node through its control socket.
-    pub async fn ask(&self, request: &Request) -> Result<Reply, Refusal> {
-        socket::ask(&self.home.socket(), request)
-            .await
-            .unwrap_or_else(|| Err(Refusal::new(Exit::Failed, "a node has stopped", "look at RUST_LOG=info")))
+    /// The client of the running node, through its control socket.
+    pub fn client(&self) -> Client {
+        Client::of_socket(&self.home)
     }
 
     /// Publishes, for the time that a measurement may take.
     pub async fn publish(&self) -> Result<(), Refusal> {
         const LEASE_MS: u64 = 24 * 3600 * 1000;
-        let request = Request::Publish {
-            lease_ms: LEASE_MS,
-            present: Some(Present::Anyone),
-            proofs: Default::default(),
-            claims: Default::default(),
-        };
-        self.ask(&request).await.map(drop)
+        let publish = Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() };
+        self.client().publication().announce(publish).await?;
+        Ok(())
     }
 }

@@ -8,12 +8,12 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
-    Mode, mismatch,
+    Mode,
     people::{Person, Skills},
     watch::Watch,
 };
 use crate::{
-    api::{Exit, QueryOrder, QueryReport, Refusal, Reply, Request},
+    api::{Exit, QueryOrder, QueryReport, Refusal},
     clock::now,
 };
 
@@ -135,9 +135,9 @@ pub async fn asked(
         contact: "bench@example.org".to_owned(),
         fetch: false,
     };
-    let Reply::Found(report) = person.ask(&Request::Query(order)).await? else { return Err(mismatch()) };
+    let report = person.client().search().run(order).await?;
     let found: BTreeSet<&str> = report.results.iter().map(|row| row.view.as_str()).collect();
     let did = |view: &PublicKey| view.did().to_string();
     let hits = relevant.iter().filter(|view| found.contains(did(view).as_str())).count();
-    Ok(Answer { relevant: relevant.len(), hits, surplus: found.len() - hits, report: *report })
+    Ok(Answer { relevant: relevant.len(), hits, surplus: found.len() - hits, report })
 }

@@ -8,12 +8,12 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::{
     Asked, CONNECTED_MIN, CONVERGED_MAX, Idle, Mode, PerDeed, Progress, Publishing, Question, Settings,
-    Spread, Start, Started, Traffic, failed, mismatch,
+    Spread, Start, Started, Traffic, failed,
     people::Person,
     questions::{self, Answer},
 };
 use crate::{
-    api::{Refusal, Reply, Request},
+    api::Refusal,
     bench::process::{Taken, cpu_percent},
     sim::{
         statistics::mean,
@@ -209,9 +209,12 @@ async fn placed(started: &Started) -> Result<usize, Refusal> {
     let until = Instant::now() + FOUND_MAX;
     loop {
         let (mut under_way, mut short) = (0, 0);
-        for answer in join_all(started.people.iter().map(|person| person.ask(&Request::Status))).await {
-            let Reply::Status(status) = answer? else { return Err(mismatch()) };
-            let Some(placement) = status.placement else { continue };
+        let status = |person: &Person| {
+            let client = person.client();
+            async move { client.admin().status().await }
+        };
+        for status in join_all(started.people.iter().map(status)).await {
+            let Some(placement) = status?.placement else { continue };
             under_way += usize::from(placement.in_progress);
             short += usize::from(!placement.under_replicated.is_empty());
         }
