@@ -19,17 +19,6 @@ use crate::{
     client::wallet::{File, Import, ImportOutcome, ImportReport},
 };
 
-/// The web UI's advice for errors whose hint is meant for the command line.
-const ADVICE: [(Code, &str); 7] = [
-    (Code::EMAIL_NEEDED, "advice-email-needed"),
-    (Code::EMAIL_MISMATCH, "advice-email-mismatch"),
-    (Code::FETCH_NEEDED, "advice-fetch-needed"),
-    (Code::NOT_AUTHENTIC, "advice-not-authentic"),
-    (Code::NOT_PERSONAL, "advice-not-personal"),
-    (Code::DAMAGED_PROOF, "advice-damaged-proof"),
-    (Code::NO_SKILL_FOUND, "claims-none"),
-];
-
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     draw(site, language, &html! {}).await
 }
@@ -101,10 +90,10 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
 }
 
 fn advice(language: Language, error: &Error) -> Markup {
-    match ADVICE.iter().find(|(code, _)| *code == error.code) {
-        Some((_, name)) => html! { p { (language.say(name)) } },
-        None => html! { p lang="en" { (error.hint) } },
+    if error.code == Code::NO_SKILL_FOUND {
+        return html! { p { (language.say("claims-none")) } };
     }
+    super::frame::advice(language, error)
 }
 
 fn row(language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {

@@ -121,19 +121,27 @@ pub(super) fn trouble(language: Language, refusal: &Error) -> Screen {
         div.trouble role="alert" tabindex="-1" autofocus {
             // The program's own words are English.
             h1 lang="en" { (sentence(&refusal.message)) }
-            p lang="en" { (language.say("trouble-try")) " " (refusal.hint) }
+            (advice(language, refusal))
             a href="/" { (language.say("nothing-home")) }
         }
     };
     Screen { title: language.with("trouble", [("what", sentence(&refusal.message).into())]), place: "", body }
 }
 
-/// The same above a form that keeps what was entered.
+/// What to try: in the reader's language where the error's code has advice.
+pub(super) fn advice(language: Language, error: &Error) -> Markup {
+    match language.advice(&error.code) {
+        Some(advice) => html! { p { (advice) } },
+        None => html! { p lang="en" { (language.say("trouble-try")) " " (error.hint) } },
+    }
+}
+
+/// An error above a form that keeps what was entered.
 pub(super) fn fault(language: Language, refusal: &Error) -> Markup {
     html! {
         div.trouble role="alert" tabindex="-1" autofocus {
             h2 lang="en" { (sentence(&refusal.message)) }
-            p lang="en" { (language.say("trouble-try")) " " (refusal.hint) }
+            (advice(language, refusal))
         }
     }
 }

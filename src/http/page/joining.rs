@@ -10,28 +10,10 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Code, ConditionReport, Error, Exit, StatusReport},
+    api::{ConditionReport, Error, Exit, StatusReport},
     backup,
     client::admin::InviteReport,
 };
-
-/// Errors whose hint is for the command line, each with the web UI's own advice.
-const ADVICE: [(Code, &str); 6] = [
-    (Code::INVALID_INVITATION, "advice-invalid-invitation"),
-    (Code::INVALID_SETTINGS, "advice-invalid-settings"),
-    (Code::WRONG_PASSPHRASE, "advice-wrong-passphrase"),
-    (Code::NOT_A_BACKUP, "advice-not-a-backup"),
-    (Code::BACKUP_UNREADABLE, "advice-backup-unreadable"),
-    (Code::HOME_NOT_BLANK, "advice-home-not-blank"),
-];
-
-/// An error of joining or restoring, with advice for a browser.
-pub(super) fn advised(language: Language, error: Error) -> Error {
-    match ADVICE.iter().find(|(code, _)| *code == error.code) {
-        Some((_, name)) => Error { hint: language.say(name), ..error },
-        None => error,
-    }
-}
 
 /// How to get in, and how to let others in.
 pub(super) fn show(language: Language, condition: &ConditionReport) -> Markup {
@@ -45,7 +27,7 @@ pub(super) fn show(language: Language, condition: &ConditionReport) -> Markup {
                         label for="invitation" { (language.say("join-by")) }
                         input #invitation name="invitation" required autocomplete="off" aria-describedby="join-hint";
                     }
-                    button name="language" value=(language.tag()) { (language.say("join-now")) }
+                    button { (language.say("join-now")) }
                 }
                 p.hint #join-hint { (language.say("join-hint")) }
                 @if let Some(invitation) = invitation {
@@ -60,8 +42,7 @@ pub(super) fn show(language: Language, condition: &ConditionReport) -> Markup {
 
 /// Joins by what somebody sent: addresses or a domain, with or without the command before them.
 pub(super) async fn join(site: &Site, sent: &Sent) -> Outcome {
-    let language = Language::of_tag(sent.get("language")).unwrap_or(Language::English);
-    site.client().admin().join(sent.get("invitation")).await.map_err(|error| advised(language, error))?;
+    site.client().admin().join(sent.get("invitation")).await?;
     Ok(Answer::Go("/settings#network".to_owned()))
 }
 

@@ -34,6 +34,7 @@ mod projects;
 mod publishing;
 mod recognising;
 mod restoring;
+mod routes;
 mod seen_by;
 mod sent;
 mod settings;
@@ -115,7 +116,8 @@ impl Page {
         let link = door.link()?;
         let (lasts, page) = watch::channel(());
         let (restore, archives) = mpsc::channel(1);
-        let router = site::router(site::Site::new(home.clone(), keeper, door.clone(), (news, page), restore));
+        let router =
+            routes::router(site::Site::new(home.clone(), keeper, door.clone(), (news, page), restore));
         let serving = Serving::new(listener, None, router);
         Ok(Page { link, home: home.clone(), door, serving, archives, lasts })
     }

@@ -3,7 +3,6 @@
 use maud::html;
 
 use super::{
-    joining::advised,
     sent::Sent,
     site::{Outcome, Screen, Site},
     words::Language,
@@ -38,7 +37,7 @@ pub(super) async fn restore(site: &Site, language: Language, sent: Sent) -> Outc
     };
     let staged = site.client().admin().stage(file.bytes.clone(), sent.verbatim("phrase")).await;
     // A fault of the form, not of the server.
-    let plain = staged.map_err(|error| advised(language, error)).map_err(|error| {
+    let plain = staged.map_err(|error| {
         match [Code::WRONG_PASSPHRASE, Code::NOT_A_BACKUP, Code::BACKUP_UNREADABLE].contains(&error.code) {
             true => Error { exit: Exit::Usage, ..error },
             false => error,

@@ -4,6 +4,8 @@ use std::sync::LazyLock;
 
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 
+use crate::api::Code;
+
 /// A language that the page speaks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Language {
@@ -61,7 +63,13 @@ impl Language {
         self.with(name, [])
     }
 
-    /// The same, with values in it.
+    /// The web UI's own advice for an error, whose hint is meant for the command line.
+    pub(super) fn advice(self, code: &Code) -> Option<String> {
+        let name = format!("advice-{}", code.as_str().replace('_', "-"));
+        self.bundle().has_message(&name).then(|| self.say(&name))
+    }
+
+    /// What stands under a name, with values in it.
     pub(super) fn with<'v, const N: usize>(self, name: &str, values: [(&str, FluentValue<'v>); N]) -> String {
         let bundle = self.bundle();
         let Some(pattern) = bundle.get_message(name).and_then(|message| message.value()) else {

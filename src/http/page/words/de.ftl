@@ -969,3 +969,50 @@ organisation-rounded = Zahlen sind auf Vielfache von { $k } abgerundet. Was hier
 organisation-common = { $percent } % dessen, was beide können, ist dasselbe
 organisation-lacking = Was fehlen würde
 seen-receipt = Beleg speichern
+
+advice-wrong-passphrase = Gehen Sie zurück und versuchen Sie es noch einmal. Ohne den Passwortsatz kann niemand die Sicherung lesen.
+advice-not-a-backup = Gehen Sie zurück und wählen Sie eine Datei, die Knack als Sicherung gespeichert hat.
+advice-backup-unreadable = Prüfen Sie, ob die Datei vollständig ist und dieser Computer freien Speicherplatz hat, und versuchen Sie es noch einmal.
+advice-home-not-blank = Eine Sicherung lässt sich nur dort zurückholen, wo Knack noch nicht benutzt wurde, etwa auf einem neuen Computer.
+advice-invalid-invitation = Gehen Sie zurück und fügen Sie die ganze Zeile ein, die Sie erhalten haben.
+advice-invalid-settings = Korrigieren Sie config.toml in Ihrem Knack-Ordner und versuchen Sie es noch einmal.
+
+advice-not-issued = Gehen Sie zurück zu den ausgestellten Nachweisen und wählen Sie einen aus der Liste.
+advice-no-status = Bitten Sie die Person, den Nachweis zu löschen. Kreuzen Sie bei künftigen Nachweisen „Er kann widerrufen werden“ an.
+advice-status-list-unknown = Gehen Sie zurück zu den ausgestellten Nachweisen und speichern Sie dort eine der Listen.
+advice-status-outdated = Knack muss zuerst die veröffentlichten Listen lesen. Führen Sie im Terminal aus: knack status-list export --out DIR --from URL
+advice-evidence-policy = Korrigieren Sie die Regeln, oder lassen Sie das Feld leer, um die eingebauten zu verwenden.
+advice-evidence-insufficient = Zählen Sie noch einmal und kreuzen Sie nur Fähigkeiten an, die eine Stufe erreichen.
+
+advice-unknown-occupation = Wählen Sie einen Beruf aus den Vorschlägen oder fügen Sie den Text der Stellenanzeige ein.
+advice-advert-without-skills = Fügen Sie den Teil der Anzeige mit den Anforderungen ein oder nennen Sie einen Beruf.
+advice-invalid-role = Wählen Sie eine Datei mit dem Text der Stellenanzeige oder nennen Sie einen Beruf.
+advice-invalid-catalogue = Wählen Sie eine Tabelle mit den Spalten title, gains, cost und days.
+advice-no-course-to-post = Gehen Sie zurück: Jeder Kurs braucht eine Fähigkeit und eine Seite zur Anmeldung.
+advice-job-unproven = Öffnen Sie die Stelle, um zu sehen, was Ihnen fehlt und welche Kurse es vermitteln.
+advice-posting-not-found = Die Anzeige ist schon abgelaufen oder zurückgezogen. Laden Sie die Liste neu.
+advice-contract-not-found = Öffnen Sie die Liste der Projekte oder fügen Sie dort Ihre Einladung ein.
+advice-contract-pending = Versuchen Sie es erneut, wenn der Auftraggeber online ist.
+advice-contract-step-refused = Gehen Sie zurück und laden Sie das Projekt neu, um den Stand und den nächsten Schritt zu sehen.
+advice-seat-unproven = Fügen Sie einen Nachweis von einem der Aussteller hinzu, die das Projekt nennt.
+advice-invalid-map = Bitten Sie die zählende Stelle um die signierte Datei.
+
+advice-consent-not-found = Öffnen Sie „Gesehen von“ erneut und wählen Sie aus der Liste.
+advice-not-shortlisted = Öffnen Sie die Auswahl erneut: Vielleicht wurde die Person schon entfernt.
+advice-candidate-unverified = Öffnen Sie die Antwort im Posteingang. Dort steht, ob die Person zugestimmt hat und welche Prüfungen ihre Nachweise bestanden haben.
+advice-inquiry-not-found = Öffnen Sie den Posteingang und wählen Sie aus der Liste.
+advice-inquiry-invalid = Gehen Sie zurück, korrigieren Sie das Formular und senden Sie es erneut.
+advice-inquiry-answered = Öffnen Sie die Anfrage im Posteingang, um Ihre Antwort zu sehen.
+advice-conversation-closed = Schreiben können Sie erst nach einem Ja und nur, bis eine Seite das Gespräch beendet.
+advice-skills-unproven = Gehen Sie zurück und kreuzen Sie andere Fähigkeiten an, oder keine, um ohne Nachweis zuzustimmen.
+
+add-email = Ihre E-Mail-Adresse (optional)
+add-email-hint = Nur für einen Nachweis, der an eine E-Mail-Adresse verliehen wurde. Sie wird auf diesem Computer verglichen und nicht gespeichert.
+became-proofs-only = Ein Log-Beleg wird nur mit seinem Nachweis gespeichert. Wählen Sie beide Dateien zusammen aus.
+advice-email-needed = Geben Sie die E-Mail-Adresse ein, an die er verliehen wurde, und fügen Sie die Datei erneut hinzu.
+advice-email-mismatch = Geben Sie eine andere Ihrer E-Mail-Adressen ein und fügen Sie die Datei erneut hinzu.
+advice-fetch-needed = Zur Prüfung muss der Aussteller gefragt werden, was diese Seite nicht tut. Führen Sie in einem Terminal aus: knack import --fetch DATEI
+advice-not-authentic = Bitten Sie den Aussteller um die Originaldatei.
+advice-not-personal = Wählen Sie einen Nachweis, der Ihnen verliehen wurde.
+advice-damaged-proof = Es wurde nichts hinzugefügt. Bitten Sie den Aussteller erneut um den Log-Beleg oder fügen Sie den Nachweis ohne ihn hinzu.
+advice-credential-not-in-wallet = Es wurde bereits entfernt. Laden Sie Ihre Nachweise neu.

@@ -969,3 +969,50 @@ organisation-rounded = Numbers are rounded down to multiples of { $k }. A skill 
 organisation-common = { $percent } % of what both can do is the same
 organisation-lacking = What would be lacking
 seen-receipt = Save the receipt
+
+advice-wrong-passphrase = Go back and try again. Without the passphrase nobody can read the backup.
+advice-not-a-backup = Go back and choose a file that Knack saved as a backup.
+advice-backup-unreadable = Check that the file is complete and that this computer has free space, then try again.
+advice-home-not-blank = A backup can only be restored where Knack has not been used yet, such as on a new computer.
+advice-invalid-invitation = Go back and paste the whole line that you were sent.
+advice-invalid-settings = Correct config.toml in your Knack folder, then try again.
+
+advice-not-issued = Go back to the awarded badges, and choose one from the list.
+advice-no-status = Ask its holder to delete it. For future badges, tick "It can be cancelled".
+advice-status-list-unknown = Go back to the awarded badges, and save one of the lists there.
+advice-status-outdated = Knack has to read the published lists first. In a terminal, run: knack status-list export --out DIR --from URL
+advice-evidence-policy = Correct the policy, or leave the field empty to use the built-in one.
+advice-evidence-insufficient = Count again, and tick only skills that reach a level.
+
+advice-unknown-occupation = Choose an occupation from the suggestions, or paste the text of the job advert.
+advice-advert-without-skills = Paste the part of the advert that lists the requirements, or name an occupation.
+advice-invalid-role = Choose a file with the text of the job advert, or name an occupation.
+advice-invalid-catalogue = Choose a table with the columns title, gains, cost and days.
+advice-no-course-to-post = Go back: each course needs a skill and a page to register on.
+advice-job-unproven = Open the job to see what you lack and which courses teach it.
+advice-posting-not-found = It has already ended or been withdrawn. Reload the list.
+advice-contract-not-found = Open the list of projects, or paste your invitation there.
+advice-contract-pending = Try again when the sponsor is online.
+advice-contract-step-refused = Go back and reload the project to see its state and what you can do next.
+advice-seat-unproven = Add a badge from one of the issuers that the project names.
+advice-invalid-map = Ask the surveyor for the signed map file.
+
+advice-consent-not-found = Open “Seen by” again, and choose from the list.
+advice-not-shortlisted = Open the shortlist again: this person may have been removed already.
+advice-candidate-unverified = Open their answer in your inbox. It shows whether they agreed, and which checks their badges passed.
+advice-inquiry-not-found = Open your inbox, and choose from the list.
+advice-inquiry-invalid = Go back, correct the form, and send it again.
+advice-inquiry-answered = Open it in your inbox to see your answer.
+advice-conversation-closed = You can write only after a yes, and until one of you ends the conversation.
+advice-skills-unproven = Go back and tick other skills, or tick none to agree without showing a badge.
+
+add-email = Your e-mail address (optional)
+add-email-hint = Only for a badge that was awarded to an e-mail address. It is compared on this computer, and not kept.
+became-proofs-only = A log proof is kept only with its badge. Choose both files together.
+advice-email-needed = Enter the e-mail address that it was awarded to, and add the file again.
+advice-email-mismatch = Enter another e-mail address of yours, and add the file again.
+advice-fetch-needed = Checking it means asking its issuer, which this screen does not do. In a terminal, run: knack import --fetch FILE
+advice-not-authentic = Ask the issuer for the original file.
+advice-not-personal = Choose a badge that was awarded to you.
+advice-damaged-proof = Nothing was added. Ask the issuer for the log proof again, or add the badge without it.
+advice-credential-not-in-wallet = It was removed already. Reload your badges.
