@@ -1,4 +1,4 @@
-//! The command line: one file a command. Data goes to stdout, talk to stderr.
+//! The command line: one file a command. Data goes to stdout, diagnostics to stderr.
 
 /// Prints a line of data on stdout; see [`screen::write_line`].
 macro_rules! data {
@@ -10,6 +10,7 @@ mod apply;
 mod attest;
 mod backup;
 mod bench;
+mod commands;
 mod completions;
 mod config;
 mod consent;
@@ -20,14 +21,17 @@ mod demo;
 mod did;
 mod disclosures;
 mod doctor;
+mod down;
 mod ending;
 mod evidence;
 mod explain;
+mod export;
 mod fitting;
 mod forget;
 mod gap;
 mod groups;
 mod having;
+mod help;
 mod import;
 mod index;
 mod init;
@@ -46,7 +50,6 @@ mod matches;
 mod mint;
 mod offer;
 mod open;
-mod own;
 mod path;
 mod peers;
 mod present;
@@ -83,13 +86,13 @@ mod writing;
 
 use std::{path::PathBuf, process::ExitCode};
 
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser};
 use knackmesh_protocol::key::{Did, NotADid};
 
 use self::screen::Screen;
 use crate::{
-    api::{Error, Exit, Reply, Request},
-    client::{Client, PATIENCE, mismatch},
+    api::{Error, Exit},
+    client::Client,
     descriptors,
     home::Home,
 };
@@ -103,8 +106,8 @@ use crate::{
     disable_help_subcommand = true,
     after_help = "\
 Examples:
-  knack open                                       your page, in the browser
-  knack demo                                       the whole job, on this machine alone
+  knack open                                       the web UI
+  knack demo                                       a whole network on this machine
   knack init && knack up                           run a node
   knack join example.org                           join the network of a domain or of a friend
   knack import badge.json && knack publish --for 24h
@@ -124,86 +127,7 @@ pub struct Cli {
     json: bool,
 
     #[command(subcommand)]
-    command: Command,
-}
-
-#[derive(Debug, Subcommand)]
-enum Command {
-    Demo(demo::Args),
-    Init(init::Args),
-    Up(up::Args),
-    Open(open::Args),
-    Join(join::Args),
-    Invite(invite::Args),
-    Status(status::Args),
-    Peers(peers::Args),
-    Doctor(doctor::Args),
-    Backup(backup::Args),
-    Restore(restore::Args),
-    Index(index::Args),
-    Issue(issue::Args),
-    Reissue(reissue::Args),
-    Attest(attest::Args),
-    Redeem(redeem::Args),
-    Evidence(evidence::Args),
-    Mint(mint::Args),
-    Template(template::Args),
-    Issued(issued::Args),
-    Revoke(revoke::Args),
-    Suspend(suspend::Args),
-    Reinstate(reinstate::Args),
-    #[command(name = "status-list")]
-    StatusList(status_list::Args),
-    Log(log::Args),
-    Did(did::Args),
-    Keys(keys::Args),
-    Import(import::Args),
-    Credentials(credentials::Args),
-    Forget(forget::Args),
-    Verify(verify::Args),
-    Profile(profile::Args),
-    Present(present::Args),
-    Disclosures(disclosures::Args),
-    Consent(consent::Args),
-    #[command(name = "seen-by")]
-    SeenBy(consent::SeenBy),
-    Preview(preview::Args),
-    Publish(publish::Args),
-    Withdraw(withdraw::Args),
-    Query(query::Args),
-    Inquire(inquiries::Inquire),
-    Inquiries(inquiries::Sent),
-    Inbox(inquiries::Inbox),
-    Accept(inquiries::Accept),
-    Decline(inquiries::Decline),
-    Message(inquiries::Message),
-    End(inquiries::End),
-    Block(inquiries::Block),
-    Rules(inquiries::Rules),
-    Why(why::Args),
-    Explain(explain::Args),
-    Shortlist(shortlist::Args),
-    Skills(skills::Args),
-    Gap(gap::Args),
-    Path(path::Args),
-    Demand(demand::Args),
-    Matches(matches::Args),
-    Apply(apply::Args),
-    Role(role::Args),
-    Offer(offer::Args),
-    Contract(contract::Args),
-    Map(map::Args),
-    Whatif(whatif::Args),
-    Taxonomy(taxonomy::Args),
-    Trust(trust::Args),
-    Lookup(lookup::Args),
-    Serve(serve::Args),
-    Token(token::Args),
-    Sim(sim::Args),
-    Bench(bench::Args),
-    Config(config::Args),
-    Completions(completions::Args),
-    Man(man::Args),
+    command: groups::Invocation,
 }
 
 /// What a command came to: its exit code, when it did what was asked.
@@ -270,92 +194,12 @@ fn run(cli: Cli, screen: &Screen) -> Outcome {
     let home = || Home::find(cli.home.clone()).map_err(Error::from);
     let runtime = tokio::runtime::Runtime::new()
         .map_err(|e| Error::new(Exit::Failed, format!("no threads: {e}"), "free some memory"))?;
-    runtime.block_on(async {
-        match cli.command {
-            Command::Demo(args) => args.run(screen).await,
-            Command::Init(args) => args.run(&home()?, screen).await,
-            Command::Up(args) => args.run(&home()?, screen).await,
-            Command::Open(args) => args.run(&home()?, screen).await,
-            Command::Join(args) => args.run(&home()?, screen).await,
-            Command::Invite(args) => args.run(&home()?, screen).await,
-            Command::Status(args) => args.run(&home()?, screen).await,
-            Command::Peers(args) => args.run(&home()?, screen).await,
-            Command::Doctor(args) => args.run(&home()?, screen).await,
-            Command::Backup(args) => args.run(&home()?, screen).await,
-            Command::Restore(args) => args.run(&home()?, screen).await,
-            Command::Index(args) => args.run(&home()?, screen).await,
-            Command::Issue(args) => args.run(&home()?, screen).await,
-            Command::Reissue(args) => args.run(&home()?, screen).await,
-            Command::Attest(args) => args.run(&home()?, screen).await,
-            Command::Redeem(args) => args.run(&home()?, screen).await,
-            Command::Evidence(args) => args.run(&home()?, screen),
-            Command::Mint(args) => args.run(&home()?, screen).await,
-            Command::Template(args) => args.run(screen),
-            Command::Issued(args) => args.run(&home()?, screen).await,
-            Command::Revoke(args) => args.run(&home()?, screen).await,
-            Command::Suspend(args) => args.run(&home()?, screen).await,
-            Command::Reinstate(args) => args.run(&home()?, screen).await,
-            Command::Log(args) => args.run(&home()?, screen).await,
-            Command::Did(args) => args.run(&home()?, screen),
-            Command::StatusList(args) => args.run(&home()?, screen).await,
-            Command::Keys(args) => args.run(&home()?, screen).await,
-            Command::Import(args) => args.run(&home()?, screen).await,
-            Command::Credentials(args) => args.run(&home()?, screen).await,
-            Command::Forget(args) => args.run(&home()?, screen).await,
-            Command::Verify(args) => args.run(&home()?, screen).await,
-            Command::Profile(args) => args.run(&home()?, screen).await,
-            Command::Present(args) => args.run(&home()?, screen).await,
-            Command::Disclosures(args) => args.run(&home()?, screen).await,
-            Command::Consent(args) => args.run(&home()?, screen).await,
-            Command::SeenBy(args) => args.run(&home()?, screen).await,
-            Command::Preview(args) => args.run(&home()?, screen).await,
-            Command::Publish(args) => args.run(&home()?, screen).await,
-            Command::Withdraw(args) => args.run(&home()?, screen).await,
-            Command::Query(args) => args.run(&home()?, screen).await,
-            Command::Inquire(args) => args.run(&home()?, screen).await,
-            Command::Inquiries(args) => args.run(&home()?, screen).await,
-            Command::Inbox(args) => args.run(&home()?, screen).await,
-            Command::Accept(args) => args.run(&home()?, screen).await,
-            Command::Decline(args) => args.run(&home()?, screen).await,
-            Command::Message(args) => args.run(&home()?, screen).await,
-            Command::End(args) => args.run(&home()?, screen).await,
-            Command::Block(args) => args.run(&home()?, screen).await,
-            Command::Rules(args) => args.run(&home()?, screen).await,
-            Command::Why(args) => args.run(&home()?, screen).await,
-            Command::Explain(args) => args.run(&home()?, screen).await,
-            Command::Shortlist(args) => args.run(&home()?, screen).await,
-            Command::Skills(args) => args.run(&home()?, screen),
-            Command::Gap(args) => args.run(&home()?, screen).await,
-            Command::Path(args) => args.run(&home()?, screen).await,
-            Command::Demand(args) => args.run(&home()?, screen).await,
-            Command::Matches(args) => args.run(&home()?, screen).await,
-            Command::Apply(args) => args.run(&home()?, screen).await,
-            Command::Role(args) => args.run(&home()?, screen).await,
-            Command::Offer(args) => args.run(&home()?, screen).await,
-            Command::Contract(args) => args.run(&home()?, screen).await,
-            Command::Map(args) => args.run(&home()?, screen).await,
-            Command::Whatif(args) => args.run(&home()?, screen),
-            Command::Taxonomy(args) => args.run(&home()?, screen),
-            Command::Trust(args) => args.run(&home()?, screen).await,
-            Command::Lookup(args) => args.run(&home()?, screen).await,
-            Command::Token(args) => args.run(&home()?, screen),
-            Command::Serve(args) => args.run(&home()?, screen).await,
-            Command::Sim(args) => args.run(screen).await,
-            Command::Bench(args) => args.run(screen).await,
-            Command::Config(args) => args.run(&home()?, screen),
-            Command::Completions(args) => args.run(screen),
-            Command::Man(args) => args.run(screen),
-        }
-    })
+    runtime.block_on(commands::run(&cli.command.name, &cli.command.matches, home, screen))
 }
 
 /// The client of a command. Without a running node it holds the home's lock from its first request until it is dropped.
 fn client(home: &Home) -> Client {
     Client::lazy(home, |repair| Screen { json: false }.say(repair))
-}
-
-async fn ask(home: &Home, request: Request) -> Result<Reply, Error> {
-    client(home).request(request).await
 }
 
 /// A duration such as `24h`, `7d` or `500ms`, in milliseconds.

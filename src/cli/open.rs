@@ -52,8 +52,9 @@ impl Args {
         }
         let started = if is_up(home).await? { None } else { Some(start(home, screen).await?) };
         if let Some(process) = started {
-            screen
-                .say(&format!("a node runs now, also when this command has ended; `kill {process}` ends it"));
+            screen.say(&format!(
+                "a node runs now, also when this command has ended; `knack down` or `kill {process}` ends it"
+            ));
         }
         let door = Door::of(home).ok_or_else(|| {
             let hint =

@@ -198,7 +198,9 @@ fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Error> {
 
 fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Error> {
     let document = document::read(bytes).map_err(|e| refused(file, e))?;
-    crate::client::jobs::inputs::warn_of_omission(&document, file);
+    if let Some(pages) = document.omission() {
+        anstream::eprintln!("{}: passed over: {pages}", file.display());
+    }
     Ok(document)
 }
 

@@ -110,13 +110,6 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
     Ok(Input::open(file)?.bytes)
 }
 
-/// The text of the document in a file.
-pub(crate) fn document_text(file: &Path) -> Result<String, Refusal> {
-    let document = document_of(&read(file)?, file)?;
-    warn_of_omission(&document, file);
-    Ok(document.text)
-}
-
 pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Document, Refusal> {
     let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
     let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
@@ -126,13 +119,6 @@ pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Documen
         return Err(refuse(&why, "save one role or job advert in a file of its own"));
     }
     Ok(document)
-}
-
-/// Names on standard error the pages of `file` that were not read.
-pub(crate) fn warn_of_omission(document: &document::Document, file: &Path) {
-    if let Some(pages) = document.omission() {
-        anstream::eprintln!("{}: passed over: {pages}", file.display());
-    }
 }
 
 /// The id by which this vocabulary knows a skill, which may have replaced another.
