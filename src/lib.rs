@@ -1,8 +1,31 @@
-//! Knackmesh's acting half: a node that stores, indexes, talks and obeys what
-//! [`knackmesh_protocol`] decides.
+//! A peer-to-peer talent network with verifiable credentials. [`Client`] is the entry: it does what the `knack` command does.
 //!
-//! Modules stand in order of dependency; a blank line is a layer, and code uses only layers above its own.
+//! ```
+//! use knackmesh::client::{issuer::Badge, trust::Verify, wallet::File};
+//!
+//! # #[tokio::main]
+//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! # let folder = tempfile::tempdir()?;
+//! let school = knackmesh::Client::init(folder.path().join("school"))?;
+//! let holder = "did:web:holder.example".parse()?;
+//! let badge = school.issuer().issue(Badge::new(holder, "first aid", 3.try_into()?)).await?;
+//!
+//! let report = school.trust().verify(vec![File::new("badge.json", badge)], Verify::default()).await?;
+//! assert!(report.is_verified());
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! | module | has |
+//! |---|---|
+//! | [`client`] | every workflow, a module for each feature |
+//! | [`api`] | requests, reports and [`Error`]: plain data |
+//! | [`node`] | the running node, which carries out what [`knackmesh_protocol`] decides |
+//! | [`http`], [`cli`] | the web UI, the HTTP APIs and the command line |
+//!
+//! `docs/library.md` is the guide, and `docs/examples/` has whole programs.
 
+// Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
 pub mod backup;
 mod clock;
 pub mod descriptors;

@@ -115,6 +115,16 @@ const OWNED: [(&str, &str); 22] = [
     ("knackmesh_simulations", "sim"),
 ];
 
+/// Modules, and the modules and types of this crate that they may not name.
+const UNNAMED: [(&str, &[&str], &[&str]); 3] = [
+    ("cli", &["store", "socket"], &["Request", "Reply", "Answering"]),
+    ("http", &["store"], &["Reply", "Answering"]),
+    ("service", &["network", "index", "node"], &[]),
+];
+
+/// Crates of front ends, which the client may not name.
+const FRONT_END_CRATES: [&str; 5] = ["clap", "maud", "axum", "anstream", "indicatif"];
+
 /// Layers as a `lib.rs` declares them: modules between blank lines.
 fn layers(lib: &str) -> Vec<Vec<String>> {
     let mut layers = vec![Vec::new()];
@@ -169,6 +179,29 @@ fn foreign_names(sources: &[Source]) -> Vec<String> {
                 broken.push(format!("{}: names `{name}`, which only `{owner}` may", source.file));
             }
         }
+    }
+    broken
+}
+
+/// Front ends reach a home through the client alone, which knows nothing of them; the service has no network.
+fn bypasses(sources: &[Source]) -> Vec<String> {
+    let mut broken = Vec::new();
+    // `Keeper` is released with a method that takes a request.
+    for source in sources.iter().filter(|source| source.file != "http/keeper.rs") {
+        let is_in = |module: &str| source.module.first().is_some_and(|own| own == module);
+        let has = |name: &&str| source.tokens.iter().any(|token| token == name);
+        let mut named: Vec<&str> = Vec::new();
+        for (_, modules, types) in UNNAMED.iter().filter(|(module, ..)| is_in(module)) {
+            named.extend(
+                modules.iter().filter(|module| source.own_modules().iter().any(|used| used == *module)),
+            );
+            named.extend(types.iter().copied().filter(has));
+        }
+        match is_in("client") {
+            true => named.extend(FRONT_END_CRATES.iter().filter(|name| source.names_crate(name))),
+            false => named.extend(Some("mismatch").filter(has)),
+        }
+        broken.extend(named.into_iter().map(|name| format!("{}: names `{name}`", source.file)));
     }
     broken
 }
@@ -289,6 +322,22 @@ fn in_the_protocol_dependencies_point_upwards() {
 #[test]
 fn each_library_is_named_by_its_adapter_alone() {
     none(foreign_names(&source::load(&root().join("src"))));
+}
+
+#[test]
+fn front_ends_call_the_client_and_the_service_has_no_network() {
+    none(bypasses(&source::load(&root().join("src"))));
+}
+
+#[test]
+fn a_way_around_the_client_is_caught() {
+    let check = |file: &str, text: &str| bypasses(&made_up(&[(file, text)]));
+    caught(check("cli/peers.rs", "use crate::api::Request;"), "`Request`");
+    caught(check("http/page/inbox.rs", "use crate::store::Askers;"), "`store`");
+    caught(check("service/team.rs", "use crate::network;"), "`network`");
+    caught(check("client/wallet.rs", "use clap::Args;"), "`clap`");
+    caught(check("demo.rs", "fn f() { mismatch() }"), "`mismatch`");
+    none(check("client/wallet.rs", "use crate::api::Request; fn f() { mismatch() }"));
 }
 
 #[test]

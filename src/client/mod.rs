@@ -33,8 +33,8 @@ use crate::{
         Code, Error, Exit, Reply, Request,
         method::{self, Call, Method},
     },
-    home::Home,
-    node::Running,
+    home::{Config, Home},
+    node::{Node, Running},
 };
 
 /// The entry to a home: its wallet, its publication, searches, and all else that `knack` does.
@@ -77,6 +77,15 @@ impl Client {
 
     pub(crate) fn connected(home: Option<&Home>, connection: Connection) -> Client {
         Client { home: home.cloned(), connection }
+    }
+
+    /// Runs the home's node in this process, until it is stopped. This client's requests go to it meanwhile.
+    ///
+    /// # Errors
+    /// When a node runs already, or an address cannot be listened on.
+    pub async fn start(&self, config: &Config) -> Result<Running, Error> {
+        self.release().await;
+        Ok(Node::open(self.home()?)?.start(config).await?)
     }
 
     /// Closes the home if this client has opened it, so that a node or another program can. The next request opens it again.
