@@ -198,7 +198,7 @@ pub enum Reachable {
 pub struct IssuerSettings {
     /// The issuer's DID: a `did:web` whose document lists this home's keys. This home's `did:key` when absent.
     pub did: Option<Did>,
-    /// The fragment under which that document lists the Ed25519 key, without `#`. As `knack did web` writes it when absent.
+    /// The fragment under which that document lists the Ed25519 key, without `#`. As `knack issuer did web` writes it when absent.
     pub key: Option<String>,
     /// The fragment under which that document lists the P-256 key, which ES256 signs with.
     pub p256_key: Option<String>,
@@ -329,7 +329,7 @@ impl HomeError {
             HomeError::Nowhere => format!("name a folder with --home DIR or {VARIABLE}"),
             HomeError::Missing(dir) => format!("set it up with `knack --home {} init`", dir.display()),
             HomeError::KeyGone(path) => format!(
-                "put {} back: mount its disk, or restore a backup into another folder (`knack --home DIR restore FILE`); another key cannot take its place",
+                "put {} back: mount its disk, or restore a backup into another folder (`knack --home DIR node restore FILE`); another key cannot take its place",
                 path.display()
             ),
             HomeError::Occupied(_) => "name another folder with --home DIR, or move that home away".into(),

@@ -74,7 +74,7 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, cl
             }
             // The other side wants no more of them.
             Ok((410, _)) => {
-                return tracing::warn!("the webhook is gone (410): `knack config unset page.webhook`");
+                return tracing::warn!("the webhook is gone (410): `knack node config unset page.webhook`");
             }
             Ok((status, _)) => format!("status {status}"),
             Err(error) => error.to_string(),

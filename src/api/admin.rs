@@ -133,7 +133,7 @@ impl From<SettingError> for Error {
             SettingError::Refused(why) => Error::new(
                 Exit::Usage,
                 format!("the settings stay as they are: {why}"),
-                "see `knack config show` for the keys that there are, and docs/configuration.md",
+                "see `knack node config show` for the keys that there are, and docs/configuration.md",
             )
             .with_code(Code::INVALID_SETTINGS),
         }

@@ -101,7 +101,7 @@ pub struct Invitation {
 
 /// Not an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("an invitation is what `knack contract new` printed: ID@PEER, whole")]
+#[error("an invitation is what `knack team new` printed: ID@PEER, whole")]
 pub struct NotAnInvitation;
 
 impl fmt::Display for Invitation {

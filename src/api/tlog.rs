@@ -215,8 +215,8 @@ pub struct LogState {
 
 impl LogState {
     /// What to do with a home that may lack entries of its log.
-    pub const BEHIND: &str = "if this home is an old copy, put the latest in its place, or fetch what it lacks: `knack log recover`. \
-                              If the log's key was stolen: `knack log disavow`";
+    pub const BEHIND: &str = "if this home is an old copy, put the latest in its place, or fetch what it lacks: `knack issuer log recover`. \
+                              If the log's key was stolen: `knack issuer log disavow`";
 }
 
 /// What opens an entry.

@@ -69,7 +69,7 @@ pub struct SurveyCode {
 
 /// Not such a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a survey is named by what `knack map survey` printed: DID@DID@PEER, whole")]
+#[error("a survey is named by what `knack workforce survey` printed: DID@DID@PEER, whole")]
 pub struct NotASurveyCode;
 
 impl fmt::Display for SurveyCode {

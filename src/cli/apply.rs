@@ -1,4 +1,4 @@
-//! `knack apply`.
+//! `knack job apply`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -24,10 +24,10 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack apply 'Ward manager'
-  knack apply 'Ward manager' --out application.json")]
+  knack job apply 'Ward manager'
+  knack job apply 'Ward manager' --out application.json")]
 pub struct Args {
-    /// An announced job, by its title or the beginning of its id: see `knack matches`
+    /// An announced job, by its title or the beginning of its id: see `knack job matches`
     #[arg(value_name = "ROLE")]
     role: String,
 
@@ -59,7 +59,7 @@ impl Args {
         let board = announced::board(home).await?;
         let Some(job) = board.job(&self.role)? else {
             let message = format!("no job is announced that is called `{}`", shown(&self.role));
-            return Err(Error::new(Exit::Usage, message, "see what is announced: `knack matches`"));
+            return Err(Error::new(Exit::Usage, message, "see what is announced: `knack job matches`"));
         };
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = client(home).jobs().application(job, &holdings, &vocabulary)?;

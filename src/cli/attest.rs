@@ -14,7 +14,7 @@ use crate::{
     taxonomies,
 };
 
-/// Say, as the assessor, that somebody has earned what was promised
+/// Attest, as the assessor, that an escrowed credential was earned
 ///
 /// An issuer signed the credential beforehand and sealed it. Your word opens it: give the key that is printed to its holder, who runs
 /// `knack redeem`. What you said stands. You must recognise the issuer: `knack trust add DID`.

@@ -1,4 +1,4 @@
-//! `knack backup`.
+//! `knack node backup`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -7,16 +7,16 @@ use serde::Serialize;
 use super::{Outcome, Screen, client, secret::passphrase};
 use crate::{backup, home::Home};
 
-/// Keep the whole home in one encrypted file
+/// Back up the home into one encrypted file
 ///
-/// It has the keys, the credentials, the settings and everything issued, and nothing that others publish. `knack restore` makes a home
+/// It has the keys, the credentials, the settings and everything issued, and nothing that others publish. `knack node restore` makes a home
 /// of it, on this computer or on another. A node may run meanwhile. Whoever has the file and the passphrase is you.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack backup /media/stick/knack.age
-  knack backup knack.age --passphrase-file ~/.knack-passphrase
-  knack backup --recovery-words")]
+  knack node backup /media/stick/knack.age
+  knack node backup knack.age --passphrase-file ~/.knack-passphrase
+  knack node backup --recovery-words")]
 pub struct Args {
     /// The file to write, in place of an earlier backup
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
@@ -61,7 +61,7 @@ impl Args {
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
                 data!("{file}: {credentials} credentials, {issued} issued, and the keys of {}", report.did);
-                screen.say("keep it on another device, and the passphrase elsewhere: `knack restore FILE` makes a home of it");
+                screen.say("keep it on another device, and the passphrase elsewhere: `knack node restore FILE` makes a home of it");
             }
             if let Some(words) = &report.recovery_words {
                 data!("{words}");

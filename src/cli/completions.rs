@@ -1,4 +1,4 @@
-//! `knack completions`.
+//! `knack node completions`.
 
 use std::process::ExitCode;
 
@@ -11,7 +11,7 @@ use super::{Cli, Outcome, Screen};
 /// Print completions for a shell
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Example:\n  knack completions bash > ~/.local/share/bash-completion/completions/knack"
+    after_help = "Example:\n  knack node completions bash > ~/.local/share/bash-completion/completions/knack"
 )]
 pub struct Args {
     /// The shell

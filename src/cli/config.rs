@@ -1,4 +1,4 @@
-//! `knack config`.
+//! `knack node config`.
 
 use std::process::ExitCode;
 
@@ -13,9 +13,9 @@ use crate::{home::Home, settings};
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack config show
-  knack config set issuer.status_url https://school.example/status
-  knack config set network.upnp false")]
+  knack node config show
+  knack node config set issuer.status_url https://school.example/status
+  knack node config set network.upnp false")]
 pub struct Args {
     #[command(subcommand)]
     order: Order,

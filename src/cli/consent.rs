@@ -1,4 +1,4 @@
-//! `knack consent` and `knack seen-by`.
+//! `knack consent` and `knack consent recipients`.
 
 pub(super) mod verification;
 
@@ -69,7 +69,7 @@ enum Action {
 ///
 /// `knack withdraw --from N` ends one, and `knack withdraw --all` all of them: the recipient's node deletes what it has, and signs that.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack seen-by")]
+#[command(after_help = "Example:\n  knack consent recipients")]
 pub struct SeenBy {
     /// At most so many, the newest
     #[arg(long, value_name = "N", default_value_t = 100)]

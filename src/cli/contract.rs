@@ -1,4 +1,4 @@
-//! `knack contract`.
+//! `knack team`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -22,11 +22,11 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack contract new project.toml
+  knack team new project.toml
   knack contract join ID@PEER --seat lead
-  knack contract assign ID
-  knack contract status
-  knack contract finish ID")]
+  knack team assign ID
+  knack team status
+  knack team finish ID")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -62,7 +62,7 @@ Examples:
   knack contract join ID@PEER
   knack contract join ID@PEER --seat lead")]
     Join {
-        /// What `knack contract new` printed, or the id of a contract that you have read
+        /// What `knack team new` printed, or the id of a contract that you have read
         #[arg(value_name = "ID@PEER")]
         contract: String,
         /// The seat, by name or number
@@ -72,10 +72,10 @@ Examples:
     /// Be a team's delegate: keep what its members sign, and hand it to those who were away
     ///
     /// For a node that is always on. Members then need not be online at the same time. You sign nothing and have no say. You see what
-    /// members see: their DIDs, and the credentials that they show. `knack contract forget` ends it.
+    /// members see: their DIDs, and the credentials that they show. `knack team forget` ends it.
     #[command(after_help = "Example:\n  knack contract carry ID@PEER")]
     Carry {
-        /// What `knack contract new` printed
+        /// What `knack team new` printed
         #[arg(value_name = "ID@PEER")]
         contract: String,
     },
@@ -84,9 +84,9 @@ Examples:
     /// Without a name every free seat goes to somebody who proves what it needs.
     #[command(after_help = "\
 Examples:
-  knack contract assign ID
-  knack contract assign ID lead=did:key:z6Mk...
-  knack contract assign ID lead=nobody")]
+  knack team assign ID
+  knack team assign ID lead=did:key:z6Mk...
+  knack team assign ID lead=nobody")]
     Assign {
         /// The contract's id, or the beginning of it; may be left out where this home holds one
         #[arg(value_name = "ID")]
@@ -96,7 +96,7 @@ Examples:
         seats: Vec<(String, Option<Did>)>,
     },
     /// See how contracts stand, and why somebody fits or does not
-    #[command(after_help = "Examples:\n  knack contract status\n  knack contract status ID --fetch")]
+    #[command(after_help = "Examples:\n  knack team status\n  knack team status ID --fetch")]
     Status {
         /// The contract's id, or the beginning of it; all contracts when left out
         #[arg(value_name = "ID")]
@@ -106,14 +106,14 @@ Examples:
         fetch: bool,
     },
     /// Say that the team has done it
-    #[command(after_help = "Example:\n  knack contract finish ID")]
+    #[command(after_help = "Example:\n  knack team finish ID")]
     Finish {
         /// The contract's id, or the beginning of it; may be left out where this home holds one
         #[arg(value_name = "ID")]
         contract: Option<String>,
     },
     /// Say so, too, as a member
-    #[command(after_help = "Example:\n  knack contract agree ID")]
+    #[command(after_help = "Example:\n  knack team agree ID")]
     Agree {
         /// The contract's id, or the beginning of it; may be left out where this home holds one
         #[arg(value_name = "ID")]
@@ -122,7 +122,7 @@ Examples:
     /// Delete a contract from this home, with all that others showed for it
     ///
     /// What you were awarded stays among your credentials.
-    #[command(after_help = "Example:\n  knack contract forget ID")]
+    #[command(after_help = "Example:\n  knack team forget ID")]
     Forget {
         /// The contract's id, or the beginning of it; may be left out where this home holds one
         #[arg(value_name = "ID")]
@@ -186,7 +186,7 @@ impl Args {
                 };
                 if let Some(first) = first {
                     let first = seat(&first)
-                        .map_err(|e| Error::new(Exit::Usage, e, "see `knack contract assign --help`"))?;
+                        .map_err(|e| Error::new(Exit::Usage, e, "see `knack team assign --help`"))?;
                     seats.insert(0, first);
                 }
                 team.assign(&contract, seats).await?
@@ -240,7 +240,9 @@ async fn list(session: &Client, screen: &Screen) -> Outcome {
     let rows = session.team().list().await?;
     screen.show(&rows, || {
         if rows.is_empty() {
-            screen.say("no contract is held here: `knack contract new FILE` makes one, `knack contract join` reads one");
+            screen.say(
+                "no contract is held here: `knack team new FILE` makes one, `knack contract join` reads one",
+            );
             return;
         }
         let mut lines = table(["id", "contract", "you are", "state", "seats", "ends"]);

@@ -1,4 +1,4 @@
-//! `knack credentials`.
+//! `knack credential list`.
 
 use std::process::ExitCode;
 
@@ -11,11 +11,11 @@ use crate::home::Home;
 
 /// List the credentials in this home
 ///
-/// The checks are made anew each time, against the clock, your trust list, and what was fetched before. A status that is too
+/// The checks are made again each time, against the clock, your trust list, and what was fetched before. A status that is too
 /// old backs no claim: --fetch asks for it again.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  knack credentials --json\n  knack credentials 3f2a\n  knack credentials --fetch"
+    after_help = "Examples:\n  knack credential list --json\n  knack credential list 3f2a\n  knack credential list --fetch"
 )]
 pub struct Args {
     /// Ids of credentials, or beginnings of them [default: all]
@@ -56,7 +56,7 @@ impl Args {
             }
             data!("{rows}");
             for row in credentials.iter().map(|c| &c.checks) {
-                let remedy = if row.has_failed() { "" } else { " (`knack credentials --fetch`)" };
+                let remedy = if row.has_failed() { "" } else { " (`knack credential list --fetch`)" };
                 row.caveat()
                     .iter()
                     .for_each(|caveat| screen.say(&format!("{}: {caveat}{remedy}", row.credential)));

@@ -1,4 +1,4 @@
-//! `knack demand`.
+//! `knack job demand`.
 
 use std::process::ExitCode;
 
@@ -18,9 +18,9 @@ use crate::{client::jobs::DemandReport, home::Home, taxonomies};
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack demand --region DE
-  knack demand jobs/*.txt
-  knack demand 'data analyst' 'business analyst' statistician --as accountant")]
+  knack job demand --region DE
+  knack job demand jobs/*.txt
+  knack job demand 'data analyst' 'business analyst' statistician --as accountant")]
 pub struct Args {
     /// Occupations, and files with jobs' texts or roles. Without any, the roles count that are announced
     #[arg(value_name = "ROLE")]

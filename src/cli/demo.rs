@@ -11,7 +11,7 @@ use crate::demo::{
     team::{self, TeamReport},
 };
 
-/// The whole job on this machine: issuers, professionals, an employer, each a real node
+/// Run a sample network on this machine: issuers, professionals and an employer
 ///
 /// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes, withdraws,
 /// asks, verifies and ranks. Leaves nothing behind.

@@ -1,4 +1,4 @@
-//! `knack did`.
+//! `knack issuer did`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -14,9 +14,9 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack did show
-  knack did web school.example
-  knack did web school.example --out /var/www/school.example")]
+  knack issuer did show
+  knack issuer did web school.example
+  knack issuer did web school.example --out /var/www/school.example")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -25,7 +25,7 @@ pub struct Args {
 #[derive(Debug, Subcommand)]
 enum Action {
     /// Show the DIDs that this home issues with
-    #[command(after_help = "Example:\n  knack did show --json")]
+    #[command(after_help = "Example:\n  knack issuer did show --json")]
     Show,
     /// Print did.json for did:web:DOMAIN with this home's keys, and did-configuration.json, which links DOMAIN with it
     ///
@@ -33,8 +33,8 @@ enum Action {
     /// did-configuration.json. A did.json of another DID, and what is no such document, is not replaced without --replace.
     #[command(after_help = "\
 Examples:
-  knack did web school.example
-  knack did web school.example/department --out /var/www/school.example")]
+  knack issuer did web school.example
+  knack issuer did web school.example/department --out /var/www/school.example")]
     Web {
         /// A host, with a port and a path where there are any, or the did:web itself
         #[arg(value_name = "DOMAIN")]
@@ -42,7 +42,7 @@ Examples:
         /// The folder that the web server serves, to write both files into
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
-        /// Write both files anew, whatever is in them: also the keys of other homes go
+        /// Write both files again, whatever is in them: also the keys of other homes go
         #[arg(long, requires = "out")]
         replace: bool,
     },

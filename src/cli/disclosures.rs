@@ -1,4 +1,4 @@
-//! `knack disclosures`.
+//! `knack credential disclosures`.
 
 use std::process::ExitCode;
 
@@ -15,9 +15,11 @@ use crate::home::Home;
 /// List to whom this home showed credentials
 ///
 /// Every presentation is recorded here before it is given: what your node answered to inquiries, and what you made with
-/// `knack present`. Nobody but you can read it.
+/// `knack credential present`. Nobody but you can read it.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack disclosures\n  knack disclosures --newest 1000 --json")]
+#[command(
+    after_help = "Examples:\n  knack credential disclosures\n  knack credential disclosures --newest 1000 --json"
+)]
 pub struct Args {
     /// At most so many, the newest
     #[arg(long, value_name = "N", default_value_t = 100)]

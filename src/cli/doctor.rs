@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use super::{Outcome, Screen, client, screen};
 use crate::{api::State, home::Home};
 
-/// Say what is wrong with this home and its node, and what to do
+/// Diagnose this home and its node
 ///
 /// Looks at the home, the store and its index, the disk, the clock, and at how the running node stands in the network. Without a
 /// running node that last part is skipped. Exits with 1 when something does not work.

@@ -1,4 +1,4 @@
-//! `knack evidence`.
+//! `knack issuer evidence`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -19,14 +19,14 @@ use crate::{
 /// See what recorded work shows of your skills
 ///
 /// Reads a code repository, or a folder with documents and tables of results, and counts days with work for each skill. Nothing is run and
-/// nothing is sent. Somebody who knows you can sign it with `knack mint`. It never gives more than level 3, and others see that it rests on
+/// nothing is sent. Somebody who knows you can sign it with `knack issuer mint`. It never gives more than level 3, and others see that it rests on
 /// evidence alone.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack evidence scan ~/code/mill --author me@example.org
-  knack evidence scan ~/reports
-  knack evidence policy > policy.toml")]
+  knack issuer evidence scan ~/code/mill --author me@example.org
+  knack issuer evidence scan ~/reports
+  knack issuer evidence policy > policy.toml")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -44,7 +44,7 @@ enum Action {
         #[arg(long, value_name = "ADDRESS")]
         author: Option<String>,
 
-        /// By which counts levels are given [default: those that `knack evidence policy` prints]
+        /// By which counts levels are given [default: those that `knack issuer evidence policy` prints]
         #[arg(long, value_name = "FILE")]
         policy: Option<PathBuf>,
     },
@@ -89,6 +89,6 @@ fn print(report: &EvidenceReport) {
     }
     data!("{lines}");
     data!(
-        "{WEAK}somebody who knows you can sign it, at the tier evidence: `knack mint DIR --to DID`{WEAK:#}"
+        "{WEAK}somebody who knows you can sign it, at the tier evidence: `knack issuer mint DIR --to DID`{WEAK:#}"
     );
 }

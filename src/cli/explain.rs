@@ -1,4 +1,4 @@
-//! `knack explain`.
+//! `knack score verify`.
 
 use std::{fs, path::PathBuf, process::ExitCode};
 
@@ -15,16 +15,16 @@ use crate::{
     home::Home,
 };
 
-/// Reckon a score again, from what both sides signed
+/// Recompute a score from its signed statement
 ///
-/// A seeker signs how each candidate was scored, and can hand that to them with --out. Whoever has the file gets the same whole numbers from
+/// A searcher signs how each candidate was scored, and can hand that to them with --out. Whoever has the file gets the same whole numbers from
 /// the same query, summary and standing of claims, or sees that they differ. Exits with 3 when they do.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack explain 1
-  knack explain 1 --out score.json
-  knack explain score.json --json")]
+  knack score verify 1
+  knack score verify 1 --out score.json
+  knack score verify score.json --json")]
 pub struct Args {
     /// A rank of the last query, or a file that somebody wrote with --out
     #[arg(value_name = "RANK|FILE")]
@@ -70,7 +70,7 @@ fn read(path: &str) -> Result<ScoreFile, Error> {
         Error::new(
             Exit::Usage,
             format!("{path}: {why}"),
-            "name a rank, or a file of `knack explain RANK --out FILE`",
+            "name a rank, or a file of `knack score verify RANK --out FILE`",
         )
     };
     let size = fs::metadata(path).map_err(|e| refuse(e.to_string()))?.len();

@@ -17,13 +17,13 @@ pub(super) async fn tell(home: &Home, screen: &Screen) {
         let titles = client(home).jobs().new_matches(&mut seen).await.unwrap_or_default();
         match titles.as_slice() {
             [] => {}
-            [title] => screen.say(&format!("a job fits you: {title}; `knack matches` says how")),
+            [title] => screen.say(&format!("a job fits you: {title}; `knack job matches` says how")),
             titles if is_first => {
-                screen.say(&format!("{} fit you: `knack matches`", counted(titles.len(), "job")))
+                screen.say(&format!("{} fit you: `knack job matches`", counted(titles.len(), "job")))
             }
             [title, others @ ..] => {
                 screen.say(&format!(
-                    "{title} and {} more fit you: `knack matches`",
+                    "{title} and {} more fit you: `knack job matches`",
                     counted(others.len(), "job")
                 ));
             }

@@ -1,4 +1,4 @@
-//! `knack forget`.
+//! `knack credential remove`.
 
 use std::process::ExitCode;
 
@@ -7,10 +7,12 @@ use crate::home::Home;
 
 /// Remove credentials from this home
 ///
-/// Nothing that was published changes by it: `knack publish` anew, or `knack withdraw`, does that. Keep the files that you
+/// Nothing that was published changes by it: `knack publish` again, or `knack withdraw`, does that. Keep the files that you
 /// imported if you may want them again.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack credentials        # shows the ids\n  knack forget 4f1c9a02")]
+#[command(
+    after_help = "Examples:\n  knack credential list        # shows the ids\n  knack credential remove 4f1c9a02"
+)]
 pub struct Args {
     /// The id of a credential, or the beginning of it
     #[arg(value_name = "ID", required = true)]

@@ -1,4 +1,4 @@
-//! `knack gap`.
+//! `knack job gap`.
 
 use std::process::ExitCode;
 
@@ -25,9 +25,9 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack gap 'restaurant manager'
-  knack gap job.txt
-  knack gap role.json --as nurse --have 'manage budgets=2'")]
+  knack job gap 'restaurant manager'
+  knack job gap job.txt
+  knack job gap role.json --as nurse --have 'manage budgets=2'")]
 pub struct Args {
     /// A job title, a file with a job's text or a role, - for standard input, or an announced role
     #[arg(value_name = "ROLE")]
@@ -97,6 +97,6 @@ fn advise(report: &GapReport, screen: &Screen) {
         ));
     }
     if report.must.iter().any(|row| row.state != State::Met) {
-        screen.say(&format!("{WEAK}which courses close the gap: knack path ROLE --offers FILE{WEAK:#}"));
+        screen.say(&format!("{WEAK}which courses close the gap: knack job path ROLE --offers FILE{WEAK:#}"));
     }
 }

@@ -215,7 +215,12 @@ impl Noun {
             let bare = Command::new(self.name).subcommand_required(true).arg_required_else_help(true);
             bare.after_help(format!("Examples:{examples}"))
         };
-        let noun = self.base.and_then(named).map_or_else(own, |base| base.name(self.name)).about(self.about);
+        let noun = self
+            .base
+            .and_then(named)
+            .map_or_else(own, |base| base.name(self.name))
+            .about(self.about)
+            .long_about(None);
         // Verbs are listed after those of the base, in the order of the table.
         let first = noun.get_subcommands().count();
         let verb = |(at, (verb, name)): (usize, &(&'static str, &str))| {

@@ -7,11 +7,11 @@ use crate::{api::Error, client::jobs::Assumed, home::Home};
 
 #[derive(Debug, Default, clap::Args)]
 pub struct Having {
-    /// Reckon as if you had the skills of this occupation, instead of those in your home
+    /// Compute as if you had the skills of this occupation, instead of those in your home
     #[arg(long = "as", value_name = "OCCUPATION")]
     occupation: Option<String>,
 
-    /// Reckon as if you had this skill, too; may be repeated
+    /// Compute as if you had this skill, too; may be repeated
     #[arg(long, value_name = "SKILL=LEVEL", value_parser = claim)]
     have: Vec<(String, Level)>,
 }

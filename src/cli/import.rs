@@ -18,11 +18,11 @@ use crate::{
     home::Home,
 };
 
-/// Take in credentials and badges about you
+/// Import your CV, credentials and badges
 ///
 /// What is authentic and about your DID is kept, each credential of a bundle by itself; nothing is published by importing.
 /// Nobody is asked, unless you say --fetch. A badge that is bound to an e-mail address, which you name by --email, or to
-/// nobody, is kept with its label and backs no claim. Of a curriculum vitae only occupations, licences and skills are taken, and only once you confirm them.
+/// nobody, is kept with its label and backs no claim. Of a CV only occupations, licences and skills are taken, and only once you confirm them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -44,7 +44,7 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS", value_parser = address)]
     email: Option<String>,
 
-    /// Take the skills that a curriculum vitae claims into your profile, as your own word
+    /// Take the skills that a CV claims into your profile, as your own word
     #[arg(long)]
     claim_all: bool,
 

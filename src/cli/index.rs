@@ -1,13 +1,13 @@
-//! `knack index`.
+//! `knack node index`.
 
 use std::process::ExitCode;
 
 use super::{Outcome, Screen, client, screen::counted};
 use crate::home::Home;
 
-/// Look after the search index
+/// Rebuild the search index
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack index rebuild")]
+#[command(after_help = "Examples:\n  knack node index rebuild")]
 pub struct Args {
     #[command(subcommand)]
     command: Command,
@@ -18,12 +18,12 @@ enum Command {
     Rebuild(Rebuild),
 }
 
-/// Make the index anew from the store
+/// Rebuild the index from the store
 ///
 /// For an index that was damaged, as by a disk that lost a page. Nothing is lost with it: all that it knows is in the store. The
 /// node must not be running.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack index rebuild\n  knack index rebuild --json")]
+#[command(after_help = "Examples:\n  knack node index rebuild\n  knack node index rebuild --json")]
 struct Rebuild {}
 
 impl Args {

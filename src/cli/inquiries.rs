@@ -54,7 +54,7 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     screen.show(&tracked.annotate(&rows), || {
         if rows.is_empty() {
             screen.say(if sent {
-                "you have asked nobody: `knack inquire RANK`"
+                "you have asked nobody: `knack inquiry send RANK`"
             } else {
                 "nobody has asked you"
             });
@@ -142,7 +142,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
         data!("presented  by {}", presented.holder);
         match presented.unrevoked_as_of() {
             Some(at) => data!(
-                "verified   not revoked as of {}; check again: `knack inquiries {} --fetch`",
+                "verified   not revoked as of {}; check again: `knack inquiry show {} --fetch`",
                 instant(at),
                 row.number
             ),

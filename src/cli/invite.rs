@@ -11,7 +11,7 @@ use crate::{
     network::Audience,
 };
 
-/// Print a line by which somebody else joins your network
+/// Print an invitation to your network
 ///
 /// Send it by mail or message: whoever runs it in a terminal is connected with this node. It says where this node is, and nothing about you.
 #[derive(Debug, clap::Args)]

@@ -34,7 +34,7 @@ use crate::{
 /// Room that is taken for the file of a credential before it is issued.
 pub(super) const ROOM_BYTES: usize = 64 * 1024;
 
-/// Sign a credential for somebody: an Open Badge 3.0
+/// Issue an Open Badge 3.0 to one person, or to a table of people
 ///
 /// The credential is a W3C Verifiable Credential, signed with this home's DID. Anybody can verify it without asking you.
 /// `knack issue batch` issues to many people at once.
@@ -119,7 +119,7 @@ struct One {
     #[arg(long, value_name = "N", requires = "copy_to")]
     copies: Option<usize>,
 
-    /// The file with the holder's keys, a did:key a line, as `knack keys --single-use` prints them
+    /// The file with the holder's keys, a did:key a line, as `knack credential keys --single-use` prints them
     #[arg(long, value_name = "FILE", requires = "copies")]
     copy_to: Option<PathBuf>,
 
@@ -129,7 +129,7 @@ struct One {
 }
 
 /// What an issuer has to do before others can see how a credential stands.
-pub(super) const PUBLISH: &str = "publish the status lists, or others cannot verify it: `knack status-list export --out DIR` writes them for a \
+pub(super) const PUBLISH: &str = "publish the status lists, or others cannot verify it: `knack issuer status-list export --out DIR` writes them for a \
      web server";
 
 /// What was issued, and where it was written.

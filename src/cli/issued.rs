@@ -1,4 +1,4 @@
-//! `knack issued`.
+//! `knack issuer list`.
 
 use std::process::ExitCode;
 
@@ -15,13 +15,13 @@ use crate::{
     home::Home,
 };
 
-/// List the credentials that this home has issued, and how they stand
+/// List the credentials that this home has issued, with their status
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack issued
-  knack issued ada
-  knack issued --batch 2026 --standing revoked --json")]
+  knack issuer list
+  knack issuer list ada
+  knack issuer list --batch 2026 --standing revoked --json")]
 pub struct Args {
     /// Only those whose id, achievement or holder has this in it: a name, an address, a DID
     #[arg(value_name = "TEXT")]

@@ -1,17 +1,17 @@
-//! `knack keys`.
+//! `knack credential keys`.
 
 use std::process::ExitCode;
 
 use super::{Outcome, Screen, client};
 use crate::home::Home;
 
-/// Make keys that are used once, for an issuer to bind copies of a credential to
+/// Generate single-use keys, to which an issuer binds copies of a credential
 ///
 /// Each line is a did:key that no other line, and nothing else of this home, has anything in common with. Give them to an
 /// issuer, who makes one copy for each (`knack issue --copies N --copy-to FILE`); `knack publish --proofs` shows each copy
 /// once. The keys derive from the root key, so that a backup of it holds them.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack keys --single-use 10 > keys.txt")]
+#[command(after_help = "Example:\n  knack credential keys --single-use 10 > keys.txt")]
 pub struct Args {
     /// How many new ones
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]

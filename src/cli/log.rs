@@ -1,4 +1,4 @@
-//! `knack log`.
+//! `knack issuer log`.
 
 mod disavow;
 mod export;
@@ -19,15 +19,15 @@ use crate::{
     home::Home,
 };
 
-/// Keep a log of what you issue that nobody can rewrite, and cosign those of others
+/// Keep a transparency log of what you issue, and witness the logs of others
 ///
-/// Each credential becomes an entry that says nothing to others. Cosigners sign the state of the log, each with its own time. A holder
+/// Each credential becomes an entry that says nothing to others. Witnesses cosign the checkpoints of the log, each with its own time. A holder
 /// has a proof beside the credential, which anybody checks offline: when it was issued at the latest, whatever date it states.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
-  knack log publish --out /var/www/school.example/log
+  knack issuer log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
+  knack issuer log publish --out /var/www/school.example/log
   knack log cosign VKEY --name chamber.example/cosigner")]
 pub struct Args {
     #[command(subcommand)]
@@ -39,13 +39,13 @@ enum Action {
     /// Begin the log of what this home issues
     #[command(after_help = "\
 Examples:
-  knack log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
-  knack log start school.example/log/2 --cosigner VKEY@https://chamber.example/cosigner --after")]
+  knack issuer log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
+  knack issuer log start school.example/log/2 --cosigner VKEY@https://chamber.example/cosigner --after")]
     Start {
         /// What it is called: a part of your website, which need not lead anywhere
         #[arg(value_name = "NAME")]
         name: String,
-        /// A cosigner, by the key that it gave you; and where it is asked, if not at https://ITS-NAME: a URL, its node's id, or its node's
+        /// A witness, by the key that it gave you; and where it is asked, if not at https://ITS-NAME: a URL, its node's id, or its node's
         /// address. May be repeated
         #[arg(long, value_name = "VKEY[@WHERE]", value_parser = cosigner)]
         cosigner: Vec<(VerifierKey, Option<String>)>,
@@ -57,18 +57,18 @@ Examples:
         after: bool,
     },
     Publish(publish::Args),
-    /// See whether all of the log is yours, and whether cosigners know of more
-    #[command(after_help = "Example:\n  knack log check")]
+    /// See whether all of the log is yours, and whether witnesses know of more
+    #[command(after_help = "Example:\n  knack issuer log check")]
     Check,
-    /// Write the proofs of credentials anew, each beside its credential
-    #[command(after_help = "Example:\n  knack log proof rust.json")]
+    /// Write the proofs of credentials again, each beside its credential
+    #[command(after_help = "Example:\n  knack issuer log proof rust.json")]
     Proof {
         /// Files with one credential each
         #[arg(value_name = "FILE", required = true)]
         files: Vec<String>,
     },
     /// Forget to whom a credential was issued. Its entry stays, and can be tied to nobody
-    #[command(after_help = "Example:\n  knack log erase rust.json")]
+    #[command(after_help = "Example:\n  knack issuer log erase rust.json")]
     Erase {
         /// A file with one credential
         #[arg(value_name = "FILE")]
@@ -79,13 +79,13 @@ Examples:
     /// Cosign the log of another issuer from now on, and print the key by which you do
     #[command(after_help = "\
 Examples:
-  knack log cosign --name chamber.example/cosigner    your key, for `knack log start` of others
+  knack log cosign --name chamber.example/cosigner    your key, for `knack issuer log start` of others
   knack log cosign VKEY                               sign the log with this key from now on")]
     Cosign {
-        /// The log's key, which `knack log start` printed
+        /// The log's key, which `knack issuer log start` printed
         #[arg(value_name = "VKEY")]
         log: Option<VerifierKey>,
-        /// What you are called as a cosigner; it cannot be changed later [default: knackmesh/YOUR-KEY]
+        /// What you are called as a witness; it cannot be changed later [default: knackmesh/YOUR-KEY]
         #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
         name: Option<String>,
         /// Keep a copy of the log, 32 bytes an entry, from which its owner recovers it
@@ -153,7 +153,7 @@ async fn start(session: &Client, start: Start, screen: &Screen) -> Outcome {
             0 => screen.say("nobody cosigns this log, so its dates are your own word"),
             _ => screen.say("give the first line to your cosigners: `knack log cosign VKEY`"),
         }
-        screen.say("what you issue from now on names this log; `knack log publish --out DIR` writes the proofs");
+        screen.say("what you issue from now on names this log; `knack issuer log publish --out DIR` writes the proofs");
     });
     Ok(ExitCode::SUCCESS)
 }
@@ -172,7 +172,9 @@ async fn cosign(
             screen.say(&format!("the owner of a log reaches your node with: --cosigner {}", report.at_node));
             return screen.say("get the key of the log in return: `knack log cosign VKEY`");
         };
-        screen.say(&format!("{log} is cosigned from now on, while `knack up` or `knack log serve` runs"));
+        screen.say(&format!(
+            "{log} is cosigned from now on, while `knack up` or `knack issuer log serve` runs"
+        ));
         if copy {
             screen.say("its entries come with its next publication");
         }

@@ -1,4 +1,4 @@
-//! `knack lookup`.
+//! `knack node lookup`.
 
 use std::process::ExitCode;
 
@@ -7,13 +7,13 @@ use knackmesh_protocol::key::Did;
 use super::{Outcome, Screen, client, screen::instant};
 use crate::{api::Exit, home::Home};
 
-/// Look a view's newest record up in the distributed hash table
+/// Look up a pseudonym's newest record in the DHT
 ///
 /// Exits 4 when the holder has withdrawn, 1 when there is no record.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack lookup did:key:z6Mk...")]
+#[command(after_help = "Example:\n  knack node lookup did:key:z6Mk...")]
 pub struct Args {
-    /// The view's pseudonym, as query results show it
+    /// The pseudonym, as query results show it
     #[arg(value_name = "VIEW")]
     view: Did,
 }

@@ -1,4 +1,4 @@
-//! `knack man`.
+//! `knack node man`.
 
 use std::{
     path::{Path, PathBuf},
@@ -13,7 +13,7 @@ use crate::api::{Error, Exit};
 
 /// Write manual pages, one for each command
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack man --out ~/.local/share/man/man1 && man knack-query")]
+#[command(after_help = "Example:\n  knack node man --out ~/.local/share/man/man1 && man knack-query")]
 pub struct Args {
     /// The folder that they are written to
     #[arg(long, value_name = "DIR")]

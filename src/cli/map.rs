@@ -1,4 +1,4 @@
-//! `knack map`.
+//! `knack workforce`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -27,11 +27,11 @@ const ROWS: usize = 40;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack map survey did:web:mill.example     as the surveyor: begin, and print what employees need
+  knack workforce survey did:web:mill.example     as the surveyor: begin, and print what employees need
   knack map consent DID@DID@PEER            as an employee: be counted
-  knack map leave                           and no longer
-  knack map build && knack map export --out mill.map
-  knack map show mill.map                   as the employer")]
+  knack workforce leave                           and no longer
+  knack workforce build && knack workforce export --out mill.map
+  knack workforce show mill.map                   as the employer")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -40,7 +40,7 @@ pub struct Args {
 #[derive(Debug, clap::Subcommand)]
 enum Action {
     /// Begin to count an organisation's staff, or see how many consent
-    #[command(after_help = "Example:\n  knack map survey did:web:mill.example")]
+    #[command(after_help = "Example:\n  knack workforce survey did:web:mill.example")]
     Survey {
         /// Whose staff
         #[arg(value_name = "DID", value_parser = sound_did)]
@@ -55,7 +55,7 @@ Examples:
   knack map consent DID@DID@PEER --dry-run
   knack map consent DID@DID@PEER --for 180days --leave-out poker")]
     Consent {
-        /// What `knack map survey` printed
+        /// What `knack workforce survey` printed
         #[arg(value_name = "DID@DID@PEER")]
         survey: SurveyCode,
         /// For how long, two years at most
@@ -69,7 +69,7 @@ Examples:
         dry_run: bool,
     },
     /// Be counted no longer: the surveyor deletes your skills
-    #[command(after_help = "Example:\n  knack map leave")]
+    #[command(after_help = "Example:\n  knack workforce leave")]
     Leave {
         /// Whose survey, where you are counted in several
         #[arg(value_name = "DID", value_parser = sound_did)]
@@ -78,14 +78,16 @@ Examples:
     /// Count, and sign a new map
     ///
     /// There is none of fewer people than a number must stand for, and no new one before as many have come or gone.
-    #[command(after_help = "Example:\n  knack map build")]
+    #[command(after_help = "Example:\n  knack workforce build")]
     Build {
         /// Whose staff, where you make several surveys
         #[arg(long, value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
     },
     /// Show a map: a file, or the last one that you made
-    #[command(after_help = "Examples:\n  knack map show\n  knack map show mill.map --csv mill.csv")]
+    #[command(
+        after_help = "Examples:\n  knack workforce show\n  knack workforce show mill.map --csv mill.csv"
+    )]
     Show {
         /// A map; the last one of this home when left out
         #[arg(value_name = "FILE")]
@@ -98,7 +100,7 @@ Examples:
         csv: Option<PathBuf>,
     },
     /// Write the signed map to a file, for the employer
-    #[command(after_help = "Example:\n  knack map export --out mill.map")]
+    #[command(after_help = "Example:\n  knack workforce export --out mill.map")]
     Export {
         /// The file
         #[arg(long, value_name = "FILE")]
@@ -120,7 +122,7 @@ impl Args {
                 screen.show(&report, || {
                     data!("{STRONG}{}{STRONG:#}: {} consent", report.organisation, report.people);
                     match report.until_next {
-                        0 => data!("a new map can be made: knack map build"),
+                        0 => data!("a new map can be made: knack workforce build"),
                         missing => data!("{missing} more must come or go before there can be a new map"),
                     }
                     data!("knack map consent {}", report.invitation);

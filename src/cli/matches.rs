@@ -1,4 +1,4 @@
-//! `knack matches`.
+//! `knack job matches`.
 
 use std::process::ExitCode;
 
@@ -16,12 +16,12 @@ const NAMED: usize = 3;
 
 /// See which announced jobs fit you, and why others do not
 ///
-/// It is reckoned here, from what employers announce to everybody: nobody learns of it.
+/// It is computed locally, from what employers announce to everybody: nobody learns of it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack matches
-  knack matches --region DE --as nurse")]
+  knack job matches
+  knack job matches --region DE --as nurse")]
 pub struct Args {
     /// Of this region alone
     #[arg(long, value_name = "REGION")]
@@ -75,7 +75,7 @@ impl Args {
             }
             data!("{rows}");
             reasons.iter().for_each(|reason| data!("{WEAK}{reason}{WEAK:#}"));
-            data!("{WEAK}{} announced; `knack gap ID` says more of one{WEAK:#}", counted(all, "job"));
+            data!("{WEAK}{} announced; `knack job gap ID` says more of one{WEAK:#}", counted(all, "job"));
         });
         Ok(ExitCode::SUCCESS)
     }

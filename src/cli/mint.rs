@@ -1,4 +1,4 @@
-//! `knack mint`.
+//! `knack issuer mint`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -22,13 +22,13 @@ use crate::{
 
 /// Sign what somebody's recorded work shows
 ///
-/// You count again what `knack evidence scan` counts, and sign a credential for each skill that you name. It says by which policy and from
+/// You count again what `knack issuer evidence scan` counts, and sign a credential for each skill that you name. It says by which policy and from
 /// which commit, and holds neither paths nor texts. Everybody sees that it rests on evidence, whoever signed it: it never counts as an
 /// issuer's word, nor above level 3.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Example:
-  knack mint ~/code/mill --author bea@example.org --to did:key:z6Mk... --skill Rust --out badges")]
+  knack issuer mint ~/code/mill --author bea@example.org --to did:key:z6Mk... --skill Rust --out badges")]
 pub struct Args {
     /// A repository, or a folder with documents
     #[arg(value_name = "DIR")]
@@ -42,11 +42,11 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS")]
     author: Option<String>,
 
-    /// The skills to sign, as `knack evidence scan` names them
+    /// The skills to sign, as `knack issuer evidence scan` names them
     #[arg(long, value_name = "SKILL", value_delimiter = ',', required = true)]
     skill: Vec<String>,
 
-    /// By which counts levels are given [default: those that `knack evidence policy` prints]
+    /// By which counts levels are given [default: those that `knack issuer evidence policy` prints]
     #[arg(long, value_name = "FILE")]
     policy: Option<PathBuf>,
 

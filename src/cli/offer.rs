@@ -1,4 +1,4 @@
-//! `knack offer`.
+//! `knack course`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -20,8 +20,8 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack offer new --from courses.csv --out offers.json
-  knack path 'data analyst' --offers offers.json")]
+  knack course new --from courses.csv --out offers.json
+  knack job path 'data analyst' --offers offers.json")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -35,8 +35,8 @@ enum Action {
     /// --confirm, or by taking `guessed` away in the file.
     #[command(after_help = "\
 Examples:
-  knack offer new --from courses.csv --out offers.json
-  knack offer new --from college.html --confirm --out offers.json
+  knack course new --from courses.csv --out offers.json
+  knack course new --from college.html --confirm --out offers.json
 
 A table has a line for each course:
   title,gains,needs,cost,days,provider
@@ -63,10 +63,10 @@ A table has a line for each course:
     /// They name you by your DID, and the pages on which people register. An offer with the same title takes the place of the
     /// earlier one.
     #[command(
-        after_help = "Example:\n  knack offer publish offers.json --register https://college.example/courses --for 7d"
+        after_help = "Example:\n  knack course publish offers.json --register https://college.example/courses --for 7d"
     )]
     Publish {
-        /// A table, a page with courses in it, or what `knack offer new` wrote
+        /// A table, a page with courses in it, or what `knack course new` wrote
         #[arg(value_name = "FILE")]
         offers: PathBuf,
         /// The page on which people register, where an offer names none
@@ -80,16 +80,16 @@ A table has a line for each course:
         lease: u64,
     },
     /// Show the offers that are announced
-    #[command(after_help = "Example:\n  knack offer list")]
+    #[command(after_help = "Example:\n  knack course list")]
     List {
         /// Only your own
         #[arg(long)]
         own: bool,
     },
     /// End what you announced
-    #[command(after_help = "Example:\n  knack offer withdraw 'SQL in a week'")]
+    #[command(after_help = "Example:\n  knack course withdraw 'SQL in a week'")]
     Withdraw {
-        /// Titles, or ids as `knack offer list` shows them
+        /// Titles, or ids as `knack course list` shows them
         #[arg(value_name = "TITLE|ID", required = true)]
         names: Vec<String>,
     },

@@ -17,10 +17,10 @@ use crate::{
     http::page::Door,
 };
 
-/// Open your page in the browser
+/// Open the web UI in your browser
 ///
 /// Everything that a person does with Knack, without typed commands. Sets up a home where there is none, and starts a node where none
-/// runs; it goes on when this command has ended, and writes to page.log in the home. The address opens the page once.
+/// runs; it goes on when this command has ended, and writes to page.log in the home. The address opens the web UI once.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack open\n  knack open --print")]
 pub struct Args {

@@ -1,4 +1,4 @@
-//! `knack path`.
+//! `knack job path`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -19,16 +19,16 @@ use crate::{
 /// Find the courses that close the gap to a job, by cost or by time
 ///
 /// Of all sets of offers after which you meet what can be met, this is the cheapest, or the quickest; in an order in which you
-/// can take them. It is reckoned here: no school learns that you looked.
+/// can take them. It is computed locally: no school learns that you looked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack path 'data analyst' --offers courses.csv
-  knack path job.txt --offers college.html --offers academy.csv --by days
-  knack path role.json --offers courses.csv --as accountant --json
+  knack job path 'data analyst' --offers courses.csv
+  knack job path job.txt --offers college.html --offers academy.csv --by days
+  knack job path role.json --offers courses.csv --as accountant --json
 
 Offers are tables with the columns title, gains, needs, cost and days, pages of schools with courses in them (schema.org), or \
-what `knack offer new` wrote.")]
+what `knack course new` wrote.")]
 pub struct Args {
     /// An occupation, a file with a job's text or a role, - for standard input, or an announced role
     #[arg(value_name = "ROLE")]
@@ -130,7 +130,7 @@ fn in_currency(
         screen.say(&format!("left out: {line}"));
     }
     if courses.offers.is_empty() {
-        let hint = "name a file with offers: --offers FILE; `knack offer new --from FILE` shows what is read from it";
+        let hint = "name a file with offers: --offers FILE; `knack course new --from FILE` shows what is read from it";
         return Err(Error::new(Exit::Usage, "no offer counts", hint));
     }
     Ok(courses)

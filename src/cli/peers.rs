@@ -1,4 +1,4 @@
-//! `knack peers`.
+//! `knack node peers`.
 
 use std::{process::ExitCode, time::Duration};
 
@@ -8,9 +8,9 @@ use crate::{api::PeerRow, home::Home};
 /// List the connected nodes
 ///
 /// Of each: its address, who dialled, whether a relay is in between, how long a ping takes, what it says it is, since when, and
-/// what it does: `server` or `client` of the hash table, and in how many gossip meshes of this node it is.
+/// what it does: `server` or `client` of the DHT, and in how many gossip meshes of this node it is.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack peers\n  knack peers --json")]
+#[command(after_help = "Examples:\n  knack node peers\n  knack node peers --json")]
 pub struct Args {}
 
 impl Args {

@@ -1,4 +1,4 @@
-//! `knack present`.
+//! `knack credential present`.
 
 use std::{
     collections::BTreeSet,
@@ -27,14 +27,14 @@ use crate::{
 ///
 /// Makes a presentation for one verifier and its challenge, signed with your DID. Of an SD-JWT only what is asked for is
 /// disclosed: by a DCQL query, or by naming skills. Nothing is sent: hand the output to the verifier, with the status lists
-/// that --staple writes, so that it need not ask the issuer. `knack disclosures` lists what was shown to whom.
+/// that --staple writes, so that it need not ask the issuer. `knack credential disclosures` lists what was shown to whom.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack present --challenge n-0S6_WzA2Mj --domain https://verifier.example --skill rust
-  knack present --challenge n-0S6_WzA2Mj --domain https://verifier.example --dcql query.json --json
-  knack present --challenge n-0S6_WzA2Mj --domain https://verifier.example --staple status
-  knack present --challenge n-0S6_WzA2Mj --domain did:web:verifier.example --format vp-jwt")]
+  knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --skill rust
+  knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --dcql query.json --json
+  knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --staple status
+  knack credential present --challenge n-0S6_WzA2Mj --domain did:web:verifier.example --format vp-jwt")]
 pub struct Args {
     /// The verifier's challenge, or nonce
     #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
@@ -147,7 +147,7 @@ fn write_each(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Erro
     Ok(())
 }
 
-/// The name of a list's file: the last part of its URL, and what tells it from others of that name. So what is written anew
+/// The name of a list's file: the last part of its URL, and what tells it from others of that name. So what is written again
 /// takes the place of what was written before.
 fn name_of(list: &str) -> String {
     let url =
@@ -171,7 +171,8 @@ fn staple(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Error> {
         screen.say(&format!("stapled {}", path.display()));
     }
     if lists.is_empty() {
-        screen.say("no status list is known of what is shown: `knack credentials --fetch` asks its issuer");
+        screen
+            .say("no status list is known of what is shown: `knack credential list --fetch` asks its issuer");
         return Ok(());
     }
     folder(dir)?;

@@ -17,7 +17,7 @@ use crate::{
     service::names,
 };
 
-/// Show or change what you say besides credentials
+/// Show or change your profile: terms and self-declared skills
 ///
 /// Terms (where, how, from when) and the occupations, licences and skills that you claim without proof. Nothing is published by
 /// changing it; see `knack preview`.

@@ -45,7 +45,7 @@ pub struct Args {
 
     /// With proofs: copies of credentials that show the skills claimed, to everybody
     ///
-    /// Each copy is bound to a key that is used once (see `knack keys`), and published once.
+    /// Each copy is bound to a key that is used once (see `knack credential keys`), and published once.
     #[arg(long)]
     proofs: bool,
 

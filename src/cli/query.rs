@@ -16,7 +16,7 @@ use crate::{
 // The help states the client's default as text.
 const _: () = assert!(Query::DEADLINE_MS == 5_000);
 
-/// Ask the network for people
+/// Search for people by job title, advert or skill
 ///
 /// Answers come from your own index and from connected nodes; the best candidates are asked for presentations where their
 /// consent allows, and only what verifies counts as proven. What a verification needs of others (status lists, the keys of a
@@ -39,7 +39,7 @@ pub struct Args {
     #[arg(value_name = "QUERY", required_unless_present = "role")]
     query: Option<String>,
 
-    /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a role of `knack role`; - reads standard input
+    /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a role of `knack job`; - reads standard input
     #[arg(long, value_name = "FILE")]
     role: Option<PathBuf>,
 

@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen, attest::read, client};
 use crate::home::Home;
 
-/// Open a promised credential with the key of your assessor, and keep it
+/// Open an escrowed credential with your assessor's key, and store it
 ///
 /// What comes out is an ordinary credential. Nobody is asked, and nobody learns of it.
 #[derive(Debug, clap::Args)]

@@ -1,4 +1,4 @@
-//! `knack reinstate`.
+//! `knack issuer reinstate`.
 
 use knackmesh_protocol::credential::status::Purpose;
 
@@ -12,7 +12,7 @@ use crate::home::Home;
 ///
 /// A revoked credential stays revoked: issue a new one. The status list must be published again.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack reinstate urn:uuid:5f0c6b0e-...")]
+#[command(after_help = "Example:\n  knack issuer reinstate urn:uuid:5f0c6b0e-...")]
 pub struct Args {
     #[command(flatten)]
     which: Which,

@@ -1,4 +1,4 @@
-//! `knack reissue`.
+//! `knack issuer reissue`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -21,7 +21,7 @@ use crate::{
     verify::{Asker, Question},
 };
 
-/// Issue a badge anew, to a DID
+/// Reissue a badge to a DID
 ///
 /// For issuers: a badge that is bound to an e-mail address, or to nobody, is verified and issued by you to the holder's DID,
 /// with the same achievement and skills, and with the original as its evidence. From then on you vouch for it: make sure
@@ -31,9 +31,9 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack reissue badge.png --to did:key:z6Mk... --email ada@example.org --out badge.json
-  knack reissue badge.json --to did:key:z6Mk... --offline
-  knack reissue badges/ada.json --to did:key:z6Mk... --out ada-new.json")]
+  knack issuer reissue badge.png --to did:key:z6Mk... --email ada@example.org --out badge.json
+  knack issuer reissue badge.json --to did:key:z6Mk... --offline
+  knack issuer reissue badges/ada.json --to did:key:z6Mk... --out ada-new.json")]
 pub struct Args {
     /// The badge: Open Badges 3.0 or 2.0, as JSON, a token, or baked into PNG or SVG; or its https address
     #[arg(value_name = "BADGE")]
@@ -64,7 +64,7 @@ pub struct Args {
     out: Option<PathBuf>,
 }
 
-/// What was issued anew, and what must be known of that.
+/// What was issued again, and what must be known of that.
 #[derive(Serialize)]
 struct Reissued {
     #[serde(flatten)]

@@ -1,4 +1,4 @@
-//! `knack restore`.
+//! `knack node restore`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -8,18 +8,18 @@ use super::{
 };
 use crate::home::Home;
 
-/// Make a home of a backup, on this computer or another
+/// Restore a home from a backup, on any computer
 ///
 /// The home has the same DID and the same credentials. Nothing is published from it until you publish again. An issuer's home goes on
 /// in new status lists, and exports the earlier ones once it has read them where they are published.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack restore /media/stick/knack.age
-  knack --home ~/other restore knack.age --passphrase-file ~/.knack-passphrase
-  knack restore --recovery-words")]
+  knack node restore /media/stick/knack.age
+  knack --home ~/other node restore knack.age --passphrase-file ~/.knack-passphrase
+  knack node restore --recovery-words")]
 pub struct Args {
-    /// What `knack backup` wrote
+    /// What `knack node backup` wrote
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
@@ -44,20 +44,20 @@ impl Args {
                 bar.finish_and_clear();
                 report?
             }
-            None => client.admin().restore_key(&words("knack backup --recovery-words")?)?,
+            None => client.admin().restore_key(&words("knack node backup --recovery-words")?)?,
         };
         screen.show(&report, || {
             data!("{}", report.did);
             screen.say(&format!("{} has {} credentials and {} issued", report.home, report.credentials, report.issued));
             screen.say("nothing is published from here: `knack up`, then `knack publish`");
             if report.credentials > 0 {
-                screen.say("a backup holds no status lists: run `knack credentials --fetch` before you publish revocable credentials");
+                screen.say("a backup holds no status lists: run `knack credential list --fetch` before you publish revocable credentials");
             }
             if report.has_candidates {
-                screen.say("it may hold data of candidates who asked for deletion after the backup: check `knack inquiries` and the shortlist");
+                screen.say("it may hold data of candidates who asked for deletion after the backup: check `knack inquiry list` and the shortlist");
             }
             if report.issued > 0 {
-                screen.say("export the status lists with `knack status-list export --out DIR --from DIR|URL`, which reads the published ones first");
+                screen.say("export the status lists with `knack issuer status-list export --out DIR --from DIR|URL`, which reads the published ones first");
             }
         });
         Ok(ExitCode::SUCCESS)

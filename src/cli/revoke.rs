@@ -1,4 +1,4 @@
-//! `knack revoke`, and what it has in common with `knack suspend` and `knack reinstate`.
+//! `knack issuer revoke`, and what it has in common with `knack issuer suspend` and `knack issuer reinstate`.
 
 use std::process::ExitCode;
 
@@ -15,14 +15,14 @@ use crate::{
 /// Revoke credentials that this home issued, for good
 ///
 /// They must have been issued with --status. Others learn of it from the status list, which must be published again: by
-/// `knack status-list export`, or by a server that serves it.
+/// `knack issuer status-list export`, or by a server that serves it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack revoke urn:uuid:5f0c6b0e-... --reason 'issued to the wrong person'
-  knack revoke rust.json sql.json
-  knack revoke ada@example.org --batch 2026
-  knack revoke badges/issued.csv")]
+  knack issuer revoke urn:uuid:5f0c6b0e-... --reason 'issued to the wrong person'
+  knack issuer revoke rust.json sql.json
+  knack issuer revoke ada@example.org --batch 2026
+  knack issuer revoke badges/issued.csv")]
 pub struct Args {
     #[command(flatten)]
     which: Which,
@@ -35,7 +35,7 @@ pub struct Args {
 /// Credentials that this home issued.
 #[derive(Debug, clap::Args)]
 pub(super) struct Which {
-    /// Their ids, which `knack issued` lists; their files; a holder's DID or address; or a table with a column `id`, `did` or `email`,
+    /// Their ids, which `knack issuer list` lists; their files; a holder's DID or address; or a table with a column `id`, `did` or `email`,
     /// such as the issued.csv of a batch
     #[arg(value_name = "ID|FILE|HOLDER", required_unless_present = "batch")]
     credentials: Vec<String>,
@@ -128,5 +128,5 @@ fn tell(all: &[One], screen: &Screen) {
     }
     let lists = lists.join(" and ");
     screen.say(&format!("publish the status list {lists} again, so that others learn of it"));
-    screen.say("`knack status-list export --out DIR` writes it for a web server");
+    screen.say("`knack issuer status-list export --out DIR` writes it for a web server");
 }

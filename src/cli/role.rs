@@ -1,4 +1,4 @@
-//! `knack role`.
+//! `knack job`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -29,8 +29,8 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack role new --from job.txt --out role.json
-  knack role new --occupation 'restaurant manager' --must 'manage budgets=3' --out role.json
+  knack job new --from job.txt --out role.json
+  knack job new --occupation 'restaurant manager' --must 'manage budgets=3' --out role.json
   knack query --role role.json region:DE")]
 pub struct Args {
     #[command(subcommand)]
@@ -42,11 +42,11 @@ enum Action {
     /// Draft a role, or change one
     #[command(after_help = "\
 Examples:
-  knack role new --from job.txt --out role.json
-  knack role new --from role.json --drop 'order supplies' --nice 'surgery=2' --out better.json")]
+  knack job new --from job.txt --out role.json
+  knack job new --from role.json --drop 'order supplies' --nice 'surgery=2' --out better.json")]
     New(Box<New>),
     /// Show a role
-    #[command(after_help = "Example:\n  knack role show role.json")]
+    #[command(after_help = "Example:\n  knack job show role.json")]
     Show {
         /// A file with a role or a job's text, an occupation, or an announced role
         #[arg(value_name = "ROLE")]
@@ -57,7 +57,7 @@ Examples:
     /// It names you by your DID, and the page on which people apply. Nobody tells you who looked at it. A role with the same title
     /// takes the place of the earlier one.
     #[command(
-        after_help = "Example:\n  knack role publish role.json --apply https://hospital.example/jobs/7 --for 7d"
+        after_help = "Example:\n  knack job publish role.json --apply https://hospital.example/jobs/7 --for 7d"
     )]
     Publish {
         /// A file with a role or a job's text
@@ -71,16 +71,16 @@ Examples:
         lease: u64,
     },
     /// Show the roles that are announced
-    #[command(after_help = "Example:\n  knack role list")]
+    #[command(after_help = "Example:\n  knack job list")]
     List {
         /// Only your own
         #[arg(long)]
         own: bool,
     },
     /// End what you announced
-    #[command(after_help = "Example:\n  knack role withdraw 'Ward manager'")]
+    #[command(after_help = "Example:\n  knack job withdraw 'Ward manager'")]
     Withdraw {
-        /// Titles, or ids as `knack role list` shows them
+        /// Titles, or ids as `knack job list` shows them
         #[arg(value_name = "TITLE|ID", required = true)]
         names: Vec<String>,
     },

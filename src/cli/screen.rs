@@ -242,7 +242,7 @@ pub fn print_query(report: &QueryReport) {
         data!("{WEAK}skills marked ? are the holder's word, not proven{WEAK:#}");
         if let Some(row) = report.results.iter().find(|row| row.can_be_asked) {
             data!(
-                "{WEAK}who can be asked names issuers and shows proof to those they choose: `knack inquire {}`{WEAK:#}",
+                "{WEAK}who can be asked names issuers and shows proof to those they choose: `knack inquiry send {}`{WEAK:#}",
                 row.rank
             );
         }
@@ -251,7 +251,7 @@ pub fn print_query(report: &QueryReport) {
         data!("{STRONG}withheld{STRONG:#} (matched as stated, not as proven)");
         for w in &report.withheld {
             let how =
-                w.rank.map(|rank| format!("  can be asked: `knack inquire {rank}`")).unwrap_or_default();
+                w.rank.map(|rank| format!("  can be asked: `knack inquiry send {rank}`")).unwrap_or_default();
             data!("  {}  {}{how}", short(&w.view), w.reason);
         }
     }

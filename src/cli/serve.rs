@@ -1,4 +1,4 @@
-//! `knack serve`.
+//! `knack node serve`.
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -21,14 +21,14 @@ use crate::{
     node::{Node, Running},
 };
 
-/// Serve other programs
+/// Serve the VC-API to other programs
 ///
 /// What is served signs with this home's key for whoever reaches it: programs on this machine, unless you say otherwise.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack serve vc-api
-  knack serve vc-api --listen 127.0.0.1:8443 --tls-self-signed")]
+  knack node serve vc-api
+  knack node serve vc-api --listen 127.0.0.1:8443 --tls-self-signed")]
 pub struct Args {
     #[command(subcommand)]
     what: What,
@@ -53,10 +53,10 @@ enum What {
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack serve vc-api
-  knack serve vc-api --listen 127.0.0.1:0 --json
-  knack serve vc-api --listen 127.0.0.1:8443 --tls-self-signed
-  knack serve vc-api --public-url https://issuer.example")]
+  knack node serve vc-api
+  knack node serve vc-api --listen 127.0.0.1:0 --json
+  knack node serve vc-api --listen 127.0.0.1:8443 --tls-self-signed
+  knack node serve vc-api --public-url https://issuer.example")]
 struct VcApi {
     /// Where to listen. Whoever can reach it can have anything signed
     #[arg(long, value_name = "ADDRESS:PORT", default_value = "127.0.0.1:8080")]

@@ -15,7 +15,7 @@ use crate::{
     home::Home,
 };
 
-/// Keep candidates in view, as long as you undertook to keep what they showed
+/// Keep a shortlist of candidates, until the retention period ends
 ///
 /// Each is taken off by itself at the end of that time, and at once when they end their consent. The list says whether what they published
 /// still stands.

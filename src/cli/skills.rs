@@ -1,4 +1,4 @@
-//! `knack skills`.
+//! `knack skill extract`.
 
 use std::{
     fs::File,
@@ -38,16 +38,16 @@ const DOCUMENT_TOP: usize = 50;
 /// The same of a line.
 const LINE_TOP: usize = 10;
 
-/// Read a text for the skills that it speaks of
+/// Extract occupations, licences and skills from a document
 ///
 /// Proposes the occupations, licences and skills of a CV, a job advert or a course description, each with its sentence.
 /// Nothing leaves this machine. Outside English only job titles, licences, languages and technologies are found.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack skills cv.txt
-  echo 'You will weld steel parts' | knack skills -
-  knack skills --lines --json advertisements.txt > skills.jsonl")]
+  knack skill extract cv.txt
+  echo 'You will weld steel parts' | knack skill extract -
+  knack skill extract --lines --json advertisements.txt > skills.jsonl")]
 pub struct Args {
     /// The document; - reads standard input
     #[arg(value_name = "FILE")]

@@ -60,12 +60,12 @@ impl Args {
                 screen.say("`knack publish` replaces that, and `knack withdraw` ends it");
             }
             if status.news > 0 {
-                data!("news       {} to read: `knack inbox`, `knack inquiries`", status.news);
+                data!("news       {} to read: `knack inquiry inbox`, `knack inquiry list`", status.news);
             }
             match status.backed_up {
                 Some(at) => data!("backup     {}", screen::instant(at)),
                 None if status.credentials > 0 || status.issued > 0 => {
-                    data!("backup     none yet: `knack backup FILE`");
+                    data!("backup     none yet: `knack node backup FILE`");
                 }
                 None => {}
             }

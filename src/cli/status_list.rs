@@ -1,4 +1,4 @@
-//! `knack status-list`.
+//! `knack issuer status-list`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -15,7 +15,7 @@ const LISTS: [Format; 3] = [Format::Jcs, Format::Rdfc, Format::VcJwt];
 ///
 /// Each list is signed when it is exported and holds for 30 days, so export at least once a month, and after each change.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack status-list export --out /var/www/school.example/status")]
+#[command(after_help = "Example:\n  knack issuer status-list export --out /var/www/school.example/status")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -26,8 +26,8 @@ enum Action {
     /// Write the signed lists as files for any web server
     #[command(after_help = "\
 Examples:
-  knack status-list export --out /var/www/school.example/status
-  knack status-list export --out status --format vc-jwt")]
+  knack issuer status-list export --out /var/www/school.example/status
+  knack issuer status-list export --out status --format vc-jwt")]
     Export {
         /// The folder to write into
         #[arg(long, value_name = "DIR")]

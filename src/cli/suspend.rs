@@ -1,4 +1,4 @@
-//! `knack suspend`.
+//! `knack issuer suspend`.
 
 use knackmesh_protocol::credential::status::Purpose;
 
@@ -12,7 +12,7 @@ use crate::home::Home;
 ///
 /// It must have been issued with --status. Others learn of it from the status list, which must be published again.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack suspend rust.json --reason 'under review'")]
+#[command(after_help = "Example:\n  knack issuer suspend rust.json --reason 'under review'")]
 pub struct Args {
     #[command(flatten)]
     which: Which,

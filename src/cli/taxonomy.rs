@@ -1,4 +1,4 @@
-//! `knack taxonomy`.
+//! `knack skill`.
 
 use std::{
     path::{Path, PathBuf},
@@ -39,9 +39,9 @@ const CREDITS: [&str; 2] = [
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack taxonomy search welding
-  knack taxonomy show nurse
-  knack taxonomy import 'ESCO dataset - v1.2.0 - classification - de - csv'")]
+  knack skill search welding
+  knack skill show nurse
+  knack skill import 'ESCO dataset - v1.2.0 - classification - de - csv'")]
 pub struct Args {
     #[command(subcommand)]
     action: Option<Action>,
@@ -52,7 +52,7 @@ enum Action {
     /// List the taxonomies that are here, and whose they are
     List,
     /// Find skills and occupations by what they are about
-    #[command(after_help = "Example:\n  knack taxonomy search 'elderly people'")]
+    #[command(after_help = "Example:\n  knack skill search 'elderly people'")]
     Search {
         /// Words, in whatever form
         #[arg(value_name = "WORDS", required = true)]
@@ -62,7 +62,7 @@ enum Action {
         top: usize,
     },
     /// Show a skill or an occupation with its names and what belongs to it
-    #[command(after_help = "Examples:\n  knack taxonomy show nurse\n  knack taxonomy show 'graphic design'")]
+    #[command(after_help = "Examples:\n  knack skill show nurse\n  knack skill show 'graphic design'")]
     Show {
         /// Its name or URI
         #[arg(value_name = "NAME", required = true)]
@@ -75,8 +75,8 @@ enum Action {
     /// `skill` and perhaps `uri`, `names` and `broader`. A skill whose name is known is taken for the same skill.
     #[command(after_help = "\
 Examples:
-  knack taxonomy import 'ESCO dataset - v1.2.0 - classification - de - csv'
-  knack taxonomy import press-shop.csv --name press-shop --release 2")]
+  knack skill import 'ESCO dataset - v1.2.0 - classification - de - csv'
+  knack skill import press-shop.csv --name press-shop --release 2")]
     Import {
         /// The file or folder
         #[arg(value_name = "PATH")]
@@ -92,11 +92,11 @@ Examples:
     ///
     /// Earlier versions stay beside it, so that skills which it dropped go on having names.
     #[command(
-        after_help = "Examples:\n  knack taxonomy update press-shop\n  knack taxonomy update esco-de 'ESCO dataset - v1.2.1 - \
+        after_help = "Examples:\n  knack skill update press-shop\n  knack skill update esco-de 'ESCO dataset - v1.2.1 - \
                             classification - de - csv'"
     )]
     Update {
-        /// Its name, as `knack taxonomy list` shows it
+        /// Its name, as `knack skill list` shows it
         #[arg(value_name = "NAME")]
         name: String,
         /// The newer file or folder; else where it came from
@@ -107,9 +107,9 @@ Examples:
         release: Option<String>,
     },
     /// Remove an imported classification, in all its versions
-    #[command(after_help = "Example:\n  knack taxonomy remove press-shop")]
+    #[command(after_help = "Example:\n  knack skill remove press-shop")]
     Remove {
-        /// Its name, as `knack taxonomy list` shows it
+        /// Its name, as `knack skill list` shows it
         #[arg(value_name = "NAME")]
         name: String,
     },
@@ -264,7 +264,7 @@ fn not_imported(home: &Home, name: &str) -> Error {
     let mut names: Vec<String> = taxonomies::all(home).into_iter().map(|known| known.name).collect();
     names.dedup();
     let hint = match names.as_slice() {
-        [] => "none was: `knack taxonomy import PATH` does it".to_owned(),
+        [] => "none was: `knack skill import PATH` does it".to_owned(),
         names => format!("there is {}", names.join(", ")),
     };
     Error::new(Exit::Usage, format!("no taxonomy called `{}` was imported", shown(name)), hint)

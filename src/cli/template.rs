@@ -1,4 +1,4 @@
-//! `knack template`.
+//! `knack issuer template`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -16,7 +16,7 @@ use clap::Subcommand;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack template new 'Rust course' --out course.toml
+  knack issuer template new 'Rust course' --out course.toml
   knack issue batch people.csv --template course.toml --dry-run")]
 pub struct Args {
     #[command(subcommand)]
@@ -27,11 +27,11 @@ pub struct Args {
 enum Action {
     /// Begin a template: a file with explanations, to be changed as you need it
     #[command(
-        override_usage = "knack template new [OPTIONS] <NAME>\n       knack template new [OPTIONS] --out <FILE> [NAME]",
+        override_usage = "knack issuer template new [OPTIONS] <NAME>\n       knack issuer template new [OPTIONS] --out <FILE> [NAME]",
         after_help = "\
 Examples:
-  knack template new 'Rust course'
-  knack template new 'Rust course' --out course.toml"
+  knack issuer template new 'Rust course'
+  knack issuer template new 'Rust course' --out course.toml"
     )]
     New {
         /// The achievement's name, required without --out: the file is then NAME.toml

@@ -1,4 +1,4 @@
-//! `knack token`.
+//! `knack node token`.
 
 use std::process::ExitCode;
 
@@ -18,14 +18,14 @@ use crate::{
 
 /// Let scripts use this home over HTTP
 ///
-/// The API is where your page is, below /api/v1, and answers with the same objects as --json. /api/v1/openapi.json describes it. Fix the
-/// port with `knack config set page.listen 127.0.0.1:8090`. A token is shown once; whoever has it may do what it may.
+/// The API is where the web UI is, below /api/v1, and answers with the same objects as --json. /api/v1/openapi.json describes it. Fix the
+/// port with `knack node config set page.listen 127.0.0.1:8090`. A token is shown once; whoever has it may do what it may.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack token new --for report --may read
-  knack token new --for tracking-system --may read,query,inquire
-  knack token remove report")]
+  knack node token new --for report --may read
+  knack node token new --for tracking-system --may read,query,inquire
+  knack node token remove report")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -114,7 +114,7 @@ impl Args {
                     return Err(Error::new(
                         Exit::Usage,
                         format!("no token is called {name}"),
-                        "see `knack token list`",
+                        "see `knack node token list`",
                     ));
                 }
                 screen.say("removed");

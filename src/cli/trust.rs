@@ -36,7 +36,7 @@ const LISTS: [Format; 2] = [Format::Jcs, Format::VcJwt];
 /// How many skills a line names; the others it counts.
 const SKILLS_SHOWN: usize = 4;
 
-/// Keep the list of issuers that you recognise
+/// Manage the list of issuers that you trust
 ///
 /// A verified credential of a listed issuer is recognised. One of an unlisted issuer is verified all the same, and ranks lower.
 /// You can follow lists that others signed. Your own entries stand whatever those say, and distrust outweighs recognition.
@@ -59,7 +59,7 @@ enum Action {
     /// Add an issuer, or change its entry
     ///
     /// Of an entry that you made before, the name and the skills stay unless new ones are named. To recognise the issuer for every
-    /// skill again, or to drop its name, remove it and add it anew. Without --distrust, an issuer that you distrusted is recognised.
+    /// skill again, or to drop its name, remove it and add it again. Without --distrust, an issuer that you distrusted is recognised.
     #[command(after_help = "\
 Examples:
   knack trust add did:key:z6Mk... --name 'Technical University'

@@ -27,7 +27,7 @@ use crate::{
     webhook,
 };
 
-/// Run a node until it is told to stop
+/// Run your node until it is stopped
 ///
 /// Prints the addresses it listens on, one a line, then `ready`. SIGTERM or Ctrl-C ends it cleanly. Joining shows other nodes
 /// an IP address and a peer id, nothing else.
@@ -118,7 +118,7 @@ async fn tell(mut news: watch::Receiver<usize>, notify: Option<&str>, screen: &S
     loop {
         let count = *news.borrow_and_update();
         if count > told {
-            screen.say("somebody has written to you: `knack inbox` and `knack inquiries`");
+            screen.say("somebody has written to you: `knack inquiry inbox` and `knack inquiry list`");
             if let Some(command) = notify {
                 let ran = tokio::process::Command::new("sh")
                     .arg("-c")
@@ -293,7 +293,7 @@ fn page(
         Ok(page) => Some(page),
         Err(e) => {
             screen.say(&format!("there is no page: {e}"));
-            screen.say("try: `knack config set page.listen 127.0.0.1:0`, and start the node again");
+            screen.say("try: `knack node config set page.listen 127.0.0.1:0`, and start the node again");
             None
         }
     }

@@ -91,7 +91,7 @@ pub struct Args {
     #[arg(long, value_name = "FILE")]
     disavowal: Vec<PathBuf>,
 
-    /// Take credentials of this issuer, or of `all`, only with a proof that enough cosigners signed; may be repeated
+    /// Take credentials of this issuer, or of `all`, only with a proof that enough witnesses cosigned; may be repeated
     #[arg(long, value_name = "DID|all", requires = "cosigners", value_parser = logged)]
     logged: Vec<Wanted>,
 }

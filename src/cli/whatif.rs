@@ -1,4 +1,4 @@
-//! `knack whatif`.
+//! `knack workforce whatif`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -22,14 +22,14 @@ const ROWS: usize = 25;
 
 /// See what two organisations could do together, and what they would lack
 ///
-/// It takes two signed maps, by `knack map export`. Numbers in maps are rounded down, so that as many people are lacking as it says,
+/// It takes two signed maps, by `knack workforce export`. Numbers in maps are rounded down, so that as many people are lacking as it says,
 /// or fewer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack whatif mill.map forge.map
-  knack whatif mill.map forge.map --want 'data analyst=12' --want role.json=3 --offers courses.csv
-  knack whatif mill.map forge.map --plot both.svg --csv both.csv")]
+  knack workforce whatif mill.map forge.map
+  knack workforce whatif mill.map forge.map --want 'data analyst=12' --want role.json=3 --offers courses.csv
+  knack workforce whatif mill.map forge.map --plot both.svg --csv both.csv")]
 pub struct Args {
     /// The map of the one
     #[arg(value_name = "MAP")]

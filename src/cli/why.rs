@@ -1,4 +1,4 @@
-//! `knack why`.
+//! `knack score show`.
 
 use std::process::ExitCode;
 
@@ -9,7 +9,7 @@ use crate::home::Home;
 ///
 /// The terms sum to the score exactly; the checks are those of the presentation.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack why 2")]
+#[command(after_help = "Example:\n  knack score show 2")]
 pub struct Args {
     /// The result's rank
     #[arg(value_name = "RANK", default_value_t = 1)]

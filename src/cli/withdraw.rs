@@ -35,7 +35,7 @@ pub struct Args {
     #[arg(long, conflicts_with = "from")]
     all: bool,
 
-    /// Have one recipient delete what you showed them, and stay published: a number in `knack seen-by`, or a DID
+    /// Have one recipient delete what you showed them, and stay published: a number in `knack consent recipients`, or a DID
     #[arg(long, value_name = "N|DID")]
     from: Option<String>,
 

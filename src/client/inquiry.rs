@@ -68,7 +68,7 @@ impl InviteOrder {
     pub(crate) const REPLY_BY_MS: u64 = 7 * 24 * 3600 * 1000;
     pub(crate) const RETENTION_DAYS: u32 = Query::RETENTION_DAYS;
 
-    /// An inquiry without recipients, with the defaults of `knack inquire`: for hiring, open for seven days, kept for 30.
+    /// An inquiry without recipients, with the defaults of `knack inquiry send`: for hiring, open for seven days, kept for 30.
     pub fn new(role: impl Into<String>, contact: impl Into<String>) -> InviteOrder {
         InviteOrder {
             ranks: Vec::new(),

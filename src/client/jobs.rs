@@ -107,7 +107,7 @@ impl Jobs<'_> {
         let (contents, left_out) = courses.announced(register, vocabulary);
         left_out.into_iter().for_each(on_left_out);
         if contents.is_empty() {
-            let hint = "`knack offer new --from FILE` shows what is read from a file";
+            let hint = "`knack course new --from FILE` shows what is read from a file";
             return Err(
                 Error::new(Exit::Usage, "no offer can be announced", hint).with_code(Code::NO_COURSE_TO_POST)
             );

@@ -120,7 +120,7 @@ impl From<NodeError> for Refusal {
             NodeError::Home(e) => return Refusal::new(Exit::Failed, e.to_string(), e.hint()),
             NodeError::Shelf(ShelfError::Store(e)) => e.hint().to_owned(),
             NodeError::Shelf(ShelfError::Index(_)) => {
-                "stop the node, then `knack index rebuild`: all that the index knows is in the store"
+                "stop the node, then `knack node index rebuild`: all that the index knows is in the store"
                     .to_owned()
             }
             NodeError::Network(_) => "check --listen, --bootstrap and config.toml".to_owned(),

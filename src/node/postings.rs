@@ -101,7 +101,7 @@ impl Node {
             own.notices.into_iter().partition(|own| is_named(&own.notice));
         own.notices = left;
         if ended.is_empty() {
-            let hint = "see what you announce: `knack role list --own`, `knack offer list --own`";
+            let hint = "see what you announce: `knack job list --own`, `knack course list --own`";
             return Err(Error::new(Exit::Usage, "you announce nothing of that name", hint));
         }
         self.keep_notices(&own)?;

@@ -50,7 +50,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
             Exit::Usage,
             format!("`{name}` is an occupation, not a skill: say what you can"),
             format!(
-                "such as {}; `knack taxonomy show '{}'` lists all",
+                "such as {}; `knack skill show '{}'` lists all",
                 offered(&mut skills.into_iter()),
                 occupation.label
             ),
@@ -60,8 +60,8 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
     let near =
         if about.is_empty() { vocabulary.similar(name).join(", ") } else { offered(&mut about.into_iter()) };
     let hint = match near.as_str() {
-        "" => "say it in other words, or find a name: `knack taxonomy search WORDS`".to_owned(),
-        near => format!("did you mean {near}? `knack taxonomy search WORDS` finds others"),
+        "" => "say it in other words, or find a name: `knack skill search WORDS`".to_owned(),
+        near => format!("did you mean {near}? `knack skill search WORDS` finds others"),
     };
     Err(Refusal::new(Exit::Usage, format!("no skill is called `{name}`"), hint))
 }

@@ -157,13 +157,13 @@ impl StoreError {
             }
             StoreError::Refused(_) => "check the disk and the permissions of the home folder",
             StoreError::Damaged(_) | StoreError::Entry(_) => {
-                "keep the home folder as it is, and restore a backup into another: `knack --home DIR restore FILE`"
+                "keep the home folder as it is, and restore a backup into another: `knack --home DIR node restore FILE`"
             }
             StoreError::Version(_) => "use the version of knack that made this home",
-            StoreError::Full => "remove those you no longer need: `knack forget ID`",
+            StoreError::Full => "remove those you no longer need: `knack credential remove ID`",
             StoreError::InquiriesFull => "wait until some are over, or ask from another home",
             StoreError::ShortlistFull => "take some off: `knack shortlist remove N`",
-            StoreError::TeamsFull => "forget those that are over: `knack contract forget ID`",
+            StoreError::TeamsFull => "forget those that are over: `knack team forget ID`",
             StoreError::IssuedFull => "issue from another home",
         }
     }

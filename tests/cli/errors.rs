@@ -128,7 +128,7 @@ fn a_damaged_index_is_made_anew_from_the_store() {
     // Also where nothing is left of it.
     fs::remove_dir_all(&index).expect("removed");
     assert_eq!(home.run(&["index", "rebuild"]).stdout, "the index holds 1 summary\n");
-    check(&Knack::new("bare"), &["index"], 2, "knack index");
+    check(&Knack::new("bare"), &["index"], 2, "knack node index");
 }
 
 #[test]

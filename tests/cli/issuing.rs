@@ -144,12 +144,12 @@ fn what_cannot_be_done_is_refused_with_what_to_do() {
     let revoked = issue(&school, "revoked.json", &["--status"]);
     school.json(&["revoke", &revoked]);
     check(&["revoke", &plain], 5, "--status");
-    check(&["revoke", "urn:uuid:unknown"], 1, "knack issued");
+    check(&["revoke", "urn:uuid:unknown"], 1, "knack issuer list");
     check(&["reinstate", &revoked], 5, "for good");
     check(&["suspend", &revoked], 5, "for good");
     check(&["revoke", &revoked, "--reason", &"x".repeat(300)], 2, "reason");
     fs::write(school.file("no.json"), "{}").expect("written");
-    check(&["revoke", &school.file("no.json")], 1, "knack issued");
+    check(&["revoke", &school.file("no.json")], 1, "knack issuer list");
 
     let bare = Knack::new("bare");
     let outcome = bare.run(&["issue", "--to", ADA, "--skill", "rust", "--level", "4", "--status"]);

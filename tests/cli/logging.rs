@@ -41,7 +41,7 @@ impl Cosigner {
         assert_eq!(text(&self.home.json(&["log", "cosign", log])["cosigner"]), self.key);
     }
 
-    /// As `knack log start --cosigner` takes it.
+    /// As `knack issuer log start --cosigner` takes it.
     fn address(&self) -> String {
         format!("{}@{}", self.key, self.url)
     }

@@ -1,4 +1,4 @@
-//! `knack present`, and the record of it that the holder keeps.
+//! `knack credential present`, and the record of it that the holder keeps.
 
 use knackmesh_protocol::credential::Format;
 use serde_json::{Value, json};

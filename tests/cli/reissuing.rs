@@ -1,4 +1,4 @@
-//! `knack reissue`: an issuer vouches anew for a badge that is bound to no DID.
+//! `knack issuer reissue`: an issuer vouches anew for a badge that is bound to no DID.
 
 use std::fs;
 

@@ -64,8 +64,10 @@ fn a_badge_that_a_corrected_did_leaves_valid_is_named() {
     let first = batch(&school, &format!("{},ada@example.org,Ada", did(1)), &[]);
     assert_eq!(first["notes"], serde_json::json!([]));
     let again = batch(&school, &format!("{},ada@example.org,Ada", did(2)), &["--reissue"]);
-    let advice =
-        format!("stays valid; `knack revoke {}`", first["credentials"][0]["id"].as_str().expect("an id"));
+    let advice = format!(
+        "stays valid; `knack issuer revoke {}`",
+        first["credentials"][0]["id"].as_str().expect("an id")
+    );
     assert!(again["notes"][0].as_str().is_some_and(|note| note.contains(&advice)), "{again:#}");
 }
 

@@ -1,4 +1,4 @@
-// A verifier asks, a home answers (`knack present --dcql`): it shows what dcql would choose, and dcql takes the answer.
+// A verifier asks, a home answers (`knack credential present --dcql`): it shows what dcql would choose, and dcql takes the answer.
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 

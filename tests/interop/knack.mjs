@@ -71,7 +71,7 @@ export class Home {
     return this.run('import', this.file(credential));
   }
 
-  /** `knack present` to who asked: for each part of a query, or for all, a presentation and what of it is disclosed. */
+  /** `knack credential present` to who asked: for each part of a query, or for all, a presentation and what of it is disclosed. */
   present({challenge, domain}, ...args) {
     return this.succeed('present', '--challenge', challenge, '--domain', domain, ...args);
   }
@@ -193,7 +193,7 @@ class Server {
           resolve();
         }
       });
-      this.#process.on('exit', code => reject(new Error(`knack serve ended with ${code}`)));
+      this.#process.on('exit', code => reject(new Error(`knack node serve ended with ${code}`)));
     });
   }
 

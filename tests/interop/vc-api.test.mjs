@@ -1,4 +1,4 @@
-// `knack serve vc-api`, asked as other people's software asks it: what the W3C's test suites require, in our own words. The
+// `knack node serve vc-api`, asked as other people's software asks it: what the W3C's test suites require, in our own words. The
 // other implementation reads what it signs, and signs what it reads.
 import assert from 'node:assert/strict';
 import {createHash} from 'node:crypto';

@@ -147,5 +147,5 @@ fn publishing_names_a_credential_whose_status_was_never_fetched() {
     holder.json(&["import", &holder.file("award.json")]);
     holder.json(&["profile", "--claim", "first aid=3"]);
     let report = holder.json(&["publish"]);
-    assert!(text(&report["left_out"][0]).contains("knack credentials --fetch"), "{report}");
+    assert!(text(&report["left_out"][0]).contains("knack credential list --fetch"), "{report}");
 }

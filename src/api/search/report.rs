@@ -71,7 +71,7 @@ pub struct ResultRow {
     pub recognised: bool,
     /// How the request for a presentation ended.
     pub presentation: String,
-    /// Whether the holder decides on each inquiry, and names issuers for what is asked: `knack inquire` asks.
+    /// Whether the holder decides on each inquiry, and names issuers for what is asked: `knack inquiry send` asks.
     #[serde(default)]
     pub can_be_asked: bool,
     /// Claims as they count.
@@ -125,7 +125,7 @@ pub struct WithheldRow {
     pub view: String,
     /// Why.
     pub reason: String,
-    /// The number by which `knack inquire` asks them, where they decide on each inquiry and can prove what is lacking.
+    /// The number by which `knack inquiry send` asks them, where they decide on each inquiry and can prove what is lacking.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rank: Option<usize>,
 }

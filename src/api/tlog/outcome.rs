@@ -32,7 +32,7 @@ pub struct PublishReport {
     pub by: Option<Timestamp>,
     /// Proofs, each beside its credential.
     pub proofs: Vec<String>,
-    /// Credentials that are not where they were written: `knack log proof FILE` writes their proofs.
+    /// Credentials that are not where they were written: `knack issuer log proof FILE` writes their proofs.
     pub moved: usize,
     /// Witnesses who say that they mirror all of it.
     pub copies: Vec<String>,
@@ -64,7 +64,7 @@ pub struct CosignReport {
     pub log: Option<String>,
     /// Its name and public key.
     pub cosigner: String,
-    /// What `knack log start --cosigner` takes to ask this home's node.
+    /// What `knack issuer log start --cosigner` takes to ask this home's node.
     pub at_node: String,
 }
 

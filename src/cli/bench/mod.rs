@@ -9,7 +9,7 @@ use clap::Subcommand;
 
 use super::{Outcome, Screen};
 
-/// Measure real nodes on this machine, and how well texts are read
+/// Benchmark real nodes, skill extraction and matching
 ///
 /// What is counted (who is found, messages, bytes) holds anywhere; times, memory and processor time hold for this machine and
 /// what else it did, which the report names.

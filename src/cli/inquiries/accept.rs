@@ -1,4 +1,4 @@
-//! `knack accept`.
+//! `knack inquiry accept`.
 
 use super::{answered, written};
 use crate::{
@@ -9,16 +9,16 @@ use crate::{
 
 /// Agree to an inquiry, and present credentials to the one who asks
 ///
-/// They see your DID and the credentials behind the skills that you share, and nothing else. What was shown is in `knack disclosures`.
+/// They see your DID and the credentials behind the skills that you share, and nothing else. What was shown is in `knack credential disclosures`.
 /// If you published no credential, they get only your answer and contact, under your pseudonym.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack accept 3
-  knack accept 3 --share rust,nomad --contact bea@example.org
-  knack accept 3 --bare --message 'What are the hours?'")]
+  knack inquiry accept 3
+  knack inquiry accept 3 --share rust,nomad --contact bea@example.org
+  knack inquiry accept 3 --bare --message 'What are the hours?'")]
 pub struct Args {
-    /// The number in `knack inbox`
+    /// The number in `knack inquiry inbox`
     #[arg(value_name = "N")]
     number: u64,
 

@@ -1,4 +1,4 @@
-//! `knack block`.
+//! `knack inquiry block`.
 
 use std::process::ExitCode;
 
@@ -8,11 +8,11 @@ use crate::{
     home::Home,
 };
 
-/// Take in no more inquiries of somebody, and forget those that came
+/// Block a sender, and delete their inquiries
 ///
 /// They are not told.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack block 3\n  knack block did:key:z6Mk... --undo")]
+#[command(after_help = "Examples:\n  knack inquiry block 3\n  knack inquiry block did:key:z6Mk... --undo")]
 pub struct Args {
     /// The number of an inquiry of theirs, or their DID
     #[arg(value_name = "N|DID")]

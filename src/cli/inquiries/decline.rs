@@ -1,4 +1,4 @@
-//! `knack decline`.
+//! `knack inquiry decline`.
 
 use super::{answered, written};
 use crate::{
@@ -10,9 +10,11 @@ use crate::{
 ///
 /// Without a reason nobody is told: it looks as if you had not answered.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack decline 3\n  knack decline 3 --reason 'I have found work.'")]
+#[command(
+    after_help = "Examples:\n  knack inquiry decline 3\n  knack inquiry decline 3 --reason 'I have found work.'"
+)]
 pub struct Args {
-    /// The number in `knack inbox`
+    /// The number in `knack inquiry inbox`
     #[arg(value_name = "N")]
     number: u64,
 

@@ -1,4 +1,4 @@
-//! `knack end`.
+//! `knack inquiry end`.
 
 use super::answered;
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
 
 /// End a conversation: nothing more can be written about the inquiry
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack end 3")]
+#[command(after_help = "Example:\n  knack inquiry end 3")]
 pub struct Args {
     /// The inquiry's number
     #[arg(value_name = "N")]

@@ -1,4 +1,4 @@
-//! `knack inbox`.
+//! `knack inquiry inbox`.
 
 use super::{list, one};
 use crate::{
@@ -6,12 +6,12 @@ use crate::{
     home::Home,
 };
 
-/// See who asks for you, and decide
+/// List the inquiries that you received
 ///
 /// An inquiry says for which work somebody asks, for how long they keep your credentials, and until when you can answer. Nobody
-/// learns whether you have read it. `knack accept` presents credentials; an inquiry that you leave alone is never answered.
+/// learns whether you have read it. `knack inquiry accept` presents credentials; an inquiry that you leave alone is never answered.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack inbox\n  knack inbox 3")]
+#[command(after_help = "Examples:\n  knack inquiry inbox\n  knack inquiry show 3")]
 pub struct Args {
     /// Show this one, with all that was written
     #[arg(value_name = "N")]

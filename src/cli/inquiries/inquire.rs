@@ -1,4 +1,4 @@
-//! `knack inquire`.
+//! `knack inquiry send`.
 
 use std::{fs, path::PathBuf};
 
@@ -18,12 +18,12 @@ const _: () = assert!(InviteOrder::REPLY_BY_MS == 7 * 24 * 3600 * 1000);
 /// Ask people whom the last query found whether they want to talk
 ///
 /// Each of them reads who asks, for which work, and how long you keep what they show. They decide; you learn of it when they agree.
-/// Those who decline and those who do not answer look the same. `knack inquiries` has the answers.
+/// Those who decline and those who do not answer look the same. `knack inquiry list` has the answers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack inquire 1 3 --role 'Night nurse, Bremen' --contact jobs@example.org
-  knack inquire 2 --role job.txt --contact jobs@example.org --reply-by 5d --message 'We would like to meet you.'")]
+  knack inquiry send 1 3 --role 'Night nurse, Bremen' --contact jobs@example.org
+  knack inquiry send 2 --role job.txt --contact jobs@example.org --reply-by 5d --message 'We would like to meet you.'")]
 pub struct Args {
     /// Their ranks in the last query
     #[arg(required = true, value_name = "RANK")]

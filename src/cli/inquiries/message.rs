@@ -1,4 +1,4 @@
-//! `knack message`.
+//! `knack inquiry message`.
 
 use super::{answered, written};
 use crate::{
@@ -6,11 +6,11 @@ use crate::{
     home::Home,
 };
 
-/// Write to the other one after an inquiry was accepted
+/// Send a message after an inquiry was accepted
 ///
 /// It goes from your node to theirs, encrypted, and waits until theirs can be reached.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack message 3 'Does Tuesday at ten suit you?'")]
+#[command(after_help = "Example:\n  knack inquiry message 3 'Does Tuesday at ten suit you?'")]
 pub struct Args {
     /// The inquiry's number
     #[arg(value_name = "N")]

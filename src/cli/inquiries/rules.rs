@@ -1,4 +1,4 @@
-//! `knack rules`.
+//! `knack inquiry rules`.
 
 use std::process::ExitCode;
 
@@ -11,10 +11,10 @@ use crate::{
     home::Home,
 };
 
-/// Say who may ask you, and how often
+/// Set who may send you inquiries, and their rate limit
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  knack rules\n  knack rules --from organisations --a-day 5\n  knack rules --hide-from example.com"
+    after_help = "Examples:\n  knack inquiry rules\n  knack inquiry rules --from organisations --a-day 5\n  knack inquiry rules --hide-from example.com"
 )]
 pub struct Args {
     /// From whom inquiries are taken in; an organisation counts when its issuer is on your trust list

@@ -1,4 +1,4 @@
-//! `knack inquiries`.
+//! `knack inquiry list`.
 
 use super::{list, one};
 use crate::{
@@ -7,9 +7,9 @@ use crate::{
     verify::Question,
 };
 
-/// See what became of your inquiries
+/// List the inquiries that you sent
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack inquiries\n  knack inquiries 2 --fetch")]
+#[command(after_help = "Examples:\n  knack inquiry list\n  knack inquiry show 2 --fetch")]
 pub struct Args {
     /// Show this one, with the presentation and all that was written
     #[arg(value_name = "N")]

@@ -41,7 +41,7 @@ The table has at most 50,000 people. It names its columns above them: `did` is w
 `email` names the files, the others fill the template.
 
 Examples:
-  knack template new 'Rust course' --out course.toml
+  knack issuer template new 'Rust course' --out course.toml
   knack issue batch people.xlsx --template course.toml --dry-run
   knack issue batch people.csv --template course.toml --out badges
   knack issue batch people.csv --template course.toml --out badges --reissue")]
@@ -50,7 +50,7 @@ pub struct Args {
     #[arg(value_name = "TABLE")]
     people: PathBuf,
 
-    /// What the credentials state; `knack template new` begins one
+    /// What the credentials state; `knack issuer template new` begins one
     #[arg(long, value_name = "FILE")]
     template: PathBuf,
 
@@ -149,7 +149,11 @@ impl Args {
         let text = String::from_utf8(text).map_err(|_| "not UTF-8".to_owned());
         text.and_then(|text| Template::read(&text).map_err(|e| e.to_string())).map_err(|e| {
             let message = format!("{}: {e}", self.template.display());
-            Error::new(Exit::Usage, message, "`knack template new NAME` writes a template with explanations")
+            Error::new(
+                Exit::Usage,
+                message,
+                "`knack issuer template new NAME` writes a template with explanations",
+            )
         })
     }
 

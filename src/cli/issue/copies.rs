@@ -32,13 +32,13 @@ pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Resu
             }
             _ => {
                 let message = format!("{}: not a did:key, or one twice: {line}", path.display());
-                return refuse(message, "the holder makes them with `knack keys --single-use N`");
+                return refuse(message, "the holder makes them with `knack credential keys --single-use N`");
             }
         }
     }
     if copies == 0 || keys.len() < copies {
         let message = format!("{copies} copies of {} keys in {}", keys.len(), path.display());
-        return refuse(message, "ask the holder for more: `knack keys --single-use N`");
+        return refuse(message, "ask the holder for more: `knack credential keys --single-use N`");
     }
     keys.truncate(copies);
     Ok(keys)

@@ -1,4 +1,4 @@
-//! `knack log disavow`.
+//! `knack issuer log disavow`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -9,13 +9,13 @@ use crate::cli::{Client, Outcome, Screen, secret, writing::vacant};
 
 /// After a theft: say from which entry on the log is not yours, and end it
 ///
-/// It takes the 24 words that `knack log start` printed, typed or on stdin. What was cosigned before the theft stands, and later entries
-/// fall: by default all that this home did not publish. Cosigners sign the log no more, and nodes pass the word on. It cannot be taken back.
+/// It takes the 24 words that `knack issuer log start` printed, typed or on stdin. What was cosigned before the theft stands, and later entries
+/// fall: by default all that this home did not publish. Witnesses stop cosigning the log, and nodes pass the word on. It cannot be taken back.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack log disavow --since 2026-03-01 --dry-run
-  knack log disavow --since 2026-03-01 --out /var/www/school.example/log/disavowal")]
+  knack issuer log disavow --since 2026-03-01 --dry-run
+  knack issuer log disavow --since 2026-03-01 --out /var/www/school.example/log/disavowal")]
 pub(super) struct Args {
     /// Since when the thief may have signed: a day in UTC, or an instant such as 2026-03-01T09:00:00Z
     #[arg(long, value_name = "DATE", value_parser = instant)]
@@ -48,7 +48,7 @@ impl Args {
             vacant(&out)?;
             screen.say(&format!("the 24 words sign this, for good: {outcome}"));
             client.release().await;
-            let key = secret::words("knack log start")?;
+            let key = secret::words("knack issuer log start")?;
             report = client.tlog().disavow(draft, &key, &out, &observer(screen)).await?;
         }
         screen.show(&report, || {
@@ -59,7 +59,7 @@ impl Args {
                 report.told.len()
             ));
             screen.say(
-                "begin another log, and issue again what fell and was yours: `knack log start NAME --after`",
+                "begin another log, and issue again what fell and was yours: `knack issuer log start NAME --after`",
             );
         });
         Ok(ExitCode::SUCCESS)

@@ -1,4 +1,4 @@
-//! `knack log export`.
+//! `knack issuer log export`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -8,7 +8,9 @@ use crate::cli::{Client, Outcome, Screen};
 
 /// Write your copy of another's log as files for any web server
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack log export VKEY --out /var/www/chamber.example/copies/school")]
+#[command(
+    after_help = "Example:\n  knack issuer log export VKEY --out /var/www/chamber.example/copies/school"
+)]
 pub(super) struct Args {
     /// The log's key
     #[arg(value_name = "VKEY")]

@@ -1,4 +1,4 @@
-//! `knack log publish`.
+//! `knack issuer log publish`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -10,7 +10,7 @@ use crate::cli::{Client, Outcome, Screen};
 /// The proof of each new credential is written beside the file that it was issued into. The log grows by 256 entries at least, most of them
 /// padding, so that nobody counts what you issue. Publish at a fixed hour, and nobody sees when you do.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack log publish --out /var/www/school.example/log")]
+#[command(after_help = "Example:\n  knack issuer log publish --out /var/www/school.example/log")]
 pub(super) struct Args {
     /// The folder to write into
     #[arg(long, value_name = "DIR")]
@@ -32,7 +32,7 @@ impl Args {
             report.proofs.iter().for_each(|proof| screen.say(&format!("wrote {proof}")));
             if report.moved > 0 {
                 screen.say(&format!(
-                    "{} credentials are not where they were written: `knack log proof FILE` writes a proof",
+                    "{} credentials are not where they were written: `knack issuer log proof FILE` writes a proof",
                     report.moved
                 ));
             }

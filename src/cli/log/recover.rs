@@ -1,4 +1,4 @@
-//! `knack log recover`.
+//! `knack issuer log recover`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -7,14 +7,14 @@ use crate::cli::{Client, Outcome, Screen};
 
 /// Fetch the entries that a restored home lacks, so that its log goes on
 ///
-/// They come from a cosigner that keeps a copy, or from the folder in which the log is published. They count only when they lead to the
+/// They come from a witness that keeps a mirror, or from the folder in which the log is published. They count only when they lead to the
 /// newest state that the log signed. To whom you issued since the backup stays lost; the proofs that holders have stay good.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  knack log recover\n  knack log recover --from /var/www/school.example/log"
+    after_help = "Examples:\n  knack issuer log recover\n  knack issuer log recover --from /var/www/school.example/log"
 )]
 pub(super) struct Args {
-    /// The folder that `knack log publish` wrote last
+    /// The folder that `knack issuer log publish` wrote last
     #[arg(long, value_name = "DIR")]
     from: Option<PathBuf>,
 }
@@ -24,7 +24,7 @@ impl Args {
         let report = client.tlog().recover(self.from.as_deref(), observer(screen)).await?;
         screen.show(&report, || {
             data!("{}: {} entries, {} of them recovered", report.log, report.entries, report.recovered);
-            screen.say("go on with `knack log publish`, from this home alone");
+            screen.say("go on with `knack issuer log publish`, from this home alone");
         });
         Ok(ExitCode::SUCCESS)
     }

@@ -1,4 +1,4 @@
-//! `knack log serve`.
+//! `knack issuer log serve`.
 
 use std::{net::SocketAddr, process::ExitCode};
 
@@ -21,7 +21,7 @@ use crate::{
 /// this address can be open to everybody; others reach it by https through your web server. A node (`knack up`) answers logs without this.
 /// Ctrl-C or SIGTERM ends it.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack log serve --listen 127.0.0.1:8090")]
+#[command(after_help = "Example:\n  knack issuer log serve --listen 127.0.0.1:8090")]
 pub(super) struct Args {
     /// Where to listen; port 0 lets the system choose one
     #[arg(long, value_name = "ADDRESS:PORT", default_value = "127.0.0.1:8090")]

@@ -119,7 +119,7 @@ impl Admin<'_> {
         passphrase: &str,
     ) -> Result<NamedTempFile, Error> {
         if !self.status().await?.blank {
-            let hint = "restore the backup into a new home: `knack restore`";
+            let hint = "restore the backup into a new home: `knack node restore`";
             return Err(Error::new(Exit::Refused, "this home has been used already", hint)
                 .with_code(Code::HOME_NOT_BLANK));
         }
@@ -181,9 +181,9 @@ fn decrypt(home: &Home, file: &Path, phrase: String) -> Result<NamedTempFile, Er
             }
             BackupError::Io(_) => (
                 Code::BACKUP_UNREADABLE,
-                "name a file that `knack backup` wrote, and see that there is room for it",
+                "name a file that `knack node backup` wrote, and see that there is room for it",
             ),
-            _ => (Code::NOT_A_BACKUP, "name a file that `knack backup` wrote"),
+            _ => (Code::NOT_A_BACKUP, "name a file that `knack node backup` wrote"),
         };
         Error::new(Exit::Failed, e.to_string(), hint).with_code(code)
     })?;

@@ -94,7 +94,7 @@ fn addresses(home: &Home) -> CheckRow {
         listen.iter().filter_map(|address| address.split('/').nth(4)?.parse().ok()).find(|port| *port > 0);
     let listen = home::listen_at(port.unwrap_or_else(home::free_port));
     let listen = listen.iter().map(|address| format!("\"{address}\"")).collect::<Vec<_>>().join(", ");
-    row("addresses", State::Weak, found, format!("knack config set listen '[{listen}]'"))
+    row("addresses", State::Weak, found, format!("knack node config set listen '[{listen}]'"))
 }
 
 fn disk(dir: &Path) -> CheckRow {
@@ -151,7 +151,7 @@ fn index(report: &ConditionReport) -> CheckRow {
             "index",
             State::Wrong,
             format!("behind the store by {} summaries", report.uncommitted),
-            "restart the node; should that not help, stop it, then `knack index rebuild`",
+            "restart the node; should that not help, stop it, then `knack node index rebuild`",
         ),
         false => good("index", format!("{} summaries, as in the store", report.summaries)),
     }

@@ -61,7 +61,7 @@ impl SkipReason {
         let again = "--award-revoked awards a new one";
         match self {
             Self::Revoked => ("the badge was revoked", again),
-            Self::Suspended => ("the badge is suspended", "`knack reinstate` ends the suspension"),
+            Self::Suspended => ("the badge is suspended", "`knack issuer reinstate` ends the suspension"),
             Self::Unregistered => (
                 "the badge is in the folder but not in this home's register, so it may have been revoked",
                 again,
@@ -217,7 +217,7 @@ impl Awards {
     /// A note for each row whose level, skill or DID was changed after its badge was issued.
     pub fn outdated(&self) -> impl Iterator<Item = String> {
         let others = self.superseded.iter().map(|(line, id)| {
-            format!("line {line}: an earlier badge of this batch has another skill or DID, and stays valid; `knack revoke {id}` ends it")
+            format!("line {line}: an earlier badge of this batch has another skill or DID, and stays valid; `knack issuer revoke {id}` ends it")
         });
         self.granted.iter().filter_map(|(row, award)| {
             Some(format!("line {}: the badge issued before has level {}, unlike the table, and stays until it is reissued", row.line, award.held_level?))

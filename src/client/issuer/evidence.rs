@@ -58,7 +58,11 @@ pub fn read_policy(file: Option<&Path>) -> Result<Policy, Refusal> {
 }
 
 fn no_policy(name: &str, why: &str) -> Refusal {
-    Refusal::new(Exit::Usage, format!("{name}: {why}"), "`knack evidence policy` prints one to begin with")
+    Refusal::new(
+        Exit::Usage,
+        format!("{name}: {why}"),
+        "`knack issuer evidence policy` prints one to begin with",
+    )
 }
 
 /// The policy in a text that is called `name`.

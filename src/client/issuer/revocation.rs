@@ -115,7 +115,7 @@ impl Issuer<'_> {
         let rows = self.register(&Filter { batch: batch.clone(), ..Filter::default() }).await?;
         if let (Some(batch), []) = (batch, rows.as_slice()) {
             let message = format!("nothing was issued in a batch called `{}`", shown(batch));
-            return Err(Error::new(Exit::Failed, message, "`knack issued` lists what was issued"));
+            return Err(Error::new(Exit::Failed, message, "`knack issuer list` lists what was issued"));
         }
         choose(&rows, named, *all)
     }
@@ -126,7 +126,7 @@ impl Issuer<'_> {
             return Err(Error::new(
                 Exit::Refused,
                 "this home was restored from a backup and does not know what was revoked since",
-                "read the published lists first: `knack status-list export --out DIR --from DIR|URL`",
+                "read the published lists first: `knack issuer status-list export --out DIR --from DIR|URL`",
             )
             .with_code(Code::STATUS_OUTDATED));
         }
@@ -183,7 +183,7 @@ fn of_text(text: &str) -> Named {
 fn of_file(path: &Path, note: &impl Fn(&str)) -> Result<Vec<Named>, Error> {
     let refuse = |message: String| {
         let message = format!("{}: {message}", path.display());
-        Error::new(Exit::Failed, message, "name the credential by its id, which `knack issued` lists")
+        Error::new(Exit::Failed, message, "name the credential by its id, which `knack issuer list` lists")
     };
     let bytes = fs::read(path).map_err(|e| refuse(e.to_string()))?;
     if is_table(path) && bytes.len() <= CSV_BYTES_MAX {
@@ -248,7 +248,7 @@ fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>,
             [] => {
                 let message =
                     format!("this home has issued nothing to or called {}; nothing was changed", shown(text));
-                return Err(Error::new(Exit::Failed, message, "see `knack issued`"));
+                return Err(Error::new(Exit::Failed, message, "see `knack issuer list`"));
             }
             [_, _, ..] if !all => {
                 let held: Vec<&str> = found.iter().map(|row| row.id.as_str()).take(5).collect();

@@ -34,7 +34,7 @@ use crate::{
 /// Days before its end from which on a published list should be replaced.
 const SOON_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 
-/// Where and how status lists are exported. The defaults are those of `knack status-list export`.
+/// Where and how status lists are exported. The defaults are those of `knack issuer status-list export`.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct StatusExport {

@@ -111,7 +111,7 @@ impl Jobs<'_> {
     ) -> Result<DemandReport, Error> {
         let board = self.board().await?;
         if !board.jobs(region).iter().any(|job| job.notice.vouched) {
-            let hint = "name occupations, or files with jobs' texts: knack demand jobs/*.txt";
+            let hint = "name occupations, or files with jobs' texts: knack job demand jobs/*.txt";
             return Err(Error::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
         }
         Ok(board.demand(region, &self.holdings_with(assumed, vocabulary, on_note).await?, vocabulary))

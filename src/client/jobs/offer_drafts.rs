@@ -28,7 +28,7 @@ use crate::{
     node::skill_named,
 };
 
-/// What was read from a file. `knack offer new` prints and saves this, and reads it again.
+/// What was read from a file. `knack course new` prints and saves this, and reads it again.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OfferDrafts {
@@ -142,8 +142,7 @@ impl OfferDrafts {
 }
 
 fn refuse(file: &Path, why: &str) -> Error {
-    let hint =
-        "write a table with the columns title, gains, cost and days; `knack offer new --help` has an example";
+    let hint = "write a table with the columns title, gains, cost and days; `knack course new --help` has an example";
     Error::new(Exit::Usage, format!("{}: {why}", file.display()), hint).with_code(Code::INVALID_CATALOGUE)
 }
 

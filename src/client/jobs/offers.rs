@@ -1,4 +1,4 @@
-//! Offers from files: what `knack offer new` wrote, a table, or the courses on a school's page.
+//! Offers from files: what `knack course new` wrote, a table, or the courses on a school's page.
 //!
 //! A skill counts where it is named by its URI or by a name that means it alone. What else a course says of itself is free text:
 //! its skills are drafted for the school to confirm, and count for nobody's path until then.
@@ -139,7 +139,7 @@ impl OfferFile {
 impl OfferLine {
     fn offer(&self, vocabulary: &Vocabulary) -> Result<Offer, String> {
         if self.gains.iter().any(|gain| gain.guessed) {
-            let hint = "`knack offer new --from FILE` shows them";
+            let hint = "`knack course new --from FILE` shows them";
             return Err(format!(
                 "its skills were guessed from its description, and nobody confirmed them; {hint}"
             ));

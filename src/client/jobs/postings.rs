@@ -126,7 +126,7 @@ impl Board {
         }
         let ids: Vec<String> = found.iter().take(NAMED).map(|job| job.notice.short_id()).collect();
         let message = format!("{} announced jobs are called `{}`", found.len(), shown(named));
-        let hint = format!("name one by its id, as `knack role list` shows it: {}", ids.join(", "));
+        let hint = format!("name one by its id, as `knack job list` shows it: {}", ids.join(", "));
         Err(Refusal::new(Exit::Usage, message, hint))
     }
 
@@ -214,7 +214,7 @@ impl<'b> Job<'b> {
         proves.dedup();
         if skills.is_empty() {
             let message = "no credential of yours proves a skill that the job asks for";
-            let hint = "see what you lack, and which courses give it: `knack gap ROLE`";
+            let hint = "see what you lack, and which courses give it: `knack job gap ROLE`";
             return Err(Refusal::new(Exit::Refused, message, hint));
         }
         let label = |id: &SkillId| vocabulary.label(id).to_owned();

@@ -1,4 +1,4 @@
-//! What `knack gap`, `knack path` and `knack demand` print.
+//! What `knack job gap`, `knack job path` and `knack job demand` print.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 

@@ -167,7 +167,7 @@ impl RoleFile {
             return Ok(());
         }
         let message = format!("the role does not ask for `{name}`");
-        Err(Refusal::new(Exit::Usage, message, "see what it asks for: `knack role show ROLE`"))
+        Err(Refusal::new(Exit::Usage, message, "see what it asks for: `knack job show ROLE`"))
     }
 
     /// The same with every skill by its URI and label.
@@ -196,7 +196,7 @@ impl RoleFile {
             apply: self.apply.clone(),
         };
         Role::try_from(draft).map_err(|e| {
-            let hint = "change the role: `knack role new --help` shows how";
+            let hint = "change the role: `knack job new --help` shows how";
             Refusal::new(Exit::Usage, format!("this is no role: {e}"), hint)
         })
     }
@@ -359,14 +359,14 @@ pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Re
 
 pub(crate) fn nothing_in(file: &Path) -> Error {
     let message = format!("no skill was found in {}", file.display());
-    Error::new(Exit::Usage, message, "see what is read from it: `knack skills FILE --all`")
+    Error::new(Exit::Usage, message, "see what is read from it: `knack skill extract FILE --all`")
         .with_code(Code::ADVERT_WITHOUT_SKILLS)
 }
 
 pub(crate) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
     let role: RoleFile = serde_json::from_str(text).map_err(|e| {
         let message = format!("{} is no role: {e}", file.display());
-        Error::new(Exit::Usage, message, "make one: `knack role new --from JOB_TEXT --out role.json`")
+        Error::new(Exit::Usage, message, "make one: `knack job new --from JOB_TEXT --out role.json`")
             .with_code(Code::INVALID_ROLE)
     })?;
     Ok(role.by_uri(vocabulary)?)
@@ -409,7 +409,7 @@ pub(crate) fn occupation<'v>(
         let hint = "name an occupation, such as `electrician`, or a file with a job's text";
         (format!("`{title}` is a skill, not an occupation"), hint)
     } else {
-        let hint = "find its name: `knack taxonomy search WORDS`, or name a file with a job's text";
+        let hint = "find its name: `knack skill search WORDS`, or name a file with a job's text";
         (format!("no file and no occupation is called `{title}`"), hint)
     };
     Err(Error::new(Exit::Usage, message, hint).with_code(Code::UNKNOWN_OCCUPATION))

@@ -91,7 +91,7 @@ pub(super) fn parse(
     now: Timestamp,
     vocabulary: &Vocabulary,
 ) -> Result<Proposal, Refusal> {
-    const HINT: &str = "`knack contract new --help` shows a contract";
+    const HINT: &str = "`knack team new --help` shows a contract";
     let written = Written { file, text };
     let parsed: Result<ContractFile, String> = match text.trim_start().starts_with('{') {
         true => serde_json::from_str(text).map_err(|e| e.to_string()),

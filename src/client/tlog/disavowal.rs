@@ -49,7 +49,7 @@ impl Tlog<'_> {
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "name another; a restored home runs `knack log recover` first",
+                "name another; a restored home runs `knack issuer log recover` first",
             ));
         }
         let from = last.state().size;
@@ -74,7 +74,8 @@ impl Tlog<'_> {
         let Draft { mut report, last, path, cosigners } = draft;
         let disavowal = Disavowal::sign(recovery_key, last, path.ok_or_else(mismatch)?);
         disavowal.check(&cosigners.log).map_err(|_| {
-            let hint = "take those that `knack log start` printed, and not those of `knack backup`";
+            let hint =
+                "take those that `knack issuer log start` printed, and not those of `knack node backup`";
             Error::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
         })?;
         write_new(out, disavowal.to_string().as_bytes())?;

@@ -31,10 +31,14 @@ impl Tlog<'_> {
                 return Err(mismatch());
             };
             let refuse = |what: &str, hint: &str| Error::new(Exit::Failed, format!("{file}: {what}"), hint);
-            let opening = opening
-                .ok_or_else(|| refuse("it has no entry in the log", "issue it, then `knack log publish`"))?;
+            let opening = opening.ok_or_else(|| {
+                refuse("it has no entry in the log", "issue it, then `knack issuer log publish`")
+            })?;
             let checkpoint = checkpoint.ok_or_else(|| {
-                refuse("too few cosigners have signed a state with it", "run `knack log publish` again")
+                refuse(
+                    "too few cosigners have signed a state with it",
+                    "run `knack issuer log publish` again",
+                )
             })?;
             let proof = prove(opening.entry, &opening.salt, &checkpoint, &tree)?;
             let path = proof_beside(file);

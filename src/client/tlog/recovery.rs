@@ -28,7 +28,7 @@ enum Source<'a> {
 }
 
 const OR_END: &str = "name the folder in which the log is published with --from DIR, or end this log and begin another: \
-                      `knack log start NAME --after`. Proofs that were given out stay good";
+                      `knack issuer log start NAME --after`. Proofs that were given out stay good";
 
 impl Tlog<'_> {
     /// Fetches the entries that a restored home lacks: from the `folder` in which the log is published, or from a witness's mirror.
@@ -55,7 +55,7 @@ impl Tlog<'_> {
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "end it and begin another: `knack log start NAME --after`",
+                "end it and begin another: `knack issuer log start NAME --after`",
             ));
         }
         // With nothing lacking, an empty piece tells a restored home that it has the newest state.
@@ -121,7 +121,7 @@ async fn fetch(
         return Err(Error::new(
             Exit::Refused,
             message,
-            "end it and begin another: `knack log start NAME --after`",
+            "end it and begin another: `knack issuer log start NAME --after`",
         ));
     }
     for source in sources {

@@ -91,7 +91,7 @@ impl File {
     /// Reads it as inclusion proofs: one, or several after each other.
     pub(crate) fn proofs(&self) -> Result<Vec<Proof>, Error> {
         Proof::parse_all(&self.signed_lines()?).map_err(|e| {
-            let hint = "ask the issuer for the proof again: `knack log proof` writes it";
+            let hint = "ask the issuer for the proof again: `knack issuer log proof` writes it";
             Error::new(Exit::NotVerified, format!("{}: {e}", self.name), hint).with_code(Code::DAMAGED_PROOF)
         })
     }
@@ -99,7 +99,7 @@ impl File {
     /// Reads it as what the owner of a log wrote after a theft.
     pub(crate) fn disavowal(&self) -> Result<Disavowal, Error> {
         Disavowal::parse(&self.signed_lines()?).map_err(|e| {
-            let hint = "name the file that `knack log disavow` wrote";
+            let hint = "name the file that `knack issuer log disavow` wrote";
             Error::new(Exit::Usage, format!("{}: {e}", self.name), hint)
         })
     }

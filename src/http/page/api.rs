@@ -150,7 +150,7 @@ pub(super) fn lacks_token(path: &str, headers: &HeaderMap) -> bool {
 
 pub(super) fn unauthorized() -> Response {
     let refusal =
-        refused(StatusCode::UNAUTHORIZED, "no token of this home", "make one with `knack token new`");
+        refused(StatusCode::UNAUTHORIZED, "no token of this home", "make one with `knack node token new`");
     ([(header::WWW_AUTHENTICATE, "Bearer")], refusal).into_response()
 }
 
@@ -181,7 +181,7 @@ pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Respon
     }
     if !may.contains(&needed) {
         let message = format!("this token may not {}", needed.name());
-        return refused(StatusCode::FORBIDDEN, &message, "make another with `knack token new`");
+        return refused(StatusCode::FORBIDDEN, &message, "make another with `knack node token new`");
     }
     let Some((route, number)) = route else {
         return refused(StatusCode::NOT_FOUND, "there is nothing at this path", "see /api/v1/openapi.json");

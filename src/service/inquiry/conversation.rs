@@ -112,7 +112,7 @@ impl OpenHome {
         skills: Vec<SkillId>,
     ) -> Result<InquiryRow, Error> {
         let refuse = |e: knackmesh_protocol::inquiry::InquiryError| {
-            Error::new(Exit::Usage, e.to_string(), "see `knack inquire --help`")
+            Error::new(Exit::Usage, e.to_string(), "see `knack inquiry send --help`")
                 .with_code(Code::INQUIRY_INVALID)
         };
         let undertaking = Undertaking {
@@ -246,7 +246,7 @@ impl OpenHome {
     pub(crate) fn thread(&self, number: u64) -> Result<Thread, Error> {
         self.store.inquiries.get(number)?.ok_or_else(|| {
             let message = format!("there is no inquiry {number}");
-            Error::new(Exit::Usage, message, "see `knack inbox` and `knack inquiries`")
+            Error::new(Exit::Usage, message, "see `knack inquiry inbox` and `knack inquiry list`")
                 .with_code(Code::INQUIRY_NOT_FOUND)
         })
     }
@@ -329,7 +329,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Refused,
                 "it was answered already",
-                "write: `knack message N TEXT`",
+                "write: `knack inquiry message N TEXT`",
             )
             .with_code(Code::INQUIRY_ANSWERED));
         }
@@ -380,7 +380,8 @@ impl OpenHome {
             answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, &thread.openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
-            let hint = "name others with --share (`knack credentials` lists them), or show none with --bare";
+            let hint =
+                "name others with --share (`knack credential list` lists them), or show none with --bare";
             Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)
         })?;
         let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
@@ -410,7 +411,7 @@ impl OpenHome {
         let thread = self.thread(number)?;
         if thread.sent {
             let message = format!("inquiry {number} is your own");
-            return Err(Error::new(Exit::Usage, message, "see `knack inbox`"));
+            return Err(Error::new(Exit::Usage, message, "see `knack inquiry inbox`"));
         }
         Ok(thread)
     }
@@ -425,8 +426,12 @@ impl OpenHome {
         };
         if !may {
             let message = format!("inquiry {number} is not accepted, or was ended");
-            return Err(Error::new(Exit::Refused, message, "see `knack inbox` and `knack inquiries`")
-                .with_code(Code::CONVERSATION_CLOSED));
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "see `knack inquiry inbox` and `knack inquiry list`",
+            )
+            .with_code(Code::CONVERSATION_CLOSED));
         }
         if !is_ending && self.store.inquiries.journal(number)?.erased.is_some() {
             let message = format!("the conversation of inquiry {number} was deleted");
@@ -482,7 +487,7 @@ impl OpenHome {
             Ok(number) => self.received(number)?.inquiry.body().seeker(),
             Err(_) => who.parse::<Did>().ok().and_then(|did| did.public_key()).ok_or_else(|| {
                 let message = format!("`{}` is no number of an inquiry and no DID of a seeker", shown(who));
-                Error::new(Exit::Usage, message, "see `knack inbox`")
+                Error::new(Exit::Usage, message, "see `knack inquiry inbox`")
             })?,
         };
         let mut rules = self.store.rules()?;

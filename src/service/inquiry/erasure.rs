@@ -177,7 +177,7 @@ impl OpenHome {
         self.store_query(report)
     }
 
-    /// Keeps a report for `knack why` and `knack inquire`. If the disk refuses, the query is still answered.
+    /// Keeps a report for `knack score show` and `knack inquiry send`. If the disk refuses, the query is still answered.
     pub(crate) fn remember_query(&mut self, report: &QueryReport) {
         let remember = || {
             self.store_query(report.clone())?;

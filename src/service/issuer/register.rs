@@ -50,7 +50,9 @@ impl OpenHome {
         let issued = &self.store.issued;
         let Some(record) = issued.get(&order.id)? else {
             let message = format!("this home has issued no credential with the id {}", order.id);
-            return Err(Error::new(Exit::Failed, message, "see `knack issued`").with_code(Code::NOT_ISSUED));
+            return Err(
+                Error::new(Exit::Failed, message, "see `knack issuer list`").with_code(Code::NOT_ISSUED)
+            );
         };
         let Some(place) = record.place else {
             let message = "it was issued without a status, so nobody would learn of it";
@@ -99,7 +101,7 @@ impl OpenHome {
                         format!(
                             "{name} may lack what was revoked after the backup from which this home was restored"
                         ),
-                        "read the published one first: `knack status-list export --out DIR --from DIR|URL`",
+                        "read the published one first: `knack issuer status-list export --out DIR --from DIR|URL`",
                     ).with_code(Code::STATUS_OUTDATED)),
                     false => Ok(Reply::StatusList(list.text)),
                 };
@@ -108,7 +110,7 @@ impl OpenHome {
         Err(Error::new(
             Exit::Failed,
             format!("this home has no status list {}", shown(name)),
-            "see `knack status-list export`",
+            "see `knack issuer status-list export`",
         )
         .with_code(Code::STATUS_LIST_UNKNOWN))
     }
@@ -316,6 +318,6 @@ fn damaged(what: impl ToString) -> Error {
     Error::new(
         Exit::Failed,
         what.to_string(),
-        "restore a backup into another folder: `knack --home DIR restore FILE`",
+        "restore a backup into another folder: `knack --home DIR node restore FILE`",
     )
 }

@@ -384,6 +384,6 @@ fn failure(deletion: &Deletion) -> Option<String> {
 
 fn missing(which: &str) -> Error {
     let message = format!("`{}` names nothing that somebody may keep", shown(which));
-    Error::new(Exit::Usage, message, "see `knack seen-by` and `knack consent list`")
+    Error::new(Exit::Usage, message, "see `knack consent recipients` and `knack consent list`")
         .with_code(Code::CONSENT_NOT_FOUND)
 }

@@ -32,9 +32,9 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
     let status = if *act == Act::Withdrawn { "ConsentWithdrawn" } else { "ConsentGiven" };
     let (recipient, by) = match (audience.as_str(), act) {
         (NETWORK, _) => (json!("every node of the network"), "knack publish"),
-        (did, Act::Accepted) => (json!({ "@id": did }), "knack accept"),
+        (did, Act::Accepted) => (json!({ "@id": did }), "knack inquiry accept"),
         (did, Act::Answered) => (json!({ "@id": did }), "knack publish --present"),
-        (name, Act::Presented) => (json!(name), "knack present"),
+        (name, Act::Presented) => (json!(name), "knack credential present"),
         (name, Act::Published | Act::Withdrawn) => (json!(name), "knack withdraw"),
     };
     let mut document = Map::new();

@@ -91,7 +91,7 @@ fn causes_and_remedy(checks: &Checks) -> String {
     let mut reasons: Vec<&str> = causes().map(|(_, reason)| reason.text.as_str()).collect();
     reasons.dedup();
     if causes().all(|(name, _)| checks.get(*name) != Check::Fail) {
-        reasons.push("run `knack credentials --fetch`, then publish again");
+        reasons.push("run `knack credential list --fetch`, then publish again");
     }
     reasons.join("; ")
 }
@@ -207,7 +207,7 @@ impl OpenHome {
                 [&["there is nothing to publish: no verified credential and no claim".to_owned()], &unusable[..]].concat().join("; "),
                 "import a credential (`knack import FILE`) or claim a skill (`knack profile --claim NAME=LEVEL`)",
             ),
-            e => Error::new(Exit::Refused, e.to_string(), "see `knack credentials` and `knack profile`"),
+            e => Error::new(Exit::Refused, e.to_string(), "see `knack credential list` and `knack profile`"),
         })?;
         let chosen = self.chosen(claims, &all, &selection)?;
         let revealing = chosen.revealing_names(&verified, &self.vocabulary);

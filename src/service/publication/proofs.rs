@@ -144,7 +144,7 @@ impl OpenHome {
                     "a credential's name is proven by presenting the credential"
                 }
                 (Some(_), false) => {
-                    "no unused copy in SD-JWT form; ask the issuer for copies bound to keys of `knack keys`"
+                    "no unused copy in SD-JWT form; ask the issuer for copies bound to keys of `knack credential keys`"
                 }
             };
             attached.left_out.push(format!("{label}: no proof attached: {reason}"));

@@ -93,8 +93,9 @@ impl OpenHome {
         let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
-            let hint =
-                format!("ask them first: `knack inquire {rank}`; then `knack shortlist add --inquiry N`");
+            let hint = format!(
+                "ask them first: `knack inquiry send {rank}`; then `knack shortlist add --inquiry N`"
+            );
             return Err(Error::new(Exit::NotVerified, message, hint));
         };
         let found = found_of(&row);
@@ -110,7 +111,7 @@ impl OpenHome {
             (acceptance, thread.summary, report.row.state)
         else {
             let message = format!("nobody has accepted inquiry {number}");
-            return Err(Error::new(Exit::NotVerified, message, "see `knack inquiries`")
+            return Err(Error::new(Exit::NotVerified, message, "see `knack inquiry list`")
                 .with_code(Code::CANDIDATE_UNVERIFIED));
         };
         let unproven = FoundRow {
@@ -131,7 +132,7 @@ impl OpenHome {
                 return Err(Error::new(
                     Exit::NotVerified,
                     message,
-                    format!("see `knack inquiries {number}`"),
+                    format!("see `knack inquiry show {number}`"),
                 )
                 .with_code(Code::CANDIDATE_UNVERIFIED));
             }

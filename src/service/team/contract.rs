@@ -67,18 +67,18 @@ impl OpenHome {
         match found.as_slice() {
             [one] => Ok(*one),
             [] if name.is_empty() => {
-                let hint = "`knack contract new FILE` makes one, `knack contract join` reads one";
+                let hint = "`knack team new FILE` makes one, `knack contract join` reads one";
                 Err(Error::new(Exit::Usage, "no contract is held here", hint)
                     .with_code(Code::CONTRACT_NOT_FOUND))
             }
             [] => {
                 let message = format!("no contract `{}` is held here", shown(&name));
-                Err(Error::new(Exit::Usage, message, "see `knack contract status`")
+                Err(Error::new(Exit::Usage, message, "see `knack team status`")
                     .with_code(Code::CONTRACT_NOT_FOUND))
             }
             _ if name.is_empty() => {
                 let message = format!("this home holds {} contracts", found.len());
-                Err(Error::new(Exit::Usage, message, "say which: `knack contract status` lists them"))
+                Err(Error::new(Exit::Usage, message, "say which: `knack team status` lists them"))
             }
             _ => {
                 let message = format!("{} contracts begin with `{}`", found.len(), shown(&name));
@@ -193,7 +193,7 @@ impl OpenHome {
         let (sponsor, nonce) = (self.identity.root.public(), Nonce(nonce));
         let draft = ContractDraft { sponsor, title, seats, issuers, quorum, ends, nonce };
         let contract = Contract::try_from(draft)
-            .map_err(|e| Error::new(Exit::Usage, e.to_string(), "see `knack contract new --help`"))?;
+            .map_err(|e| Error::new(Exit::Usage, e.to_string(), "see `knack team new --help`"))?;
         let contract = Signed::sign(contract, &self.identity.root);
         self.store.teams.put(contract.id(), &Team { since: now(), ..Team::default() })?;
         self.say(contract.id(), &[Part::Contract(contract.clone())])?;
@@ -229,7 +229,7 @@ impl OpenHome {
         let terms = held.contract().body();
         let seat = Self::seat(terms, seat)?;
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`")
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack team status`")
                 .with_code(Code::CONTRACT_STEP_REFUSED));
         }
         let mut chosen: Vec<(Credential, Vec<SkillId>)> = Vec::new();
@@ -237,7 +237,7 @@ impl OpenHome {
         for (need, proof) in terms.seats()[seat].needs.iter().zip(proofs) {
             let (credential, skill) = proof.ok_or_else(|| {
                 let message = format!("no credential of yours proves {}", self.need_in_words(need));
-                let hint = "the contract says whose credentials count: `knack contract status ID`; import one with `knack import FILE`";
+                let hint = "the contract says whose credentials count: `knack team status ID`; import one with `knack import FILE`";
                 Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN)
             })?;
             match chosen.iter_mut().find(|(known, _)| *known == credential) {
@@ -323,7 +323,7 @@ impl OpenHome {
         if held.contract().body().sponsor() == self.identity.root.public() {
             return Ok(());
         }
-        let hint = "members say `knack contract join` and `knack contract agree`";
+        let hint = "members say `knack contract join` and `knack team agree`";
         Err(Error::new(Exit::Refused, "that is for the sponsor to say", hint)
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
@@ -333,7 +333,7 @@ impl OpenHome {
         self.check_sponsor(&held)?;
         let terms = held.contract().body();
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack contract status`")
+            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack team status`")
                 .with_code(Code::CONTRACT_STEP_REFUSED));
         }
         let before: Vec<Option<Id>> =
@@ -371,7 +371,7 @@ impl OpenHome {
                     let fits = |join: &&Signed<Join>| held.unfit(join.body(), seat, now()).is_none();
                     let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
                         let message = format!("{did} has not asked for the seat {}", shown(&terms.seats()[seat].name));
-                        let hint = "people ask for a seat with `knack contract join`; `knack contract status ID` lists them";
+                        let hint = "people ask for a seat with `knack contract join`; `knack team status ID` lists them";
                         Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
                     })?;
                     Some(chosen.id())
@@ -409,7 +409,7 @@ impl OpenHome {
         let (contract, held) = self.having(name).await?;
         let own = self.identity.root.public();
         let Some(finish) = held.finish() else {
-            let hint = "wait until the sponsor runs `knack contract finish`";
+            let hint = "wait until the sponsor runs `knack team finish`";
             return Err(Error::new(Exit::Refused, "the sponsor has not said that it is done", hint)
                 .with_code(Code::CONTRACT_STEP_REFUSED));
         };
@@ -423,7 +423,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Refused,
                 "you have no seat on this team",
-                "see `knack contract status ID`",
+                "see `knack team status ID`",
             )
             .with_code(Code::CONTRACT_STEP_REFUSED));
         }
@@ -444,7 +444,7 @@ impl OpenHome {
         });
         let broken: Vec<String> = broken.collect();
         let message = format!("the contract is {}: {}", standing.state.name(), broken.join("; "));
-        Err(Error::new(Exit::Refused, message, "see `knack contract status ID`")
+        Err(Error::new(Exit::Refused, message, "see `knack team status ID`")
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 

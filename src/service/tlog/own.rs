@@ -98,7 +98,7 @@ impl OpenHome {
             Error::new(
                 Exit::Failed,
                 "this home keeps no log",
-                "begin one: `knack log start NAME --cosigner VKEY`",
+                "begin one: `knack issuer log start NAME --cosigner VKEY`",
             )
         })
     }
@@ -376,7 +376,7 @@ fn goes_on(own: &OwnLog) -> Logged<()> {
         return Ok(());
     }
     let message = format!("the log {} was disavowed, and takes no more entries", log_name(own));
-    Err(Error::new(Exit::Refused, message, "begin another: `knack log start NAME --after`"))
+    Err(Error::new(Exit::Refused, message, "begin another: `knack issuer log start NAME --after`"))
 }
 
 fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
@@ -388,7 +388,8 @@ fn too_few(heard: usize, of: usize) -> Error {
     let message = format!(
         "{heard} of {of} cosigners said within the last hour that they know of nothing newer, which is too few to go on"
     );
-    let hint = "run `knack log publish` again once they can be reached; what was issued is kept until then";
+    let hint =
+        "run `knack issuer log publish` again once they can be reached; what was issued is kept until then";
     Error::new(Exit::Network, message, hint)
 }
 
@@ -422,13 +423,13 @@ fn random() -> Result<[u8; 32], HomeError> {
 }
 
 fn usage(e: &LogError) -> Error {
-    Error::new(Exit::Usage, e.to_string(), "see `knack log --help`")
+    Error::new(Exit::Usage, e.to_string(), "see `knack issuer log --help`")
 }
 
 fn damaged(what: impl ToString) -> Error {
     Error::new(
         Exit::Failed,
         format!("the log of this home is damaged: {}", what.to_string()),
-        "restore a backup into another folder: `knack --home DIR restore FILE`",
+        "restore a backup into another folder: `knack --home DIR node restore FILE`",
     )
 }

@@ -161,7 +161,7 @@ impl OpenHome {
     /// The one whose id begins with `name`.
     fn named(&self, name: &str) -> Result<(Id, KeptCredential), Error> {
         let refuse = |message: &str| {
-            let hint = "`knack credentials` lists what is kept, with its ids";
+            let hint = "`knack credential list` lists what is kept, with its ids";
             Error::new(Exit::Failed, format!("{}: {message}", shown(name)), hint)
                 .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         };

@@ -123,9 +123,9 @@ impl OpenHome {
         let answers = answering::answer(&query, held, &holder, &order.domain, &order.challenge, now());
         let answers = answers.map_err(|e| match e {
             AnswerError::Missing(_) => {
-                Error::new(Exit::Refused, e.to_string(), "see what you have: `knack credentials`")
+                Error::new(Exit::Refused, e.to_string(), "see what you have: `knack credential list`")
             }
-            e => Error::new(Exit::Failed, e.to_string(), "see `knack credentials`"),
+            e => Error::new(Exit::Failed, e.to_string(), "see `knack credential list`"),
         })?;
         let rows = answers.into_iter().flat_map(|part| {
             part.presentations.into_iter().map(move |shown| {
@@ -162,7 +162,7 @@ impl OpenHome {
             false => chosen.map(|credential| credential.disclosing(&stated(credential))).collect(),
         };
         if shown.is_empty() {
-            let hint = "see what you have: `knack credentials`";
+            let hint = "see what you have: `knack credential list`";
             return Err(Error::new(Exit::Refused, "no credential about you states that", hint));
         }
         let holder = Signer::from(&self.identity.root);

@@ -38,7 +38,7 @@ impl OpenHome {
             SurveyOrder::Map { organisation } => {
                 let (own, at) = self.own_survey(organisation.as_ref())?;
                 let map = own[at].map.as_ref().ok_or_else(|| {
-                    Error::new(Exit::Failed, "nothing was counted yet", "count: `knack map build`")
+                    Error::new(Exit::Failed, "nothing was counted yet", "count: `knack workforce build`")
                 })?;
                 SurveyReply::Map(hex(&map.encode()))
             }
@@ -98,7 +98,7 @@ impl OpenHome {
             (None, _) => None,
         };
         let at = at.ok_or_else(|| {
-            let hint = "begin one with `knack map survey DID`, and name it with --organisation DID";
+            let hint = "begin one with `knack workforce survey DID`, and name it with --organisation DID";
             Error::new(Exit::Usage, "it is not clear which survey is meant", hint)
         })?;
         Ok((own, at))
@@ -114,7 +114,7 @@ impl OpenHome {
         if one.map.is_some() && changes(&one.counted, &people) < k {
             let message =
                 format!("fewer than {k} consents have begun or ended since the last map, which stands");
-            let hint = "two maps that differ by a few people would say what these can do; `knack map show` has the last one";
+            let hint = "two maps that differ by a few people would say what these can do; `knack workforce show` has the last one";
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let above = |skill: &SkillId| self.vocabulary.above(skill).into_iter().cloned().collect::<Vec<_>>();
@@ -128,7 +128,7 @@ impl OpenHome {
                     Error::new(
                         Exit::Refused,
                         message,
-                        "ask more of the staff: `knack map survey` prints what they need",
+                        "ask more of the staff: `knack workforce survey` prints what they need",
                     )
                 }
                 e => Error::new(Exit::Failed, e.to_string(), "report this"),
@@ -205,7 +205,10 @@ impl OpenHome {
         let [at] = counted.as_slice() else {
             let (message, hint) = match counted.as_slice() {
                 [] => ("you are counted in no such survey", "there is nothing to leave"),
-                _ => ("you are counted in several surveys", "name the organisation: `knack map leave DID`"),
+                _ => (
+                    "you are counted in several surveys",
+                    "name the organisation: `knack workforce leave DID`",
+                ),
             };
             return Err(Error::new(Exit::Usage, message, hint));
         };

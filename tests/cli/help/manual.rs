@@ -11,7 +11,7 @@ const HEAD: &str = "\
 This page is made from the help texts: `knack COMMAND --help` prints the same.
 `KNACK_BLESS=1 cargo test --test cli help` writes it anew.
 
-Data goes to stdout, talk to stderr.
+Data goes to stdout, diagnostics to stderr. The spellings of earlier releases, such as `knack accept`, work too.
 
 | every command takes | |
 |---|---|

@@ -36,7 +36,7 @@ fn a_backup_makes_the_same_home_on_another_computer() {
     ada.json(&["publish"]);
     assert_eq!(ada.status()["backed_up"], Value::Null);
     let said = ada.run(&["status"]).ok().stdout;
-    assert!(said.contains("knack backup"), "{said}");
+    assert!(said.contains("knack node backup"), "{said}");
     let file = backup(&ada);
     assert!(ada.status()["backed_up"].is_string());
     let sealed = fs::read(&file).expect("written");

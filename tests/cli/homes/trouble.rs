@@ -39,7 +39,7 @@ fn on_a_full_disk_what_is_kept_is_read_and_what_cannot_be_kept_is_refused() {
         knack init; knack profile --claim rust=3
         dd if=/dev/zero of="$D/fill" bs=1k 2>/dev/null || true
         knack profile | grep -q Rust
-        knack status; knack credentials; knack trust list; knack issued; knack preview
+        knack status; knack credential list; knack trust list; knack issuer list; knack preview
         if knack profile --claim python=2 2>/dev/null; then echo "kept on a full disk" >&2; exit 1; fi
         rm "$D/fill"
         knack profile | grep -q Rust
@@ -56,7 +56,7 @@ fn on_a_read_only_disk_what_is_kept_is_read() {
         knack init; knack profile --claim rust=3
         mount -o remount,ro "$D"
         knack profile | grep -q Rust
-        knack status; knack credentials; knack trust list; knack issued; knack preview
+        knack status; knack credential list; knack trust list; knack issuer list; knack preview
         if knack profile --claim python=2; then exit 1; fi
         "#,
     );
@@ -96,7 +96,7 @@ fn nothing_is_issued_that_cannot_be_written() {
         did=$(knack init)
         dd if=/dev/zero of="$D/fill" bs=1k 2>/dev/null || true
         if knack issue --to "$did" --skill rust --level 3 --out "$D/badge.json"; then exit 1; fi
-        [ "$(knack issued --json)" = "[]" ]
+        [ "$(knack issuer list --json)" = "[]" ]
         rm "$D/fill"
         knack issue --to "$did" --skill rust --level 3 --out "$D/badge.json"
         knack verify "$D/badge.json"

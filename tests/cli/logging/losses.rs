@@ -112,7 +112,7 @@ fn what_was_cosigned_before_a_theft_stands_and_what_the_thief_logged_falls() {
     publish(&thief);
     assert_eq!(verify(&holder, &forged, &demand).1, Some(0));
     let noticed = school.run(&["log", "check"]);
-    assert!(noticed.code == Some(1) && noticed.stderr.contains("knack log disavow"), "{noticed:?}");
+    assert!(noticed.code == Some(1) && noticed.stderr.contains("knack issuer log disavow"), "{noticed:?}");
 
     let proof = format!("{genuine}.tlog-proof");
     assert_eq!(thief.json(&["log", "disavow", "--dry-run", "--last", &proof])["from"], 256);

@@ -1,4 +1,4 @@
-//! Cloudflare's `signed_note` and `tlog_tiles` read what `knack log publish` wrote.
+//! Cloudflare's `signed_note` and `tlog_tiles` read what `knack issuer log publish` wrote.
 
 use std::fs;
 

@@ -43,7 +43,10 @@ fn a_credential_keeps_its_inclusion_proof() {
     by_page.up(&[]);
     let (browser, credential) = (Visitor::of(&by_page), fs::read_to_string(&files[1]).expect("issued"));
     let page = browser.upload("/badges/add", &[], ("files", &with_proof(&credential, "damaged")));
-    assert!(page.contains("Ask the issuer for the log proof again") && !page.contains("knack log"), "{page}");
+    assert!(
+        page.contains("Ask the issuer for the log proof again") && !page.contains("knack issuer log"),
+        "{page}"
+    );
     assert_eq!(by_page.json(&["credentials"]), json!([]));
     browser.upload("/badges/add", &[], ("files", &with_proof(&credential, &proofs[1])));
     assert_eq!(presented_proofs(&by_page), json!([proofs[1]]));

@@ -431,7 +431,7 @@ lists-hold = Ausgesetzte Nachweise
 lists-set = { $set } von { $all }
 lists-where = Gehört nach
 lists-save = Neue Liste speichern
-lists-outdated = Dieses Zuhause wurde aus einer Sicherung wiederhergestellt. Führen Sie zuerst knack status-list export aus.
+lists-outdated = Dieses Zuhause wurde aus einer Sicherung wiederhergestellt. Führen Sie zuerst knack issuer status-list export aus.
 
 why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
 why-skills = Die Fähigkeiten passen zu { $percent } % zur Stelle
@@ -797,7 +797,7 @@ restore-file = Ihre Sicherungsdatei
 restore-phrase = Der Passwortsatz, den Sie dafür gewählt haben
 restore-now = Zurückholen
 restore-taken = Hier wurde schon etwas getan
-restore-taken-why = Eine Sicherung würde es ersetzen. Wer den Befehl „knack restore“ kennt, kann sie in einen eigenen Ordner zurückholen.
+restore-taken-why = Eine Sicherung würde es ersetzen. Wer den Befehl „knack node restore“ kennt, kann sie in einen eigenen Ordner zurückholen.
 restoring = Ihre Sicherung wird zurückgeholt
 restoring-why = Das dauert einige Sekunden. Dann geht es von selbst weiter.
 
@@ -863,10 +863,10 @@ lists-unknown = Ihre Website war nicht zu erreichen
 log = Das öffentliche Verzeichnis Ihrer Nachweise
 log-why = Es belegt, wann ein Nachweis ausgestellt wurde, auch wenn es Ihre Website nicht mehr gibt.
 log-good = Jeder Nachweis steht darin
-log-unproven = Einigen Nachweisen fehlt noch der Beleg. Führen Sie knack log publish noch einmal aus.
+log-unproven = Einigen Nachweisen fehlt noch der Beleg. Führen Sie knack issuer log publish noch einmal aus.
 log-pending = { $badges ->
-    [one] 1 Nachweis wartet darauf, aufgenommen zu werden. Führen Sie knack log publish aus.
-   *[other] { $badges } Nachweise warten darauf, aufgenommen zu werden. Führen Sie knack log publish aus.
+    [one] 1 Nachweis wartet darauf, aufgenommen zu werden. Führen Sie knack issuer log publish aus.
+   *[other] { $badges } Nachweise warten darauf, aufgenommen zu werden. Führen Sie knack issuer log publish aus.
 }
 
 seen-now = Haben Ihre Nachweise jetzt
@@ -953,7 +953,7 @@ project-forget-now = Löschen
 
 menu-organisation = Organisationen in Zahlen
 organisation-why = Was kann eine Belegschaft, und was könnten zwei zusammen? Karten nennen niemanden: Jede Zahl steht für mindestens fünf Menschen.
-organisation-maps = Eine Karte, oder zwei zum Vergleichen (aus knack map export)
+organisation-maps = Eine Karte, oder zwei zum Vergleichen (aus knack workforce export)
 organisation-role = Geplante Arbeit: ein Beruf
 organisation-people = Für so viele Leute
 organisation-look = Ansehen
@@ -980,7 +980,7 @@ advice-invalid-settings = Korrigieren Sie config.toml in Ihrem Knack-Ordner und 
 advice-not-issued = Gehen Sie zurück zu den ausgestellten Nachweisen und wählen Sie einen aus der Liste.
 advice-no-status = Bitten Sie die Person, den Nachweis zu löschen. Kreuzen Sie bei künftigen Nachweisen „Er kann widerrufen werden“ an.
 advice-status-list-unknown = Gehen Sie zurück zu den ausgestellten Nachweisen und speichern Sie dort eine der Listen.
-advice-status-outdated = Knack muss zuerst die veröffentlichten Listen lesen. Führen Sie im Terminal aus: knack status-list export --out DIR --from URL
+advice-status-outdated = Knack muss zuerst die veröffentlichten Listen lesen. Führen Sie im Terminal aus: knack issuer status-list export --out DIR --from URL
 advice-evidence-policy = Korrigieren Sie die Regeln, oder lassen Sie das Feld leer, um die eingebauten zu verwenden.
 advice-evidence-insufficient = Zählen Sie noch einmal und kreuzen Sie nur Fähigkeiten an, die eine Stufe erreichen.
 

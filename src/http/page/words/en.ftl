@@ -431,7 +431,7 @@ lists-hold = Badges put on hold
 lists-set = { $set } of { $all }
 lists-where = Belongs at
 lists-save = Save the new list
-lists-outdated = This home was restored from a backup. Run knack status-list export first.
+lists-outdated = This home was restored from a backup. Run knack issuer status-list export first.
 
 why-occupation = their occupation, { $percent } % like the job
 why-skills = Their skills are { $percent } % like the job
@@ -797,7 +797,7 @@ restore-file = Your backup file
 restore-phrase = The passphrase you chose for it
 restore-now = Restore it
 restore-taken = This home has been used already
-restore-taken-why = A backup would replace what is in it. Ask somebody who knows the command “knack restore” to put it into a home of its own.
+restore-taken-why = A backup would replace what is in it. Ask somebody who knows the command “knack node restore” to put it into a home of its own.
 restoring = Your backup is being restored
 restoring-why = This takes a few seconds. Then this page leads on by itself.
 
@@ -863,10 +863,10 @@ lists-unknown = Your website could not be asked
 log = The public log of your badges
 log-why = It proves when a badge was awarded, also when your website is gone.
 log-good = Every badge is in it
-log-unproven = Some badges have no proof beside them yet. Run knack log publish again.
+log-unproven = Some badges have no proof beside them yet. Run knack issuer log publish again.
 log-pending = { $badges ->
-    [one] 1 badge waits to be put in it. Run knack log publish.
-   *[other] { $badges } badges wait to be put in it. Run knack log publish.
+    [one] 1 badge waits to be put in it. Run knack issuer log publish.
+   *[other] { $badges } badges wait to be put in it. Run knack issuer log publish.
 }
 
 seen-now = Have your badges now
@@ -953,7 +953,7 @@ project-forget-now = Delete it
 
 menu-organisation = Organisations in numbers
 organisation-why = What can a staff do, and what would two do together? Maps name nobody: every number stands for at least five people.
-organisation-maps = One map, or two to compare (from knack map export)
+organisation-maps = One map, or two to compare (from knack workforce export)
 organisation-role = Work that is planned: an occupation
 organisation-people = For so many people
 organisation-look = Look
@@ -980,7 +980,7 @@ advice-invalid-settings = Correct config.toml in your Knack folder, then try aga
 advice-not-issued = Go back to the awarded badges, and choose one from the list.
 advice-no-status = Ask its holder to delete it. For future badges, tick "It can be cancelled".
 advice-status-list-unknown = Go back to the awarded badges, and save one of the lists there.
-advice-status-outdated = Knack has to read the published lists first. In a terminal, run: knack status-list export --out DIR --from URL
+advice-status-outdated = Knack has to read the published lists first. In a terminal, run: knack issuer status-list export --out DIR --from URL
 advice-evidence-policy = Correct the policy, or leave the field empty to use the built-in one.
 advice-evidence-insufficient = Count again, and tick only skills that reach a level.
 

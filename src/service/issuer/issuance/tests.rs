@@ -12,7 +12,6 @@ use super::*;
 use crate::{
     api::{Registered, Request, StatusOrder},
     home::Home,
-    node::Node,
 };
 
 const URL: &str = "https://school.example/status";
@@ -20,7 +19,7 @@ const URL: &str = "https://school.example/status";
 struct Office {
     _dir: TempDir,
     home: Home,
-    node: Node,
+    own: OpenHome,
 }
 
 impl Office {
@@ -28,8 +27,8 @@ impl Office {
         let dir = TempDir::new().unwrap();
         let home = Home::find(Some(dir.path().join("home"))).unwrap();
         home.init().unwrap();
-        let node = Node::open(&home).unwrap();
-        let office = Office { _dir: dir, home, node };
+        let own = OpenHome::open(&home).unwrap();
+        let office = Office { _dir: dir, home, own };
         office.set(settings);
         office
     }
@@ -39,7 +38,7 @@ impl Office {
     }
 
     async fn ask(&mut self, request: Request) -> Result<Reply, Error> {
-        self.node.execute(request).await
+        self.own.answer(request).await.unwrap_or_else(|_| panic!("the home answers an issuer"))
     }
 
     async fn issue(&mut self, order: IssueOrder) -> Result<Credential, Error> {
@@ -182,9 +181,9 @@ async fn under_one_name_nothing_is_issued_twice() {
     assert!(dry.iter().all(|one| one.text.is_empty() && !one.before));
     let first = issued(&mut office, many(orders(), false)).await;
     assert_eq!(first[0].id, dry[0].id);
-    let Office { home, node, _dir } = office;
-    drop(node);
-    let mut office = Office { node: Node::open(&home).unwrap(), home, _dir };
+    let Office { home, own, _dir } = office;
+    drop(own);
+    let mut office = Office { own: OpenHome::open(&home).unwrap(), home, _dir };
     let second = issued(&mut office, many(orders(), false)).await;
     for (first, second) in first.iter().zip(&second) {
         assert!(!first.before && second.before);
@@ -196,12 +195,12 @@ async fn under_one_name_nothing_is_issued_twice() {
 async fn any_document_is_signed_and_its_id_is_its_own() {
     let mut office = with_status();
     let credential = office.sign(document(), true).await.unwrap();
-    assert_eq!(credential.issuer_did(), Some(&office.node.own.identity.root.did()));
+    assert_eq!(credential.issuer_did(), Some(&office.own.identity.root.did()));
     assert_eq!(credential.document()["credentialStatus"].as_array().map(Vec::len), Some(2));
     assert_eq!(office.unrevoked(&credential).await, Check::Pass);
     assert_eq!(office.sign(document(), true).await.unwrap_err().exit, Exit::Refused);
 
-    let key = SigningKey::p256_beside(&office.node.own.identity.root).did();
+    let key = SigningKey::p256_beside(&office.own.identity.root).did();
     let mut other = document();
     other["id"] = json!("urn:uuid:b");
     other["issuer"] = json!({"id": key});

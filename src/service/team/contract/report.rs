@@ -171,13 +171,13 @@ fn leveled(name: &str, level: Level) -> String {
 fn because(row: &ContractRow, is_finished: bool, has_agreed: bool) -> String {
     let next = match (row.state, row.own, is_finished) {
         (State::Open, Position::Sponsor, _) => {
-            "send the invitation to people; give seats to those who ask with `knack contract assign ID`"
+            "send the invitation to people; give seats to those who ask with `knack team assign ID`"
         }
         (State::Open, Position::Invited, _) => "ask for a seat: `knack contract join ID --seat NAME`",
         (State::Open, ..) => "the sponsor gives the seats",
-        (State::Active, Position::Sponsor, false) => "when it is done, say so: `knack contract finish ID`",
+        (State::Active, Position::Sponsor, false) => "when it is done, say so: `knack team finish ID`",
         (State::Active, Position::Member, true) if !has_agreed => {
-            "the sponsor says that it is done; say so, too: `knack contract agree ID`"
+            "the sponsor says that it is done; say so, too: `knack team agree ID`"
         }
         (State::Active, _, true) => "the sponsor says that it is done; not enough members have agreed yet",
         (State::Active, ..) => "every seat holds",

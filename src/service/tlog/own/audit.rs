@@ -75,7 +75,7 @@ impl OpenHome {
                 {
                     let id = shown(&record.id);
                     wrong.push(format!(
-                        "the entry {entry} revokes {id}, and that was taken back: `knack revoke` it again"
+                        "the entry {entry} revokes {id}, and that was taken back: `knack issuer revoke` it again"
                     ));
                 }
             }

@@ -33,7 +33,7 @@ impl OpenHome {
                 "the log signed a state of {} entries, and that is not what was found",
                 head.state().size
             );
-            let hint = "name the folder in which it is published with --from, or end this log: `knack log start NAME --after`";
+            let hint = "name the folder in which it is published with --from, or end this log: `knack issuer log start NAME --after`";
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let frontier = piece.extend(&frontier_of(&own)?, state.state()).map_err(|e| usage(&e))?;
