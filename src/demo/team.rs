@@ -188,8 +188,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     let names = cast
         .iter()
         .flat_map(|actor| [actor.view.clone(), actor.did.to_string()].map(|key| (key, actor.name.clone())));
-    let report =
-        TeamReport { contract, refused, query: query, names: names.collect(), timings_ms: steps.timings };
+    let report = TeamReport { contract, refused, query, names: names.collect(), timings_ms: steps.timings };
     try_join_all(cast.into_iter().map(|actor| actor.node.stop())).await?;
     Ok(report)
 }

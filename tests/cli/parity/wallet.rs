@@ -102,3 +102,14 @@ async fn the_library_imports_exports_and_verifies_as_the_commands_do() {
     assert_eq!((alone.is_verified(), mixed.is_verified(), mixed.documents.len()), (true, false, 2));
     assert!(trust::verify(Vec::new(), Verify::default()).await.is_err());
 }
+
+#[test]
+fn an_exported_credential_verifies_for_somebody_else() {
+    let [school, holder, employer] = Knack::cast(["school", "holder", "employer"]);
+    school.award(&holder, "first aid", 3);
+    let id = holder.json(&["credential", "list"])[0]["id"].as_str().expect("an id").to_owned();
+    let file = employer.file("badge.json");
+    holder.json(&["credential", "export", &id[..8], "--out", &file]);
+    let report = employer.json(&["verify", &file, "--offline"]);
+    assert_eq!(report["id"], id, "{report:#}");
+}
