@@ -129,6 +129,10 @@ fn an_employer_learns_numbers_and_nobody_learns_of_few() {
     assert_eq!(staff[1].json(&["map", "leave"])["counted"], false);
     consents(6);
     assert_eq!(staff[1].run(&["map", "leave"]).code, Some(2), "there is nothing to leave");
+
+    let withdrawn = staff[0].json(&["withdraw", "--all"]);
+    assert_eq!(withdrawn["recalled"]["not_reached"], serde_json::json!([]), "{withdrawn:#}");
+    consents(5);
 }
 
 #[test]

@@ -276,8 +276,17 @@ impl OpenHome {
                 && (row.state == ConsentState::Given || has_failed || is_repeated)
         });
         let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
-        let mut told: BTreeSet<String> = BTreeSet::new();
+        let (mut told, mut surveyors) = (BTreeSet::new(), BTreeSet::new());
         for (row, consent) in given.iter().filter(|(row, _)| is_meant(row)).cloned() {
+            if consent.purpose == WORKFORCE && consent.recipient.is_none() {
+                if self.leave_surveys_of(&consent.audience)? {
+                    surveyors.insert(consent.audience);
+                    asked.push(row);
+                    continue;
+                } else if surveyors.contains(&consent.audience) {
+                    continue;
+                }
+            }
             if !told.insert(consent.audience.clone()) {
                 continue;
             }

@@ -212,7 +212,26 @@ impl OpenHome {
             };
             return Err(Error::new(Exit::Usage, message, hint));
         };
-        let one = &mut joined[*at];
+        let survey = self.leave(&mut joined[*at])?;
+        self.store.set("surveys_joined", &joined)?;
+        Ok(self.joined_report(survey.body(), false))
+    }
+
+    /// Leaves every survey that this DID counts; whether there was one.
+    pub(crate) fn leave_surveys_of(&mut self, surveyor: &str) -> Result<bool, StoreError> {
+        let (mut joined, mut has_left) = (self.store.joined_surveys()?, false);
+        for one in &mut joined {
+            let body = one.survey.body();
+            if !body.is_leave() && body.surveyor().did().as_str() == surveyor {
+                self.leave(one)?;
+                has_left = true;
+            }
+        }
+        self.store.set("surveys_joined", &joined)?;
+        Ok(has_left)
+    }
+
+    fn leave(&mut self, one: &mut Joined) -> Result<Signed<Survey>, StoreError> {
         let body = one.survey.body();
         let key = pseudonym(&self.identity.root, body.surveyor(), body.organisation());
         one.survey = Signed::sign(body.leave(now()), &key);
@@ -220,8 +239,7 @@ impl OpenHome {
         let (survey, node) = (one.survey.clone(), one.node.clone());
         self.tell_surveyor(&survey, &node)?;
         self.note_survey(survey.body(), Act::Withdrawn)?;
-        self.store.set("surveys_joined", &joined)?;
-        Ok(self.joined_report(survey.body(), false))
+        Ok(survey)
     }
 
     /// Adds to the holder's record what is counted, or that nothing is any more.
