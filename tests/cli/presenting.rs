@@ -104,6 +104,16 @@ fn what_was_shown_to_whom_is_recorded_before_it_is_given() {
 }
 
 #[test]
+fn a_withdrawal_says_that_it_cannot_reach_the_recipient_of_a_file() {
+    let [school, holder] = Knack::cast(["school", "holder"]);
+    award(&school, &holder, "rust", "eddsa-jcs-2022");
+    present(&holder, &[]);
+    let said = holder.run(&["withdraw", "--all"]).ok();
+    assert!(said.stderr.contains(&format!("{VERIFIER} has Rust: tell them yourself")), "{said:?}");
+    assert_eq!(holder.json(&["withdraw", "status"])["waiting"], json!([]), "no node is asked");
+}
+
+#[test]
 fn with_stapled_lists_the_verifier_asks_nobody() {
     let site = Site::keyed();
     site.publish_status(false, now());

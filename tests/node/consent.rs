@@ -4,11 +4,15 @@ use std::{fs, path::Path};
 
 use knackmesh_protocol::{
     consent::Present,
+    extraction::{Genre, extract},
     id::Id,
+    inquiry::Undertaking,
     key::Did,
+    limits::SEARCH_PEERS_MAX,
+    linking::Linker,
     message::{Frame, Item, Request, Response},
-    peer::{ChannelId, Command, CommandId, GossipId, Input, Output},
-    query,
+    peer::{ChannelId, Command, CommandId, GossipId, Input, Output, Specification},
+    query::{self, Job},
     vocabulary::Vocabulary,
     wire::WireError,
 };
@@ -181,4 +185,48 @@ fn asking_first_is_the_default_and_shows_nobody_anything() {
     let input = Input::Request { from: seeker.node_id.clone().into(), channel: ChannelId(1), bytes: request };
     let outputs = world.handle(NOW.plus_ms(1), input);
     assert_eq!(responses(&outputs), [Ok(Response::Received)]);
+}
+
+#[test]
+fn the_consent_to_a_publication_never_leaves() {
+    let mut holder = Holder::new(1, 2);
+    let mut world =
+        World::new(holder.identity.clone(), Default::default(), vec![holder.credential.clone()], NOW);
+    let (content, openings) = crate::people::draft(&holder.identity, &holder.credential);
+    let command = Command::Publish { content, openings, present: Present::Anyone, lease_ms: 3_600_000 };
+    let mut outputs = world.handle(NOW, Input::Command(CommandId(1), command));
+    let publication = world.shelf.memory.publication.clone().expect("a publication");
+    holder.summary = publication.summary;
+    for input in curiosity(&holder) {
+        outputs.extend(world.handle(NOW.plus_ms(1), input));
+    }
+    assert!(responses(&outputs).iter().any(|response| matches!(response, Ok(Response::Disclosed(_)))));
+    outputs.extend(world.handle(NOW.plus_ms(2), Input::Command(CommandId(2), Command::Withdraw)));
+    let sent = leaving(&outputs);
+    let leaves = |record: &[u8]| sent.iter().any(|bytes| contains(bytes, record));
+    assert!(leaves(holder.summary.bytes()));
+    assert!(!leaves(publication.consent.bytes()));
+}
+
+#[test]
+fn a_search_by_advert_asks_a_limited_number_of_nodes_and_sends_none_of_its_text() {
+    const ADVERT: &str = "Staff Nurse at Quillfeather\n\nRequirements\n- Knowledge of infection control";
+    let vocabulary = Vocabulary::standard();
+    let advert = extract(ADVERT, Genre::Advert, &mut Linker::new(), &vocabulary);
+    let job = Job::of_advert(&advert).expect("a job");
+    let query = query::parse(&job.to_string(), &vocabulary, NOW).expect("a query").query;
+    let mut world = World::new(identity(0), Default::default(), Vec::new(), NOW);
+    for n in (1..=u8::MAX).take(SEARCH_PEERS_MAX + 1) {
+        world.handle(NOW, Input::Connected(identity(n).node_id));
+    }
+    let undertaking =
+        Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: String::new() };
+    let search = Specification { query, top: 5, deadline_ms: 5_000, undertaking };
+    let mut sent = leaving(&world.handle(NOW, Input::Command(CommandId(1), Command::Search(search))));
+    for text in ["staff nurse", "quillfeather", "infection"] {
+        assert!(sent.iter().all(|bytes| !contains(&bytes.to_ascii_lowercase(), text.as_bytes())), "{text}");
+    }
+    sent.retain(|bytes| matches!(Request::decode(bytes), Ok(Request::Find { .. })));
+    assert_eq!(sent.len(), SEARCH_PEERS_MAX);
+    assert!(sent.iter().all(|bytes| contains(bytes, b"esco/occupation/")));
 }

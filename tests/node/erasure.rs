@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use crate::{
     consent::{holding, traces_of},
     harness::{Knack, site::now, text, until},
-    pair::{CONTACT, INQUIRE, publish, sees, shifted_clock},
+    pair::{CONTACT, INQUIRE, join, publish, sees, shifted_clock},
     webhook::take,
 };
 
@@ -139,4 +139,30 @@ fn a_running_node_enforces_retention_without_any_command() {
     assert_eq!(event(&webhook, |event| event["type"] == "data.deleted")["data"]["inquiries"], json!([2]));
     assert!(holding(firm.home(), b"brief@example.org").is_empty());
     assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+}
+
+#[test]
+fn retention_runs_from_the_arrival_of_an_answer_not_from_its_writing() {
+    let [Some(arrival), Some(before), Some(after)] = ["+3d", "+32d", "+34d"].map(shifted_clock) else {
+        return;
+    };
+    let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
+    candidate.json(&["profile", "--claim", "rust=3"]);
+    publish(&mut firm, &mut candidate, &[]);
+    firm.json(&INQUIRE);
+    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    firm.stop();
+    candidate.stop();
+    candidate.json(&["accept", "1", "--contact", CONTACT]);
+
+    firm.environment = arrival.clone();
+    candidate.environment = arrival;
+    firm.up(&[]);
+    join(&mut candidate, &firm);
+    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    firm.stop();
+    firm.environment = before;
+    assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    firm.environment = after;
+    assert_eq!(firm.json(&["inquiries", "1"])["letters"], json!([]));
 }

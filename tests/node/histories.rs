@@ -14,7 +14,10 @@ use knackmesh_protocol::{
 };
 use serde_json::{Value, json};
 
-use crate::harness::{Knack, finish, knack, text, until};
+use crate::{
+    consent::{holding, traces_of},
+    harness::{Knack, finish, knack, text, until},
+};
 
 #[test]
 fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
@@ -48,6 +51,11 @@ fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
     });
     let said = stranger.run(&["verify", &first, "--offline"]).ok().stdout;
     assert!(said.contains("the log school.example/log/1 has shown two histories"), "{said}");
+
+    // The other history came from Ben's credential, but nobody learns whose it is.
+    let traces = traces_of(&ben.did());
+    let names_ben = |home: &Knack| traces.iter().any(|trace| !holding(home.home(), trace).is_empty());
+    assert_eq!([&ben, &ada, &stranger].map(names_ben), [true, false, false]);
 }
 
 fn publish(school: &Knack) -> Value {
