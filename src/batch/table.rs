@@ -324,6 +324,27 @@ mod tests {
     }
 
     #[test]
+    fn up_to_19_title_rows_are_skipped_and_named() {
+        let below =
+            |titles: usize| table(&("Class of 2026,\n".repeat(titles) + "did,name\na,Ada\n")).unwrap();
+        assert_eq!(below(19).texts("name"), Some(vec!["Ada"]));
+        assert_eq!(below(19).notes(), ["skipped above the headings: rows 1-19"]);
+        assert_eq!(below(20).texts("name"), None);
+    }
+
+    #[test]
+    fn a_table_may_have_16_mib() {
+        // Short rows first: the search for the headings is slow on long cells.
+        let mut text = format!("did,name\n{}", "a,Ada\n".repeat(ABOVE_MAX));
+        text.push_str(&format!("a,{}\n", "x".repeat(1_000_000)).repeat(16));
+        text.push_str("b,");
+        text.push_str(&"x".repeat((16 << 20) - text.len()));
+        assert_eq!(table(&text).unwrap().rows().len(), ABOVE_MAX + 17);
+        text.push('x');
+        assert!(table(&text).unwrap_err().message.contains("over 16 MiB"));
+    }
+
+    #[test]
     fn a_total_is_no_person() {
         let table = table("did,name,score\na,Ada,3\n,Total:,3\n,,3.5\n,Ben,\n").unwrap();
         assert_eq!(

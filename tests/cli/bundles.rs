@@ -103,6 +103,44 @@ fn the_first_credential_past_the_limit_stands_for_the_rest() {
     }
 }
 
+/// Asserts that `filler` leaves room for exactly one more credential.
+#[track_caller]
+fn assert_one_more_fits(filler: impl Iterator<Item = (String, String)>) {
+    let credentials = ["a.json", "b.json", "c.json"].map(|name| (name.to_owned(), UNSIGNED.to_owned()));
+    let members: Vec<_> = filler.chain(credentials).collect();
+    let parts = files::open(&files::pack(&members).expect("packed")).expect("opened").parts;
+    let [.., within, past] = parts.as_slice() else { panic!("{parts:?}") };
+    assert_eq!([within.name("zip"), past.name("zip")], ["zip#a.json", "zip#b.json"]);
+    assert!(within.opened.is_ok(), "{within:?}");
+    assert!(past.opened.as_ref().is_err_and(|e| e.to_string().contains("10,000 files and 64 MiB")));
+}
+
+#[test]
+fn an_archive_is_read_up_to_10_000_files() {
+    assert_one_more_fits((1..10_000).map(|n| (format!("{n}.txt"), "hi".to_owned())));
+}
+
+#[test]
+fn an_archive_is_read_up_to_64_mib_unpacked() {
+    // These look like bzip2 files, which are counted but not parsed.
+    let member = |size: usize| "BZh".to_owned() + &" ".repeat(size - 3);
+    let sizes = [16 << 20, 16 << 20, 16 << 20, (16 << 20) - UNSIGNED.len()];
+    assert_one_more_fits(sizes.into_iter().enumerate().map(|(n, size)| (format!("{n}.bz2"), member(size))));
+}
+
+#[test]
+fn the_lines_of_a_pdf_are_given_whole_and_end_with_their_page() {
+    let home = Knack::new("home");
+    let file = home.file("cv.pdf");
+    let long = ["Looked after thirty patients a day and trained others in"; 6].join(" ");
+    let [first, second] =
+        [long.as_str(), "wound care"].map(|line| format!("BT /F 3 Tf 50 700 Td ({line}) Tj ET"));
+    fs::write(&file, pdf(&[first.as_str(), second.as_str()], &[])).expect("written");
+    let printed = home.run(&["skill", "extract", &file, "--lines", "--json"]).ok().stdout;
+    let text = |line: &str| serde_json::from_str::<serde_json::Value>(line).expect("JSON")["text"].clone();
+    assert_eq!(printed.lines().map(text).collect::<Vec<_>>(), [long.as_str(), "wound care"]);
+}
+
 #[test]
 fn scanned_pages_are_named() {
     let home = Knack::new("home");

@@ -281,6 +281,25 @@ fn record(held: Vec<Value>) -> Credential {
 }
 
 #[test]
+fn the_report_says_if_there_are_over_64_alignments() {
+    let home = Knack::new("home");
+    for (count, told) in [(64, ""), (65, "alignments-unread")] {
+        let alignments: Vec<Value> =
+            (0..count).map(|n| json!({"targetUrl": format!("urn:skill:{n}")})).collect();
+        let document = json!({
+            "@context": ["https://www.w3.org/ns/credentials/v2"],
+            "type": ["VerifiableCredential"],
+            "credentialSubject": {"id": ada(), "achievement": {"alignment": alignments}},
+        });
+        let Value::Object(document) = document else { panic!("an object") };
+        let file = write(&home, "award.json", signed(document, 5).text());
+        let (_, report) = verify(&home, &[&file, "--offline"]);
+        assert_eq!(report["untampered"], "PASS", "{report:#}");
+        assert_eq!(reason(&report, "untampered"), told, "{report:#}");
+    }
+}
+
+#[test]
 fn a_learner_record_is_verified_one_by_one() {
     let (site, home, _) = scene(Format::Jcs);
     site.publish_status(false, now());

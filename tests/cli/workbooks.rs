@@ -160,6 +160,33 @@ fn number_formats_are_applied() {
 }
 
 #[test]
+fn a_format_that_blanks_a_number_is_ignored() {
+    for format in [";;;", ";;;@", "\"\"", "\" \""] {
+        let table = read(&xlsx(format, "name", &xlsx_sheet("<v>5</v>")));
+        assert_eq!(table.texts("name"), Some(vec!["5"]), "{format}");
+        assert!(table.notes().is_empty(), "{format}: {:?}", table.notes());
+    }
+}
+
+#[test]
+fn conditional_formats_are_not_applied_and_struck_text_is_read() {
+    let styles = "<s><numFmts><numFmt numFmtId='164' formatCode='0.0'/></numFmts>
+        <cellXfs><xf numFmtId='164'/></cellXfs><dxfs><dxf><numFmt numFmtId='164' formatCode='0%'/></dxf></dxfs></s>";
+    let sheet = "<w><row><c t='inlineStr'><is><t>name</t></is></c></row><row><c><v>0.5</v></c></row>
+        <row><c t='inlineStr'><is><r><rPr><strike/></rPr><t>Ada</t></r><r><t> Lind</t></r></is></c></row>
+        <conditionalFormatting sqref='A2'><cfRule type='expression' dxfId='0'><formula>TRUE</formula></cfRule>
+        </conditionalFormatting></w>";
+    let table = read(&zipped(&[
+        ("xl/workbook.xml", b"<workbook><sheet name='People' r:id='1'/></workbook>"),
+        ("xl/_rels/workbook.xml.rels", LINKS),
+        ("xl/styles", styles.as_bytes()),
+        ("xl/strings", b"<sst/>"),
+        ("xl/sheet", sheet.as_bytes()),
+    ]));
+    assert_eq!(table.texts("name"), Some(vec!["0.5", "Ada Lind"]));
+}
+
+#[test]
 fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
     let school = Knack::new("school");
     for (table, badges, note) in [
@@ -275,6 +302,18 @@ fn taxonomies_are_read_like_other_tables() {
     }
     let (labels, _) = import("skill\nRüsten\nRösten\n".as_bytes());
     assert!(labels.contains("Rüsten") && labels.contains("Rösten"), "{labels}");
+}
+
+#[test]
+fn a_taxonomy_may_be_larger_than_other_tables() {
+    let home = Knack::new("plant");
+    let (file, notes) = (home.file("skills"), "x".repeat(1_000_000));
+    let rows: Vec<String> =
+        (0..40).map(|n| format!("Press {n},{}\n", if n < 23 { "x" } else { notes.as_str() })).collect();
+    let table = format!("skill,notes\n{}", rows.concat());
+    assert!(Table::read(table.as_bytes(), &[], None).is_err_and(|e| e.message.contains("over 16 MiB")));
+    fs::write(&file, table).expect("written");
+    assert_eq!(home.json(&["taxonomy", "import", &file, "--release", "1"])["skills"], 40);
 }
 
 proptest! {

@@ -65,6 +65,22 @@ fn open_documents_lose_deletions_and_comments() {
 }
 
 #[test]
+fn footers_are_read() {
+    let docx = package(&[
+        ("_rels/.rels", r#"<r><r Type="x/officeDocument" Target="/word/main.xml"/></r>"#),
+        ("word/_rels/main.xml.rels", r#"<r><r Type="x/footer" Target="f.xml"/></r>"#),
+        ("word/f.xml", "<ftr><p><t>First aid</t></p></ftr>"),
+        ("word/main.xml", "<document><p><t>Welder</t></p></document>"),
+    ]);
+    check(docx, Format::Office, "Welder\nFirst aid");
+    let styles =
+        "<d><master-styles><master-page><footer><p>First aid</p></footer></master-page></master-styles></d>";
+    let odt = package(&[("content.xml", "<d><p>Welder</p></d>"), ("styles.xml", styles)]);
+    check(odt, Format::Office, "Welder\nFirst aid");
+    check(r"{\rtf1{\footer First aid\par}Welder\par}", Format::Rtf, "First aid\nWelder");
+}
+
+#[test]
 fn markup_is_removed() {
     check(RTF, Format::Rtf, "Jörg Я Łukasz\n- First aid\nExcel\tExpert\n\nWelding");
     check(

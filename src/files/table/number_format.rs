@@ -134,6 +134,7 @@ fn render(format: &NumberFormat, number: f64, plain: &str, options: &FormatOptio
         matches!(part, FormatPart::DatePart(part) if !matches!(part, Hour | Hour2 | Minute | Minute2 | Second | Second2 | SubSecond(_)))
     };
     if !parts.iter().any(is_calendar) {
+        let text = if text.trim().is_empty() { plain.to_owned() } else { text };
         return Some(Cell { text, value: Some(plain.to_owned()) });
     }
     let iso =

@@ -5,7 +5,8 @@ use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
 
 use super::*;
 
-/// A page with Helvetica as `/H`, TeX fonts as `/T` and `/B`, a composite font as `/C`, and the forms `/Aid` and `/Loop`.
+/// A page with Helvetica as `/H`, icons as `/I`, TeX fonts as `/T` and `/B`, a composite font as `/C`, and the forms
+/// `/Aid` and `/Loop`.
 fn document(content: &str) -> Document {
     let mut file = Document::with_version("1.7");
     let mut stream =
@@ -15,6 +16,7 @@ fn document(content: &str) -> Document {
     let cmap = "1 beginbfchar <0001> <00660069> endbfchar 2 beginbfrange <0002> <0003> <0072> <0004> <0004> [<0074>] endbfrange";
     let fonts = dictionary! {
         "H" => dictionary! { "BaseFont" => "Helvetica", "Encoding" => "WinAnsiEncoding" },
+        "I" => dictionary! { "BaseFont" => "FontAwesome" },
         "T" => dictionary! { "Encoding" => dictionary! { "Differences" => differences } },
         "B" => dictionary! { "FontDescriptor" => dictionary! { "FontFile" => stream("dup 12 /fi put eexec") } },
         "C" => dictionary! { "Subtype" => "Type0", "ToUnicode" => stream(cmap), "DescendantFonts" => vec![dictionary! {}.into()] },
@@ -91,6 +93,28 @@ fn only_wrapped_lines_are_joined() {
     }
     check(&format!(r"(\225 {long} Microsoft) Tj 6 -12 Td (Excel) Tj"), &format!("- {long} Microsoft Excel"));
     check("(Skills) Tj (project management) ' (first aid) '", "Skills\nproject management\nfirst aid");
+}
+
+#[test]
+fn a_paragraph_that_continues_in_the_next_column_stays_in_two_parts() {
+    let long = "Looked after thirty patients a day and trained others in";
+    check(&format!("({long}) Tj (wound care) '"), &format!("{long} wound care"));
+    check(
+        &format!("(Work) Tj ({long}) ' 260 12 Td (wound care) Tj (Welder) '"),
+        &format!("Work\n{long}\nwound care\nWelder"),
+    );
+}
+
+#[test]
+fn icons_and_rating_bars_are_left_out() {
+    check("/I 10 Tf (A) Tj /H 10 Tf 15 0 Td (Welding) Tj", "Welding");
+    check("(Welding) Tj ET 120 700 80 6 re f 120 700 60 6 re f BT", "Welding");
+}
+
+#[test]
+fn up_to_a_quarter_of_the_glyphs_may_be_unmapped() {
+    check("(Welder) Tj /C 10 Tf <00080009> Tj", "Welder");
+    assert_eq!(read(document("(Baker) Tj /C 10 Tf <00080009> Tj")), Err(DocumentError::UnmappedFonts));
 }
 
 #[test]
