@@ -99,6 +99,11 @@ fn a_node_that_missed_a_withdrawal_is_listed_as_waiting_and_acknowledges_on_its_
     away.up(candidate.listen());
     away.knows(1);
     sees(&candidate, &["status"], "/peers", 2);
+    until("it is a replica, and has signed a receipt", || {
+        candidate.json(&["publish"]);
+        (away.status()["index"]["cells"] != 0).then_some(())
+    });
+    sees(&candidate, &["status"], "/placement/in_progress", false);
     away.stop();
     sees(&candidate, &["status"], "/peers", 1);
 
