@@ -1,6 +1,6 @@
 //! Files that commands write: whole, or not at all.
 
-pub(super) use crate::client::issuer::writing::*;
+pub(super) use crate::client::writing::*;
 
 /// What `--json` prints of one file.
 #[derive(serde::Serialize)]

@@ -10,7 +10,6 @@ pub(crate) mod minting;
 pub(crate) mod reissue;
 pub(crate) mod revocation;
 pub(crate) mod status_lists;
-pub(crate) mod writing;
 
 use knackmesh_protocol::credential::Format;
 

@@ -24,6 +24,7 @@ pub mod tlog;
 pub mod trust;
 pub mod wallet;
 pub mod workforce;
+pub(crate) mod writing;
 
 use std::path::PathBuf;
 

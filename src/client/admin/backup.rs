@@ -13,7 +13,7 @@ use super::{Admin, BackupReport, RestoreReport, did};
 use crate::{
     api::{Code, Error, Exit, Reply, Request},
     backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
-    client::{issuer::writing::PARTIAL, mismatch},
+    client::{mismatch, writing::PARTIAL},
     clock::now,
     home::{Home, HomeError},
     node::random_number,

@@ -8,10 +8,10 @@ use knackmesh_protocol::{
     skill::Level,
 };
 
-use super::{Issuer, writing::absolute};
+use super::Issuer;
 use crate::{
     api::{Error, Exit, IssueOrder, PromiseOrder, Reply, Request},
-    client::{Client, mismatch},
+    client::{Client, mismatch, writing::absolute},
     clock::now,
     service::names,
     taxonomies,

@@ -20,11 +20,11 @@ use super::{
     awards::{Award, Awards, Repeat},
     folder::{Folder, MANIFEST, Name},
     printed,
-    writing::absolute,
 };
 use crate::{
     api::{Error, Exit, IssueOrder},
     batch::{Batch, Fault, Row, Table, Template},
+    client::writing::absolute,
     clock::now,
 };
 

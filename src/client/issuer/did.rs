@@ -17,13 +17,10 @@ use knackmesh_protocol::{
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-use super::{
-    Issuer,
-    status_lists::found,
-    writing::{folder, write_whole},
-};
+use super::{Issuer, status_lists::found};
 use crate::{
     api::{Error, Exit},
+    client::writing::{folder, write_whole},
     clock::now,
     home::IssuerSettings,
     node::signer,

@@ -16,10 +16,10 @@ use std::{
 use knackmesh_protocol::{credential::Credential, id::Id, limits::CREDENTIAL_BYTES_MAX};
 use serde::{Deserialize, Serialize};
 
-use super::writing::{PARTIAL, write_copy, write_whole};
 use crate::{
     api::{Error, Exit},
     batch::is_same_achievement,
+    client::writing::{PARTIAL, write_copy, write_whole},
     home::private_dir,
     node::id_of,
 };

@@ -12,10 +12,7 @@ use knackmesh_protocol::{
 };
 use serde_json::Value;
 
-use super::{
-    ExportedList, Issuer,
-    writing::{absolute, folder, write_whole},
-};
+use super::{ExportedList, Issuer};
 use crate::{
     api::{
         Error, Exit, LogOrder, LogReply, LogState, PublishedList, Reply, Request, StatusListRow,
@@ -24,6 +21,7 @@ use crate::{
     client::{
         Client,
         wallet::{File, source},
+        writing::{absolute, folder, write_whole},
     },
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},

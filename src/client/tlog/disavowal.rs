@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, LogOrder, LogReply, tlog::outcome::DisavowReport},
-    client::{issuer::writing::write_new, mismatch, wallet::source::File},
+    client::{mismatch, wallet::source::File, writing::write_new},
     clock::now,
 };
 

@@ -8,9 +8,9 @@ use super::Tlog;
 use crate::{
     api::{Error, Exit, LogOrder, LogReply},
     client::{
-        issuer::writing::{folder, write_copy, write_whole},
         mismatch,
         wallet::source::File,
+        writing::{folder, write_copy, write_whole},
     },
 };
 

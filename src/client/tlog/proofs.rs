@@ -10,9 +10,9 @@ use super::{Tlog, entries::Entries};
 use crate::{
     api::{Error, Exit, LogOrder, LogReply, Reply, Request},
     client::{
-        issuer::writing::write_whole,
         mismatch,
         wallet::source::{File, proof_beside},
+        writing::write_whole,
     },
     files::Found,
     node::id_of,

@@ -14,9 +14,9 @@ use super::{
 use crate::{
     api::{Error, Exit, LogOrder, LogReply, LogState},
     client::{
-        issuer::writing::write_copy,
         mismatch,
         wallet::source::{File, proof_beside},
+        writing::write_copy,
     },
     clock::now,
 };
