@@ -27,11 +27,11 @@ const ROWS: usize = 40;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack workforce survey did:web:mill.example     as the surveyor: begin, and print what employees need
-  knack map consent DID@DID@PEER            as an employee: be counted
-  knack workforce leave                           and no longer
+  knack workforce survey did:web:mill.example   as the surveyor: begin, and print what employees need
+  knack map consent DID@DID@PEER                as an employee: be counted
+  knack workforce leave                         as an employee: stop being counted
   knack workforce build && knack workforce export --out mill.map
-  knack workforce show mill.map                   as the employer")]
+  knack workforce show mill.map                 as the employer")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,

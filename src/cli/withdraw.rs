@@ -18,7 +18,7 @@ use crate::{
 /// End your publication everywhere
 ///
 /// Spreads a signed withdrawal of all that was published until now, also what this home does not remember, and counts the signed
-/// acknowledgements. An acknowledgement is that node's promise that it does not list you, not a proof of erasure. Nodes that are
+/// acknowledgements. An acknowledgement is that node's promise that it does not list you, not a proof of erasure. Replicas that are
 /// away are asked when they come back: `knack withdraw status`. Exits with 1 when a node that was reached still shows you.
 #[derive(Debug, clap::Args)]
 #[command(
