@@ -1,5 +1,7 @@
 //! Items under the names that earlier releases gave them.
 
+mod readers;
+
 use std::path::PathBuf;
 
 use crate::home::Home;
@@ -31,23 +33,22 @@ pub mod diagnosis {
 
 /// Jobs, courses, evidence, team contracts and workforce maps, as files and reports.
 pub mod growth {
+    pub use super::readers::{people_for, people_meeting, read_contract, read_map, read_role};
     pub use crate::client::{
         issuer::{
             evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did, policy_in, read_policy, scan},
             minting::{Minted, Minting},
         },
         jobs::{
-            adverts::people_for,
             inputs::{Answering, holding, holdings_of},
             offers::{OfferFile, OfferLine, Offered},
             postings::{Application, Board, Fit, Job},
             report::{
                 DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness,
             },
-            roles::{NeedLine, RoleFile, people_meeting, read_role, usual_role},
+            roles::{NeedLine, RoleFile, usual_role},
         },
-        team::proposal::read_contract,
-        workforce::maps::{MapReport, Planned, WhatIfReport, map_in, map_of, read_map},
+        workforce::maps::{MapReport, Planned, WhatIfReport, map_in, map_of},
     };
 }
 

@@ -5,10 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen, announced::input, client, duration_ms, screen::print_query};
 use crate::{
     api::{Error, Exit},
-    client::{
-        jobs::{adverts::JobQuery, roles::people_meeting},
-        search::Query,
-    },
+    client::{jobs::adverts::JobQuery, search::Query},
     home::Home,
     taxonomies,
 };
@@ -126,10 +123,10 @@ impl Args {
     /// The query for the file of `--role`, and notes on how it was read.
     fn read_role(&self, home: &Home) -> Result<JobQuery, Error> {
         let Some(file) = &self.role else { return Ok(JobQuery { query: String::new(), notes: Vec::new() }) };
-        let vocabulary = taxonomies::vocabulary(home);
+        let (input, vocabulary) = (input(file)?, taxonomies::vocabulary(home));
         Ok(match self.exact {
-            true => JobQuery { query: people_meeting(file, &vocabulary)?, notes: Vec::new() },
-            false => JobQuery::of(&input(file)?, usize::MAX, &vocabulary)?,
+            true => JobQuery::exact(&input, &vocabulary)?,
+            false => JobQuery::of(&input, usize::MAX, &vocabulary)?,
         })
     }
 }

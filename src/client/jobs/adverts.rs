@@ -1,7 +1,5 @@
 //! A job advert or a role file as a query.
 
-use std::path::Path;
-
 use knackmesh_protocol::{
     extraction::{Genre, extract},
     linking::Linker,
@@ -12,9 +10,9 @@ use knackmesh_protocol::{
 
 use super::{
     inputs::Input,
-    roles::{is_role_json, nothing_in, parsed},
+    roles::{is_role_json, nothing_in, parsed, role_in},
 };
-use crate::api::Refusal;
+use crate::api::{Exit, Refusal};
 
 /// The query for the people who fit a job best, and what the searcher must know of how it was read.
 pub(crate) struct JobQuery {
@@ -23,11 +21,6 @@ pub(crate) struct JobQuery {
 }
 
 impl JobQuery {
-    /// [`JobQuery::of`] a file; `-` is standard input.
-    pub fn of_file(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
-        JobQuery::of(&Input::open_or_stdin(file)?, top, vocabulary)
-    }
-
     /// Reads a role file or an advert, of which the `top` heaviest skills count.
     pub fn of(input: &Input, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
         let (file, (text, mut notes)) = (&input.name, input.text()?);
@@ -66,14 +59,14 @@ impl JobQuery {
         );
         Ok(JobQuery { query: job.to_string(), notes })
     }
-}
 
-/// A query for the people who fit a role or a job advert best. Of an advert the `top` heaviest skills count.
-///
-/// # Errors
-/// [`Refusal`] where the file cannot be read, or names neither an occupation nor a skill.
-pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<String, Refusal> {
-    JobQuery::of_file(file, top, vocabulary).map(|job| job.query)
+    /// The query for people who meet all that a role or an advert requires, and fit its terms.
+    pub fn exact(input: &Input, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
+        let query = role_in(input, vocabulary)?.role.role(vocabulary)?.query();
+        let query =
+            query.map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))?;
+        Ok(JobQuery { query: query.to_string(), notes: Vec::new() })
+    }
 }
 
 /// Needs weigh by rarity, and a must twice as much as a nice-to-have.

@@ -77,11 +77,6 @@ impl Input {
         Input::new(file, File::open(file).map_err(|e| unreadable(file, &e))?)
     }
 
-    /// For the released functions that take a path, where `-` is standard input.
-    pub(crate) fn open_or_stdin(file: &Path) -> Result<Input, Error> {
-        if file == Path::new("-") { Input::new(file, std::io::stdin().lock()) } else { Input::open(file) }
-    }
-
     /// The text of the document, and a note on the pages that were not read.
     pub(crate) fn text(&self) -> Result<(String, Vec<String>), Refusal> {
         let document = document_of(&self.bytes, &self.name)?;

@@ -3,12 +3,10 @@
 //! A skill counts where it is named by its URI or by a name that means it alone. What else a course says of itself is free text:
 //! its skills are drafted for the school to confirm, and count for nobody's path until then.
 
-use std::path::Path;
-
 use knackmesh_protocol::{
     growth::{Course, Gain},
     notice::Announced,
-    role::{Cost, Currency, Offer, OfferDraft},
+    role::{Cost, Offer, OfferDraft},
     skill::Level,
     summary::Terms,
     text::shown,
@@ -17,11 +15,10 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    inputs::{Input, known_as},
-    offer_drafts::OfferDrafts,
+    inputs::known_as,
     roles::{NeedLine, usual_level},
 };
-use crate::{api::Refusal, node::skill_named};
+use crate::node::skill_named;
 
 /// Offers as they are written to a file and printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,20 +81,6 @@ pub struct Offered {
 }
 
 impl OfferFile {
-    /// Reads offers from a file; and says what was left out, and why. Amounts without a currency are in `usual`.
-    ///
-    /// # Errors
-    /// [`Refusal`] where nothing in the file is an offer.
-    pub fn read(
-        file: &Path,
-        usual: &Currency,
-        vocabulary: &Vocabulary,
-    ) -> Result<(Self, Vec<String>), Refusal> {
-        let OfferDrafts { offers, left_out, notes, .. } =
-            OfferDrafts::read_complete(&Input::open_or_stdin(file)?, Some(usual), vocabulary)?;
-        Ok((OfferFile { offers }, [left_out, notes].concat()))
-    }
-
     /// Takes what was guessed for right.
     pub fn confirm(&mut self) {
         self.offers.iter_mut().flat_map(|offer| &mut offer.gains).for_each(|gain| gain.guessed = false);

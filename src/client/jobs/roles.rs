@@ -265,17 +265,6 @@ pub struct Noted {
     pub is_guess: bool,
 }
 
-/// Reads what `named` is: a file with a role or a job's text, standard input for `-`, or an occupation.
-///
-/// # Errors
-/// [`Refusal`] where it is none of these, or no skill is found in it.
-pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
-    if !is_file_name(named) {
-        return usual_role(named, vocabulary);
-    }
-    Ok(role_in(&Input::open_or_stdin(Path::new(named))?, vocabulary)?.role)
-}
-
 /// Titles have dots and slashes too: `Sr. Accountant`, `Nurse (m/f/d)`.
 pub(crate) fn is_file_name(named: &str) -> bool {
     let file = Path::new(named);
@@ -287,7 +276,7 @@ pub(crate) fn is_file_name(named: &str) -> bool {
 }
 
 /// The role in a file, or one that is drafted from the job's text in it.
-pub(super) fn role_in(input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+pub(crate) fn role_in(input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
     let (file, (text, notes)) = (&input.name, input.text()?);
     if is_role_json(&text) {
         return Ok(Noted { role: parsed(&text, file, vocabulary)?, notes: Vec::new(), is_guess: false });
@@ -344,17 +333,6 @@ pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted,
         ));
     }
     Ok(Noted { role: RoleFile::drafted(draft, vocabulary), notes, is_guess })
-}
-
-/// The query that a role is: for people who meet all that it must have, and fit its terms.
-///
-/// # Errors
-/// [`Refusal`] where the file cannot be read, or is no role.
-pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Refusal> {
-    let query = role_in(&Input::open_or_stdin(file)?, vocabulary)?.role.role(vocabulary)?.query();
-    query
-        .map(|query| query.to_string())
-        .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))
 }
 
 pub(crate) fn nothing_in(file: &Path) -> Error {

@@ -15,10 +15,7 @@ use serde::Deserialize;
 
 use crate::{
     api::{Exit, Proposal, Refusal, TrustRow},
-    client::jobs::{
-        inputs::{Input, need},
-        roles::usual_level,
-    },
+    client::jobs::{inputs::need, roles::usual_level},
 };
 
 /// A contract as it is written.
@@ -71,20 +68,7 @@ impl Written<'_> {
 }
 
 /// Reads a contract. Issuers that are named are looked for on the own trust list.
-///
-/// # Errors
-/// [`Refusal`] says what is wrong, in which line, and what to do.
-pub fn read_contract(
-    file: &Path,
-    trusted: &[TrustRow],
-    now: Timestamp,
-    vocabulary: &Vocabulary,
-) -> Result<Proposal, Refusal> {
-    let text = Input::open_or_stdin(file)?.source(|note| tracing::warn!(note))?;
-    parse(&text, file, trusted, now, vocabulary)
-}
-
-pub(super) fn parse(
+pub(crate) fn parse(
     text: &str,
     file: &Path,
     trusted: &[TrustRow],
@@ -204,9 +188,6 @@ mod tests {
     const NOW: Timestamp = Timestamp::from_unix_ms(1_800_000_000_000);
 
     fn read(text: &str) -> Result<Proposal, Refusal> {
-        let dir = tempfile::tempdir().unwrap();
-        let file = dir.path().join("contract.toml");
-        std::fs::write(&file, text).unwrap();
         let school = TrustRow {
             issuer: "did:key:z6MkiTBz1ymuepAQ4HEHYSF1H8quG5GLVVQR3djdX3mDooWp".parse().unwrap(),
             name: Some("City College".to_owned()),
@@ -215,7 +196,7 @@ mod tests {
             own: true,
             from: Vec::new(),
         };
-        read_contract(&file, &[school], NOW, &Vocabulary::sample())
+        parse(text, Path::new("contract.toml"), &[school], NOW, &Vocabulary::sample())
     }
 
     #[test]

@@ -1,7 +1,5 @@
 //! Maps of organisations as files and tables, and two of them side by side.
 
-use std::path::Path;
-
 use knackmesh_protocol::{
     growth::{By, Need, has_levels, path, requirements},
     key::Did,
@@ -19,10 +17,7 @@ use serde::Serialize;
 
 use crate::{
     api::{Exit, Refusal, rfc3339},
-    client::jobs::{
-        inputs::Input,
-        offers::{Offered, courses_of},
-    },
+    client::jobs::offers::{Offered, courses_of},
 };
 
 /// What a map says, with names.
@@ -67,18 +62,10 @@ pub fn map_of(digits: &str) -> Result<Signed<Map>, Refusal> {
     Signed::decode(&bytes).map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))
 }
 
-/// Reads a map, whose signature is verified.
-///
-/// # Errors
-/// [`Refusal`] when the file is no map, or was changed.
-pub fn read_map(file: &Path) -> Result<Signed<Map>, Refusal> {
-    map_in(&Input::open_or_stdin(file)?.bytes, &file.display().to_string())
-}
-
 /// The map in the bytes of a file that is called so.
 ///
 /// # Errors
-/// As for [`read_map`].
+/// [`Refusal`] when the file is no map, or was changed.
 pub fn map_in(bytes: &[u8], name: &str) -> Result<Signed<Map>, Refusal> {
     let found = if bytes.len() <= MAP_BYTES_MAX + 128 { Signed::decode(bytes).ok() } else { None };
     found.ok_or_else(|| {
