@@ -23,7 +23,7 @@ use crate::{
     store::{Store, StoreError},
 };
 
-/// Between two checks of whether a stopping node still holds the home.
+/// Between two checks of whether another process still holds the home.
 const LOCK_POLL: Duration = Duration::from_millis(20);
 
 /// The home and its node: status, backups and joining a network.

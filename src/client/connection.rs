@@ -2,6 +2,7 @@
 
 use std::{
     fmt,
+    fs::File,
     path::PathBuf,
     sync::Arc,
     time::{Duration, Instant},
@@ -12,6 +13,7 @@ use tokio::sync::Mutex;
 
 use crate::{
     api::{Error, Reply, Request, method::Call},
+    descriptors,
     home::Home,
     node::{NodeError, Opened, ShelfError},
     socket::{self, Handle},
@@ -34,6 +36,22 @@ pub(crate) struct Direct {
     opened: Mutex<Option<Opened>>,
     /// Is told what had to be repaired when the home was opened.
     on_repair: fn(&str),
+}
+
+/// A lock on the home's folder, held while a client opens the home and throughout a restore.
+///
+/// The store's lock cannot protect a restore, which replaces the store's file.
+pub(super) struct FolderLock {
+    _folder: Option<File>,
+}
+
+impl FolderLock {
+    /// `None` while somebody else holds it. A folder that is missing or cannot be locked is left to the store's own checks.
+    pub fn try_take(home: &Home) -> Option<FolderLock> {
+        let folder = File::open(home.dir()).ok();
+        let is_held = folder.as_ref().is_some_and(|folder| matches!(descriptors::lock(folder), Ok(false)));
+        (!is_held).then_some(FolderLock { _folder: folder })
+    }
 }
 
 impl Connection {
@@ -99,9 +117,13 @@ impl Direct {
         if opened.is_some() {
             return Ok(());
         }
-        match Opened::open(&self.home) {
+        let attempt = match FolderLock::try_take(&self.home) {
+            Some(_lock) => Opened::open(&self.home),
+            None => Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(self.home.own())))),
+        };
+        match attempt {
             Ok(home) => *opened = Some(home),
-            // A node is starting or other commands are at work: its socket will be there, or their lock gone.
+            // A node is starting, or a restore or other commands are at work: its socket will be there, or their lock gone.
             Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
                 // Jitter, so that of many that wait another one comes first each time.
                 let pause = 10 + getrandom::u64().unwrap_or(0) % 90;

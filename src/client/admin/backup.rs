@@ -3,21 +3,23 @@
 use std::{
     fs,
     io::{self, Write},
+    os::unix::net::UnixStream,
     path::Path,
+    time::Instant,
 };
 
 use knackmesh_protocol::key::SecretKey;
 use tempfile::NamedTempFile;
 
-use super::{Admin, BackupReport, RestoreReport, did};
+use super::{Admin, BackupReport, LOCK_POLL, RestoreReport, did};
 use crate::{
     api::{Code, Error, Exit, Reply, Request},
     backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
-    client::{mismatch, writing::PARTIAL},
+    client::{PATIENCE, connection::FolderLock, mismatch, writing::PARTIAL},
     clock::now,
     home::{Home, HomeError},
     node::random_number,
-    store::{Store, unpack},
+    store::{Store, StoreError, unpack},
 };
 
 impl Admin<'_> {
@@ -81,8 +83,9 @@ impl Admin<'_> {
         let (file, phrase) = (file.as_ref().to_owned(), passphrase.to_owned());
         self.client.release().await;
         self.blocking(move |home| {
-            vacate(home)?;
             home.make()?;
+            let _lock = reserve(home)?;
+            vacate(home)?;
             let plain = decrypt(home, &file, phrase)
                 .map_err(|e| Error { message: format!("{}: {}", file.display(), e.message), ..e })?;
             adopt(home, plain)?;
@@ -132,10 +135,12 @@ impl Admin<'_> {
         .await
     }
 
-    /// Replaces an unused home with a staged backup.
+    /// Replaces an unused home with a staged backup. Blocks while commands are at work in the home.
     pub(crate) fn adopt(&self, staged: NamedTempFile) -> Result<(), Error> {
-        self.vacate()?;
-        adopt(self.client.home()?, staged)
+        let home = self.client.home()?;
+        let _lock = reserve(home)?;
+        vacate(home)?;
+        adopt(home, staged)
     }
 }
 
@@ -155,6 +160,22 @@ fn seal(plain: &Path, file: &Path, phrase: String) -> Result<u64, Error> {
     let bytes = sealed.as_file().metadata().map_err(|e| refused(&e))?.len();
     sealed.persist(file).map_err(|e| refused(&e.error))?;
     Ok(bytes)
+}
+
+/// Keeps other clients out of the home, and waits up to [`PATIENCE`] for those that have it open. It does not wait for a node.
+fn reserve(home: &Home) -> Result<FolderLock, Error> {
+    let (end, mut lock) = (Instant::now() + PATIENCE, None);
+    let is_open = || home.is_kept() && matches!(Store::open(home), Err(StoreError::Locked(_)));
+    loop {
+        lock = lock.or_else(|| FolderLock::try_take(home));
+        if let Some(lock) = lock.take_if(|_| !is_open()) {
+            return Ok(lock);
+        }
+        if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
+            return Err(StoreError::Locked(home.own()).into());
+        }
+        std::thread::sleep(LOCK_POLL);
+    }
 }
 
 /// Makes room in a home in which nothing was done yet, and refuses to replace another.

@@ -4,9 +4,10 @@ use std::{
     fs::{self, File},
     io::{Read, Write},
     net::TcpStream,
+    time::{Duration, Instant},
 };
 
-use knackmesh::home::Home;
+use knackmesh::Client;
 
 use crate::harness::{Knack, finish, text, until, visitor::Visitor};
 
@@ -75,11 +76,11 @@ fn web_ui_restores(sealed: &[u8], did: &str) {
     let new = running("new");
     let (head, _) = post(&new, "/restore", PHRASE, sealed);
     assert!(head.starts_with("HTTP/1.1 200"), "{head}");
-    // The node starts again, on the restored home. A command meanwhile would open the home, and be in its way.
-    let home = Home::find(Some(new.home().to_owned())).expect("a home");
-    let has_keys = || home.keys().is_ok_and(|keys| keys.root.did().to_string() == did);
-    until("the backup is restored", || (has_keys() && home.socket().exists()).then_some(()));
-    assert_eq!(new.did(), did);
+    let is_restored = || {
+        let status = new.run(&["status", "--json"]);
+        status.code == Some(0) && status.json()["did"] == did && status.json()["running"] == true
+    };
+    until("the backup is restored", || is_restored().then_some(()));
     assert!(!new.talk().contains("not restored"), "{}", new.talk());
 }
 
@@ -91,6 +92,27 @@ fn command_and_web_ui_open_each_others_backups_with_a_passphrase_that_ends_in_a_
     assert!(ada.status()["backed_up"].is_string());
     command_restores(&sealed, &ada.did());
     web_ui_restores(&fs::read(backup_by_command(&ada)).expect("a backup"), &ada.did());
+}
+
+#[tokio::test]
+async fn a_restore_in_the_web_ui_waits_for_a_client_that_has_the_home_open() {
+    let (ada, new) = (Knack::new("ada"), running("new"));
+    let (did, sealed) = (ada.did(), fs::read(backup_by_command(&ada)).expect("a backup"));
+    let client = Client::open(new.home()).expect("a home");
+    let (head, _) = post(&new, "/restore", PHRASE, &sealed);
+    assert!(head.starts_with("HTTP/1.1 200"), "{head}");
+    let end = Instant::now() + Duration::from_secs(60);
+    loop {
+        // A request fails when the node stops while it answers.
+        match client.admin().status().await {
+            Ok(status) if status.running && status.did.as_str() == did => break,
+            // Stands in for a slow command: the client has opened the home.
+            Ok(status) if !status.running => tokio::time::sleep(Duration::from_millis(200)).await,
+            _ => {}
+        }
+        client.release().await;
+        assert!(Instant::now() < end && !new.talk().contains("not restored"), "{}", new.talk());
+    }
 }
 
 /// Earlier releases trimmed the passphrase in the web UI, and kept the space in the command.
