@@ -19,7 +19,7 @@ use crate::{
         exports::ExportedLists,
     },
     client::{
-        Client,
+        Client, mismatch,
         wallet::{File, source},
         writing::{absolute, folder, write_whole},
     },
@@ -92,11 +92,7 @@ impl Issuer<'_> {
         for list in lists {
             let file = out.join(&list.name);
             write_whole(&file, list.text.as_bytes())?;
-            // So a revocation that is taken back later shows: the list that had it has an entry.
-            if let Ok(signed) = Credential::parse(&list.text) {
-                let order = LogOrder::Enter { credential: signed.id(), file: absolute(&file) };
-                self.client.request(Request::Log(order)).await?;
-            }
+            self.record_export(&list.url, &list.text, Some(&file)).await?;
             let file = file.display().to_string();
             let (name, url, purpose) = (list.name, list.url, list.purpose);
             rows.push(ExportedList {
@@ -108,10 +104,25 @@ impl Issuer<'_> {
                 set: list.set,
             });
         }
-        self.client
-            .call_if_known(&ExportedLists { add: rows.iter().map(|row| row.url.clone()).collect() })
-            .await?;
         Ok(rows)
+    }
+
+    /// Exports one list for a download, and returns its text.
+    pub(crate) async fn export_status_list(&self, name: &str) -> Result<String, Error> {
+        let text = self.status_list(name.to_owned(), Format::Jcs).await?;
+        let list = document(&text).unwrap_or_default();
+        self.record_export(list["id"].as_str().ok_or_else(mismatch)?, &text, None).await?;
+        Ok(text)
+    }
+
+    /// Enters a signed list in the transparency log, so that a revocation that is taken back later shows. Records its URL, so that
+    /// later exports insist on its published copy.
+    async fn record_export(&self, url: &str, text: &str, file: Option<&Path>) -> Result<(), Error> {
+        if let Ok(signed) = Credential::parse(text) {
+            let file = file.map(absolute).unwrap_or_default();
+            self.client.request(Request::Log(LogOrder::Enter { credential: signed.id(), file })).await?;
+        }
+        self.client.call_if_known(&ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
     }
 
     /// Asks the issuer's website for each of its lists, in the order of [`Issuer::status_lists`].

@@ -167,9 +167,9 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     Ok(Answer::Go("/awarded".to_owned()))
 }
 
-/// A list, signed now.
+/// Exports a list as a download.
 pub(super) async fn save(site: &Site, name: &str) -> Outcome {
-    let text = site.client().issuer().status_list(name.to_owned(), Format::Jcs).await?;
+    let text = site.client().issuer().export_status_list(name).await?;
     let name = name.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
     Ok(Answer::File("application/vc", name, text.into_bytes()))
 }

@@ -89,3 +89,35 @@ fn both_find_a_badge_by_its_id_and_refuse_to_revoke_it_without_a_status() {
     assert!(school.run(&["revoke", &id]).stderr.contains(why));
     assert!(visitor.post("/awarded", &format!("id={id}&do=revoke")).contains(why));
 }
+
+#[test]
+fn a_status_list_that_either_exports_is_logged_and_recorded() {
+    let [mut by_command, mut by_page, ada] = Knack::cast(["command", "page", "ada"]);
+    for (school, uses_page) in [(&mut by_command, false), (&mut by_page, true)] {
+        school.json(&["config", "set", "issuer.status_url", "https://school.example/status"]);
+        school.json(&["log", "start", "school.example/log/1"]);
+        let badge = school.file("badge.json");
+        school.json(&["issue", "--to", &ada.did(), "--achievement", NAMES[0], "--status", "--out", &badge]);
+        let badge: Value = serde_json::from_slice(&fs::read(badge).expect("issued")).expect("JSON");
+        let urls = [0, 1].map(|at| text(&badge["credentialStatus"][at]["statusListCredential"]));
+        let pending = |school: &Knack| school.json(&["log", "check"])["pending"].as_u64().expect("a count");
+        let before = pending(school);
+        if uses_page {
+            school.up(&[]);
+            for url in &urls {
+                let path = url.replace("https://school.example/status", "/awarded/lists");
+                let list: Value = serde_json::from_slice(&download(school, &path)).expect("a list");
+                assert_eq!(list["id"], *url);
+            }
+        } else {
+            school.json(&["status-list", "export", "--out", &school.file("status")]);
+        }
+        assert_eq!(pending(school), before + 2, "{}", school.name);
+        let (out, empty) = (school.file("later"), school.file(""));
+        let refused = school.run(&["status-list", "export", "--out", &out, "--from", &empty]);
+        assert!(
+            urls.iter().all(|url| refused.stderr.contains(url)) && refused.code == Some(5),
+            "{refused:?}"
+        );
+    }
+}
