@@ -6,8 +6,6 @@ pub(crate) mod profile;
 pub(crate) mod source;
 
 use knackmesh_protocol::{
-    credential::Credential,
-    id::Id,
     key::Did,
     promise::{Promise, PromiseError},
     wire,
@@ -16,13 +14,16 @@ use knackmesh_protocol::{
 pub(crate) use self::import::Progress;
 use self::source::Fetching;
 pub use self::{import::Import, source::File};
-use super::Client;
+use super::{Client, mismatch};
 pub use crate::api::wallet::import::{
     Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver,
 };
-use crate::api::{
-    Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
-    ProfileOrder, ProfileReport, Reply, Request, ShowOrder, ShownRow,
+use crate::{
+    api::{
+        Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
+        ProfileOrder, ProfileReport, Reply, Request, ShowOrder, ShownRow,
+    },
+    service::wallet::export::GetCredentialText,
 };
 
 /// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.
@@ -72,25 +73,11 @@ impl Wallet<'_> {
     /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless exactly one credential has such an id.
     pub async fn export(&self, id: &str) -> Result<String, Error> {
         let rows = self.credentials_page(vec![id.to_owned()], 0, None).await?;
-        let is_wanted = |id: Id| rows.iter().any(|row| row.checks.id == id.to_string());
-        // A badge of Open Badges 2.0 has the hash of its text as its id.
-        let is_it = |text: &String| {
-            is_wanted(Id::of(text.as_bytes())) || Credential::parse(text).is_ok_and(|c| is_wanted(c.id()))
-        };
-        let mut skip = 0;
-        loop {
-            let texts = self.texts_page(skip, Some(AT_ONCE)).await?;
-            let count = texts.len();
-            if let Some(text) = texts.into_iter().find(is_it) {
-                return Ok(text);
-            }
-            if count < AT_ONCE {
-                let error =
-                    Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again");
-                return Err(error.with_code(Code::CREDENTIAL_NOT_IN_WALLET));
-            }
-            skip += count;
-        }
+        let full_id = rows.first().and_then(|row| row.checks.id.parse().ok()).ok_or_else(mismatch)?;
+        self.client.call(&GetCredentialText { id: full_id }).await?.ok_or_else(|| {
+            Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again")
+                .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
+        })
     }
 
     /// Removes credentials, each named by its id or the beginning of it. What was published does not change.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::OpenHome;
+use super::{OpenHome, wallet::export};
 use crate::api::{
     Error, exports,
     inquiry::delivery,
@@ -34,6 +34,7 @@ impl OpenHome {
 
     async fn dispatch(&mut self, call: Call) -> Result<Value, Error> {
         dispatch! { call, params:
+            export::GetCredentialText => self.credential_text(&params.id),
             exports::ConsentRecords => self.consent_records(params.skip),
             exports::ExportedLists => self.exported_lists(params.add),
             delivery::AcknowledgeEvent => self.store.dequeue_erasure(params.0),

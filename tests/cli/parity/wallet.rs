@@ -113,3 +113,21 @@ fn an_exported_credential_verifies_for_somebody_else() {
     let report = employer.json(&["verify", &file, "--offline"]);
     assert_eq!(report["id"], id, "{report:#}");
 }
+
+#[test]
+fn each_credential_is_exported_as_it_was_imported_with_or_without_a_node() {
+    let [school, mut holder] = Knack::cast(["school", "holder"]);
+    let stored = ["rust", "first aid"].map(|skill| {
+        let file = school.issue(&holder, skill, 3);
+        holder.json(&["import", &file]);
+        (text(&holder.json(&["verify", &file])["id"]), fs::read_to_string(file).expect("issued"))
+    });
+    let check = |holder: &Knack| {
+        for (id, issued) in &stored {
+            assert_eq!(text(&holder.json(&["credential", "export", &id[..8]])["text"]).trim(), issued.trim());
+        }
+    };
+    check(&holder);
+    holder.up(&[]);
+    check(&holder);
+}
