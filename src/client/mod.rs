@@ -1,6 +1,6 @@
 //! [`Client`]: every workflow of the product, for the command line, the web UI, the HTTP API and your own program.
 //!
-//! The client never prints, prompts or reads the environment. Each feature has a module of its noun.
+//! The client never prints, prompts, or reads standard input or the environment. Each feature has a module of its noun.
 
 /// Sends a request, and takes its result from the reply that belongs to it.
 macro_rules! reply {

@@ -2,9 +2,10 @@
 
 use std::fs;
 
+use knackmesh::client::jobs::Input;
 use serde_json::Value;
 
-use crate::harness::{Knack, text, visitor::Visitor};
+use crate::harness::{Knack, finish, text, visitor::Visitor};
 
 const ROLE: &str = r#"{"title": "Platform engineer", "must": [{"skill": "rust", "level": 3}, {"skill": "SQL", "level": 2}]}"#;
 const PAGE: &str = "https://mill.example/jobs/7";
@@ -86,4 +87,17 @@ fn a_path_compares_courses_in_the_same_currency() {
         let page = browser.upload("/grow", &[("text", ROLE), ("currency", currency)], ("courses", table));
         assert!(page.contains(&format!("<h3>{course}</h3>")), "{page}");
     }
+}
+
+#[test]
+fn a_dash_is_standard_input_for_commands_and_a_file_name_for_the_client() {
+    let mill = Knack::new("mill");
+    let role = written(&mill, "role.json", ROLE);
+    for flags in [&["--explain", "--json"][..], &["--explain", "--json", "--exact"]] {
+        let query = |file| mill.command(&[&["query", "--role", file], flags].concat());
+        let piped = finish(query("-").stdin(fs::File::open(&role).expect("written"))).ok().json();
+        assert_eq!(piped, finish(&mut query(&role)).ok().json());
+    }
+    let error = Input::open("-".as_ref()).expect_err("no such file");
+    assert!(error.message.contains("could not be read"), "{error}");
 }
