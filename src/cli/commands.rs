@@ -1,6 +1,11 @@
-//! Every command, once: its released name, its arguments and how it runs. [`super::groups`] says where the help lists it.
+//! The one list of commands. It yields the parser, the dispatch, the nouns and the headings of `knack --help`.
+//!
+//! A command is `"name" (Args, how)`, where `how` says whether `Args::run` is `async` or `sync`, and whether it takes the `home`. A verb
+//! whose command has another name is `"verb" = "name" (Args, how)`. Names are unique across nouns.
 
-use clap::{ArgMatches, Args, FromArgMatches};
+use std::pin::Pin;
+
+use clap::{ArgMatches, Args, Command, FromArgMatches};
 
 use super::{Outcome, Screen};
 use crate::{
@@ -8,110 +13,289 @@ use crate::{
     home::Home,
 };
 
-macro_rules! commands {
-    ($($name:literal => $($args:ident)::+ [$($how:tt)+],)*) => {
-        /// The commands by their released names.
-        pub(super) fn all() -> Vec<clap::Command> {
-            vec![$(<super::$($args)::+>::augment_args(clap::Command::new($name))),*]
-        }
+/// A line of `knack --help`.
+pub(super) enum Entry {
+    Command(Definition),
+    Noun(Noun),
+}
 
-        pub(super) async fn run(
-            name: &str,
-            matches: &ArgMatches,
-            home: impl Fn() -> Result<Home, Error>,
-            screen: &Screen,
-        ) -> Outcome {
-            let usage = |e: clap::Error| super::usage(&e.render().to_string());
-            match name {
-                $($name => {
-                    let args = <super::$($args)::+>::from_arg_matches(matches).map_err(usage)?;
-                    commands!(@run args, home, screen, $($how)+)
-                })*
-                _ => Err(Error::new(Exit::Usage, format!("there is no command `{name}`"), "see `knack --help`")),
-            }
-        }
+pub(super) struct Noun {
+    pub name: &'static str,
+    pub about: &'static str,
+    /// For a noun without a base, which has its own.
+    pub examples: &'static [&'static str],
+    /// The command whose own subcommands are verbs of this noun too.
+    pub base: Option<Definition>,
+    /// Each verb, and the command that it runs.
+    pub verbs: &'static [(&'static str, Definition)],
+}
+
+/// A command: its released name, its arguments and how it runs.
+pub(super) struct Definition {
+    pub name: &'static str,
+    arguments: fn(Command) -> Command,
+    run: for<'a> fn(Context<'a>) -> Running<'a>,
+}
+
+struct Context<'a> {
+    matches: &'a ArgMatches,
+    home: &'a dyn Fn() -> Result<Home, Error>,
+    screen: &'a Screen,
+}
+
+type Running<'a> = Pin<Box<dyn Future<Output = Outcome> + 'a>>;
+
+macro_rules! commands {
+    ($($heading:literal { $($name:literal $entry:tt,)+ })+) => {
+        pub(super) static HEADINGS: &[(&str, &[Entry])] = &[$(($heading, &[$(commands!(@entry $name $entry)),+])),+];
     };
-    (@run $args:ident, $home:ident, $screen:ident, async home) => { Box::pin($args.run(&$home()?, $screen)).await };
-    (@run $args:ident, $home:ident, $screen:ident, sync home) => { $args.run(&$home()?, $screen) };
-    (@run $args:ident, $home:ident, $screen:ident, async) => { Box::pin($args.run($screen)).await };
-    (@run $args:ident, $home:ident, $screen:ident, sync) => { $args.run($screen) };
+    (@entry $name:literal {
+        about: $about:literal,
+        $(examples: [$($example:literal),+],)?
+        $(base: $base:literal $base_command:tt,)?
+        verbs: [$($verb:literal $(= $released:literal)? ($($command:tt)+),)*],
+    }) => {
+        Entry::Noun(Noun {
+            name: $name,
+            about: $about,
+            examples: &[$($($example),+)?],
+            base: commands!(@first $(Some(commands!(@define $base, $base_command)),)? None),
+            verbs: &[$(($verb, commands!(@define commands!(@first $($released,)? $verb), ($($command)+)))),*],
+        })
+    };
+    (@entry $name:literal $command:tt) => { Entry::Command(commands!(@define $name, $command)) };
+    (@first $first:expr $(, $default:expr)?) => { $first };
+    (@define $name:expr, ($($args:ident)::+, $($how:tt)+)) => {{
+        fn run(context: Context<'_>) -> Running<'_> {
+            Box::pin(async move {
+                let args: super::$($args)::+ = context.arguments()?;
+                commands!(@run args, context, $($how)+)
+            })
+        }
+        Definition { name: $name, arguments: <super::$($args)::+>::augment_args, run }
+    }};
+    (@run $args:ident, $context:ident, async home) => { $args.run(&($context.home)()?, $context.screen).await };
+    (@run $args:ident, $context:ident, sync home) => { $args.run(&($context.home)()?, $context.screen) };
+    (@run $args:ident, $context:ident, async) => { $args.run($context.screen).await };
+    (@run $args:ident, $context:ident, sync) => { $args.run($context.screen) };
 }
 
 commands! {
-    "accept" => inquiries::Accept [async home],
-    "apply" => apply::Args [async home],
-    "attest" => attest::Args [async home],
-    "backup" => backup::Args [async home],
-    "bench" => bench::Args [async],
-    "block" => inquiries::Block [async home],
-    "completions" => completions::Args [sync],
-    "config" => config::Args [sync home],
-    "consent" => consent::Args [async home],
-    "contract" => contract::Args [async home],
-    "credentials" => credentials::Args [async home],
-    "decline" => inquiries::Decline [async home],
-    "demand" => demand::Args [async home],
-    "demo" => demo::Args [async],
-    "did" => did::Args [sync home],
-    "disclosures" => disclosures::Args [async home],
-    "doctor" => doctor::Args [async home],
-    "down" => down::Args [async home],
-    "end" => inquiries::End [async home],
-    "evidence" => evidence::Args [sync home],
-    "explain" => explain::Args [async home],
-    "export" => export::Args [async home],
-    "forget" => forget::Args [async home],
-    "gap" => gap::Args [async home],
-    "help" => help::Args [sync],
-    "import" => import::Args [async home],
-    "inbox" => inquiries::Inbox [async home],
-    "index" => index::Args [async home],
-    "init" => init::Args [async home],
-    "inquire" => inquiries::Inquire [async home],
-    "inquiries" => inquiries::Sent [async home],
-    "invite" => invite::Args [async home],
-    "issue" => issue::Args [async home],
-    "issued" => issued::Args [async home],
-    "join" => join::Args [async home],
-    "keys" => keys::Args [async home],
-    "log" => log::Args [async home],
-    "lookup" => lookup::Args [async home],
-    "man" => man::Args [sync],
-    "map" => map::Args [async home],
-    "matches" => matches::Args [async home],
-    "message" => inquiries::Message [async home],
-    "mint" => mint::Args [async home],
-    "offer" => offer::Args [async home],
-    "open" => open::Args [async home],
-    "path" => path::Args [async home],
-    "peers" => peers::Args [async home],
-    "present" => present::Args [async home],
-    "preview" => preview::Args [async home],
-    "profile" => profile::Args [async home],
-    "publish" => publish::Args [async home],
-    "query" => query::Args [async home],
-    "redeem" => redeem::Args [async home],
-    "reinstate" => reinstate::Args [async home],
-    "reissue" => reissue::Args [async home],
-    "restore" => restore::Args [async home],
-    "revoke" => revoke::Args [async home],
-    "role" => role::Args [async home],
-    "rules" => inquiries::Rules [async home],
-    "seen-by" => consent::SeenBy [async home],
-    "serve" => serve::Args [async home],
-    "shortlist" => shortlist::Args [async home],
-    "sim" => sim::Args [async],
-    "skills" => skills::Args [sync home],
-    "status" => status::Args [async home],
-    "status-list" => status_list::Args [async home],
-    "suspend" => suspend::Args [async home],
-    "taxonomy" => taxonomy::Args [sync home],
-    "template" => template::Args [sync],
-    "token" => token::Args [sync home],
-    "trust" => trust::Args [async home],
-    "up" => up::Args [async home],
-    "verify" => verify::Args [async home],
-    "whatif" => whatif::Args [sync home],
-    "why" => why::Args [async home],
-    "withdraw" => withdraw::Args [async home],
+    "Start" {
+        "demo" (demo::Args, async),
+        "open" (open::Args, async home),
+        "init" (init::Args, async home),
+        "up" (up::Args, async home),
+        "down" (down::Args, async home),
+        "join" (join::Args, async home),
+        "invite" (invite::Args, async home),
+        "status" (status::Args, async home),
+    }
+    "Be found" {
+        "import" (import::Args, async home),
+        "credential" {
+            about: "List, export, present and remove your credentials",
+            examples: ["list", "export 3f2a --out badge.json"],
+            verbs: [
+                "list" = "credentials" (credentials::Args, async home),
+                "show" = "credentials" (credentials::Args, async home),
+                "export" (export::Args, async home),
+                "present" (present::Args, async home),
+                "disclosures" (disclosures::Args, async home),
+                "remove" = "forget" (forget::Args, async home),
+                "redeem" (redeem::Args, async home),
+                "keys" (keys::Args, async home),
+            ],
+        },
+        "profile" (profile::Args, async home),
+        "preview" (preview::Args, async home),
+        "publish" (publish::Args, async home),
+        "withdraw" (withdraw::Args, async home),
+        "consent" {
+            about: "See what you consented to and who has your data, and export the signed records",
+            base: "consent" (consent::Args, async home),
+            verbs: [
+                "recipients" = "seen-by" (consent::SeenBy, async home),
+            ],
+        },
+    }
+    "Find people" {
+        "query" (query::Args, async home),
+        "score" {
+            about: "Explain the score of a result, or recompute a signed one",
+            examples: ["show 1"],
+            verbs: [
+                "show" = "why" (why::Args, async home),
+                "verify" = "explain" (explain::Args, async home),
+            ],
+        },
+        "inquiry" {
+            about: "Contact candidates, and answer employers",
+            examples: ["inbox", "show 1", "accept 1"],
+            verbs: [
+                "send" = "inquire" (inquiries::Inquire, async home),
+                "list" = "inquiries" (inquiries::Sent, async home),
+                "inbox" (inquiries::Inbox, async home),
+                "show" = "inquiries" (inquiries::Sent, async home),
+                "accept" (inquiries::Accept, async home),
+                "decline" (inquiries::Decline, async home),
+                "message" (inquiries::Message, async home),
+                "end" (inquiries::End, async home),
+                "block" (inquiries::Block, async home),
+                "rules" (inquiries::Rules, async home),
+            ],
+        },
+        "shortlist" (shortlist::Args, async home),
+        "verify" (verify::Args, async home),
+        "trust" (trust::Args, async home),
+    }
+    "Jobs, courses and teams" {
+        "job" {
+            about: "Draft and post jobs, find those that fit you, and see what you lack",
+            base: "role" (role::Args, async home),
+            verbs: [
+                "matches" (matches::Args, async home),
+                "apply" (apply::Args, async home),
+                "gap" (gap::Args, async home),
+                "path" (path::Args, async home),
+                "demand" (demand::Args, async home),
+            ],
+        },
+        "course" {
+            about: "Draft and post courses, with the skills that they teach",
+            base: "offer" (offer::Args, async home),
+            verbs: [],
+        },
+        "skill" {
+            about: "Extract skills from a document, and look up or import taxonomies",
+            base: "taxonomy" (taxonomy::Args, sync home),
+            verbs: [
+                "extract" = "skills" (skills::Args, sync home),
+            ],
+        },
+        "team" {
+            about: "Staff a team by proof, and award its members when it has succeeded",
+            base: "contract" (contract::Args, async home),
+            verbs: [],
+        },
+        "workforce" {
+            about: "Map the skills of an organisation without naming anybody, and compare maps",
+            base: "map" (map::Args, async home),
+            verbs: [
+                "whatif" (whatif::Args, sync home),
+            ],
+        },
+    }
+    "Issue credentials" {
+        "issue" (issue::Args, async home),
+        "issuer" {
+            about: "List, revoke and log the credentials that you issue",
+            examples: ["list", "revoke ada@example.org"],
+            verbs: [
+                "list" = "issued" (issued::Args, async home),
+                "template" (template::Args, sync),
+                "revoke" (revoke::Args, async home),
+                "suspend" (suspend::Args, async home),
+                "reinstate" (reinstate::Args, async home),
+                "reissue" (reissue::Args, async home),
+                "status-list" (status_list::Args, async home),
+                "log" (log::Args, async home),
+                "did" (did::Args, sync home),
+                "attest" (attest::Args, async home),
+                "evidence" (evidence::Args, sync home),
+                "mint" (mint::Args, async home),
+            ],
+        },
+    }
+    "Research" {
+        "sim" (sim::Args, async),
+        "bench" (bench::Args, async),
+    }
+    "Maintenance" {
+        "doctor" (doctor::Args, async home),
+        "node" {
+            about: "Back up, configure and inspect your home and its node",
+            examples: ["backup home.age", "config show"],
+            verbs: [
+                "backup" (backup::Args, async home),
+                "restore" (restore::Args, async home),
+                "config" (config::Args, sync home),
+                "peers" (peers::Args, async home),
+                "token" (token::Args, sync home),
+                "serve" (serve::Args, async home),
+                "index" (index::Args, async home),
+                "lookup" (lookup::Args, async home),
+                "completions" (completions::Args, sync),
+                "man" (man::Args, sync),
+            ],
+        },
+        "help" (help::Args, sync),
+    }
+}
+
+pub(super) fn entries() -> impl Iterator<Item = &'static Entry> {
+    HEADINGS.iter().flat_map(|(_, entries)| *entries)
+}
+
+/// The commands by their released names, in alphabetical order.
+pub(super) fn all() -> Vec<Command> {
+    let mut all: Vec<&Definition> = entries().flat_map(Entry::definitions).collect();
+    all.sort_by_key(|definition| definition.name);
+    all.dedup_by_key(|definition| definition.name);
+    all.into_iter().map(Definition::command).collect()
+}
+
+pub(super) async fn run(
+    name: &str,
+    matches: &ArgMatches,
+    home: impl Fn() -> Result<Home, Error>,
+    screen: &Screen,
+) -> Outcome {
+    let unknown = || Error::new(Exit::Usage, format!("there is no command `{name}`"), "see `knack --help`");
+    let definition = entries().flat_map(Entry::definitions).find(|definition| definition.name == name);
+    (definition.ok_or_else(unknown)?.run)(Context { matches, home: &home, screen }).await
+}
+
+impl Entry {
+    pub fn name(&self) -> &'static str {
+        match self {
+            Entry::Command(Definition { name, .. }) | Entry::Noun(Noun { name, .. }) => name,
+        }
+    }
+
+    fn definitions(&self) -> Vec<&Definition> {
+        match self {
+            Entry::Command(definition) => vec![definition],
+            Entry::Noun(noun) => {
+                noun.verbs.iter().map(|(_, definition)| definition).chain(&noun.base).collect()
+            }
+        }
+    }
+}
+
+impl Definition {
+    fn command(&self) -> Command {
+        (self.arguments)(Command::new(self.name))
+    }
+}
+
+impl Context<'_> {
+    fn arguments<A: FromArgMatches>(&self) -> Result<A, Error> {
+        A::from_arg_matches(self.matches).map_err(|e| super::usage(&e.render().to_string()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_means_one_command() {
+        let all = all();
+        for definition in entries().flat_map(Entry::definitions) {
+            let listed = all.iter().find(|command| command.get_name() == definition.name);
+            let command = definition.command();
+            assert_eq!(listed.and_then(Command::get_about), command.get_about(), "{}", definition.name);
+        }
+    }
 }
