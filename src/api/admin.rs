@@ -4,10 +4,11 @@ pub(crate) mod network;
 pub(crate) mod outcome;
 
 use knackmesh_protocol::{message::Replica, peer::Placement, skill::SkillId, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Code, Error, Exit, Refusal, method::Method, rfc3339},
+    api::{Code, Error, Exit, Refusal, method::Method, rfc3339, schemas},
     settings::SettingError,
 };
 
@@ -36,7 +37,7 @@ impl Method for Stop {
 }
 
 /// The state of a node.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct StatusReport {
     /// Whether a node runs for this home.
     pub running: bool,
@@ -54,9 +55,11 @@ pub struct StatusReport {
     pub index: IndexRow,
     /// Until when this home is published; null when it is not.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub published_until: Option<Timestamp>,
     /// Until when others show what another copy of this home published, or this one before it was restored from a backup.
     #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub published_elsewhere_until: Option<Timestamp>,
     /// How well what is published is placed; null when nothing is published.
     pub placement: Option<PlacementRow>,
@@ -67,6 +70,7 @@ pub struct StatusReport {
     pub issued: u64,
     /// When the last backup was made; null when there is none.
     #[serde(default, with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub backed_up: Option<Timestamp>,
     /// Inquiries and answers that its owner has not looked at yet.
     #[serde(default)]
@@ -79,7 +83,8 @@ pub struct StatusReport {
 }
 
 /// How well a summary is placed in the cells of its skills.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Placement")]
 pub struct PlacementRow {
     /// Whether nodes are being looked for right now.
     pub in_progress: bool,
@@ -103,18 +108,21 @@ impl PlacementRow {
 }
 
 /// The own index.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Index")]
 pub struct IndexRow {
     /// Summaries of other and own views.
     pub summaries: usize,
     /// How much of the network this node keeps: `full`, `cells` or `none`.
+    #[schemars(with = "schemas::Replica")]
     pub replica: Replica,
     /// Cells that others placed on it.
     pub cells: usize,
 }
 
 /// Protocol names.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Protocols")]
 pub struct ProtocolsRow {
     /// The distributed hash table.
     pub kad: String,

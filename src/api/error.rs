@@ -2,12 +2,13 @@
 
 use std::{borrow::Cow, fmt};
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{home::HomeError, store::StoreError};
 
 /// Exit codes of the command line. They are stable.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum Exit {
@@ -59,7 +60,7 @@ impl From<StoreError> for Refusal {
 /// The stable name of an error, such as `node_stopped`. Programs match on it, and the web UI words its own advice by it.
 ///
 /// An error without a name of its own has that of its exit code. A later version may give it a more specific one.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Code(Cow<'static, str>);
 
@@ -99,10 +100,11 @@ impl fmt::Display for Code {
 }
 
 /// Why an operation failed: a [`Refusal`] with a stable [`Code`].
-#[derive(Clone, Debug, Serialize, Deserialize, thiserror::Error)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, thiserror::Error)]
 #[error("{message}")]
 #[serde(from = "Received")]
 #[non_exhaustive]
+#[schemars(rename = "Refusal", description = "Why an operation failed, and what to try.", !from)]
 pub struct Error {
     /// The exit code of a command that fails so.
     pub exit: Exit,

@@ -5,9 +5,10 @@ pub(crate) mod delivery;
 use std::fmt;
 
 use knackmesh_protocol::{key::Did, skill::SkillId, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, Code, SkillRow, rfc3339};
+use crate::api::{ChecksRow, Code, SkillRow, rfc3339, schemas};
 pub use crate::store::Askers;
 
 impl Code {
@@ -134,7 +135,8 @@ pub enum InquiryReply {
 }
 
 /// An inquiry.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Inquiry")]
 pub struct InquiryRow {
     /// Its number in this home.
     pub number: u64,
@@ -155,9 +157,11 @@ pub struct InquiryRow {
     pub skills: Vec<String>,
     /// When it was sent, or came.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub at: Timestamp,
     /// Until when it can be answered.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub reply_by: Timestamp,
     /// Whether something came that was not looked at yet.
     pub news: bool,
@@ -167,7 +171,7 @@ pub struct InquiryRow {
 }
 
 /// How a seeker has treated the owner of this home before.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Promises {
     /// Answers that came in time.
     pub kept: usize,
@@ -176,7 +180,7 @@ pub struct Promises {
 }
 
 /// How an inquiry stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum InquiryState {
     /// It is on its way.
@@ -210,7 +214,8 @@ impl fmt::Display for InquiryState {
 }
 
 /// An inquiry with all that was written about it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Conversation")]
 pub struct InquiryReport {
     /// The inquiry.
     #[serde(flatten)]
@@ -224,9 +229,11 @@ pub struct InquiryReport {
     /// Why it cannot be delivered; null where it can.
     pub undeliverable: Option<String>,
     /// What was written since, oldest first.
+    #[schemars(with = "Vec<schemas::Letter>")]
     pub letters: Vec<LetterRow>,
     /// When the holder ended the consent to what was presented, which is deleted since; null where it stands.
     #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub recalled: Option<Timestamp>,
     /// What the owner could show for it: skills that are published with a credential behind them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -236,9 +243,11 @@ pub struct InquiryReport {
 }
 
 /// A skill that a holder can prove to a seeker.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Showable")]
 pub struct ShowableRow {
     /// The skill.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
@@ -251,14 +260,16 @@ pub struct ShowableRow {
 }
 
 /// A letter.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct LetterRow {
     /// Whether it is one's own.
     pub own: bool,
     /// When it was written.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub at: Timestamp,
     /// `accepted`, `declined`, `wrote` or `ended`.
+    #[schemars(extend("enum" = ["accepted", "declined", "wrote", "ended"]))]
     pub kind: String,
     /// What it says.
     pub text: String,
@@ -267,7 +278,8 @@ pub struct LetterRow {
 }
 
 /// What a holder presented for an inquiry, as it verifies now.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Presented")]
 pub struct PresentedReport {
     /// The holder's DID.
     pub holder: String,
@@ -283,17 +295,21 @@ pub struct PresentedReport {
     pub failures: Vec<String>,
     /// Until when it is kept.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub kept_until: Timestamp,
 }
 
 /// Who may ask the owner of this home.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Rules")]
 pub struct RulesReport {
     /// Who.
+    #[schemars(with = "schemas::Askers")]
     pub from: Askers,
     /// How many a day; null for as many as come.
     pub a_day: Option<u32>,
     /// From whom nothing is taken in.
+    #[schemars(with = "Vec<String>")]
     pub blocked: Vec<Did>,
     /// Domains from which nothing is taken in.
     #[serde(default)]

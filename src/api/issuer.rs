@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     skill::Level,
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -188,7 +189,7 @@ pub struct StatusOrder {
 }
 
 /// A part of what was issued.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct IssuedPage {
     /// The credentials.
     pub rows: Vec<IssuedRow>,

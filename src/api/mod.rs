@@ -12,6 +12,7 @@ pub(crate) mod method;
 pub(crate) mod publication;
 pub(crate) mod request;
 pub(crate) mod rfc3339;
+pub(crate) mod schemas;
 pub(crate) mod search;
 pub(crate) mod skills;
 pub(crate) mod team;

@@ -10,13 +10,14 @@ use knackmesh_protocol::{
     text::shown,
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{ChecksRow, ReasonRow, TrustRow, rfc3339};
+use super::{ChecksRow, ReasonRow, TrustRow, rfc3339, schemas};
 
 /// What must be said of a credential besides its checks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Label {
     /// Not verifiable to the same standard as a credential with a proof of its own.
@@ -201,7 +202,8 @@ pub struct OrganisationRow {
 }
 
 /// Something that was needed from others.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Fetched")]
 pub struct FetchedRow {
     /// What it is: `did-document`, `keys`, `status-list`, `badge`, `did-configuration`, `credential`.
     pub kind: String,
@@ -209,6 +211,7 @@ pub struct FetchedRow {
     pub url: String,
     /// When it was fetched; null when there is no copy.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub fetched: Option<Timestamp>,
     /// How old that is, in seconds.
     pub age_seconds: Option<u64>,

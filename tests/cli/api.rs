@@ -10,8 +10,34 @@ use serde_json::{Value, json};
 
 use crate::harness::{Knack, finish, until};
 
+/// The keywords that [`differences`] checks, or that constrain nothing.
+const KEYWORDS: [&str; 15] = [
+    "$ref",
+    "additionalProperties",
+    "anyOf",
+    "const",
+    "default",
+    "description",
+    "enum",
+    "format",
+    "items",
+    "maximum",
+    "minimum",
+    "oneOf",
+    "properties",
+    "required",
+    "type",
+];
+
 /// What the API answers: the status and the value.
 fn ask(host: &str, token: &str, method: &str, path: &str, body: &str) -> (u16, Value) {
+    let (status, head, body) = exchange(host, token, method, path, body);
+    assert!(head.contains("content-type: application/json"), "{path}: {head}");
+    (status, serde_json::from_str(&body).unwrap_or_else(|e| panic!("{path}: {e}: {head}\n{body}")))
+}
+
+/// The status, head and body of a response.
+fn exchange(host: &str, token: &str, method: &str, path: &str, body: &str) -> (u16, String, String) {
     let mut stream = TcpStream::connect(host).expect("the API listens");
     let length = body.len();
     write!(
@@ -24,11 +50,15 @@ fn ask(host: &str, token: &str, method: &str, path: &str, body: &str) -> (u16, V
     stream.read_to_string(&mut text).expect("an answer");
     let (head, body) = text.split_once("\r\n\r\n").expect("a head");
     let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-    (status, serde_json::from_str(body).unwrap_or_else(|e| panic!("{path}: {e}: {text}")))
+    (status, head.to_owned(), body.to_owned())
 }
 
-/// Where a value differs from a schema of the description.
+/// Where a value differs from a schema of the description. Stricter than JSON Schema: every value needs a type, and
+/// every field a schema.
 fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<String> {
+    for keyword in schema.as_object().into_iter().flat_map(|schema| schema.keys()) {
+        assert!(KEYWORDS.contains(&keyword.as_str()), "{at}: this test does not check `{keyword}`");
+    }
     if let Some(name) = schema["$ref"].as_str() {
         let schema =
             api.pointer(name.trim_start_matches('#')).unwrap_or_else(|| panic!("{name} is not there"));
@@ -37,6 +67,14 @@ fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<Stri
     if let Some(any) = schema["anyOf"].as_array() {
         let found: Vec<_> = any.iter().map(|schema| differences(api, schema, value, at)).collect();
         return if found.iter().any(Vec::is_empty) { Vec::new() } else { found.concat() };
+    }
+    if let Some(one) = schema["oneOf"].as_array() {
+        let found: Vec<_> = one.iter().map(|schema| differences(api, schema, value, at)).collect();
+        return match found.iter().filter(|found| found.is_empty()).count() {
+            0 => found.concat(),
+            1 => Vec::new(),
+            _ => vec![format!("{at} matches several alternatives")],
+        };
     }
     let kind = match value {
         Value::Null => "null",
@@ -55,6 +93,15 @@ fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<Stri
     if let Some(names) = schema["enum"].as_array().filter(|names| !value.is_null() && !names.contains(value))
     {
         return vec![format!("{at} is {value} and none of {names:?}")];
+    }
+    let exceeds = |a: &Value, b: &Value| a.as_f64().zip(b.as_f64()).is_some_and(|(a, b)| a > b);
+    let is_no_time = |text: &str| text.parse::<jiff::Timestamp>().is_err();
+    if schema.get("const").is_some_and(|only| only != value)
+        || exceeds(&schema["minimum"], value)
+        || exceeds(value, &schema["maximum"])
+        || (schema["format"] == "date-time" && value.as_str().is_some_and(is_no_time))
+    {
+        return vec![format!("{at} is {value}, against {schema}")];
     }
     let items = value.as_array().into_iter().flatten().enumerate();
     let mut found: Vec<String> =
@@ -94,18 +141,25 @@ impl Script {
         Script { host, token, description, seen: BTreeSet::new() }
     }
 
-    /// Asks, and holds the answer against its description; a number in the path stands for any.
+    /// Asks, and holds request and answer against their description; a number in the path stands for any.
     fn call(&mut self, method: &'static str, path: &str, body: &Value) -> Value {
-        let body = if method == "get" { String::new() } else { body.to_string() };
-        let (status, answer) = ask(&self.host, &self.token, &method.to_uppercase(), path, &body);
+        let text = if method == "get" { String::new() } else { body.to_string() };
+        let (status, answer) = ask(&self.host, &self.token, &method.to_uppercase(), path, &text);
         assert_eq!(status, 200, "{path}: {answer}");
         let numbered = |part: &str| if part.parse::<u64>().is_ok() { "{number}" } else { part }.to_owned();
         let path = path.split('/').map(numbered).collect::<Vec<_>>().join("/");
-        let schema = &self.description["paths"][format!("/{path}")][method]["responses"]["200"]["content"]["application/json"]
-            ["schema"];
-        assert_eq!(differences(&self.description, schema, &answer, &path), Vec::<String>::new());
+        let operation = &self.description["paths"][format!("/{path}")][method];
+        self.validate(&operation["responses"]["200"], &answer, &path);
+        if let Some(request) = operation.get("requestBody") {
+            self.validate(request, body, &path);
+        }
         self.seen.insert((format!("/{path}"), method));
         answer
+    }
+
+    fn validate(&self, described: &Value, value: &Value, at: &str) {
+        let schema = &described["content"]["application/json"]["schema"];
+        assert_eq!(differences(&self.description, schema, value, at), Vec::<String>::new());
     }
 
     fn get(&mut self, path: &str) -> Value {
@@ -190,6 +244,10 @@ fn answers_are_as_described_and_as_commands_print_them() {
             }
         }
     }
+    for path in ["credentials", "disclosures", "consent", "seen-by"] {
+        let (all, rest) = (own.get(path), ask(&own.host, &own.token, "GET", &format!("{path}?from=1"), "").1);
+        assert_eq!(rest, json!(all.as_array().expect("rows")[1..]), "{path}");
+    }
     own.call("post", "block", &json!({ "who": number("Driver").to_string() }));
     own.call("post", "withdraw", &json!({}));
     let seen: BTreeSet<_> = own.seen.union(&theirs.seen).cloned().collect();
@@ -222,4 +280,64 @@ fn a_token_does_what_it_may_and_nothing_else() {
     let (status, refusal) =
         ask(host, query["token"].as_str().expect("text"), "POST", "query", r#"{"qurey": 1}"#);
     assert_eq!((status, refusal["error"]["exit"].as_str()), (400, Some("usage")));
+}
+
+#[test]
+fn refusals_come_in_order_and_as_described() {
+    let mut home = Knack::new("home");
+    home.up(&[]);
+    let script = Script::of(&home);
+    let token = |may: &str| {
+        home.json(&["token", "new", "--for", may, "--may", may])["token"].as_str().expect("text").to_owned()
+    };
+    let tokens = ["none".to_owned(), token("query"), token("read"), script.token.clone()];
+    let error = &script.description["paths"]["/status"]["get"]["responses"]["default"];
+    // The statuses with an unknown token, with `query`, with `read`, and with every permission.
+    for (method, path, statuses) in [
+        ("GET", "openapi.json", [401, 200, 200, 200]),
+        ("GET", "status", [401, 403, 200, 200]),
+        ("GET", "", [401, 403, 404, 404]),
+        ("GET", "status/", [401, 403, 404, 404]),
+        ("GET", "no/such/path", [401, 403, 404, 404]),
+        ("GET", "inbox/", [401, 403, 404, 404]),
+        ("GET", "inbox/x", [401, 403, 404, 404]),
+        ("GET", "inbox/1/x", [401, 403, 404, 404]),
+        ("GET", "query", [401, 403, 404, 404]),
+        ("GET", "credentials?from=", [401, 403, 200, 200]),
+        ("GET", "credentials?from=x", [401, 403, 400, 400]),
+        ("GET", "preview?present=x", [401, 403, 400, 400]),
+        ("POST", "status", [401, 403, 403, 404]),
+        ("POST", "query", [401, 400, 403, 400]),
+        ("DELETE", "rules", [401, 403, 403, 404]),
+    ] {
+        for (token, expected) in tokens.iter().zip(statuses) {
+            let (status, answer) = ask(&script.host, token, method, path, "");
+            assert_eq!(status, expected, "{method} {path}: {answer}");
+            if status != 200 {
+                script.validate(error, &answer, path);
+            }
+            if method == "GET" {
+                let (status, head, body) = exchange(&script.host, token, "HEAD", path, "");
+                assert_eq!((status, body.as_str()), (expected, ""), "HEAD {path}");
+                assert_eq!(head.contains("www-authenticate: Bearer"), status == 401, "{head}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_operation_has_its_own_id_and_describes_its_path_parameters() {
+    let mut home = Knack::new("home");
+    home.up(&[]);
+    let (description, mut ids) = (Script::of(&home).description, BTreeSet::new());
+    for (path, methods) in description["paths"].as_object().expect("paths") {
+        let named: BTreeSet<_> =
+            path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}')).collect();
+        for operation in methods.as_object().expect("methods").values() {
+            assert!(ids.insert(operation["operationId"].as_str().expect("an id")), "{path}");
+            let parameters = operation["parameters"].as_array().into_iter().flatten();
+            let described = parameters.filter(|p| p["in"] == "path").filter_map(|p| p["name"].as_str());
+            assert_eq!(named, described.collect(), "{path}");
+        }
+    }
 }

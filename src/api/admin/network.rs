@@ -3,12 +3,14 @@
 use std::{fmt, time::Duration};
 
 use knackmesh_protocol::peer::ClockDifference;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::network::{Audience, audience};
 
 /// A connected node.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Peer")]
 pub struct PeerRow {
     /// Its peer id.
     pub peer_id: String,
@@ -33,7 +35,8 @@ pub struct PeerRow {
 }
 
 /// How far this machine's clock is from those of connected nodes.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Clock")]
 pub struct ClockRow {
     /// By how much it is ahead, in milliseconds; negative when it is behind.
     pub ahead_ms: i64,

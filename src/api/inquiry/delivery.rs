@@ -3,18 +3,21 @@
 use std::{collections::BTreeMap, fmt};
 
 use knackmesh_protocol::{id::Id, time::Timestamp};
-use serde::{Deserialize, Serialize};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::api::{DeletionRow, InquiryRow, method::Method, rfc3339};
+use crate::api::{DeletionRow, InquiryRow, method::Method, rfc3339, schemas};
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// The delivery state of an outgoing item.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub(crate) enum Delivery {
     Queued,
     /// The other node acknowledged it. Earlier releases did not record when.
     Delivered {
         #[serde(with = "rfc3339::optional")]
+        #[schemars(with = "Option<schemas::DateTime>")]
         at: Option<Timestamp>,
     },
     Failed {
@@ -75,6 +78,18 @@ impl Tracking {
     }
 }
 
+/// An [`InquiryRow`] or an inquiry's report, which is serialized with its delivery state.
+pub(crate) struct TrackedInquiry<T> {
+    inquiry: T,
+    tracking: Tracking,
+}
+
+impl<T: Serialize> Serialize for TrackedInquiry<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.tracking.annotate(&self.inquiry).serialize(serializer)
+    }
+}
+
 /// Asks for the delivery state of inquiries, by number.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Track(pub Vec<u64>);
@@ -97,7 +112,11 @@ impl Tracked {
         self.0.values().filter_map(|tracking| tracking.latest.as_ref())
     }
 
-    /// What `--json` prints and the API returns.
+    pub fn attach<T>(&self, number: u64, inquiry: T) -> TrackedInquiry<T> {
+        TrackedInquiry { inquiry, tracking: self.of(number).clone() }
+    }
+
+    /// What `--json` prints.
     pub fn annotate(&self, rows: &[InquiryRow]) -> Value {
         rows.iter().map(|row| self.of(row.number).annotate(row)).collect()
     }

@@ -3,12 +3,17 @@
 use std::{fmt, str::FromStr};
 
 use knackmesh_protocol::{credential::status::Purpose, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{api::rfc3339, store::Registered};
+use crate::{
+    api::{rfc3339, schemas},
+    store::Registered,
+};
 
 /// A credential that this home has issued.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Issued")]
 pub struct IssuedRow {
     /// Its `id`.
     pub id: String,
@@ -22,21 +27,24 @@ pub struct IssuedRow {
     pub format: String,
     /// When it was issued.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub issued: Timestamp,
     /// When it ceases to hold.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub valid_until: Option<Timestamp>,
     /// How it stands.
     pub standing: Standing,
     /// Whom it is about and what it belongs to, as the issuer remembers it.
     #[serde(default)]
+    #[schemars(with = "schemas::Registered")]
     pub registered: Registered,
     /// Its places in status lists; none when it was issued without a status.
     pub status: Vec<StatusRow>,
 }
 
 /// How a credential stands with its issuer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
     /// Neither revoked nor suspended.
@@ -50,9 +58,11 @@ pub enum Standing {
 }
 
 /// A place in a status list.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Place")]
 pub struct StatusRow {
     /// What the list is for.
+    #[schemars(with = "String")]
     pub purpose: Purpose,
     /// Its URL.
     pub list: String,
@@ -62,6 +72,7 @@ pub struct StatusRow {
     pub set: bool,
     /// Since when.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub since: Option<Timestamp>,
     /// Why, as the issuer noted. It is not published.
     pub reason: Option<String>,

@@ -3,9 +3,13 @@
 use std::fmt;
 
 use knackmesh_protocol::time::Timestamp;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{api::rfc3339, store::Act};
+use crate::{
+    api::{rfc3339, schemas},
+    store::Act,
+};
 
 /// What to do with the record of consent.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -52,11 +56,13 @@ pub enum ConsentReply {
 }
 
 /// An act by which consent was given, or ended.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Consent")]
 pub struct ConsentRow {
     /// Its number in this home.
     pub number: u64,
     /// `published`, `answered`, `accepted`, `presented` or `withdrawn`.
+    #[schemars(with = "schemas::Act")]
     pub act: Act,
     /// `network`, a seeker's DID, or a verifier's name.
     pub to: String,
@@ -68,14 +74,17 @@ pub struct ConsentRow {
     pub shown: Vec<String>,
     /// When.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub at: Timestamp,
     /// Until when the recipient may keep it; null where nobody said so.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub until: Option<Timestamp>,
     /// How it stands.
     pub state: ConsentState,
     /// When the recipient's node signed that it has deleted it.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub deleted: Option<Timestamp>,
     /// The signed record, where one entry alone is asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -83,7 +92,7 @@ pub struct ConsentRow {
 }
 
 /// How consent stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ConsentState {
     /// It holds.
@@ -105,7 +114,8 @@ impl fmt::Display for ConsentState {
 }
 
 /// Who was asked to delete something since the last withdrawal.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Deletions")]
 pub struct DeletionsReport {
     /// Nodes that signed that they have.
     pub confirmed: Vec<DeletionRow>,
@@ -114,19 +124,23 @@ pub struct DeletionsReport {
 }
 
 /// A node that was asked to delete something.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Deletion")]
 pub struct DeletionRow {
     /// The node.
     pub node: String,
     /// `published` or `presented`.
+    #[schemars(extend("enum" = ["published", "presented"]))]
     pub what: String,
     /// To whom it was presented; null for what was published.
     pub to: Option<String>,
     /// Since when it is asked.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub since: Timestamp,
     /// When it signed.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub confirmed: Option<Timestamp>,
     /// Why it will not.
     #[serde(default, skip_serializing_if = "Option::is_none")]

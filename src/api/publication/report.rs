@@ -1,20 +1,24 @@
 //! The results of publishing and withdrawing.
 
 use knackmesh_protocol::{consent::Present, time::Timestamp};
+use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::api::{ClockRow, ConsentRow, PlacementRow, rfc3339};
+use crate::api::{ClockRow, ConsentRow, PlacementRow, rfc3339, schemas};
 
 /// A summary that was just published.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "Published")]
 pub struct PublishReport {
     /// The pseudonym.
     pub view: String,
     /// The end of the lease.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub published_until: Timestamp,
     /// Who gets a presentation at once.
+    #[schemars(with = "schemas::Present")]
     pub present: Present,
     /// The number of claims.
     pub claims: usize,
@@ -38,8 +42,9 @@ pub struct PublishReport {
 }
 
 /// A withdrawal, and the nodes that confirmed it.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "Withdrawn")]
 pub struct WithdrawReport {
     /// Whether anything was published.
     pub was_published: bool,
@@ -57,8 +62,9 @@ pub struct WithdrawReport {
 }
 
 /// The recipients whose consent ended.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "Erasure")]
 pub struct ErasureReport {
     /// Those who are asked to delete what they were shown.
     pub asked: Vec<ConsentRow>,
@@ -66,6 +72,7 @@ pub struct ErasureReport {
     pub not_reached: Vec<ConsentRow>,
     /// The date of the backup that this home was restored from: later recipients may be missing.
     #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub unrecorded_since: Option<Timestamp>,
 }
 

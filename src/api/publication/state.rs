@@ -4,9 +4,10 @@ use knackmesh_protocol::{
     summary::{Claim, Content},
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{StatusReport, method::Method, rfc3339};
+use crate::api::{StatusReport, method::Method, rfc3339, schemas};
 
 /// Asks for the [`PublicationState`].
 #[derive(Serialize, Deserialize)]
@@ -17,17 +18,20 @@ impl Method for GetPublication {
     type Output = PublicationState;
 }
 
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct PublicationState {
     /// What others can read now.
+    #[schemars(with = "Option<schemas::Content>")]
     pub published: Option<Content>,
     /// Whether other nodes may hold a copy: this node was connected while it was published.
     pub shared: bool,
     /// When the lease ends, once it is in its last quarter.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub lease_ending: Option<Timestamp>,
     /// When the last lease ran out, unless it was renewed or withdrawn.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub lease_ended: Option<Timestamp>,
 }
 
@@ -44,11 +48,12 @@ impl PublicationState {
     }
 }
 
-/// What `knack status` and the API report.
-#[derive(Serialize)]
-pub(crate) struct FullStatus<'a> {
+/// The state of the node and of its publication.
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Status")]
+pub(crate) struct FullStatus<N = StatusReport, P = PublicationState> {
     #[serde(flatten)]
-    pub node: &'a StatusReport,
+    pub node: N,
     #[serde(flatten)]
-    pub publication: &'a PublicationState,
+    pub publication: P,
 }

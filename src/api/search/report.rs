@@ -13,12 +13,14 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
     wire,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, ClockRow, FetchedRow, rfc3339};
+use crate::api::{ChecksRow, ClockRow, FetchedRow, rfc3339, schemas};
 
 /// The outcome of a query.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Results")]
 pub struct QueryReport {
     /// The query as the seeker wrote it.
     pub query: String,
@@ -55,7 +57,8 @@ impl QueryReport {
 }
 
 /// One candidate.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Result")]
 pub struct ResultRow {
     /// 1 is best.
     pub rank: usize,
@@ -79,29 +82,36 @@ pub struct ResultRow {
     /// The six checks of each credential presented.
     pub checks: Vec<ChecksRow>,
     /// Terms that sum to the score.
+    #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
     /// On which terms the holder can be engaged.
+    #[schemars(with = "schemas::Terms")]
     pub terms: Terms,
     /// When the lease ends.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub expires: Timestamp,
     /// The signed score statement, hexadecimal CBOR, for the candidate.
     pub statement: String,
 }
 
 /// A claim.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Claim")]
 pub struct ClaimRow {
     /// The skill's URI.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// Its label here.
     pub label: String,
     /// The level that counts.
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// Whether the level is the holder's word, though the skill is proven: the badge states none.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub own_level: bool,
     /// The tier that counts: *claimed* until proven.
+    #[schemars(with = "schemas::Tier")]
     pub tier: Tier,
     /// Whether a presentation or a published proof proved it.
     pub proven: bool,
@@ -109,6 +119,7 @@ pub struct ClaimRow {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub published: Option<String>,
     /// The tier that the holder stated.
+    #[schemars(with = "schemas::Tier")]
     pub stated_tier: Tier,
     /// The issuer, once proven.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -119,7 +130,8 @@ pub struct ClaimRow {
 }
 
 /// A candidate who is not among the results.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Withheld")]
 pub struct WithheldRow {
     /// The view's pseudonym.
     pub view: String,
@@ -131,7 +143,8 @@ pub struct WithheldRow {
 }
 
 /// What a query reached.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Coverage")]
 pub struct CoverageRow {
     /// Nodes asked for leads.
     pub asked: usize,
@@ -154,6 +167,7 @@ pub struct CoverageRow {
     /// Presentations that came.
     pub presented: usize,
     /// How much of the network this node keeps: `full`, `cells` or `none`.
+    #[schemars(with = "schemas::Replica")]
     pub replica: Replica,
     /// How many of the nodes that answered keep everything they learn of.
     pub full_replicas: usize,
@@ -162,7 +176,8 @@ pub struct CoverageRow {
 }
 
 /// What a query reached of the cells that it needs.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Cells")]
 pub struct CellsRow {
     /// Cells asked.
     pub asked: usize,

@@ -1,9 +1,10 @@
 //! What an employer asks about the shortlist, and the file by which a score can be reckoned again.
 
 use knackmesh_protocol::{ranking::Term, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, SkillRow, rfc3339};
+use crate::api::{ChecksRow, SkillRow, rfc3339, schemas};
 
 /// What to do with the shortlist.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -33,7 +34,8 @@ pub enum ShortlistOrder {
 }
 
 /// Somebody on the shortlist.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Listed")]
 pub struct ListedRow {
     /// Their number on it.
     pub number: u64,
@@ -50,19 +52,22 @@ pub struct ListedRow {
     pub note: String,
     /// When they were put on the list.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub added: Timestamp,
     /// When they are taken off: the end of what was undertaken towards them.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub kept_until: Timestamp,
     /// Whether what they published still stands.
     pub consent: bool,
     /// When that ends.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub consent_until: Timestamp,
 }
 
 /// What is kept of a verified person.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct FoundRow {
     /// What they proved.
     pub skills: Vec<SkillRow>,
@@ -71,6 +76,7 @@ pub struct FoundRow {
     /// The score; null for who was not found by a query.
     pub score: Option<i64>,
     /// What it is made of.
+    #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
     /// The six checks of each credential.
     pub checks: Vec<ChecksRow>,

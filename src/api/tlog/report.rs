@@ -8,12 +8,14 @@ use knackmesh_protocol::{
     text::shown,
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{rfc3339, schemas};
 
 /// What is known of a credential from the log that it names.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Log")]
 pub struct LogRow {
     /// What was found.
     pub state: LogFound,
@@ -25,9 +27,11 @@ pub struct LogRow {
     pub entry: Option<u64>,
     /// The instant by which enough cosigners had seen it.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub by: Option<Timestamp>,
     /// The date that the credential itself states.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub stated: Option<Timestamp>,
     /// Whether that is long before it was logged.
     pub late: bool,
@@ -50,7 +54,7 @@ pub struct LogRow {
 }
 
 /// What was found in a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum LogFound {
     /// It is in the log, and enough cosigners saw it.

@@ -1,9 +1,10 @@
 //! The trust list, and by whose word each entry is on it.
 
 use knackmesh_protocol::{key::Did, skill::SkillId, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{rfc3339, schemas};
 
 /// A trust list as it counts now.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -15,11 +16,13 @@ pub struct TrustReport {
 }
 
 /// An entry of the trust list.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 // Distrust by a name that is not read would be recognition.
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "TrustEntry")]
 pub struct TrustRow {
     /// The issuer.
+    #[schemars(with = "String")]
     pub issuer: Did,
     /// Its name, as the seeker knows it.
     pub name: Option<String>,
@@ -28,6 +31,7 @@ pub struct TrustRow {
     pub distrusted: bool,
     /// The skills that it is recognised for; all when there is none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
     pub skills: Vec<SkillId>,
     /// Whether it is the seeker's own entry, which stands whatever others say.
     #[serde(default)]
@@ -38,24 +42,29 @@ pub struct TrustRow {
 }
 
 /// What somebody's list says of an issuer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "Voucher")]
 pub struct VoucherRow {
     /// Whose list.
+    #[schemars(with = "String")]
     pub keeper: Did,
     /// What its keeper calls it.
     pub list: Option<String>,
     /// From when on it holds, as its keeper says.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub signed: Option<Timestamp>,
     /// When it was taken over.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub imported: Timestamp,
     /// Explicitly distrusted there.
     #[serde(default)]
     pub distrusted: bool,
     /// The skills that it is recognised for there; all when there is none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
     pub skills: Vec<SkillId>,
 }
 

@@ -1,12 +1,14 @@
 //! The six checks of a credential.
 
 use knackmesh_protocol::credential::{Check, Checks, Credential, Shown};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Label, LogRow, format_of};
+use crate::api::{Label, LogRow, format_of, schemas};
 
 /// The six checks of a credential.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Checks")]
 pub struct ChecksRow {
     /// The credential's name.
     pub credential: String,
@@ -21,16 +23,22 @@ pub struct ChecksRow {
     #[serde(default)]
     pub labels: Vec<Label>,
     /// No byte was changed since the issuer signed.
+    #[schemars(with = "schemas::Check")]
     pub untampered: Check,
     /// The issuer is on the trust list.
+    #[schemars(with = "schemas::Check")]
     pub trusted_issuer: Check,
     /// The holder is the subject, shown now.
+    #[schemars(with = "schemas::Check")]
     pub trusted_holder: Check,
     /// Not revoked.
+    #[schemars(with = "schemas::Check")]
     pub unrevoked: Check,
     /// Within its period of validity.
+    #[schemars(with = "schemas::Check")]
     pub unexpired: Check,
     /// The status is recent enough.
+    #[schemars(with = "schemas::Check")]
     pub fresh: Check,
     /// The verdict.
     pub verified: bool,
@@ -44,7 +52,8 @@ pub struct ChecksRow {
 }
 
 /// Why a check is not PASS.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Reason")]
 pub struct ReasonRow {
     /// The check.
     pub check: String,

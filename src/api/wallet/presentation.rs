@@ -3,9 +3,10 @@
 use std::fmt;
 
 use knackmesh_protocol::{credential::Format, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
+use crate::api::{rfc3339, schemas};
 
 /// Which own credentials a verifier is shown, and for what.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,10 +45,12 @@ pub struct ShownRow {
 }
 
 /// A presentation that was given.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Disclosure")]
 pub struct DisclosedRow {
     /// When.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub at: Timestamp,
     /// The seeker's DID, or what the holder called the verifier; null when it was made for nobody in particular.
     pub to: Option<String>,
@@ -63,7 +66,7 @@ pub struct DisclosedRow {
 }
 
 /// Why a presentation was given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Occasion {
     /// The node answered an inquiry, as consent allowed.
@@ -82,7 +85,8 @@ impl fmt::Display for Occasion {
 }
 
 /// A credential that was shown.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Shown")]
 pub struct DisclosedCredential {
     /// The credential's id.
     pub id: String,

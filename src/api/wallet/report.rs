@@ -7,12 +7,14 @@ use knackmesh_protocol::{
     skill::{Level, SkillId, Tier},
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, rfc3339};
+use crate::api::{ChecksRow, rfc3339, schemas};
 
 /// A credential in the home.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Credential")]
 pub struct CredentialRow {
     /// The checks, as of now.
     #[serde(flatten)]
@@ -21,23 +23,29 @@ pub struct CredentialRow {
     pub skills: Vec<SkillRow>,
     /// For a copy bound to a single-use key: `unused` or `used`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(extend("enum" = ["unused", "used"]))]
     pub copy: Option<String>,
     /// From when it is valid.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub valid_from: Option<Timestamp>,
     /// Until when.
     #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
     pub valid_until: Option<Timestamp>,
 }
 
 /// A skill that a credential states.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Skill")]
 pub struct SkillRow {
     /// The skill's URI.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// Its label.
     pub label: String,
     /// The level; null where the issuer states none, or not as one of five.
+    #[schemars(with = "Option<schemas::Level>")]
     pub level: Option<Level>,
     /// Whether it is of the tier `evidence`: it rests on recorded work, and on no examination.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

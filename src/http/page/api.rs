@@ -1,136 +1,119 @@
 //! The API for scripts: the same objects as commands print with `--json`, below `/api/v1`.
 //!
-//! `openapi.json` describes it. A script brings a token; a browser that was let in may ask as well.
+//! A line of `operations!` and a typed handler make an operation: its route, its permission and its entry in
+//! `openapi.json`. A script brings a token; a browser that was let in may ask as well.
 
 mod home;
+mod input;
 mod inquiring;
+mod openapi;
+mod operation;
 mod publication;
 mod search;
 
-use std::pin::Pin;
+use std::{collections::BTreeMap, sync::LazyLock};
 
 use axum::{
-    body::Bytes,
-    extract::{FromRequest, Request},
-    http::{HeaderMap, Method, StatusCode, header},
+    Json, Router,
+    extract::{Request, State},
+    http::{HeaderMap, HeaderValue, Method, StatusCode, header},
     response::{IntoResponse, Response},
+    routing::{MethodFilter, any},
 };
-use serde::{Serialize, de::DeserializeOwned};
-use serde_json::{Value, json};
+use schemars::JsonSchema;
+use serde::Serialize;
 
+use self::{input::Received, operation::Operation};
 use super::{
-    sent::Sent,
+    guard,
     site::Site,
     tokens::{self, May},
 };
-use crate::{
-    api::{Error, Exit},
-    client::Client,
-    home::Home,
-};
+use crate::api::{Error, Exit};
 
 /// What all paths begin with.
-pub(super) const ROOT: &str = "/api/v1/";
+const ROOT: &str = "/api/v1/";
 
-/// Rows of a list at once.
-const AT_ONCE: usize = 256;
-
-/// One operation of `openapi.json`.
-struct Route {
-    method: Method,
-    /// Below [`ROOT`]. It may end in `{number}`.
-    path: &'static str,
-    needs: May,
-    handler: for<'a> fn(&'a Client, &'a Input) -> Handling<'a>,
-}
-
-type Json = Result<Value, Error>;
-type Handling<'a> = Pin<Box<dyn Future<Output = Json> + Send + 'a>>;
-
-macro_rules! routes {
-    ($($method:ident $path:literal, $needs:ident => $handler:path;)*) => {
-        &[$(Route {
-            method: Method::$method,
-            path: $path,
-            needs: May::$needs,
-            handler: |client, input| Box::pin($handler(client, input)),
-        }),*]
+macro_rules! operations {
+    ($($method:ident $path:literal, $needs:ident => $handler:path, $summary:literal;)*) => {
+        fn operations() -> Vec<Operation> {
+            vec![$(Operation::new(Method::$method, $path, May::$needs, $handler, $summary)),*]
+        }
     };
 }
 
-static ROUTES: &[Route] = routes! {
-    GET "status", Read => home::status;
-    GET "peers", Read => home::peers;
-    GET "profile", Read => home::profile;
-    GET "credentials", Read => home::credentials;
-    GET "disclosures", Read => home::disclosures;
-    GET "issued", Read => home::issued;
-    GET "trust", Read => home::trust;
+operations! {
+    GET "/status", Read => home::status, "The state of the node, as `knack status`";
+    GET "/peers", Read => home::peers, "Connected nodes, as `knack node peers`";
+    GET "/profile", Read => home::profile, "What the holder says besides credentials, as `knack profile`";
+    GET "/credentials", Read => home::credentials,
+        "At most 256 credentials with their checks, as `knack credential list`";
+    GET "/disclosures", Read => home::disclosures,
+        "To whom credentials were shown, the newest 256, as `knack credential disclosures`";
+    GET "/issued", Read => home::issued, "A part of what this home issued, with the rows of `knack issuer list`";
+    GET "/trust", Read => home::trust, "Recognised and distrusted issuers, as `knack trust list`";
 
-    GET "preview", Read => publication::preview;
-    GET "consent", Read => publication::consent;
-    GET "seen-by", Read => publication::seen_by;
-    GET "deletions", Read => publication::deletions;
-    POST "publish", Publish => publication::publish;
-    POST "withdraw", Publish => publication::withdraw;
+    GET "/preview", Read => publication::preview, "What a stranger would see, as `knack preview`";
+    GET "/consent", Read => publication::consent,
+        "At most 256 things that the owner consented to, as `knack consent list`";
+    GET "/seen-by", Read => publication::seen_by, "Who has seen credentials, as `knack consent recipients`";
+    GET "/deletions", Read => publication::deletions, "Who has deleted what was withdrawn, as `knack withdraw status`";
+    POST "/publish", Publish => publication::publish, "Publish what the preview shows, as `knack publish`";
+    POST "/withdraw", Publish => publication::withdraw, "End the publication, as `knack withdraw`";
 
-    GET "shortlist", Read => search::shortlist;
-    POST "query", Query => search::query;
+    GET "/shortlist", Read => search::shortlist, "The shortlist, as `knack shortlist list`";
+    POST "/query", Query => search::query, "Ask the network for people, as `knack query`";
 
-    GET "inquiries", Read => inquiring::sent;
-    GET "inquiries/{number}", Read => inquiring::show;
-    GET "inbox", Read => inquiring::received;
-    GET "inbox/{number}", Read => inquiring::show;
-    GET "rules", Read => inquiring::rules;
-    POST "inquire", Inquire => inquiring::inquire;
-    POST "message", Inquire => inquiring::message;
-    POST "end", Inquire => inquiring::end;
-    POST "accept", Publish => inquiring::accept;
-    POST "decline", Publish => inquiring::decline;
-    POST "block", Publish => inquiring::block;
-    POST "rules", Publish => inquiring::change_rules;
-};
-
-/// The route of a request, and the number in its path.
-fn route(method: &Method, path: &str) -> Option<(&'static Route, u64)> {
-    let method = if method == Method::HEAD { &Method::GET } else { method };
-    let mut routes = ROUTES.iter().filter(|route| route.method == *method);
-    routes.find_map(|route| match route.path.strip_suffix("{number}") {
-        Some(prefix) => Some((route, path.strip_prefix(prefix)?.parse().ok()?)),
-        None => (route.path == path).then_some((route, 0)),
-    })
+    GET "/inquiries", Read => inquiring::sent, "Inquiries that this home sent, as `knack inquiry list`";
+    GET "/inquiries/{number}", Read => inquiring::show,
+        "A sent inquiry, as `knack inquiry show N`; it is not marked as read";
+    GET "/inbox", Read => inquiring::received, "Inquiries that came, as `knack inquiry inbox`";
+    GET "/inbox/{number}", Read => inquiring::show,
+        "A received inquiry, as `knack inquiry show N`; it is not marked as read";
+    GET "/rules", Read => inquiring::rules, "Who may ask, as `knack inquiry rules`";
+    POST "/inquire", Inquire => inquiring::inquire, "Ask people whom the last query found, as `knack inquiry send`";
+    POST "/message", Inquire => inquiring::message, "Write about an accepted inquiry, as `knack inquiry message`";
+    POST "/end", Inquire => inquiring::end, "End an inquiry, as `knack inquiry end`";
+    POST "/accept", Publish => inquiring::accept, "Agree to an inquiry, as `knack inquiry accept`";
+    POST "/decline", Publish => inquiring::decline, "Decline an inquiry, as `knack inquiry decline`";
+    POST "/block", Publish => inquiring::block, "Take in nothing more of somebody, as `knack inquiry block`";
+    POST "/rules", Publish => inquiring::change_rules, "Change who may ask";
 }
 
-/// What a handler gets of a request.
-#[derive(Default)]
-struct Input {
-    /// The number in the path, if the route has one.
-    number: u64,
-    /// The query string of a GET.
-    parameters: Sent,
-    /// The body of a POST.
-    body: Bytes,
+pub(super) fn router() -> Router<Site> {
+    let mut paths = BTreeMap::new();
+    for operation in operations() {
+        let path = operation.path;
+        let method = MethodFilter::try_from(operation.method.clone()).expect("a standard method");
+        let handler = move |State(site): State<Site>, request: Request| call(operation, site, request);
+        let methods = paths.remove(path).unwrap_or_else(|| any(unknown));
+        paths.insert(path, methods.on(method, handler));
+    }
+    let router = Router::new()
+        .route(ROOT, any(unknown))
+        .route(&format!("{ROOT}{{*unknown}}"), any(unknown))
+        .route(&format!("{ROOT}openapi.json"), any(document));
+    let root = ROOT.trim_end_matches('/');
+    paths.into_iter().fold(router, |router, (path, methods)| router.route(&format!("{root}{path}"), methods))
 }
 
-impl Input {
-    async fn read(request: Request, number: u64) -> Result<Input, Error> {
-        if request.method() == Method::POST {
-            let body = Bytes::from_request(request, &()).await.map_err(|e| wrong(&e))?;
-            return Ok(Input { number, body, ..Input::default() });
-        }
-        let parameters = Sent::of(request.uri().query().unwrap_or_default().as_bytes())?;
-        Ok(Input { number, parameters, ..Input::default() })
-    }
+async fn call(operation: Operation, site: Site, request: Request) -> Result<Response, Failure> {
+    authorize(&site, request.headers(), operation.needs)?;
+    let received = Received::read(request).await?;
+    (operation.call)(site.client().clone(), received).await
+}
 
-    fn json<T: DeserializeOwned>(&self) -> Result<T, Error> {
-        serde_json::from_slice(if self.body.is_empty() { b"{}" } else { &self.body }).map_err(|e| wrong(&e))
-    }
+/// Answers an unknown path, or a method that a path lacks: 401 comes before 403, and 403 before 404.
+async fn unknown(State(site): State<Site>, method: Method, headers: HeaderMap) -> Failure {
+    let needs = if [Method::GET, Method::HEAD].contains(&method) { May::Read } else { May::Publish };
+    authorize(&site, &headers, needs).err().unwrap_or_else(Failure::not_found)
+}
 
-    /// The first row of the requested page, and the row after its last.
-    fn page(&self) -> Result<(usize, usize), Error> {
-        let from: usize = self.parameters.parsed("from")?.unwrap_or(0);
-        Ok((from, from.saturating_add(AT_ONCE)))
-    }
+/// Any token may read the OpenAPI document.
+async fn document(State(site): State<Site>, headers: HeaderMap) -> Result<Response, Failure> {
+    static DOCUMENT: LazyLock<String> = LazyLock::new(|| openapi::document(&operations()).to_string());
+    authenticate(&site, &headers)?;
+    Ok(([(header::CONTENT_TYPE, "application/json")], DOCUMENT.as_str()).into_response())
 }
 
 /// Whether a request comes from a script: no page of another site can make a browser send this header here.
@@ -149,71 +132,75 @@ pub(super) fn lacks_token(path: &str, headers: &HeaderMap) -> bool {
 }
 
 pub(super) fn unauthorized() -> Response {
-    let refusal =
-        refused(StatusCode::UNAUTHORIZED, "no token of this home", "make one with `knack node token new`");
-    ([(header::WWW_AUTHENTICATE, "Bearer")], refusal).into_response()
+    Failure::unauthorized().into_response()
 }
 
-/// What whoever asks may do. A browser that was let in is its owner's.
-pub(super) fn permissions(home: &Home, headers: &HeaderMap, is_owner: bool) -> Vec<May> {
-    if is_owner {
-        return May::ALL.to_vec();
+/// The caller's permissions. A browser that was let in is the owner's, and has all of them.
+fn authenticate(site: &Site, headers: &HeaderMap) -> Result<Vec<May>, Failure> {
+    if guard::is_known(headers, &site.0.door) {
+        return Ok(May::ALL.to_vec());
     }
     let brought = headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
     let text = brought.and_then(|value| value.strip_prefix("Bearer "));
-    text.and_then(|text| tokens::permissions(home, text.trim())).unwrap_or_default()
+    let permissions = text.and_then(|text| tokens::permissions(site.home(), text.trim()));
+    permissions.filter(|may| !may.is_empty()).ok_or_else(Failure::unauthorized)
 }
 
-pub(super) async fn answer(site: &Site, may: &[May], request: Request) -> Response {
-    let path = request.uri().path().strip_prefix(ROOT).unwrap_or_default().to_owned();
-    let route = route(request.method(), &path);
-    let needed = match route {
-        Some((route, _)) => route.needs,
-        None if [Method::GET, Method::HEAD].contains(request.method()) => May::Read,
-        None => May::Publish,
-    };
-    if may.is_empty() {
-        return unauthorized();
+fn authorize(site: &Site, headers: &HeaderMap, needs: May) -> Result<(), Failure> {
+    if authenticate(site, headers)?.contains(&needs) {
+        return Ok(());
     }
-    if path == "openapi.json" {
-        return ([(header::CONTENT_TYPE, "application/json")], include_str!("assets/openapi.json"))
-            .into_response();
+    let message = format!("this token may not {}", needs.name());
+    Err(Failure::refused(StatusCode::FORBIDDEN, &message, "make another with `knack node token new`"))
+}
+
+fn json_response(value: &impl Serialize) -> Result<Response, Failure> {
+    let body = serde_json::to_vec(value)
+        .map_err(|e| Error::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))?;
+    Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
+}
+
+/// An error response.
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Error")]
+struct Failure {
+    #[serde(skip)]
+    status: StatusCode,
+    error: Error,
+}
+
+impl Failure {
+    fn refused(status: StatusCode, message: &str, hint: &str) -> Self {
+        Failure { status, error: Error::new(Exit::Refused, message, hint) }
     }
-    if !may.contains(&needed) {
-        let message = format!("this token may not {}", needed.name());
-        return refused(StatusCode::FORBIDDEN, &message, "make another with `knack node token new`");
+
+    fn unauthorized() -> Self {
+        let hint = "make one with `knack node token new`";
+        Failure::refused(StatusCode::UNAUTHORIZED, "no token of this home", hint)
     }
-    let Some((route, number)) = route else {
-        return refused(StatusCode::NOT_FOUND, "there is nothing at this path", "see /api/v1/openapi.json");
-    };
-    let outcome = match Input::read(request, number).await {
-        Ok(input) => (route.handler)(site.client(), &input).await,
-        Err(error) => Err(error),
-    };
-    match outcome {
-        Ok(value) => ([(header::CONTENT_TYPE, "application/json")], value.to_string()).into_response(),
-        Err(refusal) => {
-            let status = match refusal.exit {
-                Exit::Failed | Exit::Network => StatusCode::SERVICE_UNAVAILABLE,
-                Exit::Usage => StatusCode::BAD_REQUEST,
-                _ => StatusCode::UNPROCESSABLE_ENTITY,
-            };
-            (status, [(header::CONTENT_TYPE, "application/json")], json!({ "error": refusal }).to_string())
-                .into_response()
+
+    fn not_found() -> Self {
+        Failure::refused(StatusCode::NOT_FOUND, "there is nothing at this path", "see /api/v1/openapi.json")
+    }
+}
+
+impl From<Error> for Failure {
+    fn from(error: Error) -> Self {
+        let status = match error.exit {
+            Exit::Failed | Exit::Network => StatusCode::SERVICE_UNAVAILABLE,
+            Exit::Usage => StatusCode::BAD_REQUEST,
+            _ => StatusCode::UNPROCESSABLE_ENTITY,
+        };
+        Failure { status, error }
+    }
+}
+
+impl IntoResponse for Failure {
+    fn into_response(self) -> Response {
+        let mut response = (self.status, Json(&self)).into_response();
+        if self.status == StatusCode::UNAUTHORIZED {
+            response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
         }
+        response
     }
-}
-
-fn refused(status: StatusCode, message: &str, hint: &str) -> Response {
-    let error = json!({ "error": Error::new(Exit::Refused, message, hint) });
-    (status, [(header::CONTENT_TYPE, "application/json")], error.to_string()).into_response()
-}
-
-fn value(of: impl Serialize) -> Json {
-    serde_json::to_value(of)
-        .map_err(|e| Error::new(Exit::Failed, format!("the answer has no JSON form: {e}"), "report this"))
-}
-
-fn wrong(e: &dyn std::fmt::Display) -> Error {
-    Error::new(Exit::Usage, format!("the body will not do: {e}"), "see /api/v1/openapi.json")
 }

@@ -154,8 +154,7 @@ pub(super) fn router(site: Site) -> Router {
         .layer(middleware::from_fn_with_state(site.clone(), owner_only));
     owners
         .route("/open", any(open))
-        .route(api::ROOT, any(scripts))
-        .route(&format!("{}{{*operation}}", api::ROOT), any(scripts))
+        .merge(api::router())
         .layer(middleware::from_fn_with_state(site.clone(), available))
         .with_state(site)
         .layer(DefaultBodyLimit::max(PAGE_BODY_BYTES_MAX))
@@ -193,12 +192,6 @@ async fn owner_only(State(site): State<Site>, request: Request, next: Next) -> R
         true => next.run(request).await,
         false => (StatusCode::UNAUTHORIZED, frame::locked(language(request.headers()))).into_response(),
     }
-}
-
-async fn scripts(State(site): State<Site>, request: Request) -> Response {
-    let is_owner = guard::is_known(request.headers(), &site.0.door);
-    let may = api::permissions(site.home(), request.headers(), is_owner);
-    api::answer(&site, &may, request).await
 }
 
 async fn news(State(site): State<Site>) -> Response {

@@ -1,39 +1,46 @@
 //! The node, the wallet, the issuer's register and the trust list.
 
-use super::{AT_ONCE, Input, Json, value};
+use super::input::{Page, query_parameters};
 use crate::{
-    api::{ProfileOrder, publication::state::FullStatus},
+    api::{
+        CredentialRow, DisclosedRow, Error, IssuedPage, PeerRow, ProfileOrder, ProfileReport, TrustRow,
+        publication::state::FullStatus,
+    },
     client::Client,
 };
 
-pub(super) async fn status(client: &Client, _: &Input) -> Json {
+query_parameters! {
+    struct Cursor {
+        /// The value of `next` in the previous response.
+        from: Option<u64>,
+    }
+}
+
+pub(super) async fn status(client: Client) -> Result<FullStatus, Error> {
     let (node, publication) = client.admin().full_status().await?;
-    value(FullStatus { node: &node, publication: &publication })
+    Ok(FullStatus { node, publication })
 }
 
-pub(super) async fn peers(client: &Client, _: &Input) -> Json {
-    value(client.admin().peers().await?)
+pub(super) async fn peers(client: Client) -> Result<Vec<PeerRow>, Error> {
+    client.admin().peers().await
 }
 
-pub(super) async fn profile(client: &Client, _: &Input) -> Json {
-    value(client.wallet().profile(ProfileOrder::default()).await?)
+pub(super) async fn profile(client: Client) -> Result<ProfileReport, Error> {
+    client.wallet().profile(ProfileOrder::default()).await
 }
 
-pub(super) async fn credentials(client: &Client, input: &Input) -> Json {
-    let (from, _) = input.page()?;
-    value(client.wallet().credentials_page(Vec::new(), from, Some(AT_ONCE)).await?)
+pub(super) async fn credentials(client: Client, page: Page) -> Result<Vec<CredentialRow>, Error> {
+    client.wallet().credentials_page(Vec::new(), page.start(), Some(Page::ROWS)).await
 }
 
-pub(super) async fn disclosures(client: &Client, input: &Input) -> Json {
-    let (from, end) = input.page()?;
-    value(client.wallet().disclosures(end).await?.get(from..).unwrap_or_default())
+pub(super) async fn disclosures(client: Client, page: Page) -> Result<Vec<DisclosedRow>, Error> {
+    Ok(page.of(client.wallet().disclosures(page.end()).await?))
 }
 
-pub(super) async fn issued(client: &Client, input: &Input) -> Json {
-    let (from, _) = input.page()?;
-    value(client.issuer().issued_page(from as u64).await?)
+pub(super) async fn issued(client: Client, Cursor { from }: Cursor) -> Result<IssuedPage, Error> {
+    client.issuer().issued_page(from.unwrap_or(0)).await
 }
 
-pub(super) async fn trust(client: &Client, _: &Input) -> Json {
-    value(client.trust().list().await?.entries)
+pub(super) async fn trust(client: Client) -> Result<Vec<TrustRow>, Error> {
+    Ok(client.trust().list().await?.entries)
 }

@@ -1,31 +1,42 @@
 //! Inquiries by scripts: what commands of the same names do.
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{Input, Json, value};
+use super::input::{Body, Path};
 use crate::{
-    api::{InquiryReport, InviteOrder},
+    api::{
+        Error, InquiryReport, InquiryRow, InviteOrder, RulesReport, inquiry::delivery::TrackedInquiry,
+        schemas,
+    },
     client::{
         Client,
         inquiry::{Accept, Askers, Rules},
     },
 };
 
+type Inquiries = Vec<TrackedInquiry<InquiryRow>>;
+type Conversation = TrackedInquiry<InquiryReport>;
+
 /// A question to people whom the last query found, by rank or by pseudonym.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Question {
+pub(super) struct Question {
+    /// Ranks in the last query.
     #[serde(default)]
     ranks: Vec<usize>,
+    /// In addition, pseudonyms that the last query found.
     #[serde(default)]
     people: Vec<String>,
     role: String,
+    /// Where people reach you about their data.
     contact: String,
     #[serde(default)]
     message: String,
     purpose: Option<String>,
     reply_by_ms: Option<u64>,
     retention_days: Option<u32>,
+    /// A credential by which an organisation says that you act for it.
     organisation: Option<String>,
 }
 
@@ -45,12 +56,14 @@ impl From<Question> for InviteOrder {
     }
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Yes {
+pub(super) struct Yes {
     number: u64,
+    /// Skills to prove; when empty, all that are asked for.
     #[serde(default)]
     share: Vec<String>,
+    /// Show nothing, and only agree to talk.
     #[serde(default)]
     bare: bool,
     #[serde(default)]
@@ -59,41 +72,43 @@ struct Yes {
     message: String,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct No {
+pub(super) struct No {
     number: u64,
-    #[serde(default)]
+    /// Without one, nobody is told.
     reason: Option<String>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Message {
+pub(super) struct Message {
     number: u64,
     text: String,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Number {
+pub(super) struct Number {
+    /// The inquiry's number in the list.
     number: u64,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Block {
+pub(super) struct Block {
+    /// The number of an inquiry of theirs, or their DID.
     who: String,
     #[serde(default)]
     undo: bool,
 }
 
-#[derive(Debug, Default, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct NewRules {
-    #[serde(default)]
+pub(super) struct NewRules {
+    #[schemars(with = "Option<schemas::Askers>")]
     from: Option<Askers>,
-    #[serde(default)]
+    /// The most inquiries a day; 0 for no limit.
     a_day: Option<u32>,
     #[serde(default)]
     hide_from: Vec<String>,
@@ -101,94 +116,88 @@ struct NewRules {
     show_to: Vec<String>,
 }
 
-pub(super) async fn sent(client: &Client, _: &Input) -> Json {
-    list(client, true).await
+pub(super) async fn sent(client: Client) -> Result<Inquiries, Error> {
+    list(&client, true).await
 }
 
-pub(super) async fn received(client: &Client, _: &Input) -> Json {
-    list(client, false).await
+pub(super) async fn received(client: Client) -> Result<Inquiries, Error> {
+    list(&client, false).await
 }
 
-async fn list(client: &Client, sent: bool) -> Json {
+async fn list(client: &Client, sent: bool) -> Result<Inquiries, Error> {
     let rows = client.inquiry().list(sent).await?;
-    let numbers = rows.iter().map(|row| row.number).collect();
-    Ok(client.inquiry().track(numbers).await?.annotate(&rows))
+    let tracked = client.inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+    Ok(rows.into_iter().map(|row| tracked.attach(row.number, row)).collect())
 }
 
 /// A script that looks leaves the news to the owner.
-pub(super) async fn show(client: &Client, input: &Input) -> Json {
-    let report = client.inquiry().show(input.number, true).await?;
-    Ok(client.inquiry().track(vec![input.number]).await?.of(input.number).annotate(&report))
+pub(super) async fn show(
+    client: Client,
+    Path(Number { number }): Path<Number>,
+) -> Result<Conversation, Error> {
+    let report = client.inquiry().show(number, true).await?;
+    Ok(client.inquiry().track(vec![number]).await?.attach(number, report))
 }
 
-pub(super) async fn inquire(client: &Client, input: &Input) -> Json {
-    let mut rows = client.inquiry().send(input.json::<Question>()?.into()).await?;
+pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> Result<Inquiries, Error> {
+    let mut rows = client.inquiry().send(question.into()).await?;
     let dispatch = client.inquiry().await_sent(&mut rows).await?;
-    Ok(dispatch.tracked.annotate(&rows))
+    Ok(rows.into_iter().map(|row| dispatch.tracked.attach(row.number, row)).collect())
 }
 
-pub(super) async fn accept(client: &Client, input: &Input) -> Json {
-    let Yes { number, share, bare, contact, message } = input.json()?;
+pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
+    let Yes { number, share, bare, contact, message } = yes;
     let accept = Accept { share, bare, contact, text: message };
-    answered(client, client.inquiry().accept(number, accept).await?).await
+    answered(&client, client.inquiry().accept(number, accept).await?).await
 }
 
-pub(super) async fn decline(client: &Client, input: &Input) -> Json {
-    let No { number, reason } = input.json()?;
-    answered(client, client.inquiry().decline(number, reason.as_deref()).await?).await
+pub(super) async fn decline(client: Client, Body(no): Body<No>) -> Result<Conversation, Error> {
+    answered(&client, client.inquiry().decline(no.number, no.reason.as_deref()).await?).await
 }
 
-pub(super) async fn message(client: &Client, input: &Input) -> Json {
-    let Message { number, text } = input.json()?;
-    answered(client, client.inquiry().write(number, &text).await?).await
+pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Result<Conversation, Error> {
+    answered(&client, client.inquiry().write(message.number, &message.text).await?).await
 }
 
-pub(super) async fn end(client: &Client, input: &Input) -> Json {
-    let Number { number } = input.json()?;
-    answered(client, client.inquiry().end(number).await?).await
+pub(super) async fn end(
+    client: Client,
+    Body(Number { number }): Body<Number>,
+) -> Result<Conversation, Error> {
+    answered(&client, client.inquiry().end(number).await?).await
 }
 
-async fn answered(client: &Client, report: InquiryReport) -> Json {
+async fn answered(client: &Client, report: InquiryReport) -> Result<Conversation, Error> {
     let dispatch = client.inquiry().await_answer(&report).await?.unwrap_or_default();
-    Ok(dispatch.tracked.of(report.row.number).annotate(&report))
+    Ok(dispatch.tracked.attach(report.row.number, report))
 }
 
-pub(super) async fn block(client: &Client, input: &Input) -> Json {
-    let Block { who, undo } = input.json()?;
-    value(client.inquiry().block(&who, !undo).await?)
+pub(super) async fn block(client: Client, Body(block): Body<Block>) -> Result<RulesReport, Error> {
+    client.inquiry().block(&block.who, !block.undo).await
 }
 
-pub(super) async fn rules(client: &Client, _: &Input) -> Json {
-    value(client.inquiry().rules(Rules::default()).await?)
+pub(super) async fn rules(client: Client) -> Result<RulesReport, Error> {
+    client.inquiry().rules(Rules::default()).await
 }
 
-pub(super) async fn change_rules(client: &Client, input: &Input) -> Json {
-    let NewRules { from, a_day, hide_from, show_to } = input.json()?;
-    value(client.inquiry().rules(Rules { from, a_day, hide_from, show_to }).await?)
+pub(super) async fn change_rules(client: Client, Body(rules): Body<NewRules>) -> Result<RulesReport, Error> {
+    let NewRules { from, a_day, hide_from, show_to } = rules;
+    client.inquiry().rules(Rules { from, a_day, hide_from, show_to }).await
 }
 
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use axum::http::Method;
-
-    use super::{super::route, *};
-
-    fn posted(body: &'static str) -> Input {
-        Input { body: body.into(), ..Input::default() }
-    }
+    use super::{super::input::json, *};
 
     #[test]
     fn bodies_say_what_is_ordered_and_nothing_unknown() {
-        let question = posted(r#"{ "ranks": [1], "role": "Nurse", "contact": "a@b.example" }"#);
-        let asked = InviteOrder::from(question.json::<Question>().unwrap());
+        let question = br#"{ "ranks": [1], "role": "Nurse", "contact": "a@b.example" }"#;
+        let asked = InviteOrder::from(json::<Question>(question).unwrap());
         assert_eq!((asked.reply_by_ms, asked.ranks), (7 * 24 * 3600 * 1000, vec![1]));
-        assert_eq!(posted(r#"{ "number": 3 }"#).json::<Number>().unwrap().number, 3);
-        assert!(posted("{}").json::<Question>().is_err());
-        assert!(posted(r#"{ "number": 3, "now": true }"#).json::<Number>().is_err());
-        assert!(posted("[]").json::<Yes>().is_err());
-        assert_eq!(route(&Method::GET, "inbox/7").unwrap().1, 7);
-        assert!(route(&Method::GET, "inbox/x").is_none() && route(&Method::POST, "status").is_none());
+        assert_eq!(json::<Number>(br#"{ "number": 3 }"#).unwrap().number, 3);
+        assert!(json::<Question>(b"{}").is_err());
+        assert!(json::<Number>(br#"{ "number": 3, "now": true }"#).is_err());
+        assert!(json::<Yes>(b"[]").is_err());
     }
 }

@@ -1,47 +1,59 @@
 //! Publishing, withdrawing, and the records of consent.
 
 use knackmesh_protocol::consent::Present;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{Input, Json, value};
-use crate::client::{Client, publication::Publish};
+use super::input::{Body, Page, query_parameters};
+use crate::{
+    api::{
+        ConsentRow, DeletionsReport, Error, PreviewReport,
+        publication::report::{PublishReport, WithdrawReport},
+        schemas,
+    },
+    client::{Client, publication::Publish},
+};
+
+query_parameters! {
+    struct Policy {
+        /// Who would get a presentation at once.
+        #[schemars(with = "Option<schemas::Present>")]
+        present: Option<Present>,
+    }
+}
 
 /// A publication. What is left out is as for `knack publish`.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Publication {
+pub(super) struct Publication {
     lease_ms: Option<u64>,
+    /// When absent, the policy of the last publication; at first `ask`.
+    #[schemars(with = "Option<schemas::Present>")]
     present: Option<Present>,
 }
 
-pub(super) async fn preview(client: &Client, input: &Input) -> Json {
-    let present = input.parameters.parsed("present")?;
-    value(client.publication().preview(Publish { present, ..Publish::default() }).await?)
+pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Result<PreviewReport, Error> {
+    client.publication().preview(Publish { present, ..Publish::default() }).await
 }
 
-pub(super) async fn publish(client: &Client, input: &Input) -> Json {
-    let (Publication { lease_ms, present }, default) = (input.json()?, Publish::default());
+pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Result<PublishReport, Error> {
+    let (Publication { lease_ms, present }, default) = (body, Publish::default());
     let publish = Publish { lease_ms: lease_ms.unwrap_or(default.lease_ms), present, ..default };
-    value(client.publication().publish(publish).await?)
+    client.publication().publish(publish).await
 }
 
-pub(super) async fn withdraw(client: &Client, _: &Input) -> Json {
-    value(client.publication().withdraw().await?)
+pub(super) async fn withdraw(client: Client) -> Result<WithdrawReport, Error> {
+    client.publication().withdraw().await
 }
 
-pub(super) async fn consent(client: &Client, input: &Input) -> Json {
-    consents(client, input, false).await
+pub(super) async fn consent(client: Client, page: Page) -> Result<Vec<ConsentRow>, Error> {
+    Ok(page.of(client.publication().consents(page.end(), false).await?))
 }
 
-pub(super) async fn seen_by(client: &Client, input: &Input) -> Json {
-    consents(client, input, true).await
+pub(super) async fn seen_by(client: Client, page: Page) -> Result<Vec<ConsentRow>, Error> {
+    Ok(page.of(client.publication().consents(page.end(), true).await?))
 }
 
-async fn consents(client: &Client, input: &Input, shown: bool) -> Json {
-    let (from, end) = input.page()?;
-    value(client.publication().consents(end, shown).await?.get(from..).unwrap_or_default())
-}
-
-pub(super) async fn deletions(client: &Client, _: &Input) -> Json {
-    value(client.publication().deletions().await?)
+pub(super) async fn deletions(client: Client) -> Result<DeletionsReport, Error> {
+    client.publication().deletions().await
 }

@@ -1,14 +1,18 @@
 //! Searching, and the shortlist.
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{Input, Json, value};
-use crate::client::{Client, search::Query};
+use super::input::Body;
+use crate::{
+    api::{Error, ListedRow, QueryReport},
+    client::{Client, search::Query},
+};
 
 /// A search. What is left out is as for `knack query`.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-struct Search {
+pub(super) struct Search {
     query: String,
     top: Option<usize>,
     deadline_ms: Option<u64>,
@@ -17,8 +21,7 @@ struct Search {
     contact: Option<String>,
 }
 
-pub(super) async fn query(client: &Client, input: &Input) -> Json {
-    let search: Search = input.json()?;
+pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<QueryReport, Error> {
     let default = Query::new(search.query);
     let query = Query {
         top: search.top.unwrap_or(default.top),
@@ -28,9 +31,9 @@ pub(super) async fn query(client: &Client, input: &Input) -> Json {
         contact: search.contact.unwrap_or(default.contact),
         ..default
     };
-    value(client.search().query(query).await?)
+    client.search().query(query).await
 }
 
-pub(super) async fn shortlist(client: &Client, _: &Input) -> Json {
-    value(client.search().shortlist().await?)
+pub(super) async fn shortlist(client: Client) -> Result<Vec<ListedRow>, Error> {
+    client.search().shortlist().await
 }

@@ -1,0 +1,163 @@
+//! JSON Schemas of types that cannot derive one: those of the protocol and the store, and those with a hand-written
+//! `Serialize`. A field names its mirror with `#[schemars(with = "schemas::…")]`.
+//!
+//! Only types that the HTTP API reaches derive `JsonSchema`, since each derive adds to the build time.
+
+#![allow(dead_code, reason = "mirrors are described and never constructed")]
+
+use std::borrow::Cow;
+
+use knackmesh_protocol::{consent, credential, message, skill, terms};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+
+use super::{
+    LetterRow,
+    inquiry::delivery::{Delivery, TrackedInquiry},
+};
+use crate::store;
+
+/// Mirrors enums of unit variants. The names come from the source's `Serialize`, and a missing variant does not compile.
+macro_rules! enums {
+    ($($name:ident = $source:ty { $($variant:ident),* })*) => {$(
+        pub(crate) struct $name;
+
+        impl JsonSchema for $name {
+            fn schema_name() -> Cow<'static, str> {
+                stringify!($name).into()
+            }
+
+            fn json_schema(_: &mut SchemaGenerator) -> Schema {
+                type Source = $source;
+                let _exhaustive = |source: Source| match source {
+                    $(Source::$variant)|* => (),
+                };
+                json_schema!({ "type": "string", "enum": [$(Source::$variant),*] })
+            }
+        }
+    )*};
+}
+
+enums! {
+    Act = store::Act { Published, Answered, Accepted, Presented, Withdrawn }
+    Askers = store::Askers { Anyone, Organisations, Nobody }
+    Check = credential::Check { Pass, Fail, Stale, NotChecked, NotApplicable }
+    Present = consent::Present { Ask, VerifiedOrg, Anyone }
+    Replica = message::Replica { Full, Cells, None }
+    Tier = skill::Tier { Claimed, Evidence, Peer, Issuer, Accredited }
+    WorkMode = terms::WorkMode { Remote, Hybrid, Onsite }
+}
+
+// A timestamp that `rfc3339` serializes.
+#[derive(JsonSchema)]
+#[schemars(inline, extend("format" = "date-time"))]
+pub(crate) struct DateTime(String);
+
+#[derive(JsonSchema)]
+#[schemars(inline, extend("minimum" = 1, "maximum" = 5))]
+pub(crate) struct Level(u8);
+
+/// The public fields of a summary.
+#[derive(JsonSchema)]
+pub(crate) struct Content {
+    claims: Vec<PublishedClaim>,
+    headline: String,
+    terms: Terms,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    proofs: Vec<String>,
+}
+
+/// One skill that a holder states.
+#[derive(JsonSchema)]
+struct PublishedClaim {
+    /// The skill's URI.
+    skill: String,
+    level: Level,
+    tier: Tier,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    backing: Option<Backing>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proof: Option<u8>,
+}
+
+/// The credential behind a claim, without its content.
+#[derive(JsonSchema)]
+struct Backing {
+    /// The issuer's DID.
+    issuer: String,
+    /// The month of award, as `YYYY-MM`.
+    awarded: String,
+    /// A salted commitment to the credential, which a presentation opens.
+    commitment: String,
+}
+
+/// The terms on which a person can be engaged.
+#[derive(JsonSchema)]
+pub(crate) struct Terms {
+    /// Working languages, as primary subtags of BCP 47.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    languages: Vec<String>,
+    /// A country or a subdivision, as in ISO 3166.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    region: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    modes: Vec<WorkMode>,
+    /// The earliest start, in days since 1970-01-01.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    available: Option<u32>,
+}
+
+/// One term of a score.
+#[derive(JsonSchema)]
+pub(crate) struct Points {
+    /// What the points are for.
+    term: String,
+    /// Points added or, when negative, subtracted.
+    points: i64,
+}
+
+/// What the issuer recorded about a credential besides its content.
+#[derive(JsonSchema)]
+pub(crate) struct Registered {
+    /// The batch that it was issued in.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    batch: Option<String>,
+    /// The subject's name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<String>,
+    /// The subject's e-mail address.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email: Option<String>,
+}
+
+// A letter after `Tracking::annotate`.
+#[derive(JsonSchema)]
+pub(crate) struct Letter {
+    #[serde(flatten)]
+    letter: LetterRow,
+    /// The delivery state of an own letter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    delivery: Option<Delivery>,
+}
+
+// An inquiry after `Tracking::annotate`.
+#[derive(JsonSchema)]
+struct Annotated<T> {
+    #[serde(flatten)]
+    inquiry: T,
+    /// The delivery state of the last item sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    delivery: Option<Delivery>,
+    /// When the candidate's data was erased.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    erased: Option<DateTime>,
+}
+
+impl<T: JsonSchema> JsonSchema for TrackedInquiry<T> {
+    fn schema_name() -> Cow<'static, str> {
+        T::schema_name()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        Annotated::<T>::json_schema(generator)
+    }
+}

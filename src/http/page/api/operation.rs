@@ -1,0 +1,78 @@
+//! An operation: what its declaration says, and what the signature of its handler adds.
+
+use std::sync::Arc;
+
+use axum::{http::Method, response::Response};
+use futures::future::BoxFuture;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{
+    Failure,
+    input::{Input, Received},
+    json_response,
+    openapi::Signature,
+};
+use crate::{api::Error, client::Client, http::page::tokens::May};
+
+type Responding = BoxFuture<'static, Result<Response, Failure>>;
+
+/// The handler's types are erased here, so that axum's routing code is instantiated once for all operations.
+#[derive(Clone)]
+pub(super) struct Operation {
+    pub method: Method,
+    /// Relative to `/api/v1`, with parameters in braces.
+    pub path: &'static str,
+    pub needs: May,
+    pub summary: &'static str,
+    pub describe: fn(&mut Signature<'_>),
+    pub call: Arc<dyn Fn(Client, Received) -> Responding + Send + Sync>,
+}
+
+impl Operation {
+    pub fn new<H: Handler<Inputs>, Inputs>(
+        method: Method,
+        path: &'static str,
+        needs: May,
+        handler: H,
+        summary: &'static str,
+    ) -> Self {
+        let call = Arc::new(move |client, received| handler.call(client, received));
+        Operation { method, path, needs, summary, describe: H::describe, call }
+    }
+}
+
+/// An `async fn(Client, inputs…) -> Result<T, Error>` with up to three [`Input`]s.
+pub(super) trait Handler<Inputs>: Copy + Send + Sync + 'static {
+    fn call(self, client: Client, received: Received) -> Responding;
+
+    fn describe(signature: &mut Signature<'_>);
+}
+
+macro_rules! handler {
+    ($($input:ident),*) => {
+        impl<F, R, T, $($input: Input + 'static),*> Handler<($($input,)*)> for F
+        where
+            F: Fn(Client, $($input),*) -> R + Copy + Send + Sync + 'static,
+            R: Future<Output = Result<T, Error>> + Send,
+            T: Serialize + JsonSchema,
+        {
+            #[allow(unused_mut, unused_variables, reason = "a handler may have no inputs")]
+            fn call(self, client: Client, mut received: Received) -> Responding {
+                Box::pin(async move {
+                    json_response(&self(client, $($input::read(&mut received).await?),*).await?)
+                })
+            }
+
+            fn describe(signature: &mut Signature<'_>) {
+                $($input::describe(signature);)*
+                signature.response::<T>();
+            }
+        }
+    };
+}
+
+handler!();
+handler!(A);
+handler!(A, B);
+handler!(A, B, C);
