@@ -240,7 +240,7 @@ mod duration {
         let text = String::deserialize(d)?;
         let duration = humantime::parse_duration(&text).map_err(D::Error::custom)?;
         if duration < Duration::from_secs(1) {
-            return Err(D::Error::custom("a second at least"));
+            return Err(D::Error::custom("at least one second"));
         }
         Ok(Some(duration))
     }
@@ -268,7 +268,7 @@ fn first_settings() -> String {
         listen_at(free_port()).into_iter().map(|address| format!("    \"{address}\",\n")).collect::<String>();
     format!(
         "# Settings of this home. An absent key has its default; docs/configuration.md lists them all.\n\n\
-         # Where the node listens. The port was drawn once, so that addresses given to others stay good.\n\
+         # Where the node listens. The port was chosen at random once, so that addresses given to others stay valid.\n\
          listen = [\n{listen}]\n"
     )
 }
@@ -300,7 +300,7 @@ pub enum HomeError {
     #[error("{0} is missing, and this home was made with it")]
     KeyGone(PathBuf),
     /// There is a home already.
-    #[error("there is a home in {0} already")]
+    #[error("there is already a home in {0}")]
     Occupied(PathBuf),
     /// A key is damaged.
     #[error("{0} is not a key: 64 hexadecimal digits expected")]
@@ -309,7 +309,7 @@ pub enum HomeError {
     #[error("{0} was changed: it is not the key that this home was made with")]
     KeyChanged(PathBuf),
     /// The settings are gone, and there were some.
-    #[error("{0} is empty, and had settings")]
+    #[error("{0} is empty, but had settings before")]
     ConfigEmptied(PathBuf),
     /// The settings are damaged.
     #[error("{0}: {1}")]
@@ -318,7 +318,7 @@ pub enum HomeError {
     #[error("{0}: {1}")]
     Io(PathBuf, io::Error),
     /// No randomness.
-    #[error("the system gives no random numbers: {0}")]
+    #[error("the system's random number generator failed: {0}")]
     Random(getrandom::Error),
 }
 
@@ -329,26 +329,26 @@ impl HomeError {
             HomeError::Nowhere => format!("name a folder with --home DIR or {VARIABLE}"),
             HomeError::Missing(dir) => format!("set it up with `knack --home {} init`", dir.display()),
             HomeError::KeyGone(path) => format!(
-                "put {} back: mount its disk, or restore a backup into another folder (`knack --home DIR node restore FILE`); another key cannot take its place",
+                "put {} back: mount its disk, or restore a backup into another folder (`knack --home DIR node restore FILE`); another key cannot replace it",
                 path.display()
             ),
             HomeError::Occupied(_) => "name another folder with --home DIR, or move that home away".into(),
             HomeError::Key(path) | HomeError::KeyChanged(path) => {
-                format!("restore {} from a backup; it cannot be made again", path.display())
+                format!("restore {} from a backup; it cannot be regenerated", path.display())
             }
             HomeError::ConfigEmptied(path) => format!(
-                "bring them back: `cp {kept} {}`; to go on with the defaults, remove {kept}",
+                "restore them: `cp {kept} {}`; to continue with the defaults, remove {kept}",
                 path.display(),
                 kept = path.with_file_name(CONFIG_KEPT).display()
             ),
             HomeError::Config(path, _) => {
-                format!("mend or delete {}; its defaults are written by `knack init`", path.display())
+                format!("fix or delete {}; its defaults are written by `knack init`", path.display())
             }
             HomeError::Io(_, e) if e.kind() == io::ErrorKind::StorageFull => {
                 "free some space and try again".into()
             }
             HomeError::Io(path, _) => format!("check that you own {} and may write there", path.display()),
-            HomeError::Random(_) => "check that the system is complete (getrandom)".into(),
+            HomeError::Random(_) => "check that the system supports getrandom".into(),
         }
     }
 }

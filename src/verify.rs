@@ -76,7 +76,7 @@ impl Examination<'_> {
         if self.expected.is_some() && !matches!(opened.form, Form::Presentation) {
             return Err(Refusal::new(
                 Exit::NotVerified,
-                "a presentation was expected, and this is none",
+                "this is not a presentation, but one was expected",
                 "ask the holder for a presentation made for your challenge and domain",
             ));
         }
@@ -97,8 +97,8 @@ impl Examination<'_> {
             Form::Curriculum(_) => {
                 return Err(Refusal::new(
                     Exit::NotVerified,
-                    "a curriculum vitae is its author's word; there is nothing to verify",
-                    "its author can take the skills that it claims into a profile: `knack import FILE`",
+                    "a CV is self-asserted; there is nothing to verify",
+                    "its author can import its skills into a profile: `knack import FILE`",
                 ));
             }
         };
@@ -176,12 +176,12 @@ impl Examination<'_> {
                     Ok(credential) => credentials.push(credential),
                     Err(e) => unread.push(format!("its credential {number}: {e}")),
                 },
-                Ok(_) => unread.push(format!("its credential {number}: it is no verifiable credential")),
+                Ok(_) => unread.push(format!("its credential {number}: it is not a verifiable credential")),
                 Err(e) => unread.push(format!("its credential {number}: {e}")),
             }
         }
         if record.unread > 0 {
-            unread.push(format!("{} more that are too long, or no credentials", record.unread));
+            unread.push(format!("{} more that are too long, or not credentials", record.unread));
         }
         let all: Vec<Credential> = own.iter().chain(&credentials).cloned().collect();
         let known = gather(&needs_of(&all), verifier, asker).await;
@@ -259,7 +259,7 @@ impl Examination<'_> {
         let checks = Checks { trusted_holder: Check::NotApplicable, ..checks.clone() };
         let mut row = self.row(credential, &checks, Shown::File);
         let name = CheckName::TrustedHolder.to_string();
-        let text = "its subject presented it, but for whom and when was not checked";
+        let text = "its subject presented it, but the audience and challenge were not checked";
         row.reasons.push(ReasonRow::new(&name, "binding-not-checked", text));
         row.labels.push(Label::BindingNotChecked);
         row
@@ -297,7 +297,7 @@ fn presentation_row(
             format,
             holder: Some(presentation.holder().to_string()),
             reason: (!is_bound).then(|| {
-                let text = "for whom and when it was made was not checked: it could be a copy";
+                let text = "its audience and challenge were not checked: it could be a replay";
                 ReasonRow::new("binding", "binding-not-checked", text)
             }),
         },

@@ -182,7 +182,7 @@ pub(super) fn duration_ms(text: &str) -> Result<u64, String> {
     let duration = humantime::parse_duration(text).ok().and_then(|d| u64::try_from(d.as_millis()).ok());
     duration.filter(|ms| *ms > 0).ok_or_else(|| {
         format!(
-            "`{}` is no end: write a duration (2y, 18months, 90d), a day (2030-12-31) or an instant (2030-12-31T23:59:59Z)",
+            "`{}` is not a valid expiry: write a duration (2y, 18months, 90d), a day (2030-12-31) or an instant (2030-12-31T23:59:59Z)",
             shown(text)
         )
     })
@@ -195,22 +195,22 @@ pub(super) fn level(text: &str) -> Result<Level, String> {
         .filter(|(_, rest)| rest.bytes().all(|b| b == b'0'))
         .map_or(text, |(n, _)| n);
     let number = whole.trim().parse::<u8>().ok().and_then(|n| Level::try_from(n).ok());
-    number.ok_or_else(|| format!("`{}` is no level, a whole number from 1 to 5", shown(text)))
+    number.ok_or_else(|| format!("`{}` is not a level, a whole number from 1 to 5", shown(text)))
 }
 
 /// What keeps a cell from being written into a credential.
 pub(crate) fn flaw(text: &str) -> Option<String> {
     if is_error(text) {
-        return Some(format!("`{}` is a spreadsheet's error and no content", shown(text)));
+        return Some(format!("`{}` is a spreadsheet error, not a value", shown(text)));
     }
     let meant = ungarbled(text)?;
     let hint = if meant.is_empty() {
-        "letters of it are lost".to_owned()
+        "some characters are lost".to_owned()
     } else {
-        format!("it was `{}` once", shown(&meant))
+        format!("it was originally `{}`", shown(&meant))
     };
     Some(format!(
-        "`{}` was saved in the wrong encoding, {hint}: mend it, or export the table anew",
+        "`{}` was saved in the wrong encoding, {hint}: fix it, or export the table again",
         shown(text)
     ))
 }

@@ -37,7 +37,7 @@ pub(crate) fn read(text: &str, mark: Option<char>) -> Result<f64, String> {
             Err(format!("`{}` is {a} or {b}: drop the grouping mark, or add a decimal", shown(text)))
         }
         (_, Some(number), Some(',')) | (Some(number), _, _) | (_, Some(number), _) => Ok(number),
-        _ => Err(format!("`{}` is no number", shown(text))),
+        _ => Err(format!("`{}` is not a number", shown(text))),
     }
 }
 

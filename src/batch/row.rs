@@ -129,7 +129,7 @@ impl Batch {
                         faults.push(Fault::at(
                             line,
                             self.person_column(),
-                            format!("the same credential as of line {first}"),
+                            format!("the same credential as on line {first}"),
                         ));
                     }
                     let whole = order.to.as_ref().map(Did::as_str).unwrap_or_default();
@@ -143,7 +143,7 @@ impl Batch {
             }
         }
         if rows.is_empty() && faults.is_empty() {
-            faults.push(Fault::of_line(self.table.head(), "nobody is named below the names of the columns"));
+            faults.push(Fault::of_line(self.table.head(), "there are no rows below the header"));
         }
         (rows, faults)
     }
@@ -232,7 +232,7 @@ impl Batch {
             let cell = self.table.cell(at, *column);
             if cell.is_empty() && needed.contains(name.as_str()) {
                 let message = format!(
-                    "empty, and the template has a place for it; where it may be, write {{{}?}}",
+                    "empty, but the template requires it; to allow empty cells, write {{{}?}}",
                     shown(name)
                 );
                 faults.push(Fault::at(line, name, message));
@@ -325,7 +325,9 @@ impl Batch {
                 email.split_once('@').is_some_and(|(name, host)| !name.is_empty() && host.contains('.'));
             return match (self.by_email, is_address) {
                 (true, true) => Ok(Person::Address(email.to_lowercase())),
-                (true, false) => Err(Fault::at(line, EMAIL, format!("`{}` is no address", shown(email)))),
+                (true, false) => {
+                    Err(Fault::at(line, EMAIL, format!("`{}` is not an e-mail address", shown(email))))
+                }
                 (false, true) => Err(Fault::at(line, DID, "empty; --by-email issues to the address instead")),
                 (false, false) => Err(Fault::at(line, DID, "empty")),
             };
@@ -429,9 +431,10 @@ fn flaw(cell: &str) -> Option<String> {
 /// When something was awarded, which has come.
 fn awarded_at(text: &str, order: Option<Order>, now: Timestamp) -> Result<Timestamp, String> {
     let read = cell::instant(text, order);
-    let (day, instant) = read.ok_or_else(|| format!("`{}` is no date: write 2026-06-30", shown(text)))??;
-    let at = instant.or_else(|| day.start()).ok_or_else(|| format!("{day} is no date of an award"))?;
-    if at > now { Err(format!("the award of {day} is still to come")) } else { Ok(at) }
+    let (day, instant) =
+        read.ok_or_else(|| format!("`{}` is not a date: write 2026-06-30", shown(text)))??;
+    let at = instant.or_else(|| day.start()).ok_or_else(|| format!("{day} is not a valid award date"))?;
+    if at > now { Err(format!("the award date {day} is in the future")) } else { Ok(at) }
 }
 
 /// When something ends that began at `from`: at an instant, with a day, or after a duration.
@@ -439,7 +442,7 @@ fn ends_at(text: &str, order: Option<Order>, from: Timestamp, now: Timestamp) ->
     let ends = match cell::instant(text, order) {
         Some(read) => {
             let (day, instant) = read?;
-            instant.or_else(|| day.end()).ok_or_else(|| format!("{day} is no end"))?
+            instant.or_else(|| day.end()).ok_or_else(|| format!("{day} is not a valid expiry"))?
         }
         None => from.plus_ms(cell::duration_ms(text)?),
     };
@@ -588,7 +591,7 @@ mod tests {
         assert!(
             with(template, "did,passed,end\ndid:web:a.example,2090-01-01,\n", false).unwrap_err()[0]
                 .message
-                .contains("to come")
+                .contains("in the future")
         );
     }
 

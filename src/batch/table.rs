@@ -83,10 +83,7 @@ impl Table {
         let mut grid = Grid::read(bytes, named, fits, CSV_ROWS_MAX + ABOVE_MAX).map_err(refuse)?;
         let head = grid.find_head(fits);
         if head + 1 >= grid.len() {
-            grid.notes.insert(
-                0,
-                "a line with the names of the columns and at least one row are expected".to_owned(),
-            );
+            grid.notes.insert(0, "a header row and at least one data row are expected".to_owned());
             return Err(Fault::of_line(grid.line(head), grid.notes.join("; ")));
         }
         if grid.len() - head - 1 > CSV_ROWS_MAX {
@@ -143,7 +140,7 @@ impl Table {
         let column = self.column(name).ok()?;
         let order = self.order(column);
         let read = |text: &str| {
-            let refuse = || format!("`{}` is no date: write 2026-06-30", shown(text));
+            let refuse = || format!("`{}` is not a date: write 2026-06-30", shown(text));
             let (day, instant) = cell::instant(text, order).ok_or_else(refuse)??;
             instant.or_else(|| day.start()).ok_or_else(refuse)
         };
@@ -313,7 +310,7 @@ mod tests {
     #[test]
     fn what_is_no_table_is_refused() {
         for text in ["", "did,name\n", "\n\n,,\n"] {
-            assert!(table(text).unwrap_err().message.contains("names of the columns"), "{text:?}");
+            assert!(table(text).unwrap_err().message.contains("header"), "{text:?}");
         }
         let tall = format!("did\n{}", "a\n".repeat(CSV_ROWS_MAX + 1));
         assert!(table(&tall).unwrap_err().message.contains("split the table"));

@@ -83,7 +83,7 @@ pub enum TemplateError {
     #[error("{0}")]
     Toml(String),
     /// A brace without its other.
-    #[error("`{0}`: a brace without its other; to write a brace, write it twice")]
+    #[error("`{0}`: unmatched brace; to write a brace, write it twice")]
     Brace(String),
     /// An address would get into credentials.
     #[error("`{{{EMAIL}}}` would write an address into credentials, which others read")]
@@ -92,7 +92,7 @@ pub enum TemplateError {
     #[error("no skill is named; for a credential without skills, write skills = [\"credential:NAME\"]")]
     NoSkill,
     /// One by which nothing is signed here.
-    #[error("`algorithm` is EdDSA or ES256")]
+    #[error("`algorithm` must be EdDSA or ES256")]
     Algorithm,
 }
 

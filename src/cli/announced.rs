@@ -60,7 +60,7 @@ fn read_noted(home: &Home, named: &str, vocabulary: &Vocabulary) -> Result<Noted
 pub(super) fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
     screen.show(&posted.notices, || print(&posted.notices));
     if !posted.announced {
-        screen.say("no node runs here: others learn of it once you start one with `knack up`");
+        screen.say("no node is running: the posting is sent when you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -68,7 +68,7 @@ pub(super) fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
 /// Ends what was announced.
 pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, screen: &Screen) -> Outcome {
     let ended = client(home).jobs().withdraw(names, Some(of_roles)).await?;
-    screen.show(&ended, || data!("withdrew {}", counted(ended.len(), "notice")));
+    screen.show(&ended, || data!("withdrew {}", counted(ended.len(), "posting")));
     Ok(ExitCode::SUCCESS)
 }
 
@@ -92,7 +92,7 @@ pub(super) fn by(row: &NoticeRow) -> String {
 
 fn print(rows: &[NoticeRow]) {
     if rows.is_empty() {
-        data!("nothing is announced, as far as this home knows");
+        data!("this home knows of no postings");
         return;
     }
     let mut lines = table(["title", "by", "until", "page", "id"]);

@@ -17,17 +17,18 @@ use crate::{
     taxonomies,
 };
 
-/// Answer an announced job with credentials, and see first exactly what leaves
+/// Apply for a posted job with credentials, after previewing what is disclosed
 ///
-/// Without --out nothing is made: you read what an application would hold. With it, your credentials for the skills that the job asks for are
-/// presented to its employer alone, in a file that you upload or send where the job says. Nothing is sent by itself.
+/// Without --out this is a preview, and nothing is written. With --out, your credentials for the job's skills are
+/// written as a presentation for that employer only. Upload or send the file as the posting instructs; nothing is
+/// sent automatically.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack job apply 'Ward manager'
   knack job apply 'Ward manager' --out application.json")]
 pub struct Args {
-    /// An announced job, by its title or the beginning of its id: see `knack job matches`
+    /// A posted job, by title or id prefix: see `knack job matches`
     #[arg(value_name = "ROLE")]
     role: String,
 
@@ -58,8 +59,8 @@ impl Args {
         let vocabulary = taxonomies::vocabulary(home);
         let board = announced::board(home).await?;
         let Some(job) = board.job(&self.role)? else {
-            let message = format!("no job is announced that is called `{}`", shown(&self.role));
-            return Err(Error::new(Exit::Usage, message, "see what is announced: `knack job matches`"));
+            let message = format!("no posted job is called `{}`", shown(&self.role));
+            return Err(Error::new(Exit::Usage, message, "list the posted jobs: `knack job matches`"));
         };
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
@@ -87,16 +88,18 @@ impl Args {
 }
 
 fn print(report: &Report) {
-    data!("{STRONG}{}{STRONG:#}, announced by {}", report.title, report.by);
+    data!("{STRONG}{}{STRONG:#}, posted by {}", report.title, report.by);
     let shows = if report.file.is_some() { "the application shows" } else { "an application would show" };
     data!("{shows} your DID and {}:", counted(report.shows.len(), "credential"));
     report.shows.iter().for_each(|line| data!("  {line}"));
     data!("that proves: {}", report.proves.join(", "));
     if !report.lacks.is_empty() {
-        data!("nothing of yours proves: {}", report.lacks.join(", "));
+        data!("no credential of yours proves: {}", report.lacks.join(", "));
     }
     match &report.file {
-        Some(file) => data!("wrote {file}; hand it in at {}", report.page),
-        None => data!("nothing was made: `--out FILE` writes it, to be handed in at {}", report.page),
+        Some(file) => data!("wrote {file}; submit it at {}", report.page),
+        None => {
+            data!("nothing was written: `--out FILE` writes the application, to submit at {}", report.page)
+        }
     }
 }

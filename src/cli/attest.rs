@@ -16,8 +16,8 @@ use crate::{
 
 /// Attest, as the assessor, that an escrowed credential was earned
 ///
-/// An issuer signed the credential beforehand and sealed it. Your word opens it: give the key that is printed to its holder, who runs
-/// `knack redeem`. What you said stands. You must recognise the issuer: `knack trust add DID`.
+/// The issuer signed and encrypted the credential in advance. Your attestation releases it: give the printed key to the
+/// holder, who runs `knack redeem`. An attestation is final. You must recognise the issuer: `knack trust add DID`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -25,15 +25,15 @@ Examples:
   knack attest welder.promise
   knack attest welder.promise --failed")]
 pub struct Args {
-    /// The promise that its holder showed you
+    /// The escrowed credential that its holder gave you
     #[arg(value_name = "FILE")]
     file: PathBuf,
 
-    /// Only show what is promised and what has to be shown for it
+    /// Only show the credential's skills and the assessment criteria
     #[arg(long, conflicts_with = "failed")]
     show: bool,
 
-    /// It was not earned: that stands, too
+    /// Record that it was not earned; this is also final
     #[arg(long)]
     failed: bool,
 }
@@ -103,7 +103,7 @@ pub(super) fn read(file: &std::path::Path) -> Result<(String, Signed<Promise>), 
     };
     let size = fs::metadata(file).map_err(|e| refuse(e.to_string()))?.len();
     if size > 3 * PROMISE_BYTES_MAX as u64 {
-        return Err(refuse("too large for a promise".to_owned()));
+        return Err(refuse("too large for an escrowed credential".to_owned()));
     }
     let text = fs::read_to_string(file).map_err(|e| refuse(e.to_string()))?;
     let file: PromiseFile = serde_json::from_str(&text).map_err(|e| refuse(e.to_string()))?;

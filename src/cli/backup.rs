@@ -9,8 +9,9 @@ use crate::{backup, home::Home};
 
 /// Back up the home into one encrypted file
 ///
-/// It has the keys, the credentials, the settings and everything issued, and nothing that others publish. `knack node restore` makes a home
-/// of it, on this computer or on another. A node may run meanwhile. Whoever has the file and the passphrase is you.
+/// The file contains the keys, credentials, settings and everything issued, but nothing that others publish. `knack
+/// node restore` restores it on any computer. The node may keep running during a backup. Anyone with the file and
+/// the passphrase can act as you.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -18,15 +19,15 @@ Examples:
   knack node backup knack.age --passphrase-file ~/.knack-passphrase
   knack node backup --recovery-words")]
 pub struct Args {
-    /// The file to write, in place of an earlier backup
+    /// The file to write; replaces an earlier backup
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
-    /// A file whose first line is the passphrase [default: $KNACK_PASSPHRASE, or it is asked for]
+    /// A file whose first line is the passphrase [default: $KNACK_PASSPHRASE, or a prompt]
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
 
-    /// Print 24 words for paper, from which your DID alone can be made again, and nothing that is kept
+    /// Print a 24-word recovery phrase, which restores your DID but no stored data
     #[arg(long)]
     recovery_words: bool,
 }
@@ -61,11 +62,11 @@ impl Args {
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
                 data!("{file}: {credentials} credentials, {issued} issued, and the keys of {}", report.did);
-                screen.say("keep it on another device, and the passphrase elsewhere: `knack node restore FILE` makes a home of it");
+                screen.say("keep it on another device, and the passphrase elsewhere: `knack node restore FILE` restores it");
             }
             if let Some(words) = &report.recovery_words {
                 data!("{words}");
-                screen.say("write them down, in this order: whoever reads them is you");
+                screen.say("write them down, in this order: anyone who has them can act as you");
             }
         });
         Ok(ExitCode::SUCCESS)

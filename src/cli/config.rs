@@ -9,7 +9,8 @@ use crate::{home::Home, settings};
 
 /// Show or change the settings of this home
 ///
-/// They are in `config.toml` in the home folder, and can be written there as well. A running node reads them when it starts.
+/// Settings are stored in `config.toml` in the home folder, which you can also edit directly. A node reads them at
+/// startup.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -25,7 +26,7 @@ pub struct Args {
 enum Order {
     /// Show every setting that has a value, defaults included
     Show,
-    /// Set one of them
+    /// Change a setting
     Set {
         /// Its key, such as `issuer.name`
         key: String,
@@ -33,7 +34,7 @@ enum Order {
         #[arg(allow_hyphen_values = true)]
         value: String,
     },
-    /// Set one of them back to its default
+    /// Reset a setting to its default
     Unset {
         /// Its key, such as `issuer.name`
         key: String,
@@ -53,10 +54,7 @@ impl Args {
         screen.show(&config, || match self.order {
             Order::Show => data!("{}", toml::to_string(&config).unwrap_or_default().trim_end()),
             Order::Set { .. } | Order::Unset { .. } => {
-                screen.say(&format!(
-                    "changed {}; a running node reads it when it starts again",
-                    home.settings().display()
-                ));
+                screen.say(&format!("changed {}; restart the node to apply it", home.settings().display()));
             }
         });
         Ok(ExitCode::SUCCESS)

@@ -17,10 +17,10 @@ use crate::{
     home::Home,
 };
 
-/// See what you consented to, and take the signed records along
+/// List your consents, and export the signed records
 ///
-/// Every publication and every presentation has an entry here, made before anything leaves: to whom, for what, what is shown and until when.
-/// Records are signed JSON-LD in the terms of the W3C's Data Privacy Vocabulary.
+/// Every publication and presentation is recorded here before anything is sent: recipient, purpose, content and
+/// expiry. Records are signed JSON-LD that uses the W3C Data Privacy Vocabulary.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -35,9 +35,9 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// List what you consented to, newest first
+    /// List your consents, newest first
     List {
-        /// At most so many
+        /// Maximum number of entries
         #[arg(long, value_name = "N", default_value_t = 100)]
         newest: usize,
     },
@@ -49,7 +49,7 @@ enum Action {
     },
     /// Write the signed record of one entry, or of all
     Export {
-        /// Its number; all when there is none
+        /// Its number [default: all entries]
         #[arg(value_name = "N")]
         number: Option<u64>,
 
@@ -59,19 +59,20 @@ enum Action {
     },
     /// Check that each exported record is unchanged and signed by its data subject
     Verify {
-        /// What `knack consent export` wrote
+        /// A file written by `knack consent export`
         #[arg(value_name = "FILE")]
         file: PathBuf,
     },
 }
 
-/// List who has seen credentials of yours, and until when they may keep them
+/// List the recipients of your credentials, and how long they may keep them
 ///
-/// `knack withdraw --from N` ends one, and `knack withdraw --all` all of them: the recipient's node deletes what it has, and signs that.
+/// `knack withdraw --from N` sends an erasure request to one recipient, and `knack withdraw --all` to all. The
+/// recipient's node deletes your data and signs an acknowledgement.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack consent recipients")]
 pub struct SeenBy {
-    /// At most so many, the newest
+    /// Maximum number of entries, newest first
     #[arg(long, value_name = "N", default_value_t = 100)]
     newest: usize,
 }

@@ -15,10 +15,10 @@ use crate::{
     taxonomies,
 };
 
-/// Staff a team by proof, and award it when it has succeeded
+/// Staff a team by proof, and award its members when it has succeeded
 ///
-/// A contract lets only people with the credentials that it names onto a team. Its members' nodes tell each other all that is signed
-/// about it. When enough members agree that it succeeded, each is awarded what the seat gives.
+/// A contract admits only people who hold the credentials that it requires. The members' nodes replicate all signed
+/// statements about it. When a quorum of members agrees that it succeeded, each is awarded the skills of their seat.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -34,97 +34,99 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Propose a contract, and print what people need to join
+    /// Propose a contract, and print its invitation
     #[command(after_help = "\
 Example of a file:
   title = \"Move the payroll to the cloud\"
   ends = 2027-06-30
-  issuers = [\"City college\"]       # of your trust list, or DIDs; all on it when left out
-  quorum = 2                       # how many must agree that it succeeded; more than half when left out
+  issuers = [\"City college\"]       # names on your trust list, or DIDs; default: the whole list
+  quorum = 2                       # members who must agree that it succeeded; default: a majority
 
   [[seats]]
   name = \"lead\"
   needs = [\"project management=4\", \"Scrum | Agile project management=3\"]
-  gains = [\"project management=5\"] # what it needs when left out
+  gains = [\"project management=5\"] # default: the same as needs
 
-JSON with the same names does as well.")]
+JSON with the same keys is also accepted.")]
     New {
         /// A contract in TOML or JSON; - reads standard input
         #[arg(value_name = "FILE")]
         file: PathBuf,
     },
-    /// Read a contract, or ask for a seat of it
+    /// Read a contract, or apply for a seat
     ///
-    /// Without --seat nothing is signed: you see the seats, and which of your credentials prove what they need. With it you ask for
-    /// one. Members, delegates and all who were invited then see your DID and the credentials that the seat needs.
+    /// Without --seat nothing is signed: you see the seats, and which of your credentials meet their requirements.
+    /// With --seat you apply for one. Members, delegates and all invitees then see your DID and the credentials that
+    /// the seat requires.
     #[command(after_help = "\
 Examples:
   knack contract join ID@PEER
   knack contract join ID@PEER --seat lead")]
     Join {
-        /// What `knack team new` printed, or the id of a contract that you have read
+        /// The invitation printed by `knack team new`, or the id of a contract that you have read
         #[arg(value_name = "ID@PEER")]
         contract: String,
         /// The seat, by name or number
         #[arg(long, value_name = "NAME")]
         seat: Option<String>,
     },
-    /// Be a team's delegate: keep what its members sign, and hand it to those who were away
+    /// Act as a team's delegate: store and forward its statements for offline members
     ///
-    /// For a node that is always on. Members then need not be online at the same time. You sign nothing and have no say. You see what
-    /// members see: their DIDs, and the credentials that they show. `knack team forget` ends it.
+    /// Meant for an always-on node, so that members need not be online at the same time. You sign nothing and have
+    /// no vote. You see what members see: their DIDs and the credentials that they present. `knack team forget`
+    /// stops it.
     #[command(after_help = "Example:\n  knack contract carry ID@PEER")]
     Carry {
-        /// What `knack team new` printed
+        /// The invitation printed by `knack team new`
         #[arg(value_name = "ID@PEER")]
         contract: String,
     },
-    /// Give seats to people who ask for them
+    /// Assign seats to applicants
     ///
-    /// Without a name every free seat goes to somebody who proves what it needs.
+    /// If no seat is named, every vacant seat goes to an applicant who meets its requirements.
     #[command(after_help = "\
 Examples:
   knack team assign ID
   knack team assign ID lead=did:key:z6Mk...
   knack team assign ID lead=nobody")]
     Assign {
-        /// The contract's id, or the beginning of it; may be left out where this home holds one
+        /// The contract's id or a prefix of it; optional if this home has only one contract
         #[arg(value_name = "ID")]
         contract: Option<String>,
-        /// A seat, and who gets it; `nobody` makes it free
+        /// A seat and its assignee; `nobody` vacates it
         #[arg(value_name = "SEAT=DID", value_parser = seat)]
         seats: Vec<(String, Option<Did>)>,
     },
-    /// See how contracts stand, and why somebody fits or does not
+    /// Show the state of contracts, and why each applicant does or does not qualify
     #[command(after_help = "Examples:\n  knack team status\n  knack team status ID --fetch")]
     Status {
-        /// The contract's id, or the beginning of it; all contracts when left out
+        /// The contract's id or a prefix of it [default: all contracts]
         #[arg(value_name = "ID")]
         contract: Option<String>,
-        /// Ask the issuers of the credentials shown how these stand; they learn that somebody verifies
+        /// Fetch the status of the presented credentials; their issuers learn that somebody is verifying
         #[arg(long, requires = "contract")]
         fetch: bool,
     },
-    /// Say that the team has done it
+    /// As the sponsor, declare that the team has succeeded
     #[command(after_help = "Example:\n  knack team finish ID")]
     Finish {
-        /// The contract's id, or the beginning of it; may be left out where this home holds one
+        /// The contract's id or a prefix of it; optional if this home has only one contract
         #[arg(value_name = "ID")]
         contract: Option<String>,
     },
-    /// Say so, too, as a member
+    /// As a member, agree that the team has succeeded
     #[command(after_help = "Example:\n  knack team agree ID")]
     Agree {
-        /// The contract's id, or the beginning of it; may be left out where this home holds one
+        /// The contract's id or a prefix of it; optional if this home has only one contract
         #[arg(value_name = "ID")]
         contract: Option<String>,
     },
-    /// Delete a contract from this home, with all that others showed for it
+    /// Delete a contract from this home, with everything that others presented for it
     ///
-    /// What you were awarded stays among your credentials.
+    /// Credentials that you were awarded are kept.
     #[command(after_help = "Example:\n  knack team forget ID")]
     Forget {
-        /// The contract's id, or the beginning of it; may be left out where this home holds one
+        /// The contract's id or a prefix of it; optional if this home has only one contract
         #[arg(value_name = "ID")]
         contract: Option<String>,
     },
@@ -149,7 +151,7 @@ impl Args {
             Action::Carry { contract } => {
                 let report = read_here(&session, &contract, screen).await?;
                 screen.say(
-                    "your node carries this contract; people can join through it while the sponsor is away",
+                    "your node is a delegate for this contract; people can join through it while the sponsor is offline",
                 );
                 return invite(&session, &report, screen).await;
             }
@@ -157,11 +159,12 @@ impl Args {
                 let found = read_here(&session, &contract, screen).await?;
                 let Some(seat) = seat else {
                     screen.show(&found, || print(&found));
-                    screen.say(&format!("{WEAK}nothing was signed; ask for a seat with --seat NAME{WEAK:#}"));
+                    screen
+                        .say(&format!("{WEAK}nothing was signed; apply for a seat with --seat NAME{WEAK:#}"));
                     return Ok(ExitCode::SUCCESS);
                 };
                 screen
-                    .say("members, delegates and all who were invited see your DID, and of your credentials those that the seat needs");
+                    .say("members, delegates and all invitees see your DID and the credentials that the seat requires");
                 team.join(&contract, &seat).await?
             }
             Action::Status { contract: None, .. } => return list(&session, screen).await,
@@ -205,8 +208,9 @@ async fn invite(session: &Client, report: &ContractReport, screen: &Screen) -> O
         data!("{STRONG}{}{STRONG:#}", report.row.title);
         data!("knack contract join {}", report.invitation);
     });
-    screen
-        .say("send that line to the people whom you want on the team; whoever has it can read the contract");
+    screen.say(
+        "send that line to the people whom you want on the team; anyone who has it can read the contract",
+    );
     say_when(session, screen).await
 }
 
@@ -222,7 +226,7 @@ async fn say_when(session: &Client, screen: &Screen) -> Outcome {
 async fn read_here(session: &Client, contract: &str, screen: &Screen) -> Result<ContractReport, Error> {
     let mut progress = None;
     let report =
-        session.team().fetch(contract, || progress = Some(screen.progress("asking for the contract"))).await;
+        session.team().fetch(contract, || progress = Some(screen.progress("fetching the contract"))).await;
     if let Some(progress) = progress {
         progress.finish_and_clear();
     }
@@ -241,7 +245,7 @@ async fn list(session: &Client, screen: &Screen) -> Outcome {
     screen.show(&rows, || {
         if rows.is_empty() {
             screen.say(
-                "no contract is held here: `knack team new FILE` makes one, `knack contract join` reads one",
+                "this home has no contract: `knack team new FILE` creates one, `knack contract join` fetches one",
             );
             return;
         }
@@ -280,10 +284,10 @@ fn print(report: &ContractReport) {
     data!("contract   {} (you are {})", row.id, row.own);
     data!("ends       {}", instant(row.ends));
     let issuers: Vec<String> = report.issuers.iter().map(name).collect();
-    data!("counts     what these issuers say: {}", issuers.join(", "));
+    data!("issuers    {}", issuers.join(", "));
     if report.finished {
         data!(
-            "done       by the sponsor's word; {} of {} members needed agree",
+            "done       declared by the sponsor; {} of {} required members agree",
             report.agreed.len(),
             report.quorum
         );

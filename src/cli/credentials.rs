@@ -11,18 +11,18 @@ use crate::home::Home;
 
 /// List the credentials in this home
 ///
-/// The checks are made again each time, against the clock, your trust list, and what was fetched before. A status that is too
-/// old backs no claim: --fetch asks for it again.
+/// The checks are repeated each time, against the clock, your trust list and cached documents. A credential with a
+/// stale status backs no claim: --fetch refreshes the status.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack credential list --json\n  knack credential list 3f2a\n  knack credential list --fetch"
 )]
 pub struct Args {
-    /// Ids of credentials, or beginnings of them [default: all]
+    /// Credential ids or id prefixes [default: all]
     #[arg(value_name = "ID")]
     ids: Vec<String>,
 
-    /// Ask issuers how your credentials stand; they learn that somebody verifies
+    /// Fetch the status of your credentials; their issuers learn that somebody is verifying
     #[arg(long)]
     fetch: bool,
 }
@@ -39,7 +39,7 @@ impl Args {
         };
         screen.show(&credentials, || {
             if credentials.is_empty() {
-                screen.say("no credential yet: `knack import FILE` takes one in");
+                screen.say("no credential yet: `knack import FILE` imports one");
                 return;
             }
             let mut rows = table(["id", "credential", "skills", "issuer", "verified", "valid until"]);

@@ -11,10 +11,10 @@ use super::{
 };
 use crate::{client::jobs::DemandReport, home::Home, taxonomies};
 
-/// See which skills jobs ask for, and which one would open most doors
+/// Show which skills jobs require, and which one would qualify you for the most jobs
 ///
-/// A door is a job of which you lack one skill and no other. One organisation is one voice, however many jobs it has; a role that
-/// names none counts by itself.
+/// A skill opens a job if it is the only one that you lack for it. Each organisation counts once, however many jobs
+/// it has; a job that names no organisation counts separately.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -22,15 +22,15 @@ Examples:
   knack job demand jobs/*.txt
   knack job demand 'data analyst' 'business analyst' statistician --as accountant")]
 pub struct Args {
-    /// Occupations, and files with jobs' texts or roles. Without any, the roles count that are announced
+    /// Occupations, job adverts or job files [default: the posted jobs]
     #[arg(value_name = "ROLE")]
     roles: Vec<String>,
 
-    /// Announced roles of this region alone
+    /// Only jobs posted for this region
     #[arg(long, value_name = "REGION", conflicts_with = "roles")]
     region: Option<Region>,
 
-    /// At most so many skills
+    /// Maximum number of skills
     #[arg(long, value_name = "N", default_value_t = 20)]
     top: usize,
 
@@ -80,19 +80,19 @@ impl Args {
                 rows.add_row([row.label.as_str(), &asked, &opens, yes(row.held)]);
             }
             data!("{rows}");
-            data!("{} of {}", counted(report.roles, "role"), counted(report.organisations, "organisation"));
+            data!("{} of {}", counted(report.roles, "job"), counted(report.organisations, "organisation"));
             if roles.is_empty() {
-                data!("{WEAK}in brackets those on your trust list, who count first: anybody can announce{WEAK:#}");
+                data!("{WEAK}in brackets: organisations on your trust list, which rank first because anybody can post{WEAK:#}");
             }
             match &doors {
                 Some(row) => {
                     let doors = counted(row.opens, "organisation");
                     data!(
-                        "{STRONG}{}{STRONG:#} opens most: it is all that you lack for a role of {doors}",
+                        "{STRONG}{}{STRONG:#} opens the most jobs: it is the only skill that you lack for a job at {doors}",
                         row.label
                     );
                 }
-                None => data!("no single skill opens one of these roles to you"),
+                None => data!("no single skill would qualify you for one of these jobs"),
             }
         });
         Ok(ExitCode::SUCCESS)

@@ -13,8 +13,8 @@ use crate::demo::{
 
 /// Run a sample network on this machine: issuers, professionals and an employer
 ///
-/// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes, withdraws,
-/// asks, verifies and ranks. Leaves nothing behind.
+/// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes,
+/// withdraws, searches, verifies and ranks. Leaves nothing behind.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack demo\n  knack demo --json\n  knack demo team")]
 pub struct Args {
@@ -22,10 +22,10 @@ pub struct Args {
     story: Option<Story>,
 }
 
-/// Another story than the first.
+/// An alternative scenario.
 #[derive(Debug, clap::Subcommand)]
 enum Story {
-    /// A project, from staffing to outcome: six nodes, and a team that is found by what it earned
+    /// A project from staffing to outcome: six nodes, and a team that is found by the credentials it earned
     #[command(after_help = "Examples:\n  knack demo team\n  knack demo team --json")]
     Team,
 }

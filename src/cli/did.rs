@@ -10,7 +10,7 @@ use crate::{
     home::Home,
 };
 
-/// The DIDs of this home, and the documents that put one of them on your domain
+/// Show this home's DIDs, and write the did:web documents for your domain
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -27,22 +27,23 @@ enum Action {
     /// Show the DIDs that this home issues with
     #[command(after_help = "Example:\n  knack issuer did show --json")]
     Show,
-    /// Print did.json for did:web:DOMAIN with this home's keys, and did-configuration.json, which links DOMAIN with it
+    /// Print did.json for did:web:DOMAIN with this home's keys, and did-configuration.json for domain linkage
     ///
-    /// With --out both are written. The keys of other homes in a did.json that is there stay, and so do the entries of other DIDs in
-    /// did-configuration.json. A did.json of another DID, and what is no such document, is not replaced without --replace.
+    /// With --out both files are written. Keys of other homes in an existing did.json are kept, as are entries of
+    /// other DIDs in did-configuration.json. A did.json of another DID, or a file that is not such a document, is
+    /// overwritten only with --replace.
     #[command(after_help = "\
 Examples:
   knack issuer did web school.example
   knack issuer did web school.example/department --out /var/www/school.example")]
     Web {
-        /// A host, with a port and a path where there are any, or the did:web itself
+        /// A host with optional port and path, or the did:web itself
         #[arg(value_name = "DOMAIN")]
         domain: String,
-        /// The folder that the web server serves, to write both files into
+        /// The web server's document root, to write both files into
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
-        /// Write both files again, whatever is in them: also the keys of other homes go
+        /// Overwrite both files whatever they contain; this also removes the keys of other homes
         #[arg(long, requires = "out")]
         replace: bool,
     },

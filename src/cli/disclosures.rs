@@ -12,16 +12,16 @@ use super::{
 };
 use crate::home::Home;
 
-/// List to whom this home showed credentials
+/// List the presentations that this home has made
 ///
-/// Every presentation is recorded here before it is given: what your node answered to inquiries, and what you made with
-/// `knack credential present`. Nobody but you can read it.
+/// Every presentation is recorded here before it is released: your node's answers to inquiries, and those made with
+/// `knack credential present`. Only you can read this record.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack credential disclosures\n  knack credential disclosures --newest 1000 --json"
 )]
 pub struct Args {
-    /// At most so many, the newest
+    /// Maximum number of entries, newest first
     #[arg(long, value_name = "N", default_value_t = 100)]
     newest: usize,
 }
@@ -38,7 +38,7 @@ impl Args {
         }
         screen.show(&rows, || {
             if rows.is_empty() {
-                screen.say("nothing was shown to anybody");
+                screen.say("nothing has been presented to anybody");
                 return;
             }
             let mut lines = table(["when", "to", "because of", "for", "answers for it at", "credentials"]);

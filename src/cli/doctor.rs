@@ -7,8 +7,8 @@ use crate::{api::State, home::Home};
 
 /// Diagnose this home and its node
 ///
-/// Looks at the home, the store and its index, the disk, the clock, and at how the running node stands in the network. Without a
-/// running node that last part is skipped. Exits with 1 when something does not work.
+/// Checks the home, the store and its index, the disk, the clock, and the running node's connectivity. The last
+/// check is skipped if no node is running. Exits with 1 if a check fails.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack doctor\n  knack doctor --json")]
 pub struct Args {}

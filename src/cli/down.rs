@@ -9,8 +9,8 @@ use crate::home::Home;
 
 /// Stop your node
 ///
-/// Ends this home's running node cleanly, and waits until it has released the home. What you published stays on other nodes until
-/// its lease ends. Exits with 0 also when no node runs.
+/// Shuts down this home's node cleanly, and waits until it has released the home. Your publication stays on other
+/// nodes until its lease expires. Exits with 0 even if no node is running.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack down\n  knack down --json")]
 pub struct Args {}

@@ -15,7 +15,9 @@ pub(super) struct Ending {
 impl Ending {
     pub fn new() -> Result<Self, Error> {
         let listen = |kind| {
-            signal(kind).map_err(|e| Error::new(Exit::Failed, format!("no signals: {e}"), "check the system"))
+            signal(kind).map_err(|e| {
+                Error::new(Exit::Failed, format!("cannot install signal handlers: {e}"), "check the system")
+            })
         };
         let hang_up = (!outlives_its_terminal()).then(|| listen(SignalKind::hangup())).transpose()?;
         Ok(Ending {

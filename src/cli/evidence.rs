@@ -16,11 +16,11 @@ use crate::{
     taxonomies,
 };
 
-/// See what recorded work shows of your skills
+/// Derive evidence of your skills from recorded work
 ///
-/// Reads a code repository, or a folder with documents and tables of results, and counts days with work for each skill. Nothing is run and
-/// nothing is sent. Somebody who knows you can sign it with `knack issuer mint`. It never gives more than level 3, and others see that it rests on
-/// evidence alone.
+/// Reads a code repository, or a folder with documents and tables of results, and counts the days of work for each
+/// skill. Nothing is executed and nothing is sent. Somebody who knows you can sign the result with `knack issuer
+/// mint`. Evidence gives at most level 3, and others see that the claim rests on evidence alone.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -34,21 +34,21 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Count what a folder shows
+    /// Scan a repository or folder for evidence
     Scan {
         /// A repository, or a folder with documents
         #[arg(value_name = "DIR")]
         dir: PathBuf,
 
-        /// Whose commits are meant: the address in them
+        /// The author's e-mail address in the commits
         #[arg(long, value_name = "ADDRESS")]
         author: Option<String>,
 
-        /// By which counts levels are given [default: those that `knack issuer evidence policy` prints]
+        /// The policy that maps counts to levels [default: the output of `knack issuer evidence policy`]
         #[arg(long, value_name = "FILE")]
         policy: Option<PathBuf>,
     },
-    /// Print the policy that is built in, as a file to begin with
+    /// Print the built-in policy, as a starting point for your own
     Policy,
 }
 
@@ -74,7 +74,7 @@ impl Args {
 
 fn print(report: &EvidenceReport) {
     if report.rows.is_empty() {
-        data!("nothing there speaks for a skill");
+        data!("no evidence of a skill was found");
         return;
     }
     let mut lines = table(["skill", "level", "days with work", "from first to last", "records"]);
@@ -89,6 +89,6 @@ fn print(report: &EvidenceReport) {
     }
     data!("{lines}");
     data!(
-        "{WEAK}somebody who knows you can sign it, at the tier evidence: `knack issuer mint DIR --to DID`{WEAK:#}"
+        "{WEAK}somebody who knows you can sign it, at the evidence tier: `knack issuer mint DIR --to DID`{WEAK:#}"
     );
 }

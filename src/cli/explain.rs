@@ -17,8 +17,9 @@ use crate::{
 
 /// Recompute a score from its signed statement
 ///
-/// A searcher signs how each candidate was scored, and can hand that to them with --out. Whoever has the file gets the same whole numbers from
-/// the same query, summary and standing of claims, or sees that they differ. Exits with 3 when they do.
+/// A searcher signs the inputs of each candidate's score, and can export them for the candidate with --out. Scoring
+/// uses integers, so anyone with the file can reproduce it exactly from the query, the summary and the standing of
+/// the claims. Exits with 3 if the result differs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -26,11 +27,11 @@ Examples:
   knack score verify 1 --out score.json
   knack score verify score.json --json")]
 pub struct Args {
-    /// A rank of the last query, or a file that somebody wrote with --out
+    /// A rank in the last query, or a file written with --out
     #[arg(value_name = "RANK|FILE")]
     what: String,
 
-    /// Write all that the score was made from into this file
+    /// Write the score statement and all its inputs to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -60,8 +61,8 @@ fn print(report: &ScoreReport) {
     }
     data!("  {:>10}  {STRONG}as stated{STRONG:#}", grouped(i64::try_from(report.points).unwrap_or(i64::MAX)));
     match report.same {
-        true => data!("  {GOOD}the same comes out here{GOOD:#}"),
-        false => data!("  {:>10}  {BAD}comes out here{BAD:#}", grouped(report.computed)),
+        true => data!("  {GOOD}the recomputed score matches{GOOD:#}"),
+        false => data!("  {:>10}  {BAD}recomputed{BAD:#}", grouped(report.computed)),
     }
 }
 
@@ -70,12 +71,12 @@ fn read(path: &str) -> Result<ScoreFile, Error> {
         Error::new(
             Exit::Usage,
             format!("{path}: {why}"),
-            "name a rank, or a file of `knack score verify RANK --out FILE`",
+            "give a rank, or a file written by `knack score verify RANK --out FILE`",
         )
     };
     let size = fs::metadata(path).map_err(|e| refuse(e.to_string()))?.len();
     if size > SCORE_FILE_BYTES_MAX as u64 {
-        return Err(refuse("too large for a score".to_owned()));
+        return Err(refuse("too large for a score statement".to_owned()));
     }
     let text = fs::read_to_string(path).map_err(|e| refuse(e.to_string()))?;
     serde_json::from_str(&text).map_err(|e| refuse(e.to_string()))

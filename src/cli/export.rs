@@ -9,11 +9,12 @@ use crate::home::Home;
 
 /// Write a stored credential as its issuer signed it
 ///
-/// Whoever gets the file can read all of it, and no consent is recorded. `knack credential present` proves that it is yours.
+/// Anyone with the file can read all of it, and no consent is recorded. `knack credential present` proves that it is
+/// yours.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack credential export 3f2a --out badge.json")]
 pub struct Args {
-    /// The id of a credential, or the beginning of it
+    /// A credential id or id prefix
     #[arg(value_name = "ID")]
     id: String,
 

@@ -17,7 +17,7 @@ pub(super) async fn tell(home: &Home, screen: &Screen) {
         let titles = client(home).jobs().new_matches(&mut seen).await.unwrap_or_default();
         match titles.as_slice() {
             [] => {}
-            [title] => screen.say(&format!("a job fits you: {title}; `knack job matches` says how")),
+            [title] => screen.say(&format!("a job fits you: {title}; `knack job matches` shows why")),
             titles if is_first => {
                 screen.say(&format!("{} fit you: `knack job matches`", counted(titles.len(), "job")))
             }

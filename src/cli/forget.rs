@@ -7,14 +7,14 @@ use crate::home::Home;
 
 /// Remove credentials from this home
 ///
-/// Nothing that was published changes by it: `knack publish` again, or `knack withdraw`, does that. Keep the files that you
-/// imported if you may want them again.
+/// This does not change your publication: run `knack publish` again, or `knack withdraw`. Keep the original files if
+/// you may want to import them again.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack credential list        # shows the ids\n  knack credential remove 4f1c9a02"
 )]
 pub struct Args {
-    /// The id of a credential, or the beginning of it
+    /// A credential id or id prefix
     #[arg(value_name = "ID", required = true)]
     ids: Vec<String>,
 }

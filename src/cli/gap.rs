@@ -20,8 +20,9 @@ use crate::{
 
 /// See what you lack for a job, and what you probably have already
 ///
-/// All of it is computed here: nobody is asked, and nobody learns what you lack. Related skills count for less than exact ones,
-/// and your occupation earns partial credit for skills typical of it. A missing required licence caps your readiness.
+/// The gap is computed locally: nothing is sent, and nobody learns what you lack. Related skills count for less than
+/// exact ones, and your occupation earns partial credit for skills typical of it. A missing required licence caps
+/// your readiness.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -29,7 +30,7 @@ Examples:
   knack job gap job.txt
   knack job gap role.json --as nurse --have 'manage budgets=2'")]
 pub struct Args {
-    /// A job title, a file with a job's text or a role, - for standard input, or an announced role
+    /// A job title, a job advert or job file, - for standard input, or a posted job
     #[arg(value_name = "ROLE")]
     role: String,
 
@@ -53,10 +54,13 @@ fn print(report: &GapReport) {
     data!("{STRONG}{}{STRONG:#}", shown(&report.title));
     print_rows(&report.must, "must have");
     if !report.nice.is_empty() {
-        print_rows(&report.nice, "welcome, and not counted");
+        print_rows(&report.nice, "optional, not counted");
     }
     let style = if report.percent == 100 { GOOD } else { BAD };
-    data!("{style}{} % ready{style:#}: the sum of what you earn, by how rare each skill is", report.percent);
+    data!(
+        "{style}{} % ready{style:#}: the sum of your points, weighted by each skill's rarity",
+        report.percent
+    );
     for row in report.must.iter().filter(|row| row.is_missing_licence()) {
         data!("{BAD}{}{BAD:#} is {}", row.label, row.because);
     }

@@ -20,9 +20,10 @@ use crate::{
 
 /// Import your CV, credentials and badges
 ///
-/// What is authentic and about your DID is kept, each credential of a bundle by itself; nothing is published by importing.
-/// Nobody is asked, unless you say --fetch. A badge that is bound to an e-mail address, which you name by --email, or to
-/// nobody, is kept with its label and backs no claim. Of a CV only occupations, licences and skills are taken, and only once you confirm them.
+/// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
+/// nothing, and contacts no server without --fetch. A badge that is bound to an e-mail address (give it with
+/// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
+/// are taken, and only after you confirm them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -31,20 +32,20 @@ Examples:
   knack import badges.zip
   knack import resume.pdf --claim-all")]
 pub struct Args {
-    /// Credentials and badges of every form, alone, in lists, in a wallet's backup or in a zip; curricula as JSON Resume, Europass,
-    /// LinkedIn's export, PDF, .docx, .odt or text
+    /// Credentials and badges in any format: single, or in a list, wallet backup or zip; CVs as JSON Resume, Europass,
+    /// LinkedIn export, PDF, .docx, .odt or text
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
 
-    /// Ask issuers for what a verification needs; they learn that somebody verifies
+    /// Fetch the documents needed for verification; issuers learn that somebody is verifying
     #[arg(long)]
     fetch: bool,
 
-    /// An address of yours, to be compared with that of a badge; it is not kept
+    /// Your e-mail address, to compare with a badge's recipient; it is not stored
     #[arg(long, value_name = "ADDRESS", value_parser = address)]
     email: Option<String>,
 
-    /// Take the skills that a CV claims into your profile, as your own word
+    /// Add the skills found in a CV to your profile, as self-asserted claims
     #[arg(long)]
     claim_all: bool,
 
@@ -73,7 +74,7 @@ impl Args {
         bar.finish_and_clear();
         let report = report?;
         for passed_over in &report.passed_over {
-            screen.say(&format!("{}: passed over: {}", passed_over.file, passed_over.parts.join(", ")));
+            screen.say(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
         }
         screen.show(&report.rows, || report.rows.iter().for_each(|row| print(row, self.all, screen)));
         let worst = report.errors().map(|error| error.exit as u8).max();
@@ -104,10 +105,10 @@ fn print_imported(imported: &Imported) {
     );
     print_checks(&credential.checks);
     if !dropped.is_empty() {
-        data!("  {WEAK}not kept: {}{WEAK:#}", dropped.join(", "));
+        data!("  {WEAK}not stored: {}{WEAK:#}", dropped.join(", "));
     }
     if !suggestions.is_empty() {
-        data!("  its texts name skills; claim those that are yours, with your level:");
+        data!("  its text mentions skills; claim those that you have, with your level:");
         for s in suggestions {
             data!(
                 "    {}  {WEAK}({} in its {}){WEAK:#}",

@@ -20,8 +20,8 @@ enum Command {
 
 /// Rebuild the index from the store
 ///
-/// For an index that was damaged, as by a disk that lost a page. Nothing is lost with it: all that it knows is in the store. The
-/// node must not be running.
+/// Repairs a damaged index, for example after a disk error. No data is lost, because the index is derived from the
+/// store. The node must not be running.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack node index rebuild\n  knack node index rebuild --json")]
 struct Rebuild {}
@@ -29,7 +29,7 @@ struct Rebuild {}
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Command::Rebuild(Rebuild {}) = self.command;
-        let progress = screen.progress("making the index anew from the store");
+        let progress = screen.progress("rebuilding the index from the store");
         let report = client(home).admin().rebuild_index()?;
         progress.finish_and_clear();
         screen.show(&report, || data!("the index holds {}", counted(report.summaries, "summary")));

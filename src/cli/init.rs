@@ -7,7 +7,7 @@ use crate::home::Home;
 
 /// Set up a home: keys, settings, an empty store
 ///
-/// Nothing is sent anywhere. The keys are made here and never leave.
+/// Nothing is sent anywhere. The keys are generated locally and never leave this machine.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack --home ~/work-identity init")]
 pub struct Args {}
@@ -18,13 +18,10 @@ impl Args {
         screen.show(&report, || {
             data!("{}", report.did);
             if report.created {
-                screen.say(&format!(
-                    "set up {}; give the DID above to those who issue credentials to you",
-                    report.home
-                ));
-                screen.say("next: `knack up` runs a node, `knack import FILE` takes in a credential");
+                screen.say(&format!("set up {}; give the DID above to your issuers", report.home));
+                screen.say("next: `knack up` runs a node, `knack import FILE` imports a credential");
             } else {
-                screen.say(&format!("{} is set up already; nothing was changed", report.home));
+                screen.say(&format!("{} is already set up; nothing was changed", report.home));
             }
         });
         Ok(ExitCode::SUCCESS)

@@ -54,9 +54,9 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     screen.show(&tracked.annotate(&rows), || {
         if rows.is_empty() {
             screen.say(if sent {
-                "you have asked nobody: `knack inquiry send RANK`"
+                "you have sent no inquiries: `knack inquiry send RANK`"
             } else {
-                "nobody has asked you"
+                "you have received no inquiries"
             });
             return;
         }
@@ -118,7 +118,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
     }
     if let Some(at) = report.recalled {
         data!(
-            "recalled   {}: they ended their consent, and what they showed and wrote is deleted",
+            "erased     {}: they withdrew consent; their credentials and messages were deleted",
             instant(at)
         );
     } else if let Some(at) = tracking.erased {
@@ -167,7 +167,7 @@ fn print_rules(rules: &RulesReport) {
         Askers::Nobody => "nobody",
     };
     data!("may ask    {from}");
-    data!("a day      {}", rules.a_day.map_or_else(|| "as many as come".to_owned(), |most| most.to_string()));
+    data!("a day      {}", rules.a_day.map_or_else(|| "no limit".to_owned(), |most| most.to_string()));
     rules.blocked.iter().for_each(|did| data!("blocked    {did}"));
     rules
         .hidden_from
@@ -179,9 +179,9 @@ fn print_rules(rules: &RulesReport) {
 fn written(text: &str) -> Result<String, String> {
     let text = text.trim();
     match text.len() {
-        0 => Err("there is nothing in it".to_owned()),
+        0 => Err("the text is empty".to_owned()),
         bytes if bytes > LETTER_TEXT_BYTES_MAX => {
-            Err(format!("it has {bytes} bytes, {LETTER_TEXT_BYTES_MAX} at most"))
+            Err(format!("it has {bytes} bytes; the limit is {LETTER_TEXT_BYTES_MAX}"))
         }
         _ => Ok(normalised(text)),
     }
@@ -190,7 +190,7 @@ fn written(text: &str) -> Result<String, String> {
 /// Prints what an answer came to.
 async fn answered(home: &Home, screen: &Screen, report: &InquiryReport) -> Outcome {
     let Some(dispatch) = client(home).inquiry().await_answer(report).await? else {
-        screen.show(report, || data!("declined; nobody is told"));
+        screen.show(report, || data!("declined; the sender is not notified"));
         return Ok(ExitCode::SUCCESS);
     };
     note_pending(&dispatch, screen);

@@ -13,7 +13,8 @@ use crate::{
 
 /// Print an invitation to your network
 ///
-/// Send it by mail or message: whoever runs it in a terminal is connected with this node. It says where this node is, and nothing about you.
+/// Send it by e-mail or chat: running it in a terminal connects the recipient's node to this one. It contains this
+/// node's addresses, and nothing about you.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack invite\n  knack invite --qr")]
 pub struct Args {
@@ -39,11 +40,11 @@ impl Args {
                 data!("{}", code.render::<Dense1x2>().dark_color(light.1).light_color(light.0).build());
             }
             match report.audience {
-                Audience::Machine => screen.say("this works on this machine alone: the node listens on loopback"),
+                Audience::Machine => screen.say("this works only on this machine: the node listens on loopback"),
                 Audience::LocalNetwork => screen.say(
                     "this works within your local network; for the internet, forward the node's port, or join others first (`knack doctor`)",
                 ),
-                Audience::Relayed => screen.say("this leads through a relay, since your node is behind a router"),
+                Audience::Relayed => screen.say("this goes through a relay, since your node is behind a router"),
                 Audience::Internet => {}
             }
         });

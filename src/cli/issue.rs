@@ -36,8 +36,8 @@ pub(super) const ROOM_BYTES: usize = 64 * 1024;
 
 /// Issue an Open Badge 3.0 to one person, or to a table of people
 ///
-/// The credential is a W3C Verifiable Credential, signed with this home's DID. Anybody can verify it without asking you.
-/// `knack issue batch` issues to many people at once.
+/// The credential is a W3C Verifiable Credential, signed with this home's DID. Anybody can verify it without
+/// contacting you. `knack issue batch` issues to many people at once.
 #[derive(Debug, clap::Args)]
 #[command(
     args_conflicts_with_subcommands = true,
@@ -75,11 +75,11 @@ struct One {
     #[arg(long, value_name = "URI|NAME", required_unless_present = "achievement")]
     skill: Vec<String>,
 
-    /// How well it is mastered, 1 (novice) to 5 (expert); required for skills
+    /// The proficiency level, 1 (novice) to 5 (expert); required for skills
     #[arg(long, value_name = "N", value_parser = level)]
     level: Option<Level>,
 
-    /// The achievement's name, by which queries, roles and seats can require it [default: the skills' names]
+    /// The achievement's name, by which queries, jobs and seats can require it [default: the skills' names]
     #[arg(long, value_name = "NAME")]
     achievement: Option<String>,
 
@@ -87,43 +87,43 @@ struct One {
     #[arg(long, value_name = "NAME")]
     issuer_name: Option<String>,
 
-    /// How it is signed: Data Integrity over canonical JSON or over canonical RDF, or a token
+    /// The proof format: Data Integrity over canonical JSON or canonical RDF, or a JWT
     #[arg(long, value_name = "FORMAT", default_value_t = Format::Jcs, value_parser = formats(&Format::ALL))]
     format: Format,
 
-    /// With which key: Ed25519, or the P-256 key, whose did:key is another
+    /// The signing key: Ed25519, or P-256, which has a different did:key
     #[arg(long, value_name = "ALG", default_value = "EdDSA", value_parser = algorithms())]
     alg: Algorithm,
 
-    /// Give it a status, so that it can be revoked and suspended
+    /// Add a status list entry, so that it can be revoked and suspended
     #[arg(long)]
     status: bool,
 
-    /// How long it is valid, or its last day: 2y, 18months, 2030-12-31 [default: without end]
+    /// How long it is valid, or its last day: 2y, 18months, 2030-12-31 [default: no expiry]
     #[arg(long, value_name = "DURATION|DAY", value_parser = expires)]
     expires: Option<u64>,
 
-    /// Seal it until this assessor says that it was earned: the holder gets a promise, which `knack redeem` opens with the assessor's key
+    /// Escrow it until this assessor attests that it was earned; the holder opens it with the assessor's key (`knack redeem`)
     #[arg(long, value_name = "DID", value_parser = sound_did, requires_all = ["by", "criteria", "out"], conflicts_with = "copies")]
     if_attested_by: Option<Did>,
 
-    /// Until when the assessor may say so: a day, or a duration from now on
+    /// The deadline for the attestation: a date, or a duration from now
     #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "if_attested_by")]
     by: Option<u64>,
 
-    /// What has to be shown to the assessor
+    /// The criteria that the assessor checks
     #[arg(long, value_name = "TEXT", requires = "if_attested_by")]
     criteria: Option<String>,
 
-    /// So many copies besides, each for a key that the holder uses once, in SD-JWT form
+    /// Also issue this many SD-JWT copies, each bound to a single-use key of the holder
     #[arg(long, value_name = "N", requires = "copy_to")]
     copies: Option<usize>,
 
-    /// The file with the holder's keys, a did:key a line, as `knack credential keys --single-use` prints them
+    /// A file with the holder's keys, one did:key per line, as printed by `knack credential keys --single-use`
     #[arg(long, value_name = "FILE", requires = "copies")]
     copy_to: Option<PathBuf>,
 
-    /// The file to write, which must not be there yet; stdout when absent
+    /// The file to write, which must not exist [default: standard output]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -181,7 +181,7 @@ impl Args {
         match (self.many, self.one) {
             (Some(Many::Batch(args)), _) => args.run(home, screen).await,
             (None, Some(one)) => one.run(home, screen).await,
-            (None, None) => Err(Error::new(Exit::Usage, "nobody is named", "see `knack issue --help`")),
+            (None, None) => Err(Error::new(Exit::Usage, "no holder was given", "see `knack issue --help`")),
         }
     }
 }
@@ -250,7 +250,7 @@ impl PromiseFile {
         let written = writing::Written { file: out.display().to_string() };
         screen.show(&written, || {
             screen
-                .say(&format!("wrote {}: hand it to its holder, who shows it to the assessor", written.file))
+                .say(&format!("wrote {}: give it to its holder, who shows it to the assessor", written.file))
         });
         Ok(ExitCode::SUCCESS)
     }
@@ -270,5 +270,5 @@ pub(super) fn formats(formats: &[Format]) -> impl TypedValueParser<Value = Forma
 fn algorithms() -> impl TypedValueParser<Value = Algorithm> {
     let names = [Algorithm::EdDsa, Algorithm::Es256].map(Algorithm::name);
     let parser = PossibleValuesParser::new(names);
-    parser.try_map(|name| Algorithm::from_name(&name).ok_or("it is EdDSA or ES256"))
+    parser.try_map(|name| Algorithm::from_name(&name).ok_or("the algorithm must be EdDSA or ES256"))
 }

@@ -23,7 +23,7 @@ Examples:
   knack issuer list ada
   knack issuer list --batch 2026 --standing revoked --json")]
 pub struct Args {
-    /// Only those whose id, achievement or holder has this in it: a name, an address, a DID
+    /// Only those whose id, achievement or holder contains this text: a name, an address, a DID
     #[arg(value_name = "TEXT")]
     text: Option<String>,
 
@@ -31,7 +31,7 @@ pub struct Args {
     #[arg(long, value_name = "NAME")]
     batch: Option<String>,
 
-    /// Only those that stand so
+    /// Only those with this status
     #[arg(long, value_name = "STANDING", value_parser = standings())]
     standing: Option<Standing>,
 }
@@ -53,10 +53,11 @@ impl Args {
                 match (filter.standing, all) {
                     (Some(standing), 1..) if filter.text.is_none() && filter.batch.is_none() => {
                         let all = counted(all, "credential");
-                        screen.say(&format!("{all} issued, and the standing of none is: {standing}"));
+                        screen.say(&format!("{all} issued, and none has the status: {standing}"));
                     }
-                    (_, 1..) => screen
-                        .say(&format!("{} issued, and none is as asked for", counted(all, "credential"))),
+                    (_, 1..) => {
+                        screen.say(&format!("{} issued, and none matches", counted(all, "credential")))
+                    }
                     _ => screen.say("nothing was issued: `knack issue` issues a credential"),
                 }
                 return;

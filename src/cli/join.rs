@@ -7,8 +7,8 @@ use crate::{client::admin::JoinReport, home::Home};
 
 /// Join a network by a friend's invitation or a domain
 ///
-/// Takes what `knack invite` printed elsewhere, or a domain that names nodes in its `_dnsaddr` text records. It is kept in the settings, so that the
-/// node finds the network again. Exits with 6 when nobody answers.
+/// Takes an invitation printed by `knack invite`, or a domain that lists nodes in its `_dnsaddr` TXT records. It is
+/// saved in the settings, so that the node can rejoin the network. Exits with 6 if no node answers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:

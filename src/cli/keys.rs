@@ -7,13 +7,13 @@ use crate::home::Home;
 
 /// Generate single-use keys, to which an issuer binds copies of a credential
 ///
-/// Each line is a did:key that no other line, and nothing else of this home, has anything in common with. Give them to an
-/// issuer, who makes one copy for each (`knack issue --copies N --copy-to FILE`); `knack publish --proofs` shows each copy
-/// once. The keys derive from the root key, so that a backup of it holds them.
+/// Each line is a did:key that cannot be linked to the others or to this home. Give them to an issuer, who makes one
+/// copy for each (`knack issue --copies N --copy-to FILE`); `knack publish --proofs` publishes each copy once. The
+/// keys derive from the root key, so that a backup of that key covers them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack credential keys --single-use 10 > keys.txt")]
 pub struct Args {
-    /// How many new ones
+    /// Number of new keys
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     single_use: u32,
 }

@@ -12,10 +12,10 @@ const EVERY: Duration = Duration::from_secs(2);
 pub(super) fn notice(state: &PublicationState) -> Option<String> {
     match (state.lease_ending, state.lease_ended) {
         (Some(end), _) => {
-            Some(format!("your lease ends soon, at {}: `knack publish` renews it", instant(end)))
+            Some(format!("your lease expires soon, at {}: `knack publish` renews it", instant(end)))
         }
         (_, Some(end)) => Some(format!(
-            "your lease ended at {}: nobody finds you until you run `knack publish`",
+            "your lease expired at {}: nobody finds you until you run `knack publish`",
             instant(end)
         )),
         _ => None,

@@ -21,8 +21,9 @@ use crate::{
 
 /// Keep a transparency log of what you issue, and witness the logs of others
 ///
-/// Each credential becomes an entry that says nothing to others. Witnesses cosign the checkpoints of the log, each with its own time. A holder
-/// has a proof beside the credential, which anybody checks offline: when it was issued at the latest, whatever date it states.
+/// Each credential becomes an entry that reveals nothing to others. Witnesses cosign the log's checkpoints, each
+/// with its own timestamp. The holder gets an inclusion proof with the credential, which anybody can verify offline:
+/// it shows the latest time at which the credential was issued, whatever date it states.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -36,38 +37,38 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Begin the log of what this home issues
+    /// Start a transparency log of the credentials that this home issues
     #[command(after_help = "\
 Examples:
   knack issuer log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
   knack issuer log start school.example/log/2 --cosigner VKEY@https://chamber.example/cosigner --after")]
     Start {
-        /// What it is called: a part of your website, which need not lead anywhere
+        /// The log's name (origin): a URL on your website without the scheme, which need not resolve
         #[arg(value_name = "NAME")]
         name: String,
-        /// A witness, by the key that it gave you; and where it is asked, if not at https://ITS-NAME: a URL, its node's id, or its node's
-        /// address. May be repeated
+        /// A witness's verifier key; if it is not at https://ITS-NAME, append @ and a URL, its peer id or its node's address.
+        /// May be repeated
         #[arg(long, value_name = "VKEY[@WHERE]", value_parser = cosigner)]
         cosigner: Vec<(VerifierKey, Option<String>)>,
-        /// How many of them must sign before holders get their proofs [default: more than half]
+        /// The number of witnesses that must cosign before holders get their proofs [default: a majority]
         #[arg(long, value_name = "N")]
         quorum: Option<usize>,
-        /// End the log that there is, and go on in this one. Proofs that were given out stay good
+        /// Close the current log and continue in this one. Existing proofs stay valid
         #[arg(long)]
         after: bool,
     },
     Publish(publish::Args),
-    /// See whether all of the log is yours, and whether witnesses know of more
+    /// Audit the log against your records, and ask witnesses for newer checkpoints
     #[command(after_help = "Example:\n  knack issuer log check")]
     Check,
-    /// Write the proofs of credentials again, each beside its credential
+    /// Write the inclusion proofs of credentials again, each beside its credential
     #[command(after_help = "Example:\n  knack issuer log proof rust.json")]
     Proof {
         /// Files with one credential each
         #[arg(value_name = "FILE", required = true)]
         files: Vec<String>,
     },
-    /// Forget to whom a credential was issued. Its entry stays, and can be tied to nobody
+    /// Erase the record of a credential's recipient. Its log entry remains, but cannot be linked to anybody
     #[command(after_help = "Example:\n  knack issuer log erase rust.json")]
     Erase {
         /// A file with one credential
@@ -76,19 +77,19 @@ Examples:
     },
     Recover(recover::Args),
     Disavow(disavow::Args),
-    /// Cosign the log of another issuer from now on, and print the key by which you do
+    /// Become a witness of another issuer's log, and print your witness key
     #[command(after_help = "\
 Examples:
-  knack log cosign --name chamber.example/cosigner    your key, for `knack issuer log start` of others
-  knack log cosign VKEY                               sign the log with this key from now on")]
+  knack log cosign --name chamber.example/cosigner    print your key, for others' `knack issuer log start`
+  knack log cosign VKEY                               cosign the log with this key from now on")]
     Cosign {
         /// The log's key, which `knack issuer log start` printed
         #[arg(value_name = "VKEY")]
         log: Option<VerifierKey>,
-        /// What you are called as a witness; it cannot be changed later [default: knackmesh/YOUR-KEY]
+        /// Your name as a witness; it cannot be changed later [default: knackmesh/YOUR-KEY]
         #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
         name: Option<String>,
-        /// Keep a copy of the log, 32 bytes an entry, from which its owner recovers it
+        /// Mirror the log (32 bytes per entry), so that its owner can recover it
         #[arg(long, requires = "log")]
         copy: bool,
     },
@@ -105,7 +106,7 @@ fn cosigner(text: &str) -> Result<(VerifierKey, Option<String>), String> {
     };
     let key: VerifierKey = key.parse().map_err(|e: knackmesh_protocol::log::LogError| e.to_string())?;
     if !key.is_cosigner() {
-        return Err("it is the key of a log, and not of a cosigner: `knack log cosign` prints one".to_owned());
+        return Err("this is a log's key, not a witness key: `knack log cosign` prints one".to_owned());
     }
     url.as_deref().map(str::parse::<Place>).transpose()?;
     Ok((key, url))
@@ -136,7 +137,7 @@ fn observer(screen: &Screen) -> impl Fn(Progress) + Sync {
     let spinner = Mutex::new(None);
     move |progress| match (progress, spinner.lock()) {
         (Progress::Warning(line), _) => screen.say(&line),
-        (Progress::Asking, Ok(mut bar)) => *bar = Some(screen.progress("asking cosigners")),
+        (Progress::Asking, Ok(mut bar)) => *bar = Some(screen.progress("contacting witnesses")),
         (Progress::Asked, Ok(mut bar)) => bar.take().iter().for_each(|bar| bar.finish_and_clear()),
         (_, Err(_)) => {}
     }
@@ -148,10 +149,10 @@ async fn start(session: &Client, start: Start, screen: &Screen) -> Outcome {
     screen.show(&report, || {
         data!("{}", report.log);
         data!("{}", report.recovery_words);
-        screen.say("write these 24 words down, in this order: they are kept nowhere, and the log commits to them for the day its key is stolen");
+        screen.say("write these 24 words down, in this order: they are stored nowhere, and you need them to sign a key-compromise notice if the log's key is stolen");
         match cosigners {
-            0 => screen.say("nobody cosigns this log, so its dates are your own word"),
-            _ => screen.say("give the first line to your cosigners: `knack log cosign VKEY`"),
+            0 => screen.say("this log has no witnesses, so its dates are self-asserted"),
+            _ => screen.say("give the first line to your witnesses: `knack log cosign VKEY`"),
         }
         screen.say("what you issue from now on names this log; `knack issuer log publish --out DIR` writes the proofs");
     });
@@ -187,7 +188,7 @@ async fn check(session: &Client, screen: &Screen) -> Outcome {
     let unrecorded = report.unrecorded;
     screen.show(&report, || {
         data!("{}: {} entries, {} issued since", shown(&report.log), report.entries, report.pending);
-        data!("cosigners that know of nothing newer: {}", report.cosigners.len());
+        data!("witnesses with no newer checkpoint: {}", report.cosigners.len());
         if unrecorded > 0 {
             data!(
                 "entries without a record: {unrecorded} (erased here, or made by another copy of this home)"
@@ -218,7 +219,7 @@ async fn erase(session: &Client, file: &str, screen: &Screen) -> Outcome {
     }
     screen.show(&Report { erased }, || {
         screen.say(match erased {
-            true => "erased: whoever holds the credential and its proof can still show both",
+            true => "erased: anyone who holds the credential and its proof can still show both",
             false => "there was nothing to erase",
         });
     });

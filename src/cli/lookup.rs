@@ -20,7 +20,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let bar = screen.progress("asking the hash table");
+        let bar = screen.progress("querying the DHT");
         let answer = client(home).search().lookup(self.view).await;
         bar.finish_and_clear();
         let record = answer?;

@@ -20,14 +20,15 @@ use crate::{
 /// Rows that are printed; a table has all.
 const ROWS: usize = 40;
 
-/// See what an organisation can do, in numbers that name nobody
+/// Map the skills of an organisation without naming anybody
 ///
-/// Employees consent to be counted by a surveyor whom they trust, such as the works council, and not by their employer. The
-/// employer gets the signed map alone. Every number in it is rounded down, so that it stands for at least five people.
+/// Employees consent to be counted by a surveyor whom they trust, such as the works council, rather than by their
+/// employer. The employer gets only the signed map. Every count is rounded down, so that it represents at least five
+/// people.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack workforce survey did:web:mill.example   as the surveyor: begin, and print what employees need
+  knack workforce survey did:web:mill.example   as the surveyor: start a survey, and print its invitation
   knack map consent DID@DID@PEER                as an employee: be counted
   knack workforce leave                         as an employee: stop being counted
   knack workforce build && knack workforce export --out mill.map
@@ -39,23 +40,23 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Begin to count an organisation's staff, or see how many consent
+    /// Start a survey of an organisation's staff, or show how many have consented
     #[command(after_help = "Example:\n  knack workforce survey did:web:mill.example")]
     Survey {
-        /// Whose staff
+        /// The organisation
         #[arg(value_name = "DID", value_parser = sound_did)]
         organisation: Did,
         /// Round numbers down to multiples of this many people, 5 to 1000 [default: 5]
         #[arg(short, value_name = "N", value_parser = clap::value_parser!(u32).range(5..=1000))]
         k: Option<u32>,
     },
-    /// Be counted: the surveyor gets your skills and levels, and no name, until you leave
+    /// Join a survey: the surveyor gets your skills and levels, without your name, until you leave
     #[command(after_help = "\
 Examples:
   knack map consent DID@DID@PEER --dry-run
   knack map consent DID@DID@PEER --for 180days --leave-out poker")]
     Consent {
-        /// What `knack workforce survey` printed
+        /// The invitation printed by `knack workforce survey`
         #[arg(value_name = "DID@DID@PEER")]
         survey: SurveyCode,
         /// For how long, two years at most
@@ -68,19 +69,20 @@ Examples:
         #[arg(long)]
         dry_run: bool,
     },
-    /// Be counted no longer: the surveyor deletes your skills
+    /// Leave a survey: the surveyor deletes your skills
     #[command(after_help = "Example:\n  knack workforce leave")]
     Leave {
-        /// Whose survey, where you are counted in several
+        /// The organisation, if you take part in several surveys
         #[arg(value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
     },
-    /// Count, and sign a new map
+    /// Build and sign a new map
     ///
-    /// There is none of fewer people than a number must stand for, and no new one before as many have come or gone.
+    /// A map requires at least k consenting people, and a new one requires that at least k have joined or left since
+    /// the last.
     #[command(after_help = "Example:\n  knack workforce build")]
     Build {
-        /// Whose staff, where you make several surveys
+        /// The organisation, if you run several surveys
         #[arg(long, value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
     },
@@ -89,10 +91,10 @@ Examples:
         after_help = "Examples:\n  knack workforce show\n  knack workforce show mill.map --csv mill.csv"
     )]
     Show {
-        /// A map; the last one of this home when left out
+        /// A map file [default: this home's last map]
         #[arg(value_name = "FILE")]
         file: Option<PathBuf>,
-        /// Whose staff, where you make several surveys
+        /// The organisation, if you run several surveys
         #[arg(long, value_name = "DID", value_parser = sound_did, conflicts_with = "file")]
         organisation: Option<Did>,
         /// Write all rows as a table for spreadsheets
@@ -105,7 +107,7 @@ Examples:
         /// The file
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
-        /// Whose staff, where you make several surveys
+        /// The organisation, if you run several surveys
         #[arg(long, value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
     },
@@ -123,12 +125,12 @@ impl Args {
                     data!("{STRONG}{}{STRONG:#}: {} consent", report.organisation, report.people);
                     match report.until_next {
                         0 => data!("a new map can be made: knack workforce build"),
-                        missing => data!("{missing} more must come or go before there can be a new map"),
+                        missing => data!("{missing} more must join or leave before there can be a new map"),
                     }
                     data!("knack map consent {}", report.invitation);
                 });
                 screen
-                    .say("send the last line to the staff; keep your node running, so that it hears of them");
+                    .say("send the last line to the staff; keep your node running, so that it receives their consents");
             }
             Action::Consent { survey, lease, leave_out, dry_run } => {
                 let report = match dry_run {
@@ -144,7 +146,7 @@ impl Args {
                 let report = workforce.leave(organisation).await?;
                 screen.show(&report, || {
                     data!(
-                        "you are counted no longer for {}; the surveyor deletes your skills",
+                        "you are no longer counted for {}; the surveyor deletes your skills",
                         report.organisation
                     );
                 });
@@ -224,7 +226,7 @@ fn print(report: &MapReport) {
         );
     }
     data!(
-        "{WEAK}numbers are rounded down to multiples of {}; what is not here may be nobody, or fewer{WEAK:#}",
+        "{WEAK}counts are rounded down to multiples of {}; a skill that is not listed has fewer people, or none{WEAK:#}",
         report.k
     );
 }

@@ -14,20 +14,20 @@ use crate::{client::jobs::postings::Fit, home::Home, taxonomies};
 /// Skills that are named as lacking in a line.
 const NAMED: usize = 3;
 
-/// See which announced jobs fit you, and why others do not
+/// Show which posted jobs fit you, and why others do not
 ///
-/// It is computed locally, from what employers announce to everybody: nobody learns of it.
+/// Matches are computed locally from public postings: nobody learns of them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack job matches
   knack job matches --region DE --as nurse")]
 pub struct Args {
-    /// Of this region alone
+    /// Only jobs in this region
     #[arg(long, value_name = "REGION")]
     region: Option<Region>,
 
-    /// At most so many jobs
+    /// Maximum number of jobs
     #[arg(long, value_name = "N", default_value_t = 20)]
     top: usize,
 
@@ -46,7 +46,7 @@ impl Args {
             jobs.iter().take(self.top).map(|job| job.fit(&holdings, &vocabulary)).collect();
         screen.show(&fits, || {
             if fits.is_empty() {
-                data!("no job is announced, as far as this home knows");
+                data!("this home knows of no posted jobs");
                 return;
             }
             let mut rows = table(["job", "by", "ready", "you lack", "apply at", "id"]);
@@ -75,7 +75,7 @@ impl Args {
             }
             data!("{rows}");
             reasons.iter().for_each(|reason| data!("{WEAK}{reason}{WEAK:#}"));
-            data!("{WEAK}{} announced; `knack job gap ID` says more of one{WEAK:#}", counted(all, "job"));
+            data!("{WEAK}{} posted; `knack job gap ID` shows details{WEAK:#}", counted(all, "job"));
         });
         Ok(ExitCode::SUCCESS)
     }

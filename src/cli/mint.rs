@@ -20,11 +20,11 @@ use crate::{
     taxonomies,
 };
 
-/// Sign what somebody's recorded work shows
+/// Issue evidence credentials for somebody's recorded work
 ///
-/// You count again what `knack issuer evidence scan` counts, and sign a credential for each skill that you name. It says by which policy and from
-/// which commit, and holds neither paths nor texts. Everybody sees that it rests on evidence, whoever signed it: it never counts as an
-/// issuer's word, nor above level 3.
+/// Repeats the scan of `knack issuer evidence scan`, and signs a credential for each skill that you name. The
+/// credential states the policy and the commit, and contains no paths or text. It is marked as evidence, whoever
+/// signed it: it never counts at the issuer tier, or above level 3.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Example:
@@ -34,11 +34,11 @@ pub struct Args {
     #[arg(value_name = "DIR")]
     dir: PathBuf,
 
-    /// Whose work it is
+    /// The author's DID
     #[arg(long, value_name = "DID", value_parser = sound_did)]
     to: Did,
 
-    /// The address in their commits. A file `.knack-did` of theirs in the repository must name their DID
+    /// The author's e-mail address in the commits. They must have committed a file `.knack-did` that contains their DID
     #[arg(long, value_name = "ADDRESS")]
     author: Option<String>,
 
@@ -46,7 +46,7 @@ pub struct Args {
     #[arg(long, value_name = "SKILL", value_delimiter = ',', required = true)]
     skill: Vec<String>,
 
-    /// By which counts levels are given [default: those that `knack issuer evidence policy` prints]
+    /// The policy that maps counts to levels [default: the output of `knack issuer evidence policy`]
     #[arg(long, value_name = "FILE")]
     policy: Option<PathBuf>,
 

@@ -193,7 +193,7 @@ fn usage(text: &str) -> Error {
 fn run(cli: Cli, screen: &Screen) -> Outcome {
     let home = || Home::find(cli.home.clone()).map_err(Error::from);
     let runtime = tokio::runtime::Runtime::new()
-        .map_err(|e| Error::new(Exit::Failed, format!("no threads: {e}"), "free some memory"))?;
+        .map_err(|e| Error::new(Exit::Failed, format!("cannot start threads: {e}"), "free some memory"))?;
     runtime.block_on(commands::run(&cli.command.name, &cli.command.matches, home, screen))
 }
 
@@ -211,7 +211,7 @@ fn duration_ms(text: &str) -> Result<u64, String> {
 /// A duration, in milliseconds, of something that begins to hold now: it must not end at once.
 fn lasting_ms(text: &str) -> Result<u64, String> {
     match duration_ms(text)? {
-        0 => Err("what ends at once never holds; write 90s, 24h, 7d or 2y".to_owned()),
+        0 => Err("the duration must not be zero; write 90s, 24h, 7d or 2y".to_owned()),
         ms => Ok(ms),
     }
 }

@@ -16,7 +16,7 @@ use crate::{
     taxonomies,
 };
 
-/// Say which skills your courses lead to
+/// Draft and post courses, with the skills that they teach
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -29,10 +29,10 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Read courses from a table, a school's page or a course description
+    /// Read courses from a table, a school's web page or a course description
     ///
-    /// Where a course names no skills, they are guessed from its description. Nobody's path counts them until you confirm them: with
-    /// --confirm, or by taking `guessed` away in the file.
+    /// If a course names no skills, they are guessed from its description. Learning paths ignore guessed skills
+    /// until you confirm them, with --confirm or by removing `guessed` from the file.
     #[command(after_help = "\
 Examples:
   knack course new --from courses.csv --out offers.json
@@ -42,51 +42,50 @@ A table has a line for each course:
   title,gains,needs,cost,days,provider
   SQL in a week,SQL=3; data quality assessment,,390 EUR,5,City college")]
     New {
-        /// A table, a page with courses in it (schema.org), a document, or what this command wrote; - reads standard input
+        /// A table, a web page with schema.org courses, a document, or this command's output; - reads standard input
         #[arg(long, value_name = "FILE")]
         from: PathBuf,
 
-        /// The currency of amounts that name none, or only a sign such as $ [default: EUR]
+        /// The currency of amounts that have none, or only a symbol such as $ [default: EUR]
         #[arg(long, value_name = "CODE")]
         currency: Option<Currency>,
 
-        /// The skills that were guessed are right
+        /// Confirm the guessed skills
         #[arg(long)]
         confirm: bool,
 
-        /// Write the offers to this file
+        /// Write the courses to this file
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
     },
-    /// Announce offers to everybody, for a time
+    /// Post courses to the network, for a limited time
     ///
-    /// They name you by your DID, and the pages on which people register. An offer with the same title takes the place of the
-    /// earlier one.
+    /// Postings contain your DID and the registration URLs. A course replaces an earlier one with the same title.
     #[command(
         after_help = "Example:\n  knack course publish offers.json --register https://college.example/courses --for 7d"
     )]
     Publish {
-        /// A table, a page with courses in it, or what `knack course new` wrote
+        /// A table, a web page with courses, or a file written by `knack course new`
         #[arg(value_name = "FILE")]
         offers: PathBuf,
-        /// The page on which people register, where an offer names none
+        /// The registration URL, for courses that have none
         #[arg(long, value_name = "URL")]
         register: Option<String>,
-        /// The currency of amounts that name none, or only a sign such as $ [default: EUR]
+        /// The currency of amounts that have none, or only a symbol such as $ [default: EUR]
         #[arg(long, value_name = "CODE")]
         currency: Option<Currency>,
         /// For how long, at most 7d
         #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
         lease: u64,
     },
-    /// Show the offers that are announced
+    /// List the posted courses
     #[command(after_help = "Example:\n  knack course list")]
     List {
         /// Only your own
         #[arg(long)]
         own: bool,
     },
-    /// End what you announced
+    /// Withdraw your postings
     #[command(after_help = "Example:\n  knack course withdraw 'SQL in a week'")]
     Withdraw {
         /// Titles, or ids as `knack course list` shows them
@@ -139,9 +138,9 @@ impl Args {
         }
         let guessed = file.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
         if guessed > 0 {
-            let offers = counted(guessed, "offer");
+            let offers = counted(guessed, "course");
             screen
-                .say(&format!("the skills of {offers} are guessed, marked ?: change them, or say --confirm"));
+                .say(&format!("the skills of {offers} are guessed, marked ?: change them, or add --confirm"));
         }
         match &out {
             Some(out) => screen.say(&format!("written to {}", out.display())),

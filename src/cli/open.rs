@@ -19,21 +19,21 @@ use crate::{
 
 /// Open the web UI in your browser
 ///
-/// Everything that a person does with Knack, without typed commands. Sets up a home where there is none, and starts a node where none
-/// runs; it goes on when this command has ended, and writes to page.log in the home. The address opens the web UI once.
+/// The web UI covers everyday tasks without the command line. This command sets up a home and starts a node if
+/// necessary. The node keeps running afterwards, and logs to page.log in the home. The printed URL works once.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack open\n  knack open --print")]
 pub struct Args {
-    /// Print the address, and open no browser
+    /// Print the URL instead of opening a browser
     #[arg(long)]
     print: bool,
 }
 
 /// What whoever types the program's name alone can do next.
 pub(super) fn greet() {
-    data!("knack open      your page in the browser: be found, find people, see who has your credentials");
-    data!("knack demo      the whole job, on this machine alone");
-    data!("knack doctor    what is wrong with your node, and what to do");
+    data!("knack open      the web UI: be found, find people, see who has your credentials");
+    data!("knack demo      a sample network on this machine");
+    data!("knack doctor    diagnose your node");
     data!("knack --help    every command");
 }
 
@@ -53,13 +53,13 @@ impl Args {
         let started = if is_up(home).await? { None } else { Some(start(home, screen).await?) };
         if let Some(process) = started {
             screen.say(&format!(
-                "a node runs now, also when this command has ended; `knack down` or `kill {process}` ends it"
+                "started a node, which keeps running after this command; `knack down` or `kill {process}` stops it"
             ));
         }
         let door = Door::of(home).ok_or_else(|| {
             let hint =
-                "end it, and start it again without --no-page; its first lines say when the page has no port";
-            Error::new(Exit::Failed, "the node that runs for this home serves no page", hint)
+                "stop it, and start it again without --no-page; its first lines say if the web UI could not bind a port";
+            Error::new(Exit::Failed, "this home's running node does not serve the web UI", hint)
         })?;
         let report = Report { url: door.link()?, started };
         screen.show(&report, || data!("{}", report.url));
@@ -105,7 +105,7 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
         let ended = node.try_wait().map_err(failed)?;
         if ended.is_some() || Instant::now() > end {
             let said = std::fs::read_to_string(&log).unwrap_or_default();
-            let last = said.lines().rfind(|line| !line.trim().is_empty()).unwrap_or("it said nothing");
+            let last = said.lines().rfind(|line| !line.trim().is_empty()).unwrap_or("it printed nothing");
             let hint = format!("see {}, or start it with `knack up`", log.display());
             break Err(Error::new(Exit::Failed, format!("the node did not start: {last}"), hint));
         }

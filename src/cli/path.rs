@@ -18,8 +18,8 @@ use crate::{
 
 /// Find the courses that close the gap to a job, by cost or by time
 ///
-/// Of all sets of offers after which you meet what can be met, this is the cheapest, or the quickest; in an order in which you
-/// can take them. It is computed locally: no school learns that you looked.
+/// Finds the cheapest or quickest set of courses that meets every requirement that can be met, in a feasible order.
+/// The path is computed locally: no school learns that you looked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -27,28 +27,27 @@ Examples:
   knack job path job.txt --offers college.html --offers academy.csv --by days
   knack job path role.json --offers courses.csv --as accountant --json
 
-Offers are tables with the columns title, gains, needs, cost and days, pages of schools with courses in them (schema.org), or \
-what `knack course new` wrote.")]
+Courses are read from tables with the columns title, gains, needs, cost and days, web pages with schema.org courses, or files written by `knack course new`.")]
 pub struct Args {
-    /// An occupation, a file with a job's text or a role, - for standard input, or an announced role
+    /// An occupation, a job advert or job file, - for standard input, or a posted job
     #[arg(value_name = "ROLE")]
     role: String,
 
-    /// A file with offers; may be repeated. Without one, the offers count that are announced by issuers on your trust list
+    /// A file with courses; may be repeated [default: the courses posted by issuers on your trust list]
     #[arg(long, value_name = "FILE")]
     offers: Vec<PathBuf>,
 
-    /// Announced offers count, whoever made them
+    /// Include posted courses of any issuer
     #[arg(long, conflicts_with = "offers")]
     any_issuer: bool,
 
-    /// What to save first
+    /// What to minimise first
     #[arg(long, value_name = "WHAT", value_enum, default_value_t = Saved::Cost)]
     by: Saved,
 
-    /// Offers in this currency count; amounts without one are in it
+    /// Use only courses in this currency; it also applies to amounts without one
     ///
-    /// [default: the currency of all offers, else EUR]
+    /// [default: the currency of all courses, else EUR]
     #[arg(long, value_name = "CODE")]
     currency: Option<Currency>,
 
@@ -56,7 +55,7 @@ pub struct Args {
     having: Having,
 }
 
-/// What a path saves first.
+/// What a path minimises first.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum Saved {
     /// Money, then time
@@ -74,8 +73,8 @@ impl Args {
             let (announced, unlisted) = announced::board(home).await?.offered(&role, self.any_issuer, short);
             catalogue.offers = announced;
             if unlisted > 0 {
-                let offers = counted(unlisted, "offer");
-                let why = "of issuers who are not on your trust list; --any-issuer counts them";
+                let offers = counted(unlisted, "course");
+                let why = "from issuers that are not on your trust list; --any-issuer counts them";
                 catalogue.left_out.push(format!("{offers} {why}"));
             }
         }
@@ -131,7 +130,7 @@ fn in_currency(
     }
     if courses.offers.is_empty() {
         let hint = "name a file with offers: --offers FILE; `knack course new --from FILE` shows what is read from it";
-        return Err(Error::new(Exit::Usage, "no offer counts", hint));
+        return Err(Error::new(Exit::Usage, "no usable course", hint));
     }
     Ok(courses)
 }
@@ -156,15 +155,15 @@ fn print(report: &PathReport) {
         let days = counted(usize::try_from(report.days).unwrap_or(usize::MAX), "day");
         data!("{STRONG}{} and {days}{STRONG:#}; then you are {} % ready", report.cost, report.percent_after);
     } else if report.unoffered.is_empty() {
-        data!("nothing is lacking");
+        data!("nothing is missing");
     }
     if !report.unoffered.is_empty() {
         let names = report.unoffered.iter().map(|row| format!("{} {}", row.label, row.level));
-        data!("{BAD}no offer leads to{BAD:#} {}", names.collect::<Vec<_>>().join(", "));
+        data!("{BAD}no course teaches{BAD:#} {}", names.collect::<Vec<_>>().join(", "));
     }
     if report.best {
-        data!("{WEAK}of {} no other way is better{WEAK:#}", counted(report.offers, "offer"));
+        data!("{WEAK}optimal among {}{WEAK:#}", counted(report.offers, "course"));
     } else {
-        data!("{WEAK}best found of {}, not proven best{WEAK:#}", counted(report.offers, "offer"));
+        data!("{WEAK}best found among {}, not proven optimal{WEAK:#}", counted(report.offers, "course"));
     }
 }

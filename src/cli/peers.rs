@@ -7,8 +7,9 @@ use crate::{api::PeerRow, home::Home};
 
 /// List the connected nodes
 ///
-/// Of each: its address, who dialled, whether a relay is in between, how long a ping takes, what it says it is, since when, and
-/// what it does: `server` or `client` of the DHT, and in how many gossip meshes of this node it is.
+/// Shows each node's address, which side dialled, whether the connection is relayed, its round-trip time, its agent
+/// version, the connection's age, its DHT mode (`server` or `client`), and how many of this node's gossip meshes it
+/// is in.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack node peers\n  knack node peers --json")]
 pub struct Args {}

@@ -23,11 +23,12 @@ use crate::{
     home::Home,
 };
 
-/// Show credentials of yours to a verifier, now
+/// Create a presentation of your credentials for a verifier
 ///
-/// Makes a presentation for one verifier and its challenge, signed with your DID. Of an SD-JWT only what is asked for is
-/// disclosed: by a DCQL query, or by naming skills. Nothing is sent: hand the output to the verifier, with the status lists
-/// that --staple writes, so that it need not ask the issuer. `knack credential disclosures` lists what was shown to whom.
+/// The presentation is bound to one verifier and its challenge, and signed with your DID. An SD-JWT discloses only
+/// the claims requested by a DCQL query or by --skill. Nothing is sent: give the output to the verifier, with the
+/// status lists that --staple writes, so that it need not contact the issuer. `knack credential disclosures` lists
+/// past presentations.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -40,11 +41,11 @@ pub struct Args {
     #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
     challenge: String,
 
-    /// The verifier's own name, as it expects it: a URL or a DID
+    /// The audience that the verifier expects: a URL or a DID
     #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     domain: String,
 
-    /// What the verifier asks for: a file with a DCQL query (OpenID4VP 1.0)
+    /// The verifier's request: a file with a DCQL query (OpenID4VP 1.0)
     #[arg(long, value_name = "FILE", conflicts_with_all = ["skill", "format"])]
     dcql: Option<PathBuf>,
 
@@ -52,7 +53,7 @@ pub struct Args {
     #[arg(long, value_name = "URI|NAME")]
     skill: Vec<String>,
 
-    /// Write the status lists known of what is shown into this folder, for `knack verify --status-list`
+    /// Write the cached status lists of the presented credentials into this folder, for `knack verify --status-list`
     #[arg(long, value_name = "DIR")]
     staple: Option<PathBuf>,
 
@@ -60,7 +61,7 @@ pub struct Args {
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
 
-    /// The form of the presentation
+    /// The format of the presentation
     #[arg(long, value_enum, default_value_t = Form::EddsaJcs2022)]
     format: Form,
 }
@@ -76,7 +77,7 @@ enum Form {
     /// A W3C Verifiable Presentation as a token (vp+jwt)
     #[value(name = "vp-jwt")]
     VpJwt,
-    /// Each SD-JWT VC by itself, with a key binding; what has another form is passed over
+    /// Each SD-JWT VC separately, with key binding; credentials in other formats are skipped
     #[value(name = "sd-jwt")]
     SdJwt,
 }
@@ -115,7 +116,7 @@ impl Args {
             if rows.len() > 1 {
                 let count = rows.len();
                 screen.say(&format!(
-                    "{count} presentations, one a line; --out DIR writes each to a file of its own"
+                    "{count} presentations, one per line; --out DIR writes each to a file of its own"
                 ));
             }
             for row in &rows {
@@ -172,7 +173,7 @@ fn staple(rows: &[ShownRow], dir: &Path, screen: &Screen) -> Result<(), Error> {
     }
     if lists.is_empty() {
         screen
-            .say("no status list is known of what is shown: `knack credential list --fetch` asks its issuer");
+            .say("no status list is cached for the presented credentials: `knack credential list --fetch` fetches them");
         return Ok(());
     }
     folder(dir)?;

@@ -21,22 +21,22 @@ use crate::{
 
 /// Show exactly what a stranger would see if you published now
 ///
-/// Nothing is sent. What is not shown here is not in the published record.
+/// Nothing is sent. The published record contains nothing beyond this preview.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack preview\n  knack preview --leave-out 2")]
 pub struct Args {
-    /// Who would get a presentation at once: ask, verified_org or anyone [default: as last time, at first ask]
+    /// Who would get a presentation automatically: ask, verified_org or anyone [default: the previous choice, initially ask]
     #[arg(long, value_name = "POLICY")]
     present: Option<Present>,
 
     #[command(flatten)]
     claims: Chosen,
 
-    /// With the proofs that `knack publish --proofs` would attach
+    /// Include the proofs that `knack publish --proofs` would attach
     #[arg(long)]
     proofs: bool,
 
-    /// Also with such as link your pseudonym to your DID, or to an earlier publication
+    /// Also include proofs that link your pseudonym to your DID, or to an earlier publication
     #[arg(long, requires = "proofs")]
     linkable: bool,
 }

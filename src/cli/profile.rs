@@ -17,10 +17,10 @@ use crate::{
     service::names,
 };
 
-/// Show or change your profile: terms and self-declared skills
+/// Show or change your profile: working conditions and self-asserted skills
 ///
-/// Terms (where, how, from when) and the occupations, licences and skills that you claim without proof. Nothing is published by
-/// changing it; see `knack preview`.
+/// The profile holds your working conditions (region, languages, mode, availability) and the occupations, licences
+/// and skills that you claim without proof. Changing it publishes nothing; see `knack preview`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -28,7 +28,7 @@ Examples:
   knack profile --claim haskell=3 --drop cobol
   knack profile --claim electrician --claim 'driving licence'")]
 pub struct Args {
-    /// Country, or a part of it (ISO 3166): DE, DE-BE; `none` removes it
+    /// Country, or subdivision (ISO 3166): DE, DE-BE; `none` removes it
     #[arg(long, value_name = "REGION")]
     region: Option<String>,
 
@@ -113,7 +113,7 @@ impl Args {
 /// A region, or `none`.
 fn region(text: &str) -> Result<Option<Region>, Error> {
     (text != "none").then(|| text.parse::<Region>()).transpose().map_err(|e| {
-        let hint = "write a country code such as DE, or a part of a country such as DE-BE";
+        let hint = "write a country code such as DE, or a subdivision such as DE-BE";
         Error::new(Exit::Usage, e.to_string(), hint)
     })
 }

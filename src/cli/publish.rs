@@ -19,7 +19,7 @@ const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000);
 
 /// Publish what `knack preview` shows, for a limited time
 ///
-/// This is your consent, recorded with purpose, audience and end. `knack withdraw` ends it at any time.
+/// Publishing records your consent, with its purpose, audience and expiry. `knack withdraw` ends it at any time.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -32,24 +32,25 @@ pub struct Args {
     #[arg(long = "for", value_name = "DURATION", default_value = "24h", value_parser = duration_ms)]
     lease: u64,
 
-    /// Who gets a presentation at once: ask (nobody), verified_org or anyone [default: as last time, at first ask]
+    /// Who gets a presentation automatically: ask (nobody), verified_org or anyone [default: the previous choice, initially
+    /// ask]
     #[arg(long, value_name = "POLICY")]
     present: Option<Present>,
 
     #[command(flatten)]
     claims: Chosen,
 
-    /// Take in no inquiries from a domain, such as your employer's; it still sees what you publish
+    /// Block inquiries from a domain, such as your employer's; it still sees what you publish
     #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
     hide_from: Vec<String>,
 
-    /// With proofs: copies of credentials that show the skills claimed, to everybody
+    /// Attach public proofs: copies of the credentials behind your claims
     ///
-    /// Each copy is bound to a key that is used once (see `knack credential keys`), and published once.
+    /// Each copy is bound to a single-use key (see `knack credential keys`), and published once.
     #[arg(long)]
     proofs: bool,
 
-    /// Also with proofs that link your pseudonym to your DID, or to an earlier publication
+    /// Also include proofs that link your pseudonym to your DID, or to an earlier publication
     #[arg(long, requires = "proofs")]
     linkable: bool,
 }
@@ -57,11 +58,11 @@ pub struct Args {
 // No documentation here: clap would take it for that of the command.
 #[derive(Debug, clap::Args)]
 pub(super) struct Chosen {
-    /// These skills alone, by name; `all` shows everything again [default: as last time]
+    /// Publish only these skills, by name; `all` restores everything [default: the previous choice]
     #[arg(long, value_name = "SKILL", value_delimiter = ',')]
     show: Vec<String>,
 
-    /// All but these, by name or by number in the preview
+    /// Publish all but these, by name or by number in the preview
     #[arg(long, value_name = "SKILL|N", value_delimiter = ',', conflicts_with = "show")]
     leave_out: Vec<String>,
 }
@@ -78,7 +79,7 @@ impl Args {
             let hidden = self.hide_from.join(", ");
             client(home).inquiry().rules(Rules { hide_from: self.hide_from, ..Rules::default() }).await?;
             screen.say(&format!(
-                "inquiries from {hidden} do not reach you; who looks there still sees what you publish"
+                "inquiries from {hidden} are blocked; searchers there still see what you publish"
             ));
         }
         let order = ProofsOrder { attach: self.proofs, linkable: self.linkable };
@@ -88,7 +89,7 @@ impl Args {
             proofs: order,
             claims: self.claims.into(),
         };
-        let bar = screen.progress("asking nodes to keep it");
+        let bar = screen.progress("placing it on replicas");
         let published = client(home).publication().publish(publish).await;
         bar.finish_and_clear();
         let report = published?;
@@ -118,7 +119,7 @@ impl Args {
         });
         let Some(clock) = &report.clock else { return Ok(ExitCode::SUCCESS) };
         screen.say(&format!("nobody finds it yet: {clock}"));
-        screen.say("try: set the clock that is wrong, and have it kept right (NTP); then publish again");
+        screen.say("try: correct the wrong clock, and keep it synchronised (NTP); then publish again");
         Ok(ExitCode::FAILURE)
     }
 }

@@ -15,10 +15,10 @@ const _: () = assert!(Query::DEADLINE_MS == 5_000);
 
 /// Search for people by job title, advert or skill
 ///
-/// Answers come from your own index and from connected nodes; the best candidates are asked for presentations where their
-/// consent allows, and only what verifies counts as proven. What a verification needs of others (status lists, the keys of a
-/// did:web) is taken from what candidates send along and from what was fetched earlier; nobody is asked for it, unless you say
-/// --fetch. Exits 6 when no other node was reached.
+/// Results come from your own index and from connected nodes. The best candidates are asked for presentations if
+/// their consent allows it, and only verified claims count as proven. Status lists and did:web documents are taken
+/// from what candidates staple and from the cache; no server is contacted for them without --fetch. Exits with 6 if
+/// no other node was reached.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -28,53 +28,52 @@ Examples:
   knack query --role job.txt region:DE
   knack query 'rust tier:issuer' --fetch --deadline 15s
 
-A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill takes in \
-narrower skills, near:skill related ones, weld* what begins so; AND (or nothing), OR, NOT (or -), parentheses; region:DE \
-lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; any other word is looked for in the text.")]
+A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones, weld* matches a prefix; AND (or nothing), OR, NOT (or -), parentheses; region:DE lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; any other word is searched for in the text.")]
 pub struct Args {
-    /// What is asked; quote it for the shell
+    /// The query; quote it for the shell
     #[arg(value_name = "QUERY", required_unless_present = "role")]
     query: Option<String>,
 
-    /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a role of `knack job`; - reads standard input
+    /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a file from `knack job new`; - reads standard
+    /// input
     #[arg(long, value_name = "FILE")]
     role: Option<PathBuf>,
 
-    /// No related skills or similar occupations. With --role: only people who meet all that it must have, with its levels and
-    /// tiers, and fit its region, languages and modes
+    /// Exclude related skills and similar occupations. With --role: only people who meet every requirement, with its level and
+    /// tier, and the job's region, languages and modes
     #[arg(long)]
     exact: bool,
 
-    /// Strike an occupation or a skill out of how the job title or advert was read; may be repeated
+    /// Remove an occupation or skill from the interpretation of the job title or advert; may be repeated
     #[arg(long, value_name = "NAME")]
     without: Vec<String>,
 
-    /// Say how the query is read, and ask nobody
+    /// Show how the query is interpreted, without searching
     #[arg(long)]
     explain: bool,
 
-    /// At most so many results
+    /// Maximum number of results
     #[arg(long, value_name = "N", default_value_t = Query::TOP)]
     top: usize,
 
-    /// The longest the query may take
+    /// The time limit for the query
     #[arg(long, value_name = "DURATION", default_value = "5s", value_parser = duration_ms)]
     deadline: u64,
 
-    /// For what you ask, as the holders will read it
+    /// The purpose, as shown to holders
     #[arg(long, value_name = "TEXT", default_value = Query::PURPOSE)]
     purpose: String,
 
-    /// For how many days you keep what is presented
+    /// The retention period for presented data, in days
     #[arg(long, value_name = "DAYS", default_value_t = Query::RETENTION_DAYS)]
     retention: u32,
 
-    /// Ask for status lists and keys that are lacking; the candidates' credentials name the servers, which learn that somebody
-    /// verifies
+    /// Fetch missing status lists and keys from the servers that the candidates' credentials name; these learn that somebody
+    /// is verifying
     #[arg(long)]
     fetch: bool,
 
-    /// Where holders reach you about their data
+    /// Your contact for questions about personal data
     #[arg(long, value_name = "TEXT", default_value = "")]
     contact: String,
 }
@@ -110,12 +109,12 @@ impl Args {
         screen.show(&report, || print_query(&report));
         if let Some(clock) = &report.clock {
             screen.say(&format!("people may be missing: {clock}"));
-            screen.say("try: set the clock that is wrong, and have it kept right (NTP)");
+            screen.say("try: correct the wrong clock, and keep it synchronised (NTP)");
         }
         if report.coverage.answered > 0 {
             return Ok(ExitCode::SUCCESS);
         }
-        screen.say("no other node was reached: this is what your own index holds");
+        screen.say("no other node was reached: these results come from your own index only");
         screen.say("try: `knack up --bootstrap MULTIADDR` with the address of a node of the network");
         Ok(ExitCode::from(Exit::Network as u8))
     }

@@ -7,11 +7,11 @@ use crate::home::Home;
 
 /// Open an escrowed credential with your assessor's key, and store it
 ///
-/// What comes out is an ordinary credential. Nobody is asked, and nobody learns of it.
+/// The result is an ordinary credential. Nobody is contacted, and nobody learns of it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack redeem welder.promise 5f2c...")]
 pub struct Args {
-    /// The promise that your issuer gave you
+    /// The escrowed credential that your issuer gave you
     #[arg(value_name = "FILE")]
     file: PathBuf,
 

@@ -23,11 +23,12 @@ use crate::{
 
 /// Reissue a badge to a DID
 ///
-/// For issuers: a badge that is bound to an e-mail address, or to nobody, is verified and issued by you to the holder's DID,
-/// with the same achievement and skills, and with the original as its evidence. From then on you vouch for it: make sure
-/// that the DID belongs to the person who earned the badge.
+/// For issuers: a badge that is bound to an e-mail address, or to nobody, is verified and issued by you to the
+/// holder's DID, with the same achievement and skills, and with the original as its evidence. From then on you vouch
+/// for it: make sure that the DID belongs to the person who earned the badge.
 ///
-/// A badge of your own is issued to another DID of its holder, who lost a phone, say: with the same dates, and the old one is revoked.
+/// A badge that you issued can be reissued to another DID of its holder, for example after a lost phone: the dates
+/// are kept, and the old badge is revoked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -43,23 +44,23 @@ pub struct Args {
     #[arg(long, value_name = "DID", value_parser = sound_did)]
     to: Did,
 
-    /// The holder's address, to be compared with the one that the badge was awarded to
+    /// The holder's e-mail address, to compare with the badge's recipient
     #[arg(long, value_name = "ADDRESS")]
     email: Option<String>,
 
-    /// Ask nobody: use copies that were kept
+    /// Fetch nothing: use cached documents
     #[arg(long)]
     offline: bool,
 
-    /// Give it a status, so that it can be revoked and suspended
+    /// Add a status list entry, so that it can be revoked and suspended
     #[arg(long)]
     status: bool,
 
-    /// Issue it although you revoked the badge that you issued for it before
+    /// Issue it even if you revoked an earlier reissue of this badge
     #[arg(long)]
     award_revoked: bool,
 
-    /// The file to write, which must not be there yet; stdout when absent
+    /// The file to write, which must not exist [default: standard output]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }

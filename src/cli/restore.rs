@@ -10,8 +10,9 @@ use crate::home::Home;
 
 /// Restore a home from a backup, on any computer
 ///
-/// The home has the same DID and the same credentials. Nothing is published from it until you publish again. An issuer's home goes on
-/// in new status lists, and exports the earlier ones once it has read them where they are published.
+/// The home has the same DID and the same credentials. Nothing is published from it until you publish again. An
+/// issuer's home continues in new status lists, and exports the earlier ones only after reading their published
+/// copies.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -19,15 +20,15 @@ Examples:
   knack --home ~/other node restore knack.age --passphrase-file ~/.knack-passphrase
   knack node restore --recovery-words")]
 pub struct Args {
-    /// What `knack node backup` wrote
+    /// A file written by `knack node backup`
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
-    /// A file whose first line is the passphrase [default: $KNACK_PASSPHRASE, or it is asked for]
+    /// A file whose first line is the passphrase [default: $KNACK_PASSPHRASE, or a prompt]
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
 
-    /// Make a home with your DID and nothing else, of the 24 words: typed, or on stdin
+    /// Restore only your DID, from the 24-word recovery phrase (typed or on stdin)
     #[arg(long, conflicts_with = "file")]
     recovery_words: bool,
 }

@@ -12,10 +12,10 @@ use crate::{
     home::Home,
 };
 
-/// Revoke credentials that this home issued, for good
+/// Revoke credentials that this home issued, permanently
 ///
-/// They must have been issued with --status. Others learn of it from the status list, which must be published again: by
-/// `knack issuer status-list export`, or by a server that serves it.
+/// They must have been issued with --status. Others learn of it from the status list, which must be published again:
+/// by `knack issuer status-list export`, or by a server that serves it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -27,7 +27,7 @@ pub struct Args {
     #[command(flatten)]
     which: Which,
 
-    /// Why, for your own memory; it is not published
+    /// The reason, for your own records; it is not published
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
 }
@@ -40,11 +40,11 @@ pub(super) struct Which {
     #[arg(value_name = "ID|FILE|HOLDER", required_unless_present = "batch")]
     credentials: Vec<String>,
 
-    /// Those of the batch with this name
+    /// Only those of the batch with this name
     #[arg(long, value_name = "NAME")]
     batch: Option<String>,
 
-    /// All that a holder has, where it is more than one
+    /// All of a holder's credentials, if there are several
     #[arg(long)]
     all: bool,
 }
@@ -111,7 +111,7 @@ fn tell(all: &[One], screen: &Screen) {
         return screen.say(if is_refused {
             "nothing was changed"
         } else {
-            "nothing was changed: it was so already"
+            "nothing was changed: it already had that status"
         });
     }
     let mut lists: Vec<&str> = all

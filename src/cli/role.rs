@@ -23,9 +23,10 @@ use crate::{
     taxonomies,
 };
 
-/// Say whom a job needs: from its text, or from an occupation
+/// Draft a job's requirements from its advert or from an occupation
 ///
-/// What is drafted is for you to strike out and add. Prefer a text: lists of occupations are long and general.
+/// Review the draft, and remove or add skills. Prefer an advert: the skill lists of occupations are long and
+/// generic.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -39,45 +40,45 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Draft a role, or change one
+    /// Draft a job, or change one
     #[command(after_help = "\
 Examples:
   knack job new --from job.txt --out role.json
   knack job new --from role.json --drop 'order supplies' --nice 'surgery=2' --out better.json")]
     New(Box<New>),
-    /// Show a role
+    /// Show a job
     #[command(after_help = "Example:\n  knack job show role.json")]
     Show {
-        /// A file with a role or a job's text, an occupation, or an announced role
+        /// A job file or advert, an occupation, or a posted job
         #[arg(value_name = "ROLE")]
         role: String,
     },
-    /// Announce a role to everybody, for a time
+    /// Post a job to the network, for a limited time
     ///
-    /// It names you by your DID, and the page on which people apply. Nobody tells you who looked at it. A role with the same title
-    /// takes the place of the earlier one.
+    /// The posting contains your DID and the application URL. You do not learn who viewed it. A job replaces an
+    /// earlier one with the same title.
     #[command(
         after_help = "Example:\n  knack job publish role.json --apply https://hospital.example/jobs/7 --for 7d"
     )]
     Publish {
-        /// A file with a role or a job's text
+        /// A job file or advert
         #[arg(value_name = "ROLE")]
         role: String,
-        /// The page on which people apply
+        /// The application URL
         #[arg(long, value_name = "URL")]
         apply: Option<String>,
         /// For how long, at most 7d
         #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
         lease: u64,
     },
-    /// Show the roles that are announced
+    /// List the posted jobs
     #[command(after_help = "Example:\n  knack job list")]
     List {
         /// Only your own
         #[arg(long)]
         own: bool,
     },
-    /// End what you announced
+    /// Withdraw your postings
     #[command(after_help = "Example:\n  knack job withdraw 'Ward manager'")]
     Withdraw {
         /// Titles, or ids as `knack job list` shows them
@@ -88,7 +89,7 @@ Examples:
 
 #[derive(Debug, clap::Args)]
 struct New {
-    /// A job's text, as text, PDF or a document; or a role to change; - reads standard input
+    /// A job advert as text, PDF or a document, or a job file to change; - reads standard input
     #[arg(long, value_name = "FILE", required_unless_present = "occupation", conflicts_with = "occupation")]
     from: Option<PathBuf>,
 
@@ -96,19 +97,19 @@ struct New {
     #[arg(long, value_name = "NAME")]
     occupation: Option<String>,
 
-    /// What the job is called
+    /// The job title
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
 
-    /// A skill that is needed; may be repeated
+    /// A required skill; may be repeated
     #[arg(long, value_name = "SKILL=LEVEL", value_parser = claim)]
     must: Vec<(String, Level)>,
 
-    /// A skill that is welcome; may be repeated
+    /// An optional skill; may be repeated
     #[arg(long, value_name = "SKILL=LEVEL", value_parser = claim)]
     nice: Vec<(String, Level)>,
 
-    /// A skill to strike out; may be repeated
+    /// A skill to remove; may be repeated
     #[arg(long, value_name = "SKILL")]
     drop: Vec<String>,
 
@@ -124,11 +125,11 @@ struct New {
     #[arg(long, value_name = "MODE")]
     mode: Vec<WorkMode>,
 
-    /// The page on which people apply
+    /// The application URL
     #[arg(long, value_name = "URL")]
     apply: Option<String>,
 
-    /// Write the role to this file
+    /// Write the job to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -178,7 +179,7 @@ impl Args {
 fn warn(title: &str, screen: &Screen) {
     if let Some(word) = excluding(title) {
         screen.say(&format!(
-            "the title says `{word}`: that leaves people out for what they are, not for what they can"
+            "the title says `{word}`: that excludes people for who they are, not for their skills"
         ));
     }
 }
@@ -189,7 +190,7 @@ impl New {
             (Some(file), _) => {
                 let is_there = file.as_os_str() == "-" || file.exists();
                 if !is_there {
-                    let message = format!("{} is not there", file.display());
+                    let message = format!("{} does not exist", file.display());
                     return Err(Error::new(
                         Exit::Usage,
                         message,

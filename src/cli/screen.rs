@@ -33,7 +33,7 @@ impl Screen {
         if self.json {
             match serde_json::to_string_pretty(value) {
                 Ok(json) => data!("{json}"),
-                Err(e) => self.say(&format!("the answer has no JSON form: {e}")),
+                Err(e) => self.say(&format!("the answer cannot be serialised as JSON: {e}")),
             }
         } else {
             text();
@@ -191,13 +191,13 @@ pub fn print_checks(row: &ChecksRow) {
         data!("  {style}{log}{style:#}");
         if log.stolen && log.state != LogFound::Disavowed {
             data!(
-                "  {WEAK}note: the key of the log {} was stolen; no disavowal that counts for you covers this entry{WEAK:#}",
+                "  {WEAK}note: the key of the log {} was stolen; no key-compromise notice that you accept covers this entry{WEAK:#}",
                 log.log
             );
         }
         if log.forked {
             data!(
-                "  {BAD}the log {} has shown two histories: somebody signs what others must not see{BAD:#}",
+                "  {BAD}the log {} has presented a split view: it signed conflicting checkpoints{BAD:#}",
                 log.log
             );
         }
@@ -239,10 +239,10 @@ pub fn print_query(report: &QueryReport) {
                     .for_each(|caveat| data!("{BAD}#{}{BAD:#} {}: {caveat}", result.rank, row.credential));
             }
         }
-        data!("{WEAK}skills marked ? are the holder's word, not proven{WEAK:#}");
+        data!("{WEAK}skills marked ? are self-asserted, not proven{WEAK:#}");
         if let Some(row) = report.results.iter().find(|row| row.can_be_asked) {
             data!(
-                "{WEAK}who can be asked names issuers and shows proof to those they choose: `knack inquiry send {}`{WEAK:#}",
+                "{WEAK}candidates who can be asked name their issuers, and show credentials on request: `knack inquiry send {}`{WEAK:#}",
                 row.rank
             );
         }
@@ -262,7 +262,7 @@ pub fn print_query(report: &QueryReport) {
 fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
     let age = c
         .index_age_seconds
-        .map_or("never compared with another".to_owned(), |s| format!("compared {s} s ago"));
+        .map_or("never reconciled with a peer".to_owned(), |s| format!("reconciled {s} s ago"));
     data!(
         "{STRONG}coverage{STRONG:#} asked {} nodes: {} answered, {} unreachable, {} refused; own index {} summaries, {age}; \
          {} matched as stated, {} asked for proof, {} presented; {elapsed_ms} ms",
@@ -279,10 +279,10 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
     let missing = match cells.missing_estimate {
         Some(0) => "nobody seems to be missing".to_owned(),
         Some(n) => format!("about {n} may be missing"),
-        None => "who may be missing cannot be told".to_owned(),
+        None => "the number missing is unknown".to_owned(),
     };
     data!(
-        "  cells: asked {}, {} answered, {} compared, {} of them differed; {} requests; {missing}",
+        "  shards: asked {}, {} answered, {} cross-checked, {} of them differed; {} requests; {missing}",
         cells.asked,
         cells.answered,
         cells.compared,
@@ -292,15 +292,15 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
     if cells.crowded > 0 {
         let crowded = cells.crowded;
         data!(
-            "  {WEAK}around {crowded} of them more nodes crowd than chance explains: somebody may want to hide who is there; nodes beside them were \
-             asked, too{WEAK:#}"
+            "  {WEAK}suspected Sybil cluster at {crowded} of them, which may be censoring results; nodes \
+             outside the cluster were also asked{WEAK:#}"
         );
     }
     for cell in &cells.unreached {
         data!("  {WEAK}not reached: {cell}{WEAK:#}");
     }
     if cells.cut > 0 {
-        data!("  {WEAK}{} more cells were not asked; narrow the query{WEAK:#}", cells.cut);
+        data!("  {WEAK}{} more shards were not asked; narrow the query{WEAK:#}", cells.cut);
     }
 }
 
@@ -309,14 +309,17 @@ pub fn placed(placement: &PlacementRow) -> String {
     let short = placement.under_replicated.len();
     let crowded = match placement.crowded.as_slice() {
         [] => String::new(),
-        skills => format!("; nodes crowd around {}, so it is kept beside them, too", skills.join(", ")),
+        skills => format!(
+            "; suspected Sybil cluster at {}, so it is also stored outside the cluster",
+            skills.join(", ")
+        ),
     };
     let placed = match (placement.in_progress, placement.replicated + short) {
-        (true, 0) => "nodes to keep it are being looked for".to_owned(),
+        (true, 0) => "looking for replicas".to_owned(),
         (false, 0) => "nowhere yet: it is placed once other nodes are connected".to_owned(),
-        (_, all) if short == 0 => format!("in the cells of all {all} skills"),
+        (_, all) if short == 0 => format!("in the shards of all {all} skills"),
         (_, all) => format!(
-            "in the cells of {} of {all} skills; under-replicated, and tried again: {}",
+            "in the shards of {} of {all} skills; under-replicated, to be retried: {}",
             placement.replicated,
             placement.under_replicated.join(", ")
         ),
@@ -328,9 +331,9 @@ pub fn placed(placement: &PlacementRow) -> String {
 pub fn print_fetched(rows: &[FetchedRow]) {
     for FetchedRow { kind, url, fetched, age_seconds, from_cache, problem } in rows {
         let age = match (fetched, age_seconds) {
-            (Some(at), Some(age)) if *from_cache => format!("a copy of {at}, {age} s old"),
+            (Some(at), Some(age)) if *from_cache => format!("cached at {at}, {age} s old"),
             (Some(_), _) => "just now".to_owned(),
-            (None, _) => "not there".to_owned(),
+            (None, _) => "not available".to_owned(),
         };
         match (fetched, problem) {
             // The reason names the URL.
@@ -367,7 +370,7 @@ fn skills(result: &ResultRow) -> String {
         }
         // The badge states no level, and the person none above the lowest.
         (true, true) if c.level.get() == 1 => c.label.clone(),
-        (true, true) => format!("{} {}? (the level is their own word)", c.label, c.level),
+        (true, true) => format!("{} {}? (the level is self-asserted)", c.label, c.level),
         (true, false) => format!("{} {}", c.label, c.level),
         (false, _) => format!("{} {}?", c.label, c.level),
     };

@@ -24,8 +24,8 @@ pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error
         (None, Ok(phrase)) if !phrase.is_empty() => phrase,
         _ => {
             let phrase = typed("passphrase: ")?;
-            if new && typed("once more: ")? != phrase {
-                return Err(Error::new(Exit::Usage, "the two differ", "try again"));
+            if new && typed("repeat it: ")? != phrase {
+                return Err(Error::new(Exit::Usage, "the passphrases do not match", "try again"));
             }
             phrase
         }
@@ -57,7 +57,7 @@ pub(super) fn typed(prompt: &str) -> Result<String, Error> {
         Ok::<_, std::io::Error>(line.trim_end_matches(['\r', '\n']).to_owned())
     };
     asked().map_err(|_| {
-        let hint = format!("name a file that has it with --passphrase-file, or set {VARIABLE}");
+        let hint = format!("give its file with --passphrase-file, or set {VARIABLE}");
         Error::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
     })
 }
@@ -77,7 +77,7 @@ pub(super) fn words(printed_by: &str) -> Result<SecretKey, Error> {
         Error::new(
             Exit::Usage,
             e.to_string(),
-            format!("write all 24, in their order, as `{printed_by}` printed them"),
+            format!("enter all 24 words in order, as `{printed_by}` printed them"),
         )
     })
 }

@@ -23,7 +23,7 @@ use crate::{
 
 /// Serve the VC-API to other programs
 ///
-/// What is served signs with this home's key for whoever reaches it: programs on this machine, unless you say otherwise.
+/// The server signs with this home's key for any client that reaches it: by default, only programs on this machine.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -41,15 +41,16 @@ enum What {
 
 /// Issue and verify over HTTP: the VC-API
 ///
-/// POST to /credentials/issue, /credentials/verify, /presentations/issue and /presentations/verify, each also below /jcs, /rdfc
-/// and /jwt, which choose the form of the signature, and /status, which adds a status that can be revoked. GET /status-lists/NAME
-/// and /identifiers/DID. A node that runs for this home is asked to sign; without one, this command keeps the home
-/// until it ends. Ctrl-C or SIGTERM ends it.
+/// POST to /credentials/issue, /credentials/verify, /presentations/issue and /presentations/verify, each also below
+/// /jcs, /rdfc and /jwt, which choose the proof format, and /status, which adds a status that can be revoked. GET
+/// /status-lists/NAME and /identifiers/DID. If a node is running for this home, it does the signing; otherwise this
+/// command locks the home until it exits. Ctrl-C or SIGTERM stops it.
 ///
-/// An `issuer` that is not this home is replaced by it: what is signed is yours, and a DID of its own stands in its place. For
-/// /presentations/verify, `verified` says that the presentation's proof and every credential in it verify, as the W3C's test suites
-/// expect; whether its holder is whom a credential is about is `trusted_holder` in each result, which `knack verify` counts.
-/// Without --public-url, and without status_url in config.toml, the address itself goes into the status of credentials.
+/// An `issuer` that is not this home is replaced by one of this home's DIDs, since this home signs the credential.
+/// For /presentations/verify, `verified` says that the presentation's proof and every credential in it verify, as
+/// the W3C's test suites expect; whether its holder is a credential's subject is `trusted_holder` in each result,
+/// which `knack verify` counts. Without --public-url, and without status_url in config.toml, credentials name the
+/// listen address in their status.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -58,11 +59,11 @@ Examples:
   knack node serve vc-api --listen 127.0.0.1:8443 --tls-self-signed
   knack node serve vc-api --public-url https://issuer.example")]
 struct VcApi {
-    /// Where to listen. Whoever can reach it can have anything signed
+    /// Where to listen. Anyone who can reach it can have anything signed
     #[arg(long, value_name = "ADDRESS:PORT", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
 
-    /// Speak TLS, with a certificate that is made now and that nobody has vouched for
+    /// Use TLS, with a newly generated self-signed certificate
     #[arg(long)]
     tls_self_signed: bool,
 
@@ -98,7 +99,7 @@ impl VcApi {
             false => None,
         };
         let fetcher = fetcher.transpose().map_err(|e| {
-            Error::new(Exit::Failed, e.to_string(), "mend `ca` under [fetch] in the home's config.toml")
+            Error::new(Exit::Failed, e.to_string(), "fix `ca` under [fetch] in the home's config.toml")
         })?;
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
@@ -119,7 +120,7 @@ impl VcApi {
             }
         };
         if !self.listen.ip().is_loopback() {
-            screen.say("warning: whoever can reach this address can have anything signed with your DID");
+            screen.say("warning: anyone who can reach this address can have anything signed with your DID");
         }
         if of_this_machine(&server.status_url) {
             screen.say(&format!(
@@ -133,7 +134,7 @@ impl VcApi {
             let ready = Ready { url: server.url.clone(), did: did.to_string() };
             match serde_json::to_string(&ready) {
                 Ok(line) => data!("{line}"),
-                Err(e) => screen.say(&format!("the address has no JSON form: {e}")),
+                Err(e) => screen.say(&format!("the address cannot be serialised as JSON: {e}")),
             }
         }
         let served = server.run_until(ended(&mut ending, node.as_ref())).await;
@@ -175,7 +176,7 @@ pub(super) async fn keeper(home: &Home) -> Result<(Keeper, Option<Running>), Err
             Err(e) => return Err(e.into()),
         }
     }
-    Err(Error::new(Exit::Failed, "the home is in use", "wait for the other command to end"))
+    Err(Error::new(Exit::Failed, "the home is in use", "wait for the other command to finish"))
 }
 
 /// Waits for a signal, or until the node that was started here ends, as after `knack down`.
@@ -198,7 +199,7 @@ fn refusal(e: &ServeError) -> Error {
     let (exit, hint) = match e {
         ServeError::Listen(..) => (Exit::Failed, "name another address and port with --listen"),
         ServeError::PublicUrl(_) => (Exit::Usage, "write --public-url https://issuer.example"),
-        ServeError::Certificate(_) => (Exit::Failed, "leave --tls-self-signed out"),
+        ServeError::Certificate(_) => (Exit::Failed, "omit --tls-self-signed"),
     };
     Error::new(exit, e.to_string(), hint)
 }

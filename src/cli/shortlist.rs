@@ -17,8 +17,8 @@ use crate::{
 
 /// Keep a shortlist of candidates, until the retention period ends
 ///
-/// Each is taken off by itself at the end of that time, and at once when they end their consent. The list says whether what they published
-/// still stands.
+/// A candidate is removed automatically at the end of that period, or immediately when they withdraw consent. The
+/// list shows whether each publication is still current.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -39,25 +39,25 @@ enum Action {
         #[arg(value_name = "RANK", required_unless_present = "inquiry")]
         ranks: Vec<usize>,
 
-        /// Somebody who accepted this inquiry
+        /// The candidate who accepted this inquiry
         #[arg(long, value_name = "N", conflicts_with = "ranks")]
         inquiry: Option<u64>,
 
-        /// What you note of them
+        /// A note about them
         #[arg(long, value_name = "TEXT", default_value = "")]
         note: String,
     },
-    /// Show it
+    /// Show the shortlist
     List,
-    /// Take somebody off
+    /// Remove a candidate
     Remove {
-        /// Their number on it
+        /// Their number on the shortlist
         #[arg(value_name = "N")]
         number: u64,
     },
-    /// Write it into a file
+    /// Export the shortlist to a file
     Export {
-        /// How
+        /// The format
         #[arg(long = "as", value_name = "FORM", default_value = "csv")]
         form: Form,
 
@@ -91,7 +91,7 @@ impl Args {
         };
         let Some((form, out)) = export else {
             screen.show(&rows, || match rows.is_empty() {
-                true => screen.say("nobody is on the shortlist: `knack shortlist add RANK`"),
+                true => screen.say("the shortlist is empty: `knack shortlist add RANK`"),
                 false => print(&rows),
             });
             return Ok(ExitCode::SUCCESS);
@@ -106,7 +106,7 @@ impl Args {
         let written = Written { file: out.display().to_string() };
         screen.show(&written, || data!("{}", written.file));
         screen.say(
-            "this file does not forget by itself: delete it when the first of them is taken off the list",
+            "this file does not expire: delete it when the first of these candidates is removed from the shortlist",
         );
         Ok(ExitCode::SUCCESS)
     }

@@ -53,11 +53,11 @@ pub struct Args {
     #[arg(value_name = "FILE")]
     file: PathBuf,
 
-    /// At most so many skills, of the document or of each line
+    /// Maximum number of skills, for the document or for each line
     #[arg(long, value_name = "N")]
     top: Option<usize>,
 
-    /// List the nearest skills of each line, unchecked; with --json one object a line, as soon as it is read
+    /// List the nearest skills of each line, unchecked; with --json one object per line, as soon as it is read
     #[arg(long)]
     lines: bool,
 
@@ -114,7 +114,8 @@ impl Args {
             }
             let line = String::from_utf8_lossy(&line);
             if line.contains(char::REPLACEMENT_CHARACTER) {
-                screen.say(&format!("line {number} is not valid UTF-8: some of its letters were not read"));
+                screen
+                    .say(&format!("line {number} is not valid UTF-8: some of its characters were not read"));
             }
             let line = line.trim_end_matches(['\n', '\r']);
             let report = LinkedReport::of_line(line, self.top.unwrap_or(LINE_TOP), &mut linker, vocabulary);
@@ -199,7 +200,7 @@ fn bytes_of(input: impl Read, file: &Path) -> Result<Vec<u8>, Error> {
 fn document_in(bytes: &[u8], file: &Path) -> Result<Document, Error> {
     let document = document::read(bytes).map_err(|e| refused(file, e))?;
     if let Some(pages) = document.omission() {
-        anstream::eprintln!("{}: passed over: {pages}", file.display());
+        anstream::eprintln!("{}: skipped: {pages}", file.display());
     }
     Ok(document)
 }
@@ -235,5 +236,5 @@ fn unreadable(file: &Path, e: &io::Error) -> Error {
 
 fn too_long(what: &str) -> Error {
     let message = format!("{what} has more than {} MiB", TEXT_BYTES_MAX / 1024 / 1024);
-    Error::new(Exit::Usage, message, "cut it into several texts")
+    Error::new(Exit::Usage, message, "split it into several texts")
 }

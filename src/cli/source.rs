@@ -21,12 +21,12 @@ pub(super) fn announce(question: &Question<'_>, screen: &Screen) {
     let what = match question.kind {
         Kind::Credential => "a credential",
         Kind::DidDocument => "its DID document",
-        Kind::Keys => "what it publishes about keys",
+        Kind::Keys => "its key metadata",
         Kind::DidConfiguration => "the list of its DIDs",
         Kind::StatusList => "a status list",
         Kind::Badge => "a part of a badge",
     };
-    screen.say(&format!("asking {} for {what}; it learns that somebody verifies", question.host()));
+    screen.say(&format!("asking {} for {what}; it learns that somebody is verifying", question.host()));
 }
 
 /// Says what happens while issuers are asked.

@@ -34,11 +34,11 @@ impl Args {
             }
             data!("peers      {}", status.peers);
             let kept = match status.index.replica {
-                Replica::Full => "keeps all it learns of",
-                Replica::Cells => "keeps cells",
-                Replica::None => "keeps only your own",
+                Replica::Full => "full replica",
+                Replica::Cells => "sharded replica",
+                Replica::None => "stores only your own",
             };
-            let cells = counted(status.index.cells, "cell");
+            let cells = counted(status.index.cells, "shard");
             data!("index      {} summaries; {kept}, {cells} placed on it", status.index.summaries);
             data!("holder     {} credentials, {until}", status.credentials);
             if let Some(content) = &publication.published {

@@ -13,7 +13,8 @@ const LISTS: [Format; 3] = [Format::Jcs, Format::Rdfc, Format::VcJwt];
 
 /// Publish which of your credentials are revoked or suspended
 ///
-/// Each list is signed when it is exported and holds for 30 days, so export at least once a month, and after each change.
+/// Each list is signed when it is exported and is valid for 30 days, so export at least once a month, and after each
+/// change.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack issuer status-list export --out /var/www/school.example/status")]
 pub struct Args {
@@ -23,7 +24,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Write the signed lists as files for any web server
+    /// Write the signed lists as static files
     #[command(after_help = "\
 Examples:
   knack issuer status-list export --out /var/www/school.example/status
@@ -34,7 +35,7 @@ Examples:
         out: PathBuf,
         #[command(flatten)]
         published: Published,
-        /// How they are signed
+        /// The proof format
         #[arg(long, value_name = "FORMAT", default_value_t = Format::Jcs, value_parser = formats(&LISTS))]
         format: Format,
     },
@@ -42,7 +43,7 @@ Examples:
 
 #[derive(Debug, clap::Args)]
 struct Published {
-    /// Where the lists are published now, for a home that was restored: what was revoked since the backup is taken over; may be repeated
+    /// For a restored home, where the lists are published: revocations since the backup are merged; may be repeated
     #[arg(long, value_name = "DIR|URL")]
     from: Vec<String>,
     /// Export lists whose published copy is not found: whatever only that copy revokes becomes valid again
@@ -62,7 +63,7 @@ impl Args {
         let rows = rows?;
         screen.show(&rows, || {
             if rows.is_empty() {
-                screen.say("there is no status list: `knack issue --status` begins one");
+                screen.say("there is no status list: `knack issue --status` creates one");
                 return;
             }
             let mut lines = table(["file", "must appear at", "credentials", "set"]);

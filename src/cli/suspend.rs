@@ -17,7 +17,7 @@ pub struct Args {
     #[command(flatten)]
     which: Which,
 
-    /// Why, for your own memory; it is not published
+    /// The reason, for your own records; it is not published
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
 }

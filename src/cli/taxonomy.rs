@@ -32,10 +32,10 @@ const CREDITS: [&str; 2] = [
      Administration (USDOL/ETA), used under the CC BY 4.0 license and modified. O*NET is a trademark of USDOL/ETA.",
 ];
 
-/// Look up skills and occupations, and add classifications
+/// Look up skills and occupations, and import taxonomies
 ///
-/// The program comes with every skill and occupation of ESCO 1.1.1 in English and with the technologies of O*NET 29. Further
-/// classifications, also in other languages, are kept in the home.
+/// The program comes with every skill and occupation of ESCO 1.1.1 in English and with the technologies of O*NET 29.
+/// Further taxonomies, also in other languages, are kept in the home.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -49,30 +49,31 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// List the taxonomies that are here, and whose they are
+    /// List the installed taxonomies and their sources
     List,
-    /// Find skills and occupations by what they are about
+    /// Search for skills and occupations by topic
     #[command(after_help = "Example:\n  knack skill search 'elderly people'")]
     Search {
-        /// Words, in whatever form
+        /// Search words, in any inflection
         #[arg(value_name = "WORDS", required = true)]
         words: Vec<String>,
-        /// At most so many
+        /// Maximum number of results
         #[arg(long, value_name = "N", default_value_t = 20)]
         top: usize,
     },
-    /// Show a skill or an occupation with its names and what belongs to it
+    /// Show a skill or an occupation with its names and relations
     #[command(after_help = "Examples:\n  knack skill show nurse\n  knack skill show 'graphic design'")]
     Show {
         /// Its name or URI
         #[arg(value_name = "NAME", required = true)]
         name: Vec<String>,
     },
-    /// Add a classification from a file, or from the folder of a pack
+    /// Import a taxonomy from a file, or from the folder of a pack
     ///
-    /// Read are the official CSV pack of ESCO in any language and version, O*NET's text files, SKOS in Turtle, the CSV of the
-    /// Open Skills Management Tool, CASE packages in JSON, Lightcast's open list in JSON, and a table of your own with the column
-    /// `skill` and perhaps `uri`, `names` and `broader`. A skill whose name is known is taken for the same skill.
+    /// Supported formats are the official CSV pack of ESCO in any language and version, O*NET's text files, SKOS in
+    /// Turtle, the CSV of the Open Skills Management Tool, CASE packages in JSON, Lightcast's open list in JSON, and
+    /// a table of your own with the column `skill` and optionally `uri`, `names` and `broader`. A skill whose name
+    /// is known is treated as the same skill.
     #[command(after_help = "\
 Examples:
   knack skill import 'ESCO dataset - v1.2.0 - classification - de - csv'
@@ -81,16 +82,16 @@ Examples:
         /// The file or folder
         #[arg(value_name = "PATH")]
         path: PathBuf,
-        /// What to call it; else after its files
+        /// Its name [default: derived from its files]
         #[arg(long, value_name = "NAME")]
         name: Option<String>,
-        /// Which version it is; else as its folder says, or today's date
+        /// Its version [default: from the folder's name, or today's date]
         #[arg(long, value_name = "VERSION")]
         release: Option<String>,
     },
-    /// Read a classification that was imported again, or a newer one in its place
+    /// Reimport a taxonomy, or replace it with a newer version
     ///
-    /// Earlier versions stay beside it, so that skills which it dropped go on having names.
+    /// Earlier versions are kept, so that removed skills still have names.
     #[command(
         after_help = "Examples:\n  knack skill update press-shop\n  knack skill update esco-de 'ESCO dataset - v1.2.1 - \
                             classification - de - csv'"
@@ -99,14 +100,14 @@ Examples:
         /// Its name, as `knack skill list` shows it
         #[arg(value_name = "NAME")]
         name: String,
-        /// The newer file or folder; else where it came from
+        /// The newer file or folder [default: the original source]
         #[arg(value_name = "PATH")]
         path: Option<PathBuf>,
-        /// Which version it is
+        /// Its version
         #[arg(long, value_name = "VERSION")]
         release: Option<String>,
     },
-    /// Remove an imported classification, in all its versions
+    /// Remove an imported taxonomy, in all its versions
     #[command(after_help = "Example:\n  knack skill remove press-shop")]
     Remove {
         /// Its name, as `knack skill list` shows it
@@ -249,7 +250,7 @@ fn import(home: &Home, path: &Path, name: Option<&str>, version: Option<&str>, s
         }
     });
     if home.socket().exists() {
-        screen.say("a running node searches by these names once it is started again");
+        screen.say("restart a running node to search by these names");
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -25,7 +25,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Begin a template: a file with explanations, to be changed as you need it
+    /// Create a commented template for editing
     #[command(
         override_usage = "knack issuer template new [OPTIONS] <NAME>\n       knack issuer template new [OPTIONS] --out <FILE> [NAME]",
         after_help = "\

@@ -16,10 +16,11 @@ use crate::{
     webhook,
 };
 
-/// Let scripts use this home over HTTP
+/// Manage the access tokens of the HTTP API
 ///
-/// The API is where the web UI is, below /api/v1, and answers with the same objects as --json. /api/v1/openapi.json describes it. Fix the
-/// port with `knack node config set page.listen 127.0.0.1:8090`. A token is shown once; whoever has it may do what it may.
+/// The API is served at the web UI's address, under /api/v1, and returns the same objects as --json.
+/// /api/v1/openapi.json describes it. Fix the port with `knack node config set page.listen 127.0.0.1:8090`. A token
+/// is shown only once; anyone who has it has its permissions.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -33,21 +34,21 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Make a token, in place of one with the same name
+    /// Create a token, replacing one with the same name
     New {
-        /// What it is for: its name
+        /// The token's name, such as its purpose
         #[arg(long = "for", value_name = "NAME")]
         name: String,
 
-        /// What it may do
+        /// Its permissions
         #[arg(long, value_name = "PERMISSION", value_delimiter = ',', required = true, value_parser = permission())]
         may: Vec<May>,
     },
     /// List the tokens
     List,
-    /// Print the secret that signs what `page.webhook` is told
+    /// Print the secret that signs the events sent to `page.webhook`
     Webhook,
-    /// End a token at once
+    /// Revoke a token immediately
     Remove {
         /// Its name
         #[arg(value_name = "NAME")]

@@ -38,8 +38,9 @@ const SKILLS_SHOWN: usize = 4;
 
 /// Manage the list of issuers that you trust
 ///
-/// A verified credential of a listed issuer is recognised. One of an unlisted issuer is verified all the same, and ranks lower.
-/// You can follow lists that others signed. Your own entries stand whatever those say, and distrust outweighs recognition.
+/// A verified credential of a listed issuer is recognised. One of an unlisted issuer is still verified, but ranks
+/// lower. You can follow lists that others signed. Your own entries override those lists, and distrust outweighs
+/// recognition.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -58,8 +59,9 @@ pub struct Args {
 enum Action {
     /// Add an issuer, or change its entry
     ///
-    /// Of an entry that you made before, the name and the skills stay unless new ones are named. To recognise the issuer for every
-    /// skill again, or to drop its name, remove it and add it again. Without --distrust, an issuer that you distrusted is recognised.
+    /// An existing entry keeps its name and skills unless you give new ones. To recognise the issuer for every skill
+    /// again, or to drop its name, remove it and add it again. Without --distrust, an issuer that you distrusted is
+    /// recognised.
     #[command(after_help = "\
 Examples:
   knack trust add did:key:z6Mk... --name 'Technical University'
@@ -70,17 +72,17 @@ Examples:
         /// The issuer
         #[arg(value_name = "DID", value_parser = sound_did)]
         issuer: Did,
-        /// What you call it
+        /// Your name for the issuer
         #[arg(long, value_name = "NAME")]
         name: Option<String>,
-        /// Recognise it for this skill alone; may be repeated. Replaces the skills named before
+        /// Recognise it only for this skill; may be repeated. Replaces the skills named before
         #[arg(long, value_name = "URI|NAME", conflicts_with = "distrust")]
         skill: Vec<String>,
         /// Distrust it: its credentials fail `trusted_issuer`
         #[arg(long)]
         distrust: bool,
     },
-    /// Remove an issuer, or all that came from somebody's list
+    /// Remove an issuer, or all entries of a followed list
     #[command(after_help = "\
 Examples:
   knack trust remove did:key:z6Mk...
@@ -89,51 +91,52 @@ Examples:
         /// The issuer
         #[arg(value_name = "DID", required_unless_present = "from", conflicts_with = "from")]
         issuer: Option<Did>,
-        /// Stop following this one's list, and forget its entries
+        /// Stop following this signer's list, and remove its entries
         #[arg(long, value_name = "DID")]
         from: Option<Did>,
     },
-    /// Show the list, and by whose word each entry is on it
+    /// Show the list, with the source of each entry
     #[command(after_help = "Examples:\n  knack trust list\n  knack trust list --json > trust.json")]
     List,
     /// Sign your own entries as a list that others can follow
     ///
-    /// Whoever has the list sees whom you recognise and distrust, and what you call them. Entries that came from others' lists are
-    /// left out.
+    /// Anyone with the list sees the issuers that you recognise and distrust, and your names for them. Entries that
+    /// came from others' lists are left out.
     #[command(after_help = "Example:\n  knack trust export --name 'Chamber of Crafts' --out list.json")]
     Export {
-        /// The file to write; stdout when absent
+        /// The file to write [default: standard output]
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
-        /// What the list is called
+        /// The list's name
         #[arg(long, value_name = "NAME")]
         name: Option<String>,
-        /// How it is signed
+        /// The proof format
         #[arg(long, value_name = "FORMAT", default_value_t = Format::Jcs, value_parser = formats(&LISTS))]
         format: Format,
-        /// How long it holds for those who follow it
+        /// How long the list is valid
         #[arg(long, value_name = "DURATION", value_parser = lasting_ms, default_value = "365d")]
         expires: u64,
     },
-    /// Follow a list that somebody signed
+    /// Follow a signed trust list
     ///
-    /// Shows who signed it and what it changes. It is followed when --from names who signed it, or when you follow them already;
-    /// a newer list replaces the older. Exits 3 when it is not verified, or signed by another, and 5 when nobody was named.
+    /// Shows the signer and the changes. The list is followed if --from names its signer, or if you already follow
+    /// that signer; a newer list replaces the older. Exits with 3 if it is not verified or has a different signer,
+    /// and with 5 if no signer was named.
     #[command(after_help = "\
 Examples:
   knack trust import list.json
   knack trust import https://chamber.example/list.json --from did:web:chamber.example")]
     Import {
-        /// A list as `knack trust export` signs it, or the https address of one
+        /// A list signed by `knack trust export`, or its https URL
         #[arg(value_name = "FILE|URL")]
         file: String,
-        /// Who must have signed it
+        /// The expected signer
         #[arg(long, value_name = "DID")]
         from: Option<Did>,
         /// Show what it would change, and change nothing
         #[arg(long)]
         dry_run: bool,
-        /// Ask nobody for the keys of who signed it: use copies that were kept
+        /// Do not fetch the signer's keys: use cached documents
         #[arg(long)]
         offline: bool,
     },
@@ -153,7 +156,11 @@ impl Args {
             Action::Remove { issuer: Some(issuer), .. } => client(home).trust().remove(issuer).await?,
             Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
             Action::Remove { .. } => {
-                return Err(Error::new(Exit::Usage, "nobody is named", "see `knack trust remove --help`"));
+                return Err(Error::new(
+                    Exit::Usage,
+                    "no issuer was given",
+                    "see `knack trust remove --help`",
+                ));
             }
             Action::Witnesses(args) => return args.run(home, screen).await,
             Action::List => client(home).trust().list().await?,
@@ -171,7 +178,7 @@ impl Args {
             if let Some(until) = list.until.filter(|_| !list.current) {
                 let until = instant(until);
                 screen.say(&format!(
-                    "the list of {keeper} ended at {until} and counts no longer; import its newest"
+                    "the list of {keeper} expired at {until} and no longer applies; import the latest version"
                 ));
             }
             if added.as_ref() == Some(keeper) {
@@ -206,7 +213,7 @@ pub(super) fn whose(row: &TrustRow) -> String {
     let lists = lists.collect::<Vec<_>>().join(" and ");
     match (row.own, lists.is_empty()) {
         (true, true) => "by your own entry".to_owned(),
-        (true, false) => format!("by your own entry, whatever is said by the list of {lists}"),
+        (true, false) => format!("by your own entry, which overrides the list of {lists}"),
         (false, true) => "by the list that you named".to_owned(),
         (false, false) => format!("by the list of {lists}"),
     }
@@ -253,9 +260,9 @@ async fn follow(home: &Home, screen: &Screen, file: String, options: Follow) -> 
     }
     screen.advise(&Error::new(
         Exit::Refused,
-        "nothing was changed: you follow no list of who signed this one",
+        "nothing was changed: you do not follow this list's signer",
         format!(
-            "if you know whose DID that is and mean to follow it, repeat this with `--from {}`",
+            "if you know whose DID that is and want to follow it, repeat this with `--from {}`",
             report.keeper
         ),
     ));
@@ -266,10 +273,10 @@ fn print_list(report: &FollowReport) {
     let name = report.name.as_deref().unwrap_or("a trust list without a name");
     data!("{STRONG}{name}{STRONG:#} ({})", report.format);
     data!("  signed by  {}", report.keeper);
-    data!("  holds from {}", report.signed.map_or("no instant that it states".to_owned(), instant));
-    data!("  until      {}", report.until.map_or("its keeper says otherwise".to_owned(), instant));
+    data!("  valid from {}", report.signed.map_or("(not stated)".to_owned(), instant));
+    data!("  until      {}", report.until.map_or("its signer replaces it".to_owned(), instant));
     if report.changes.is_empty() {
-        data!("it names nobody");
+        data!("it has no entries");
     } else {
         let mut rows = table(["issuer", "name", "change", "before", "with the list"]);
         for row in &report.changes {
@@ -278,7 +285,7 @@ fn print_list(report: &FollowReport) {
                 Change::Changed => "changed",
                 Change::Removed => "removed",
                 Change::Unchanged => "none",
-                Change::OwnStands => "none: your own entry stands",
+                Change::OwnStands => "none: your own entry takes precedence",
             };
             let name = row.after.as_ref().or(row.before.as_ref()).and_then(|entry| entry.name.as_deref());
             let [before, after] = [&row.before, &row.after].map(|entry| opinion(entry.as_ref()));

@@ -29,8 +29,8 @@ use crate::{
 
 /// Run your node until it is stopped
 ///
-/// Prints the addresses it listens on, one a line, then `ready`. SIGTERM or Ctrl-C ends it cleanly. Joining shows other nodes
-/// an IP address and a peer id, nothing else.
+/// Prints the addresses it listens on, one per line, then `ready`. SIGTERM or Ctrl-C stops it cleanly. Joining shows
+/// other nodes an IP address and a peer id, nothing else.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -44,7 +44,7 @@ pub struct Args {
     #[arg(long, value_name = "MULTIADDR")]
     listen: Vec<String>,
 
-    /// Address of a node to join the network by, besides those in config.toml; may be repeated (`knack join` keeps it)
+    /// A bootstrap node's address, in addition to those in config.toml; may be repeated (`knack join` saves it)
     #[arg(long, value_name = "MULTIADDR")]
     bootstrap: Vec<String>,
 
@@ -52,19 +52,19 @@ pub struct Args {
     #[arg(long)]
     lan: bool,
 
-    /// Serve what is counted over HTTP, for a collector on this machine (OpenMetrics, at /metrics)
+    /// Serve metrics over HTTP, for a collector on this machine (OpenMetrics, at /metrics)
     #[arg(long, value_name = "ADDRESS:PORT")]
     metrics: Option<SocketAddr>,
 
-    /// Run a command when an inquiry or an answer comes, such as one that shows a notice; it gets no word of theirs
+    /// Run a command when an inquiry or an answer arrives, such as a desktop notifier; it receives none of the content
     #[arg(long, value_name = "COMMAND")]
     notify: Option<String>,
 
-    /// Serve it at an address that others can reach, too
+    /// Allow a metrics address that other machines can reach
     #[arg(long, requires = "metrics")]
     metrics_public: bool,
 
-    /// Serve no page for this home's owner
+    /// Do not serve the web UI
     #[arg(long)]
     no_page: bool,
 }
@@ -96,7 +96,7 @@ async fn company(network: Option<Network>, dials: bool, screen: &Screen) {
         match snapshot.peers.len() {
             0 if !told && began.elapsed() > if dials { ALONE_DIALLING } else { ALONE } => {
                 told = true;
-                let why = if dials { "nobody answers yet" } else { "this node is alone" };
+                let why = if dials { "nobody answers yet" } else { "this node has no peers" };
                 screen.say(&format!(
                     "{why}: `knack join ADDRESS` joins a friend or a domain, `knack invite` lets others join you, `knack up --lan` looks in the local network"
                 ));
@@ -118,7 +118,7 @@ async fn tell(mut news: watch::Receiver<usize>, notify: Option<&str>, screen: &S
     loop {
         let count = *news.borrow_and_update();
         if count > told {
-            screen.say("somebody has written to you: `knack inquiry inbox` and `knack inquiry list`");
+            screen.say("you have new messages: `knack inquiry inbox` and `knack inquiry list`");
             if let Some(command) = notify {
                 let ran = tokio::process::Command::new("sh")
                     .arg("-c")
@@ -222,7 +222,7 @@ impl Args {
         let webhook = match webhook::start(home, &config, running.handle.clone(), running.news.clone()) {
             Ok(telling) => Some(tokio::spawn(telling)),
             Err(e) => {
-                screen.say(&format!("the webhook is told nothing: {e}"));
+                screen.say(&format!("webhook events are not sent: {e}"));
                 None
             }
         };
@@ -268,7 +268,7 @@ impl Ready {
             screen.say(&format!("metrics at {url}"));
         }
         if let Some(link) = &self.page {
-            screen.say(&format!("your page, for one visit: {link}"));
+            screen.say(&format!("web UI (single-use link): {link}"));
         }
         screen.show(self, || {
             for address in &self.listen {
@@ -292,7 +292,7 @@ fn page(
     match Page::start(config.page.listen, home, keeper, running.news.clone(), door) {
         Ok(page) => Some(page),
         Err(e) => {
-            screen.say(&format!("there is no page: {e}"));
+            screen.say(&format!("the web UI is not available: {e}"));
             screen.say("try: `knack node config set page.listen 127.0.0.1:0`, and start the node again");
             None
         }
@@ -308,8 +308,8 @@ async fn open(home: &Home) -> Result<Node, Error> {
                 if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
                     return Err(Error::new(
                         Exit::Failed,
-                        "a node already runs for this home, or a command is at work in it",
-                        "see `knack status`; another home is named with --home DIR",
+                        "a node already runs for this home, or another command is using it",
+                        "see `knack status`; select another home with --home DIR",
                     ));
                 }
                 tokio::time::sleep(Duration::from_millis(20)).await;

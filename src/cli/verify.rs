@@ -34,10 +34,10 @@ use crate::{
 
 /// Verify a credential, a badge, a learner record or a presentation
 ///
-/// Six checks, each PASS, FAIL, STALE, NOT_CHECKED or NOT_APPLICABLE. What a verification needs of others (the keys of a
-/// did:web, status lists) is fetched from those who publish it, who learn that somebody verifies; each is named before it
-/// is asked. Exits 3 when anything is not verified, or its status is stale. Needs no home; with one, its trust list says
-/// which issuers you recognise, and what was fetched is kept in it.
+/// Six checks, each PASS, FAIL, STALE, NOT_CHECKED or NOT_APPLICABLE. Missing did:web documents and status lists are
+/// fetched from their hosts, which learn that somebody is verifying; each host is named before it is contacted.
+/// Exits with 3 if anything is not verified, or its status is stale. Needs no home; with one, its trust list says
+/// which issuers you recognise, and fetched documents are cached in it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -50,19 +50,19 @@ pub struct Args {
     #[arg(value_name = "FILE|URL")]
     file: String,
 
-    /// Ask nobody: use copies that were kept, whatever their age
+    /// Fetch nothing: use cached documents of any age
     #[arg(long)]
     offline: bool,
 
-    /// The oldest status that counts; an older one is STALE
+    /// The maximum age of a status; an older one is STALE
     #[arg(long, value_name = "DURATION", value_parser = duration_ms, default_value = "24h")]
     max_status_age: u64,
 
-    /// Recognise the issuers on this list instead of those on the home's: signed, or as `knack trust list --json` prints it
+    /// Use this trust list instead of the home's: signed, or as printed by `knack trust list --json`
     #[arg(long, value_name = "LIST")]
     trust: Option<PathBuf>,
 
-    /// A status list that you have, by the credential's issuer; may be repeated
+    /// A local copy of a status list of the credential's issuer; may be repeated
     #[arg(long, value_name = "FILE")]
     status_list: Vec<PathBuf>,
 
@@ -74,24 +74,23 @@ pub struct Args {
     #[arg(long, value_name = "TEXT", requires = "challenge", value_parser = NonEmptyStringValueParser::new())]
     domain: Option<String>,
 
-    /// The organisation that must have issued it, by its domain or did:web: its domain has to say that the issuer is its own
+    /// The expected issuing organisation, by domain or did:web; its domain must be linked to the issuer's DID
     #[arg(long, value_name = "DOMAIN|DID", value_parser = origin)]
     organisation: Option<Origin>,
 
-    /// Whose cosignatures count for when a credential was logged: a policy, as C2SP tlog-policy has it [default: that of
-    /// `knack trust witnesses`]
+    /// The witness policy for inclusion proofs, in the C2SP tlog-policy format [default: that of `knack trust witnesses`]
     #[arg(long, value_name = "POLICY")]
     cosigners: Option<PathBuf>,
 
-    /// Proofs that it is in its issuer's log [default: what lies beside it as FILE.tlog-proof]
+    /// Inclusion proofs from the issuer's transparency log [default: FILE.tlog-proof beside the credential]
     #[arg(long, value_name = "FILE")]
     proof: Vec<PathBuf>,
 
-    /// What the owner of a log wrote after a theft, besides those that your node has heard of; may be repeated
+    /// A log's key-compromise notice, in addition to those that your node has received; may be repeated
     #[arg(long, value_name = "FILE")]
     disavowal: Vec<PathBuf>,
 
-    /// Take credentials of this issuer, or of `all`, only with a proof that enough witnesses cosigned; may be repeated
+    /// Reject credentials of this issuer, or of `all`, that lack an inclusion proof cosigned by a quorum; may be repeated
     #[arg(long, value_name = "DID|all", requires = "cosigners", value_parser = logged)]
     logged: Vec<Wanted>,
 }
@@ -147,7 +146,7 @@ impl Args {
             }
         }
         if !bundle.passed_over.is_empty() {
-            screen.say(&format!("passed over: {}", bundle.passed_over.join(", ")));
+            screen.say(&format!("skipped: {}", bundle.passed_over.join(", ")));
         }
         Ok(if bundle.is_verified() { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
     }

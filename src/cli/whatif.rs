@@ -22,8 +22,8 @@ const ROWS: usize = 25;
 
 /// See what two organisations could do together, and what they would lack
 ///
-/// It takes two signed maps, by `knack workforce export`. Numbers in maps are rounded down, so that as many people are lacking as it says,
-/// or fewer.
+/// Takes two signed maps from `knack workforce export`. Counts in maps are rounded down, so each shortfall is an
+/// upper bound.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -31,31 +31,31 @@ Examples:
   knack workforce whatif mill.map forge.map --want 'data analyst=12' --want role.json=3 --offers courses.csv
   knack workforce whatif mill.map forge.map --plot both.svg --csv both.csv")]
 pub struct Args {
-    /// The map of the one
+    /// The first organisation's map
     #[arg(value_name = "MAP")]
     first: PathBuf,
 
-    /// The map of the other
+    /// The second organisation's map
     #[arg(value_name = "MAP")]
     second: PathBuf,
 
-    /// How many people a role takes that is planned: an occupation, or a file with a role or a job's text; may be repeated
+    /// The planned headcount for a job: an occupation, or a job file or advert; may be repeated
     #[arg(long, value_name = "ROLE=N", value_parser = wanted)]
     want: Vec<(String, u32)>,
 
-    /// Compare skills from this level on
+    /// Compare skills at this level or above
     #[arg(long, value_name = "LEVEL", default_value = "3", value_parser = level)]
     level: Level,
 
-    /// Courses that could teach what is lacking; may be repeated
+    /// Courses that could teach the missing skills; may be repeated
     #[arg(long, value_name = "FILE", requires = "want")]
     offers: Vec<PathBuf>,
 
-    /// Offers in this currency count; amounts without one are in it [default: that of all offers, else EUR]
+    /// Use only courses in this currency; it also applies to amounts without one [default: that of all courses, else EUR]
     #[arg(long, value_name = "CODE")]
     currency: Option<Currency>,
 
-    /// Write a drawing of the skills that most people have (SVG)
+    /// Write a chart of the most common skills (SVG)
     #[arg(long, value_name = "FILE")]
     plot: Option<PathBuf>,
 
@@ -66,8 +66,8 @@ pub struct Args {
 
 fn wanted(text: &str) -> Result<(String, u32), String> {
     let (role, people) = text.rsplit_once('=').ok_or("write ROLE=N, such as 'data analyst=12'")?;
-    let people = people.trim().parse().map_err(|_| format!("`{people}` is no number of people"))?;
-    if people == 0 { Err("nobody is wanted".to_owned()) } else { Ok((role.to_owned(), people)) }
+    let people = people.trim().parse().map_err(|_| format!("`{people}` is not a number of people"))?;
+    if people == 0 { Err("the headcount is zero".to_owned()) } else { Ok((role.to_owned(), people)) }
 }
 
 impl Args {
@@ -141,9 +141,9 @@ fn print(report: &WhatIfReport) {
         data!("{rows}");
     }
     if let Some(cost) = &report.cost {
-        data!("{GOOD}{cost}{GOOD:#} teach what is lacking, as far as it is offered");
+        data!("{GOOD}{cost}{GOOD:#} teach the missing skills for which a course exists");
     }
     if !report.unoffered.is_empty() {
-        data!("{BAD}no offer leads to{BAD:#} {}", report.unoffered.join(", "));
+        data!("{BAD}no course teaches{BAD:#} {}", report.unoffered.join(", "));
     }
 }

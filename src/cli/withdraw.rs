@@ -17,9 +17,10 @@ use crate::{
 
 /// End your publication everywhere
 ///
-/// Spreads a signed withdrawal of all that was published until now, also what this home does not remember, and counts the signed
-/// acknowledgements. An acknowledgement is that node's promise that it does not list you, not a proof of erasure. Replicas that are
-/// away are asked when they come back: `knack withdraw status`. Exits with 1 when a node that was reached still shows you.
+/// Broadcasts a signed withdrawal of everything published so far, including publications that this home has no
+/// record of, and counts the signed acknowledgements. An acknowledgement is a node's statement that it no longer
+/// lists you, not a proof of erasure. Offline replicas are asked when they return: see `knack withdraw status`.
+/// Exits with 1 if a node that was reached still lists you.
 #[derive(Debug, clap::Args)]
 #[command(
     args_conflicts_with_subcommands = true,
@@ -31,11 +32,11 @@ Examples:
   knack withdraw status"
 )]
 pub struct Args {
-    /// Also have everybody delete the credentials that you showed them
+    /// Also send an erasure request to every recipient of your credentials
     #[arg(long, conflicts_with = "from")]
     all: bool,
 
-    /// Have one recipient delete what you showed them, and stay published: a number in `knack consent recipients`, or a DID
+    /// Send an erasure request to one recipient, and stay published: a number in `knack consent recipients`, or a DID
     #[arg(long, value_name = "N|DID")]
     from: Option<String>,
 
@@ -45,7 +46,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Say who has deleted what, and who is still asked
+    /// Show which erasure requests are confirmed and which are pending
     Status,
 }
 
@@ -120,14 +121,16 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
     }
     if let Some(since) = recalled.unrecorded_since {
         data!(
-            "this home was restored from a backup of {} and cannot know whom you showed something after it",
+            "this home was restored from a backup of {} and has no record of later presentations",
             instant(since)
         );
-        data!("of those, only nodes connected now are asked: repeat this later, or contact them yourself");
+        data!(
+            "of those recipients, only nodes connected now are asked: repeat this later, or contact them yourself"
+        );
     }
     for row in &recalled.not_reached {
         screen.say(&format!(
-            "{} has {}: tell them yourself, no node of theirs is known",
+            "{} has {}: contact them yourself, since their node is unknown",
             row.to,
             row.shown.join(", ")
         ));
@@ -145,11 +148,11 @@ async fn status(home: &Home, screen: &Screen) -> Outcome {
     let failed = waiting.iter().filter(|row| row.trouble.is_some()).count();
     screen.show(&status, || {
         if confirmed.is_empty() && waiting.is_empty() {
-            screen.say("nobody was asked to delete anything");
+            screen.say("no erasure request was sent");
             return;
         }
         data!(
-            "{} confirmed, {} still asked{}",
+            "{} confirmed, {} pending{}",
             counted(confirmed.len(), "deletion"),
             waiting.len() - failed,
             if failed > 0 { format!(", {failed} failed") } else { String::new() }

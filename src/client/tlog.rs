@@ -84,14 +84,10 @@ impl Tlog<'_> {
         for place in cosigners.iter().filter_map(|(_, place)| place.as_deref()) {
             place
                 .parse::<Place>()
-                .map_err(|why| Error::new(Exit::Usage, why, "correct the cosigner's address"))?;
+                .map_err(|why| Error::new(Exit::Usage, why, "correct the witness's address"))?;
         }
         let policy = Policy::any_of(quorum.unwrap_or(cosigners.len() / 2 + 1), &cosigners).map_err(|e| {
-            Error::new(
-                Exit::Usage,
-                e.to_string(),
-                "name each cosigner once, and a quorum that they can reach",
-            )
+            Error::new(Exit::Usage, e.to_string(), "name each witness once, and a quorum that they can reach")
         })?;
         match self.ask(LogOrder::Start { name, policy: policy.to_string(), after }).await? {
             LogReply::Started { key, recovery_words } => Ok(StartReport { log: key, recovery_words }),

@@ -120,7 +120,7 @@ impl Trust<'_> {
         options: Follow,
         on_ask: &(dyn Fn(&Question<'_>) + Sync),
     ) -> Result<FollowReport, Error> {
-        const HINT: &str = "name a list as `knack trust export` signs it";
+        const HINT: &str = "name a list signed by `knack trust export`";
         let asker = Asker::new(&source::fetcher(Some(self.client.home()?), options.offline)?, on_ask);
         let opened = list.open(&asker).await.map_err(|refusal| match refusal.exit {
             Exit::NotVerified => Error { hint: HINT.into(), ..refusal },

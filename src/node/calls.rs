@@ -43,7 +43,7 @@ impl Calls {
             Ok(Ok(Response::Refused(message::Refusal::Busy))) => Ok(Answer::said(429, "its node is busy")),
             Ok(_) => Err(Error::new(
                 Exit::Network,
-                "its node answers nothing about logs",
+                "its node does not support transparency logs",
                 "ask its owner to upgrade knack",
             )),
             Err(failure) => {
@@ -76,7 +76,7 @@ impl Node {
         Response::Log(match self.own.answer(Request::Log(LogOrder::Answer(call))).await {
             Ok(Ok(Reply::Log(LogReply::Answered(answer)))) => answer,
             Ok(Err(error)) => {
-                warn!(%error, "a log is not answered");
+                warn!(%error, "a log request was not answered");
                 Answer::unavailable()
             }
             _ => Answer::unavailable(),
@@ -118,7 +118,7 @@ impl Node {
             Ok(true) => network::Verdict::Accept,
             Ok(false) => network::Verdict::Ignore,
             Err(error) => {
-                warn!(%error, "what another node tells of a log is not kept");
+                warn!(%error, "log gossip from another node was not saved");
                 network::Verdict::Accept
             }
         }

@@ -21,7 +21,7 @@ impl Node {
             network::Event::NoticesAsked { .. } | network::Event::NoticesAnswered { .. } => return,
             network::Event::Connected { peer } => {
                 if let Err(error) = self.tell_of_logs(&peer).await {
-                    warn!(%error, "what is known of logs is not told");
+                    warn!(%error, "log gossip was not sent");
                 }
                 self.post.hurry(&peer);
                 self.rounds.hurry(&peer);

@@ -66,7 +66,7 @@ impl Node {
         if !known.is_empty()
             && let Err(error) = self.shelf.items.set_nodes(&known)
         {
-            warn!(%error, "the nodes met are not remembered");
+            warn!(%error, "known peers were not saved");
         }
     }
 }

@@ -120,7 +120,7 @@ impl From<NodeError> for Refusal {
             NodeError::Home(e) => return Refusal::new(Exit::Failed, e.to_string(), e.hint()),
             NodeError::Shelf(ShelfError::Store(e)) => e.hint().to_owned(),
             NodeError::Shelf(ShelfError::Index(_)) => {
-                "stop the node, then `knack node index rebuild`: all that the index knows is in the store"
+                "stop the node, then `knack node index rebuild`: the index is derived from the store"
                     .to_owned()
             }
             NodeError::Network(_) => "check --listen, --bootstrap and config.toml".to_owned(),
@@ -313,7 +313,7 @@ impl Node {
             let Some(at) = self.peer.wake_at() else {
                 return Err(Error::new(
                     Exit::Failed,
-                    "the command came to no end",
+                    "the command did not complete",
                     "start a node with `knack up`",
                 ));
             };
@@ -500,7 +500,7 @@ impl Node {
             self.own.erasures.during_search.clear();
         }
         if let Err(error) = self.keep_own() {
-            warn!(%error, "what was done here is not kept yet; this is tried again");
+            warn!(%error, "local changes are not saved yet; retrying");
         }
         self.note_shared();
         if std::mem::take(&mut self.own.erasures.is_unannounced) {

@@ -98,7 +98,7 @@ impl Node {
         if let Some(Wait::Query { fetch, until, fetched, .. }) = self.waiting.get_mut(&search) {
             asks = *fetch;
             patience = until.until(now()).min(Duration::from_millis(OBTAIN_TIMEOUT_MS));
-            let late = "the search ended before it came; give it more time with --deadline";
+            let late = "the search ended before it arrived; give it more time with --deadline";
             join(fetched, needs.iter().filter_map(|need| unmet(need, LATE, late)).collect());
         }
         let config = |settings: &_| FetchConfig {
@@ -182,7 +182,9 @@ impl Node {
         });
         let (entries, of_teams, fetcher) = match prepared {
             Ok(prepared) => prepared,
-            Err(refusal) => return warn!(error = %refusal, "statuses of own credentials are not fetched"),
+            Err(refusal) => {
+                return warn!(error = %refusal, "the statuses of your credentials were not fetched");
+            }
         };
         let own = entries.into_iter().map(|(_, credential)| credential);
         let credentials: Vec<Credential> = own.chain(of_teams).collect();
@@ -213,7 +215,11 @@ impl Node {
 }
 
 fn told(question: &Question<'_>) {
-    debug!(host = question.host(), kind = question.kind.name(), "asking; it learns that somebody verifies");
+    debug!(
+        host = question.host(),
+        kind = question.kind.name(),
+        "asking; it learns that somebody is verifying"
+    );
 }
 
 /// Puts `new` in the place of what was said of the same things before.
@@ -255,6 +261,6 @@ fn advise(row: &mut FetchedRow) {
     let host = Question { kind: Kind::StatusList, url: &row.url }.host().to_owned();
     if let Some(problem) = row.problem.as_mut().filter(|problem| problem.code == "offline") {
         problem.reason =
-            format!("not asked for: add --fetch to ask {host}, which learns that somebody verifies");
+            format!("not asked for: add --fetch to ask {host}, which learns that somebody is verifying");
     }
 }

@@ -37,7 +37,7 @@ const AGAIN_MAX: Duration = Duration::from_secs(600);
 /// Parcels that are on their way at once.
 const AT_ONCE_MAX: usize = 16;
 
-const TOO_OLD: &str = "their program is too old to understand it";
+const TOO_OLD: &str = "their version of knack is too old to understand it";
 
 /// What is to be delivered.
 #[derive(Default)]
@@ -110,7 +110,7 @@ impl Node {
         }
         while let Some(number) = self.post.due() {
             let parcel = self.own.store.inquiries.parcel(number).unwrap_or_else(|error| {
-                warn!(%error, number, "what was to be delivered cannot be read, and is left where it is");
+                warn!(%error, number, "a queued message cannot be read, and stays in the outbox");
                 None
             });
             let Some(Parcel { to, request, until, .. }) = parcel.filter(|parcel| self.is_wanted(parcel))
@@ -149,7 +149,7 @@ impl Node {
             }
             Some(Response::Disclosed(disclosure)) if is_inquiry => {
                 if let Err(error) = self.presented_at_once(number, &disclosure) {
-                    warn!(%error, "a presentation is not kept");
+                    warn!(%error, "a presentation was not saved");
                 }
                 self.settle_parcel(number, None);
             }
@@ -171,7 +171,7 @@ impl Node {
                     {
                         TOO_OLD
                     }
-                    _ => "their node is not the one that it was for",
+                    _ => "their node is not the intended recipient",
                 };
                 self.settle_parcel(number, Some(reason));
             }
@@ -180,7 +180,7 @@ impl Node {
                 let pause = AGAIN.saturating_mul(1 << waiting.tries.min(7)).min(AGAIN_MAX);
                 waiting.tries += 1;
                 (waiting.at, waiting.is_on_its_way) = (Instant::now() + pause, false);
-                debug!(number, pause = pause.as_secs(), "a letter is not delivered yet");
+                debug!(number, pause = pause.as_secs(), "a message is not delivered yet");
             }
         }
     }
@@ -207,7 +207,7 @@ impl Node {
         };
         if let Err(error) = settle() {
             // It is delivered again, which the other node notices.
-            warn!(%error, "what was delivered is not noted");
+            warn!(%error, "a delivery was not recorded");
             self.own.store.undo();
         }
         self.tell_change();
@@ -245,7 +245,7 @@ impl Node {
                 is_done
             }
             Err(error) => {
-                warn!(%error, "that something was deleted is not noted; this is asked again");
+                warn!(%error, "a deletion was not recorded; the request will be repeated");
                 self.own.store.undo();
                 false
             }

@@ -47,7 +47,7 @@ impl Node {
             signed.push(notice);
         }
         if own.notices.len() > OWN_NOTICES_MAX {
-            let message = format!("a home announces at most {OWN_NOTICES_MAX} roles and offers");
+            let message = format!("a home can post at most {OWN_NOTICES_MAX} jobs and courses");
             return Err(Error::new(Exit::Refused, message, "withdraw some of them, or use another home"));
         }
         self.keep_notices(&own)?;
@@ -79,7 +79,7 @@ impl Node {
         let sequence = at.unix_ms().max(self.notices.sequence(&view.public()).saturating_add(1));
         let signed = Notice::sign(content, &self.own.identity.root, &view, sequence, lease_ms, at);
         let notice = signed.map_err(|e| {
-            let hint = "name the page on which people apply or register, and a time of at most seven days";
+            let hint = "give an application or registration URL, and a duration of at most seven days";
             Error::new(Exit::Usage, format!("{title}: {e}"), hint)
         })?;
         own.notices.push(OwnNotice { number, notice: notice.clone() });
@@ -101,8 +101,8 @@ impl Node {
             own.notices.into_iter().partition(|own| is_named(&own.notice));
         own.notices = left;
         if ended.is_empty() {
-            let hint = "see what you announce: `knack job list --own`, `knack course list --own`";
-            return Err(Error::new(Exit::Usage, "you announce nothing of that name", hint));
+            let hint = "list your postings: `knack job list --own`, `knack course list --own`";
+            return Err(Error::new(Exit::Usage, "you have no posting of that name", hint));
         }
         self.keep_notices(&own)?;
         for OwnNotice { number, notice } in &ended {
@@ -196,7 +196,7 @@ impl Node {
     /// What others announce can be fetched again.
     fn kept_notice(&self, kept: Result<(), StoreError>) {
         if let Err(error) = kept {
-            warn!(%error, "a notice is not kept beyond this process");
+            warn!(%error, "a posting was not saved, and will be lost on restart");
         }
     }
 }

@@ -11,7 +11,7 @@ impl Node {
             self.own.shared_until = Some(until);
             let written = self.own.store.set(SHARED_UNTIL, &until).map_err(Error::from);
             if let Err(error) = self.own.commit(written) {
-                tracing::warn!(%error, "that the publication was shared is not recorded");
+                tracing::warn!(%error, "the publication's delivery was not recorded");
             }
         }
     }

@@ -190,7 +190,7 @@ impl Node {
                 }
                 let announced = self.network.is_some();
                 if announced && let Err(error) = self.own.note_withdrawal(&withdrawn) {
-                    tracing::warn!(%error, "who was asked to delete it is not kept");
+                    tracing::warn!(%error, "the recipients of the erasure request were not saved");
                     self.own.store.undo();
                 }
                 let answer = Reply::Withdrawn {
@@ -228,7 +228,7 @@ impl Node {
                 (sender, answer)
             }
             (Wait::Publish { sender, .. } | Wait::Withdraw(sender) | Wait::Query { sender, .. }, _) => {
-                (sender, Err(Error::new(Exit::Failed, "the peer answered another question", "report this")))
+                (sender, Err(Error::new(Exit::Failed, "unexpected response from the peer", "report this")))
             }
         };
         let _ = sender.send(answer);
@@ -301,11 +301,7 @@ impl Node {
             return Err(Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`"));
         }
         let view = view.public_key().ok_or_else(|| {
-            Error::new(
-                Exit::Usage,
-                "a view's pseudonym is a did:key of an Ed25519 key",
-                "see `knack query --json`",
-            )
+            Error::new(Exit::Usage, "a pseudonym is a did:key of an Ed25519 key", "see `knack query --json`")
         })?;
         Ok(message::record_key(&view))
     }

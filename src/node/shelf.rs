@@ -143,7 +143,7 @@ impl Shelf {
 
     fn refuse(&mut self, error: ShelfError) {
         if self.refused.is_none() {
-            warn!(%error, "what others publish is not kept; this is tried again");
+            warn!(%error, "summaries from other nodes were not saved; retrying");
         }
         self.refused = Some(error.to_string());
     }

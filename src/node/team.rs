@@ -139,7 +139,7 @@ impl Node {
                 };
                 due.tries += 1;
                 (due.at, due.is_under_way) = (Instant::now() + pause, false);
-                debug!(pause = pause.as_secs(), "a member's node gave nothing of a contract");
+                debug!(pause = pause.as_secs(), "a member's node returned nothing for a contract");
             }
             return;
         };
@@ -181,7 +181,7 @@ impl Node {
             }
             Err(error) => {
                 // It is offered again.
-                warn!(%error, "what a member's node gave is not kept");
+                warn!(%error, "contract data from a member's node was not saved");
                 self.own.store.undo();
                 false
             }

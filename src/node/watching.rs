@@ -145,19 +145,19 @@ fn metrics_of(report: &ConditionReport, searches_running: usize) -> String {
             [("{direction=\"inbound\"}", count(c.inbound)), ("{direction=\"outbound\"}", count(c.outbound))];
         figure("connections", "gauge", "Connections", &directions);
         figure("connections_relayed", "gauge", "Connections through relays", &[("", count(c.relayed))]);
-        let refused = "Inbound connections refused because of their address group";
+        let refused = "Inbound connections refused because of their subnet";
         figure("connections_crowded_out", "counter", refused, &[("", c.crowded_out)]);
         figure(
             "peers",
             "gauge",
-            "Connected nodes that speak our requests",
+            "Connected nodes that support our request protocol",
             &[("", count(network.peers.len()))],
         );
         let strangers = count(network.strangers.len());
         figure("peers_of_other_versions", "gauge", "Connected nodes of other versions", &[("", strangers)]);
         figure("mesh_peers", "gauge", "Peers in a gossip mesh", &[("", count(network.mesh))]);
         figure("kad_contacts", "gauge", "Peers in the routing table", &[("", count(network.contacts))]);
-        figure("kad_records", "gauge", "Records of the hash table", &[("", count(network.records))]);
+        figure("kad_records", "gauge", "Records in the DHT store", &[("", count(network.records))]);
         figure("requests_under_way", "gauge", "Own requests under way", &[("", count(network.requests))]);
         let reach = &network.reachability;
         figure(
@@ -166,9 +166,19 @@ fn metrics_of(report: &ConditionReport, searches_running: usize) -> String {
             "Whether others can connect to this node",
             &[("", u64::from(reach.serves))],
         );
-        figure("relays", "gauge", "Relays at which the node has a place", &[("", count(reach.relays.len()))]);
-        figure("relay_guests", "gauge", "Peers with a place at this relay", &[("", count(reach.guests))]);
-        let upgraded = "Connections that took the place of one through a relay";
+        figure(
+            "relays",
+            "gauge",
+            "Relays at which the node has a reservation",
+            &[("", count(reach.relays.len()))],
+        );
+        figure(
+            "relay_guests",
+            "gauge",
+            "Peers with a reservation at this relay",
+            &[("", count(reach.guests))],
+        );
+        let upgraded = "Direct connections that replaced a relayed one";
         figure("hole_punched", "counter", upgraded, &[("", reach.upgraded)]);
     }
     text

@@ -20,7 +20,7 @@ impl Node {
             store.flush()
         };
         if let Err(error) = keep() {
-            tracing::warn!(%error, "a consent to a survey is not kept");
+            tracing::warn!(%error, "a survey consent was not saved");
             self.own.store.undo();
         }
     }

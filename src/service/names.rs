@@ -48,7 +48,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
         skills.sort_by_key(|skill| std::cmp::Reverse(skill.idf));
         return Err(Refusal::new(
             Exit::Usage,
-            format!("`{name}` is an occupation, not a skill: say what you can"),
+            format!("`{name}` is an occupation, not a skill: name its skills"),
             format!(
                 "such as {}; `knack skill show '{}'` lists all",
                 offered(&mut skills.into_iter()),
@@ -60,7 +60,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
     let near =
         if about.is_empty() { vocabulary.similar(name).join(", ") } else { offered(&mut about.into_iter()) };
     let hint = match near.as_str() {
-        "" => "say it in other words, or find a name: `knack skill search WORDS`".to_owned(),
+        "" => "use other words, or find a name: `knack skill search WORDS`".to_owned(),
         near => format!("did you mean {near}? `knack skill search WORDS` finds others"),
     };
     Err(Refusal::new(Exit::Usage, format!("no skill is called `{name}`"), hint))

@@ -103,7 +103,7 @@ impl OpenHome {
         };
         if let Err(error) = home.remember() {
             // On a full or a read-only disk a home is still read. What is damaged was told by now, or is told when it is needed.
-            debug!(%error, "keys and settings are not remembered");
+            debug!(%error, "keys and settings were not saved");
         }
         let store = Store::open(home)?;
         let trust = Recognised::new(store.trusted()?);

@@ -207,7 +207,7 @@ impl Database {
         if !connection.is_autocommit()
             && let Err(error) = connection.execute_batch("rollback")
         {
-            tracing::warn!(%error, "a change is not undone");
+            tracing::warn!(%error, "a change was not rolled back");
         }
     }
 
@@ -219,7 +219,8 @@ impl Database {
 
     /// Writes a whole copy to `to`, in which there must be nothing yet.
     pub fn copy(&self, to: &Path) -> Result<(), StoreError> {
-        let name = to.to_str().ok_or_else(|| StoreError::Refused("its path is no text".to_owned()))?;
+        let name =
+            to.to_str().ok_or_else(|| StoreError::Refused("its path is not valid UTF-8".to_owned()))?;
         private(to).map_err(|e| StoreError::of_file(to, &e))?;
         self.connection().execute("vacuum into ?1", [name]).map(drop).map_err(|e| refusal(to, &e))
     }

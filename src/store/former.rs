@@ -251,7 +251,7 @@ impl Trees<'_> {
 fn compare(name: &str, copied: usize, all: usize) -> Result<(), StoreError> {
     match copied == all {
         true => Ok(()),
-        false => Err(StoreError::Refused(format!("{copied} of {all} {name} were brought over"))),
+        false => Err(StoreError::Refused(format!("{copied} of {all} {name} were migrated"))),
     }
 }
 

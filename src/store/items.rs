@@ -64,11 +64,9 @@ impl Mended {
     pub fn notice(&self) -> &'static str {
         match self {
             Mended::Renewed => {
-                "what other nodes publish could not be read: it was moved to network.damaged, and comes again from the network"
+                "the summaries of other nodes could not be read: they were moved to network.damaged, and will be fetched again"
             }
-            Mended::InMemory => {
-                "the disk takes nothing more, so what other nodes publish is kept in memory alone"
-            }
+            Mended::InMemory => "the disk is full, so the summaries of other nodes are kept only in memory",
         }
     }
 }

@@ -149,7 +149,7 @@ impl StoreError {
     /// What to try. It never says to go on without the store: an issuer would publish its revoked credentials as good.
     pub fn hint(&self) -> &'static str {
         match self {
-            StoreError::Locked(_) => "wait for the other command to end, or end the process that hangs",
+            StoreError::Locked(_) => "wait for the other command to finish, or stop the process that hangs",
             StoreError::NoLocks(_) => "keep the home on a local disk: name it with --home DIR",
             StoreError::NoSpace(_) => "free some space and try again; nothing was changed",
             StoreError::ReadOnly(_) => {
@@ -162,7 +162,7 @@ impl StoreError {
             StoreError::Version(_) => "use the version of knack that made this home",
             StoreError::Full => "remove those you no longer need: `knack credential remove ID`",
             StoreError::InquiriesFull => "wait until some are over, or ask from another home",
-            StoreError::ShortlistFull => "take some off: `knack shortlist remove N`",
+            StoreError::ShortlistFull => "remove some: `knack shortlist remove N`",
             StoreError::TeamsFull => "forget those that are over: `knack team forget ID`",
             StoreError::IssuedFull => "issue from another home",
         }

@@ -231,7 +231,7 @@ impl Gathering {
 
     fn take_page(&mut self, url: &str, answer: Fetched, asker: &Asker<'_>) {
         let Ok(text) = String::from_utf8(answer.bytes) else {
-            return asker.useless(url, "not-utf-8", "what it gives about keys is not UTF-8".to_owned());
+            return asker.useless(url, "not-utf-8", "its key metadata is not UTF-8".to_owned());
         };
         match KeyPage::read(&text, url) {
             Ok(page) => drop(self.known.documents.insert_page(page, answer.fetched)),

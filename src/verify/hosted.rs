@@ -44,7 +44,7 @@ impl Badge {
                 let served = asker.get(&over_tls(url), Kind::Badge, 0).await.map_err(|e| {
                     Refusal::new(
                         Exit::NotVerified,
-                        format!("the image names only where its badge is: {e}"),
+                        format!("the image contains only the URL of its badge: {e}"),
                         e.hint(),
                     )
                 })?;
@@ -80,7 +80,7 @@ impl Badge {
         let fetched = match asker.get(&over_tls(&document.url), Kind::Badge, max_age_ms).await {
             Ok(fetched) => fetched,
             Err(FetchError::Status { status: 410, .. }) if document.kind == DocumentKind::Assertion => {
-                self.refusal = Some(AssertionError::Revoked("it is served no more".to_owned()));
+                self.refusal = Some(AssertionError::Revoked("it is no longer served".to_owned()));
                 return false;
             }
             Err(_) => return false,

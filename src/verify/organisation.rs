@@ -62,10 +62,13 @@ async fn linked(
     let fetched = asker.get(&url, Kind::DidConfiguration, STATUS_AGE_DEFAULT_MS).await;
     let fetched = fetched.map_err(|e| ("linkage-not-fetched", e.to_string()))?;
     if fetched.age_ms(now) > STATUS_AGE_DEFAULT_MS {
-        return Err(("linkage-stale", format!("what the domain says is as of {}", fetched.fetched)));
+        return Err((
+            "linkage-stale",
+            format!("the domain's DID configuration is as of {}", fetched.fetched),
+        ));
     }
     let text = String::from_utf8(fetched.bytes)
-        .map_err(|_| ("configuration-malformed", "what the domain says is not UTF-8".to_owned()))?;
+        .map_err(|_| ("configuration-malformed", "the domain's DID configuration is not UTF-8".to_owned()))?;
     let entries = linkage::read(&text, origin, now).map_err(|e| (e.code(), e.to_string()))?;
     let mut reason = ("linkage-absent", format!("the domain does not name {did} among its own"));
     for entry in entries {
@@ -91,7 +94,7 @@ fn verify(linkage: &Linkage, documents: &Documents) -> Result<(), String> {
             let key = did::verification_key(method, Relationship::AssertionMethod, documents)
                 .map_err(|e| e.to_string())?;
             if key.controller.did() != Some(&linkage.did) {
-                return Err("the key is another DID's".to_owned());
+                return Err("the key belongs to another DID".to_owned());
             }
             jws.verify(&key.key).map_err(|e| e.to_string())
         }
@@ -100,7 +103,7 @@ fn verify(linkage: &Linkage, documents: &Documents) -> Result<(), String> {
                 .map_err(|e| e.to_string())?;
             match proofs.verified.iter().any(|proof| proof.controller.did() == Some(&linkage.did)) {
                 true => Ok(()),
-                false => Err("no proof is by the DID".to_owned()),
+                false => Err("no proof is signed by the DID".to_owned()),
             }
         }
     }

@@ -62,7 +62,10 @@ impl Award {
                         .into_iter()
                         .filter_map(|row| row.problem.map(|problem| problem.reason))
                         .collect();
-                    no_award(&format!("its issuer could not be asked what it is: {}", reasons.join("; ")))
+                    no_award(&format!(
+                        "its definition could not be fetched from its issuer: {}",
+                        reasons.join("; ")
+                    ))
                 })?;
                 let issuer = badge.dossier.issuer().map(|issuer| issuer.name.as_str());
                 let issuer = issuer.filter(|name| !name.is_empty()).unwrap_or(&checks.issuer);
@@ -74,7 +77,7 @@ impl Award {
                 })
             }
             Form::Presentation | Form::LearnerRecord(..) | Form::Curriculum(_) => {
-                Err(no_award("it is no badge by itself"))
+                Err(no_award("it is not a single badge"))
             }
         }
     }
@@ -83,7 +86,7 @@ impl Award {
 fn no_award(why: &str) -> Refusal {
     Refusal::new(
         Exit::NotVerified,
-        format!("there is nothing to say again: {why}"),
+        format!("there is nothing to reissue: {why}"),
         "name one badge that was awarded",
     )
 }

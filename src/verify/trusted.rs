@@ -29,8 +29,8 @@ pub async fn trust_list(text: &str, now: Timestamp, asker: &Asker<'_>) -> Result
     let rows = rows.ok_or_else(|| {
         Refusal::new(
             Exit::Failed,
-            "--trust: no trust list",
-            "name a list that `knack trust export` signed, or a file with what `knack trust list --json` prints",
+            "--trust: not a trust list",
+            "name a list that `knack trust export` signed, or the output of `knack trust list --json`",
         )
     })?;
     // Nobody signed what the file says of where it is from.
@@ -87,7 +87,7 @@ async fn signed(credential: Credential, now: Timestamp, asker: &Asker<'_>) -> Re
         Refusal::new(
             Exit::NotVerified,
             format!("--trust: the list is not verified: {}", why_unverified(&checks)),
-            "ask its keeper for the list as it was signed; `knack verify FILE` shows every check",
+            "ask its signer for the original list; `knack verify FILE` shows every check",
         )
     })?;
     let list = FollowedList::of(&verified, now).map_err(|e| {

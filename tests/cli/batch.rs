@@ -152,7 +152,7 @@ fn what_is_wrong_in_every_row_is_told_once() {
     let (table, template, out) = (people(&school, 3), school.file("course.toml"), school.file("out"));
     for (content, said) in [
         (TEMPLATE.to_owned(), "status_url"),
-        (TEMPLATE.replace("{level}", "9"), "`9` is no level"),
+        (TEMPLATE.replace("{level}", "9"), "`9` is not a level"),
         (TEMPLATE.replace("{skill}", "ruzt").replace("status = true", ""), "`ruzt`"),
     ] {
         fs::write(&template, content).expect("written");
@@ -162,7 +162,7 @@ fn what_is_wrong_in_every_row_is_told_once() {
             report["faults"].as_array().expect("faults").iter().filter(|fault| fault["line"].is_null());
         let of_none: Vec<String> = of_none.map(|fault| text(&fault["message"])).collect();
         assert_eq!(of_none.iter().filter(|message| message.contains(said)).count(), 1, "{report:#}");
-        assert!(text(&report["error"]["hint"]).contains("what is named"), "{report:#}");
+        assert!(text(&report["error"]["hint"]).contains("the reported errors"), "{report:#}");
         assert_eq!(outcome.stderr.matches(said).count(), 1, "{outcome:?}");
     }
 }
@@ -220,7 +220,7 @@ fn one_bad_row_and_nothing_is_issued() {
     check(format!("DID,Did,course,skill,level\n{a},{b},Rust,rust,3\n"), &[(1, None, "two columns")]);
     check("name,course,skill,level\nAda,Rust,rust,3\n".to_owned(), &[(1, None, "no column `did`")]);
     check("did,course\na,b\n".to_owned(), &[(1, None, "level"), (1, None, "skill")]);
-    check(String::new(), &[(1, None, "names of the columns")]);
+    check(String::new(), &[(1, None, "header")]);
     check(format!("{head}{a},{},rust,3\n", "x".repeat(3000)), &[(2, Some("course"), "bytes")]);
 }
 
@@ -233,7 +233,7 @@ fn a_template_or_a_folder_that_will_not_do_is_named() {
         assert_eq!((outcome.code, outcome.stdout.as_str()), (Some(code), ""), "{outcome:?}");
         assert!(outcome.stderr.contains(said), "{said}: {outcome:?}");
     };
-    check(&["--resume"], &template, &out, 1, "no batch was begun");
+    check(&["--resume"], &template, &out, 1, "no batch was started");
     check(&[], "/nonexistent.toml", &out, 1, "nonexistent");
     fs::write(school.file("email.toml"), TEMPLATE.replace("{course}", "{email}")).expect("written");
     check(&[], &school.file("email.toml"), &out, 2, "address");
@@ -241,7 +241,7 @@ fn a_template_or_a_folder_that_will_not_do_is_named() {
     fs::write(school.file("full/thesis.txt"), "mine").expect("written");
     check(&[], &template, &school.file("full"), 1, "other files");
     check(&["--dry-run"], &template, &school.file("full"), 1, "other files");
-    check(&["--dry-run"], &template, &school.file("full/thesis.txt"), 1, "no folder");
+    check(&["--dry-run"], &template, &school.file("full/thesis.txt"), 1, "not a folder");
     school.json(&args(&table, &template, &out, &[]));
     fs::write(school.file("other.toml"), TEMPLATE.replace("{course}", "Exam in {course}")).expect("written");
     check(&[], &school.file("other.toml"), &out, 1, "another batch");

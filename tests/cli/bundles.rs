@@ -71,12 +71,12 @@ fn a_member_that_is_not_checked_is_named_and_fails_the_command() {
         (with("b.json", ""), 3, "#b.json: it is damaged"),
         (with("./.b.json", &badge.replace("Rust", "Surgery")), 3, "#./.b.json"),
         (with("b.zip", "PK\x03\x04"), 3, "#b.zip: it is an archive"),
-        (with("notes.txt", "Your badge is here."), 0, "passed over: notes.txt"),
-        (with("__MACOSX/._a.json", "\0\x05\x16\x07"), 0, "passed over: __MACOSX"),
+        (with("notes.txt", "Your badge is here."), 0, "skipped: notes.txt"),
+        (with("__MACOSX/._a.json", "\0\x05\x16\x07"), 0, "skipped: __MACOSX"),
         (format!(r#"[{badge}, "eyJ0eXAiOiJ2Yytqd3QifQ.e"]"#).into(), 3, "#2"),
         (format!("[{badge}, {}]", badge.replace("\"proof\"", "\"x\"")).into(), 0, "unsigned copies (1)"),
         (pdf(&[TEXT], &[("a.json", &badge), ("b.json", &badge[..400])]), 3, "#b.json: it is damaged"),
-        (pdf(&[TEXT], &[("a.json", &badge), ("b.txt", "Dear reader")]), 0, "passed over: b.txt"),
+        (pdf(&[TEXT], &[("a.json", &badge), ("b.txt", "Dear reader")]), 0, "skipped: b.txt"),
     ] {
         fs::write(&file, bytes).expect("written");
         for command in ["verify", "import"] {

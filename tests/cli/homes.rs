@@ -115,7 +115,7 @@ fn what_other_nodes_publish_is_made_anew_when_it_is_damaged_and_own_things_are_n
     fs::write(home.home().join("network/db"), "no database".repeat(1000)).expect("damaged");
     fs::write(home.home().join("network/conf"), "no settings".repeat(10)).expect("damaged");
     let said = home.run(&["status"]).ok().stderr;
-    assert!(said.contains("comes again from the network"), "{said}");
+    assert!(said.contains("will be fetched again"), "{said}");
     assert_eq!(home.status()["index"]["summaries"], 1, "the own summary is kept with the own things");
     assert_eq!(home.query("rust")["results"].as_array().map(Vec::len), Some(1));
     assert!(home.home().join("network.damaged").exists());

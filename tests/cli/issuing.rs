@@ -145,8 +145,8 @@ fn what_cannot_be_done_is_refused_with_what_to_do() {
     school.json(&["revoke", &revoked]);
     check(&["revoke", &plain], 5, "--status");
     check(&["revoke", "urn:uuid:unknown"], 1, "knack issuer list");
-    check(&["reinstate", &revoked], 5, "for good");
-    check(&["suspend", &revoked], 5, "for good");
+    check(&["reinstate", &revoked], 5, "revocation is permanent");
+    check(&["suspend", &revoked], 5, "revocation is permanent");
     check(&["revoke", &revoked, "--reason", &"x".repeat(300)], 2, "reason");
     fs::write(school.file("no.json"), "{}").expect("written");
     check(&["revoke", &school.file("no.json")], 1, "knack issuer list");
@@ -204,7 +204,7 @@ fn what_was_issued_is_told_and_replaces_nothing() {
     assert_eq!(fs::read(&out).expect("a file"), before);
     assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(1), "nothing was issued for nothing");
     let none = school.run(&["issued", "--standing", "revoked"]).ok();
-    assert!(none.stderr.contains("1 credential issued, and the standing of none is: revoked"), "{none:?}");
+    assert!(none.stderr.contains("1 credential issued, and none has the status: revoked"), "{none:?}");
     // What is empty is no loss, and a device stays one.
     fs::write(school.file("empty"), "").expect("written");
     for place in [school.file("empty").as_str(), "/dev/null"] {

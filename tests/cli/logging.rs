@@ -200,15 +200,15 @@ fn an_old_copy_of_a_home_signs_no_second_history() {
         assert!(!Path::new(&out).exists(), "nothing was published");
     };
     // The whole folder is put back: the cosigners know better.
-    refused(old.as_ref(), "has signed a state of 512 entries, and this home knows of 256", 5);
+    refused(old.as_ref(), "has signed a checkpoint of 512 entries, and this home knows of 256", 5);
     // The database alone: the folder beside it does, even when nobody can be asked.
     let latest = school.file("latest");
     copy(school.home(), latest.as_ref());
     fs::copy(format!("{old}/own.db"), format!("{latest}/own.db")).expect("copied");
     cosigners.iter_mut().for_each(Cosigner::kill);
-    refused(latest.as_ref(), "it is an old copy, and would begin a second history", 5);
+    refused(latest.as_ref(), "is an old copy, and would create a split view", 5);
     // The latest home itself waits until enough of them answer.
-    refused(school.home(), "cosigners said within the last hour", 6);
+    refused(school.home(), "witnesses confirmed within the last hour", 6);
     let checked = school.run(&["log", "check"]);
     assert_eq!(checked.code, Some(0), "{checked:?}");
 }
@@ -315,7 +315,10 @@ fn a_revocation_that_is_taken_back_shows() {
     assert_eq!(file.execute("delete from status_marks", []), Ok(1));
     drop(file);
     let checked = school.run(&["log", "check"]);
-    assert!(checked.code == Some(1) && checked.stdout.contains("and that was taken back"), "{checked:?}");
+    assert!(
+        checked.code == Some(1) && checked.stdout.contains("and the revocation was undone"),
+        "{checked:?}"
+    );
     // Whoever kept the list can show that the school published it, and what it said.
     assert_eq!(verify(&verifier, &list, &[]).0["state"], "logged");
     let said = verifier.run(&["verify", &diploma, "--offline", "--status-list", &list]);

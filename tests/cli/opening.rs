@@ -60,7 +60,7 @@ fn a_node_without_a_page_says_so() {
     home.up_with(&["--listen", "/ip4/127.0.0.1/tcp/0", "--no-page"]);
     let outcome = home.run(&["open", "--print"]);
     assert_eq!(outcome.code, Some(1), "{outcome:?}");
-    assert!(outcome.stderr.contains("serves no page"), "{outcome:?}");
+    assert!(outcome.stderr.contains("does not serve the web UI"), "{outcome:?}");
     let refused = home.run(&["config", "set", "page.listen", "everywhere"]);
     assert_ne!(refused.code, Some(0), "{refused:?}");
 }

@@ -35,7 +35,7 @@ fn a_presentation_of_sd_jwts_passes_over_what_is_none() {
     award(&school, &holder, "rust", "eddsa-jcs-2022");
     let refused = holder.run(&[&FOR_VERIFIER[..], &["--skill", "rust", "--format", "sd-jwt"]].concat());
     assert_eq!(refused.code, Some(5), "{refused:?}");
-    assert!(refused.stderr.contains("no credential about you that states that is an SD-JWT"), "{refused:?}");
+    assert!(refused.stderr.contains("none of your matching credentials is an SD-JWT"), "{refused:?}");
     assert_eq!(holder.json(&["disclosures"]), json!([]), "nothing was shown");
 
     award(&school, &holder, "rust", "sd-jwt");
@@ -48,7 +48,7 @@ fn a_presentation_of_sd_jwts_passes_over_what_is_none() {
 
     // Each stands for itself, also where they are printed one a line into one file.
     let printed = holder.run(&[&FOR_VERIFIER[..], &["--format", "sd-jwt"]].concat()).ok();
-    assert!(printed.stderr.contains("2 presentations, one a line"), "{printed:?}");
+    assert!(printed.stderr.contains("2 presentations, one per line"), "{printed:?}");
     let both = write(&holder, "both", &printed.stdout);
     let verified = holder.json(&["verify", &both, "--offline"]);
     assert_eq!(
@@ -109,7 +109,7 @@ fn a_withdrawal_says_that_it_cannot_reach_the_recipient_of_a_file() {
     award(&school, &holder, "rust", "eddsa-jcs-2022");
     present(&holder, &[]);
     let said = holder.run(&["withdraw", "--all"]).ok();
-    assert!(said.stderr.contains(&format!("{VERIFIER} has Rust: tell them yourself")), "{said:?}");
+    assert!(said.stderr.contains(&format!("{VERIFIER} has Rust: contact them yourself")), "{said:?}");
     assert_eq!(holder.json(&["withdraw", "status"])["waiting"], json!([]), "no node is asked");
 }
 

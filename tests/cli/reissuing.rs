@@ -35,13 +35,13 @@ fn a_badge_becomes_a_credential_of_the_new_issuer() {
 
     // Without an address the issuer is told what it vouches for; with another nothing is issued.
     let bare = school.run(&["reissue", &file, "--to", &did]).ok();
-    assert!(bare.stderr.contains("not checked to whom"), "{bare:?}");
+    assert!(bare.stderr.contains("recipient was not checked"), "{bare:?}");
     let printed: Value = serde_json::from_str(&bare.stdout).expect("one JSON value");
     assert_ne!(printed["id"], anew["id"]);
     let told = school.json(&["reissue", &file, "--to", &did, "--out", &school.file("told.json")]);
     assert_eq!((&told["subject"], &told["format"]), (&json!(did), &json!("eddsa-jcs-2022")), "{told:#}");
     assert!(
-        told["warnings"][0].as_str().is_some_and(|said| said.contains("not checked to whom")),
+        told["warnings"][0].as_str().is_some_and(|said| said.contains("recipient was not checked")),
         "{told:#}"
     );
     let again = school.run(&["reissue", &file, "--to", &did, "--out", &out]);

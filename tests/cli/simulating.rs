@@ -118,7 +118,7 @@ fn a_run_leaves_tables_plots_and_a_report_and_has_one_history() {
         desk.read("a/manifest.json").replace(r#""seed": 7"#, r#""seed": 8"#),
     )
     .expect("written");
-    desk.fails(&["replay", "a"], 1, &["this is not what happened"]);
+    desk.fails(&["replay", "a"], 1, &["the replay diverged"]);
 }
 
 #[test]

@@ -201,10 +201,10 @@ fn what_would_be_misread_is_refused_with_its_cell() {
         assert_eq!(fault["column"], column, "{report:#}");
         assert!(text(&fault["message"]).contains(said), "{report:#}");
     };
-    check("Ada Example", "#N/A", "name", "spreadsheet's error");
+    check("Ada Example", "#N/A", "name", "spreadsheet error");
     check("Jörg Müller", "JÃ¶rg MÃ¼ller", "name", "Jörg Müller");
     check("2026-06-20", "01/07/2026", "passed", "2026-07-01 or 2026-01-07");
-    check("2026-06-21", "2099-01-01", "passed", "to come");
+    check("2026-06-21", "2099-01-01", "passed", "in the future");
 }
 
 #[test]

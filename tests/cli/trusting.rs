@@ -278,7 +278,7 @@ fn a_list_counts_until_it_ends_also_in_a_node_that_runs() {
     assert_eq!(list_rows(&home), 1);
     until("the list has ended", || (list_rows(&home) == 0).then_some(()));
     let said = home.run(&["trust", "list"]).ok().stderr;
-    assert!(said.contains("ended at") && said.contains(keeper.as_str()), "{said}");
+    assert!(said.contains("expired at") && said.contains(keeper.as_str()), "{said}");
 }
 
 #[test]
@@ -326,7 +326,7 @@ fn nobody_is_asked_about_what_is_no_list() {
     let file = write(&home, "award.json", award.to_string());
     let outcome = home.run(&["trust", "import", &file]);
     assert_eq!(outcome.code, Some(3), "{outcome:?}");
-    assert!(outcome.stderr.contains("no trust list") && !outcome.stderr.contains("asking"), "{outcome:?}");
+    assert!(outcome.stderr.contains("not a trust list") && !outcome.stderr.contains("asking"), "{outcome:?}");
     assert_eq!(site.asked(), Vec::<String>::new());
 }
 

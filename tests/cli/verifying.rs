@@ -69,7 +69,7 @@ fn what_a_credential_needs_is_fetched_and_told() {
         assert_eq!(reason(&report, "trusted_issuer"), "issuer-unlisted");
         // Whom it asked, before and after.
         assert!(outcome.stderr.contains("asking localhost:"), "{outcome:?}");
-        assert!(outcome.stderr.contains("learns that somebody verifies"), "{outcome:?}");
+        assert!(outcome.stderr.contains("learns that somebody is verifying"), "{outcome:?}");
         let fetched = report["fetched"].as_array().expect("a list");
         let kinds: Vec<String> = fetched.iter().map(|row| text(&row["kind"])).collect();
         assert_eq!(kinds, ["did-document", "status-list", "did-configuration"], "{report:#}");
@@ -258,7 +258,7 @@ fn a_presentation_of_what_is_anothers_or_revoked_is_not_verified() {
     // Whoever expects a presentation is not content with a copy of a credential.
     let outcome = home.run(&[&["verify", bare.as_str()], &bound[..]].concat());
     assert_eq!(outcome.code, Some(3), "{outcome:?}");
-    assert!(outcome.stderr.contains("a presentation was expected"), "{outcome:?}");
+    assert!(outcome.stderr.contains("not a presentation"), "{outcome:?}");
     assert_eq!(home.run(&["verify", &bare, "--challenge", "4fd1c0"]).code, Some(2));
     // A revoked one in a presentation fails, whoever holds it.
     let fresh = Knack::new("another verifier");

@@ -50,7 +50,7 @@ fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
         (found["forked"] == true).then_some(())
     });
     let said = stranger.run(&["verify", &first, "--offline"]).ok().stdout;
-    assert!(said.contains("the log school.example/log/1 has shown two histories"), "{said}");
+    assert!(said.contains("the log school.example/log/1 has presented a split view"), "{said}");
 
     // The other history came from Ben's credential, but nobody learns whose it is.
     let traces = traces_of(&ben.did());

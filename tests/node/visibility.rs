@@ -47,9 +47,9 @@ fn the_end_of_a_lease_is_announced_before_and_after() {
     nurse.up(&[]);
     nurse.json(&["profile", "--claim", "wound care=4"]);
     nurse.json(&["publish", "--for", "24s"]);
-    until("the warning", || nurse.talk().contains("your lease ends soon").then_some(()));
-    until("the end", || nurse.talk().contains("your lease ended").then_some(()));
-    assert!(nurse.run(&["status"]).ok().stdout.contains("your lease ended"));
+    until("the warning", || nurse.talk().contains("your lease expires soon").then_some(()));
+    until("the end", || nurse.talk().contains("your lease expired").then_some(()));
+    assert!(nurse.run(&["status"]).ok().stdout.contains("your lease expired"));
     assert!(Visitor::of(&nurse).get("/").contains("Your profile has expired"));
     nurse.json(&["publish"]);
     let status = nurse.status();

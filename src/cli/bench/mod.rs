@@ -11,8 +11,8 @@ use super::{Outcome, Screen};
 
 /// Benchmark real nodes, skill extraction and matching
 ///
-/// What is counted (who is found, messages, bytes) holds anywhere; times, memory and processor time hold for this machine and
-/// what else it did, which the report names.
+/// Counts (people found, messages, bytes) are the same on any machine. Times, memory and CPU time depend on this
+/// machine and its load, which the report states.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:

@@ -12,12 +12,12 @@ use crate::{
 
 const MIB: f64 = 1024.0 * 1024.0;
 
-/// A network of many nodes in one process: what publishing and searching take, and whether everybody is found
+/// Measure the cost and recall of publishing and searching, with many nodes in one process
 ///
-/// Each node has a home, a store, an index and sockets of its own on loopback, and is asked through its control socket. Everybody
-/// publishes; then queries of every kind are asked, and the answers compared with a list of all that is published. With --crowd,
-/// so many more people have one and the same skill, and some nodes ask for all of them. With --hostile, some nodes then attack, everybody
-/// publishes again, and the queries are asked again. A hundred nodes take some minutes.
+/// Each node has its own home, store, index and loopback sockets, and is driven through its control socket. All
+/// nodes publish; then queries of every kind are run, and the results are compared with everything published. With
+/// --crowd, that many more people share one skill, and some nodes search for all of them. With --hostile, some nodes
+/// then attack, all nodes publish again, and the queries are repeated. A hundred nodes take a few minutes.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -26,17 +26,17 @@ Examples:
   knack bench network --nodes 400 --connections 10
   knack bench network --nodes 50 --mode cells --hostile withhold
 
-Exit code 3: somebody was not found who should have been.")]
+Exit code 3: a search missed an expected result.")]
 pub struct Args {
-    /// How many nodes
+    /// Number of nodes
     #[arg(long, value_name = "N", default_value_t = 24)]
     nodes: usize,
 
-    /// How much each node keeps
+    /// The replication mode of each node
     #[arg(long, value_name = "MODE", value_enum, default_value = "full")]
     mode: Mode,
 
-    /// Over what they talk
+    /// The transport
     #[arg(long, value_name = "TRANSPORT", value_enum, default_value = "tcp")]
     transport: Transport,
 
@@ -44,25 +44,26 @@ pub struct Args {
     #[arg(long, value_name = "N", default_value_t = 20)]
     queries: usize,
 
-    /// People with one and the same skill, whom a few nodes publish
+    /// Additional people who share one skill, published by a few nodes
     #[arg(long, value_name = "N", default_value_t = 0)]
     crowd: usize,
 
-    /// Who is hostile; recall and cost are measured before they begin, and after
+    /// The attack that hostile nodes run; recall and cost are measured before and after it starts
     ///
-    /// Over QUIC each node then has a subnet of loopback of its own (of 127.0.0.0/8, which Linux has), so that limits by address count.
+    /// Over QUIC each node then has its own loopback subnet (in 127.0.0.0/8, available on Linux), so that
+    /// per-address limits apply.
     #[arg(long, value_name = "WHO", value_enum, conflicts_with = "crowd")]
     hostile: Option<Hostile>,
 
-    /// Connections of its own that each node keeps at most, to fit more nodes in
+    /// Maximum outbound connections per node, to fit more nodes on the machine
     #[arg(long, value_name = "N")]
     connections: Option<usize>,
 
-    /// For how long the network is left alone, to see what it takes then
+    /// How long the network stays idle, to measure its idle cost
     #[arg(long, value_name = "DURATION", default_value = "20s", value_parser = crate::cli::duration_ms)]
     idle: u64,
 
-    /// Decides who has which skills, and what is asked
+    /// Seed for the skills and the queries
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
 
@@ -102,7 +103,7 @@ impl Args {
         Err(Error::new(
             Exit::NotVerified,
             faults.join("; "),
-            "fewer nodes with --nodes, or a machine that has less to do",
+            "use fewer nodes with --nodes, or a less busy machine",
         ))
     }
 }
@@ -128,7 +129,7 @@ fn conditions(report: &Report) -> String {
     };
     format!(
         "All nodes shared one process ({build}) on one machine: {} {}, {cores} cores, {memory} GiB, a load of {load} before the \
-         first node. Its loopback has no length, so times show work and waiting, not distance. The clocks are one.{hour}",
+         first node. Loopback adds no latency, so times reflect processing and waiting, not distance. All nodes share one clock.{hour}",
         report.machine.os, report.machine.arch,
     )
 }
@@ -146,13 +147,13 @@ fn rows(report: &Report) -> Vec<[String; 2]> {
     );
     row("descriptors", or_unknown(start.descriptors.map(|count| count.to_string())));
     let each = idle.resident_bytes_each.map(|bytes| format!("{:.2} MiB", bytes / MIB));
-    row("memory of a node, left alone", or_unknown(each));
+    row("memory of a node, idle", or_unknown(each));
     let cpu = idle.cpu_percent_each.map(|percent| format!("{percent:.2} % of a core"));
-    row("processor time of a node, left alone", or_unknown(cpu));
+    row("processor time of a node, idle", or_unknown(cpu));
     let publishing = &report.publishing;
     row("publication to found", spread(publishing.discoverable_ms.as_ref(), "ms"));
     row("publications missed", publishing.missed.to_string());
-    row("people kept by too few nodes", publishing.under_replicated.to_string());
+    row("under-replicated summaries", publishing.under_replicated.to_string());
     row("hops of a summary by gossip", spread(publishing.hops.as_ref(), ""));
     deed(&mut row, "publication", &publishing.each);
     for asked in &report.queries {
@@ -186,14 +187,14 @@ fn under_attack(row: &mut impl FnMut(&str, String), attacked: &Attacked) {
     row("hostile nodes", attacked.nodes.to_string());
     if attacked.invented > 0 {
         row("people invented", format!("{} in {:.0} s", attacked.invented, attacked.flood_seconds));
-        row("of them a node took in", format!("{:.1}", attacked.taken_in));
+        row("of them admitted by a node", format!("{:.1}", attacked.taken_in));
     }
     let under =
         |asked: &Asked| format!("under attack: {} ({} queries)", asked.question.name(), asked.queries);
     let before = &attacked.everybody_before;
     row(&format!("before: {} ({} queries)", before.question.name(), before.queries), found(before));
     deed(row, "query for everybody, before", &attacked.per_everybody_before);
-    row("under attack: people kept by too few nodes", attacked.under_replicated.to_string());
+    row("under attack: under-replicated summaries", attacked.under_replicated.to_string());
     row(&under(&attacked.everybody), found(&attacked.everybody));
     deed(row, "query for everybody, under attack", &attacked.per_everybody);
     for asked in &attacked.queries {
@@ -216,7 +217,7 @@ fn deed(row: &mut impl FnMut(&str, String), name: &str, each: &PerDeed) {
     row(&format!("bytes of a {name}"), listed(&each.bytes));
     row(&format!("look-up requests of a {name}"), format!("{:.1}", each.look_up_requests));
     let all = each.loopback_bytes.map_or("?".into(), |bytes| format!("{:.1} kB", bytes / 1000.0));
-    row(&format!("bytes of a {name} on the wire, all in"), all);
+    row(&format!("bytes of a {name} on the wire, in total"), all);
 }
 
 fn spread(spread: Option<&Spread>, unit: &str) -> String {

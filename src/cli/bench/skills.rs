@@ -5,9 +5,10 @@ use std::{path::PathBuf, process::ExitCode};
 use super::super::{Outcome, Screen, screen::table};
 use crate::bench::skills::measure;
 
-/// Measure how well texts are read for skills
+/// Measure the accuracy of skill extraction
 ///
-/// On sentences that people have linked to ESCO, each signal alone and all together; and how long a sentence takes.
+/// Evaluates each signal, and their combination, on sentences that people have linked to ESCO, and reports the time
+/// per sentence.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack bench skills --data skill-linking")]
 pub struct Args {
@@ -30,7 +31,7 @@ impl Args {
             }
             data!("{rows}");
             data!(
-                "a sentence took {:.2} ms in the median, nine of ten under {:.2} ms",
+                "time per sentence: median {:.2} ms, 90th percentile {:.2} ms",
                 report.median_ms,
                 report.p90_ms
             );

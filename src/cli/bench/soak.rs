@@ -12,10 +12,10 @@ use crate::{
     cli::screen::table,
 };
 
-/// A network that lives on: nodes stop and start, people search; in the end nobody may be lost and memory must be flat
+/// Run a soak test under churn: no summary may be lost, and memory must stay flat
 ///
-/// The time begins when all have joined and published; a closing look at what every node holds comes after it. Memory is that of
-/// the whole process: what it was in the second quarter of the time, against the last quarter.
+/// The timer starts when all nodes have joined and published; afterwards the contents of every node are checked.
+/// Memory is that of the whole process: the second quarter of the run is compared with the last.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -24,19 +24,19 @@ Examples:
 
 Exit code 3: summaries were lost, people not found, or memory has grown.")]
 pub struct Args {
-    /// How many nodes
+    /// Number of nodes
     #[arg(long, value_name = "N", default_value_t = 24)]
     nodes: usize,
 
-    /// For how long nodes come and go
+    /// Duration of the churn
     #[arg(long, value_name = "N", default_value_t = 30)]
     minutes: u64,
 
-    /// How much each node keeps
+    /// The replication mode of each node
     #[arg(long, value_name = "MODE", value_enum, default_value = "full")]
     mode: Mode,
 
-    /// Decides who has which skills, who comes and goes, and what is asked
+    /// Seed for the skills, the churn and the queries
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
 }
@@ -44,8 +44,8 @@ pub struct Args {
 impl Args {
     pub async fn run(self, screen: &Screen) -> Outcome {
         if self.nodes < 4 || self.minutes == 0 {
-            let message = "a soak has four nodes at least, and takes a minute at least";
-            return Err(Error::new(Exit::Usage, message, "name more with --nodes and --minutes"));
+            let message = "a soak test needs at least four nodes and one minute";
+            return Err(Error::new(Exit::Usage, message, "raise --nodes and --minutes"));
         }
         let settings = Settings {
             nodes: self.nodes,
@@ -65,7 +65,7 @@ impl Args {
         if faults.is_empty() {
             return Ok(ExitCode::SUCCESS);
         }
-        let hint = "run it again on a machine that has less to do; RUST_LOG=info shows what nodes say";
+        let hint = "run it again on a less busy machine; RUST_LOG=info shows the nodes' logs";
         Err(Error::new(Exit::NotVerified, faults.join("; "), hint))
     }
 }

@@ -34,10 +34,10 @@ impl Claims {
             data!("  {WEAK}not in the vocabulary: {}{WEAK:#}", names.join(", "));
         }
         if self.cut {
-            data!("  {WEAK}it may claim more: it is longer than what is looked at{WEAK:#}");
+            data!("  {WEAK}it may contain more skills: it is too long to be read in full{WEAK:#}");
         }
         if !self.dropped.is_empty() {
-            data!("  {WEAK}not looked at, or not kept: {}{WEAK:#}", self.dropped.join(", "));
+            data!("  {WEAK}not read or not stored: {}{WEAK:#}", self.dropped.join(", "));
         }
     }
 
@@ -45,7 +45,7 @@ impl Claims {
         let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
             known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
         data!(
-            "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as your own word",
+            "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as self-asserted claims",
             shown(&self.file),
             taken.len()
         );
@@ -74,14 +74,12 @@ impl Claims {
     }
 
     fn print_proposed(&self, known: &[&Claim], all: bool) {
-        data!("{STRONG}claims{STRONG:#} {}: nothing was taken yet", shown(&self.file));
+        data!("{STRONG}claims{STRONG:#} {}: nothing was added to your profile yet", shown(&self.file));
         if known.is_empty() {
-            data!(
-                "  it names no skill that the vocabulary knows; `knack profile --claim 'NAME=LEVEL'` claims one"
-            );
+            data!("  it names no skill in the vocabulary; `knack profile --claim 'NAME=LEVEL'` claims one");
             return;
         }
-        data!("  claim those that are yours, or all of them by --claim-all:");
+        data!("  claim those that you have, or all of them with --claim-all:");
         let count = if all {
             known.len()
         } else {

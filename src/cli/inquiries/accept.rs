@@ -7,10 +7,11 @@ use crate::{
     home::Home,
 };
 
-/// Agree to an inquiry, and present credentials to the one who asks
+/// Accept an inquiry, and present credentials to its sender
 ///
-/// They see your DID and the credentials behind the skills that you share, and nothing else. What was shown is in `knack credential disclosures`.
-/// If you published no credential, they get only your answer and contact, under your pseudonym.
+/// The sender sees your DID and the credentials behind the skills that you share, and nothing else. `knack
+/// credential disclosures` lists what was presented. If you published no credential, the sender gets only your
+/// answer and contact details, under your pseudonym.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -22,19 +23,19 @@ pub struct Args {
     #[arg(value_name = "N")]
     number: u64,
 
-    /// Skills to prove, instead of all that they ask for
+    /// Skills to prove, instead of all requested ones
     #[arg(long, value_name = "SKILL", value_delimiter = ',')]
     share: Vec<String>,
 
-    /// Agree to talk, and show no credential
+    /// Accept without presenting a credential
     #[arg(long, conflicts_with = "share")]
     bare: bool,
 
-    /// Where they can reach you
+    /// Your contact details
     #[arg(long, value_name = "TEXT", default_value = "")]
     contact: String,
 
-    /// What else you write
+    /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
 }

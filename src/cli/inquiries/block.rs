@@ -18,7 +18,7 @@ pub struct Args {
     #[arg(value_name = "N|DID")]
     who: String,
 
-    /// Let them ask again
+    /// Unblock the sender
     #[arg(long)]
     undo: bool,
 }

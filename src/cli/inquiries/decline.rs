@@ -8,7 +8,7 @@ use crate::{
 
 /// Decline an inquiry
 ///
-/// Without a reason nobody is told: it looks as if you had not answered.
+/// Without a reason the sender is not notified: it looks as if you had not answered.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack inquiry decline 3\n  knack inquiry decline 3 --reason 'I have found work.'"
@@ -18,7 +18,7 @@ pub struct Args {
     #[arg(value_name = "N")]
     number: u64,
 
-    /// Tell them, and why
+    /// Notify the sender, with this reason
     #[arg(long, value_name = "TEXT", value_parser = written)]
     reason: Option<String>,
 }

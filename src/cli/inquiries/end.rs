@@ -6,7 +6,7 @@ use crate::{
     home::Home,
 };
 
-/// End a conversation: nothing more can be written about the inquiry
+/// End a conversation: no more messages can be sent about the inquiry
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack inquiry end 3")]
 pub struct Args {

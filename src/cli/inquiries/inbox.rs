@@ -8,12 +8,13 @@ use crate::{
 
 /// List the inquiries that you received
 ///
-/// An inquiry says for which work somebody asks, for how long they keep your credentials, and until when you can answer. Nobody
-/// learns whether you have read it. `knack inquiry accept` presents credentials; an inquiry that you leave alone is never answered.
+/// An inquiry states the job, the retention period for your credentials, and the deadline for your answer. The
+/// sender does not learn whether you have read it. `knack inquiry accept` presents credentials; an inquiry that you
+/// ignore is never answered.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack inquiry inbox\n  knack inquiry show 3")]
 pub struct Args {
-    /// Show this one, with all that was written
+    /// Show this inquiry, with its messages
     #[arg(value_name = "N")]
     number: Option<u64>,
 }

@@ -15,10 +15,10 @@ use crate::{
 // The help states the client's default as text.
 const _: () = assert!(InviteOrder::REPLY_BY_MS == 7 * 24 * 3600 * 1000);
 
-/// Ask people whom the last query found whether they want to talk
+/// Send an inquiry to candidates from the last query
 ///
-/// Each of them reads who asks, for which work, and how long you keep what they show. They decide; you learn of it when they agree.
-/// Those who decline and those who do not answer look the same. `knack inquiry list` has the answers.
+/// Each candidate sees who you are, the job, and how long you keep their data. You are notified when they accept.
+/// Declining without a reason looks the same as not answering. `knack inquiry list` shows the answers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -29,31 +29,31 @@ pub struct Args {
     #[arg(required = true, value_name = "RANK")]
     ranks: Vec<usize>,
 
-    /// For which work: a few words, or a text file whose first line names it
+    /// The job: a few words, or a text file whose first line is the title
     #[arg(long, value_name = "TEXT|FILE")]
     role: String,
 
-    /// Where they reach you about their data
+    /// Your contact for questions about personal data
     #[arg(long, value_name = "TEXT")]
     contact: String,
 
-    /// What else they read
+    /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
 
-    /// For what you ask
+    /// The purpose of the inquiry
     #[arg(long, value_name = "TEXT", default_value = InviteOrder::PURPOSE)]
     purpose: String,
 
-    /// Until when you wait for an answer, 30 days at most
+    /// The deadline for an answer, at most 30 days
     #[arg(long, value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
     reply_by: u64,
 
-    /// For how many days you keep what is presented
+    /// The retention period for presented data, in days
     #[arg(long, value_name = "DAYS", default_value_t = InviteOrder::RETENTION_DAYS)]
     retention: u32,
 
-    /// A credential about your DID by which an organisation says that you act for it
+    /// A credential in which an organisation states that your DID acts for it
     #[arg(long = "as", value_name = "FILE")]
     organisation: Option<PathBuf>,
 }
@@ -110,7 +110,7 @@ fn credential(path: &std::path::Path) -> Result<String, Error> {
     };
     let text = fs::read_to_string(path).map_err(|e| refuse(&e.to_string()))?;
     if text.len() > ORGANISATION_BYTES_MAX {
-        return Err(refuse("it is too long to be sent along"));
+        return Err(refuse("it is too large to attach"));
     }
     Ok(text.trim().to_owned())
 }

@@ -8,7 +8,7 @@ use crate::{
 
 /// Send a message after an inquiry was accepted
 ///
-/// It goes from your node to theirs, encrypted, and waits until theirs can be reached.
+/// The message is sent encrypted from your node to theirs, and stays in the outbox until their node is reachable.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack inquiry message 3 'Does Tuesday at ten suit you?'")]
 pub struct Args {
@@ -16,7 +16,7 @@ pub struct Args {
     #[arg(value_name = "N")]
     number: u64,
 
-    /// What you write
+    /// The message
     #[arg(value_name = "TEXT", value_parser = written)]
     text: String,
 }

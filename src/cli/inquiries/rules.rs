@@ -17,19 +17,19 @@ use crate::{
     after_help = "Examples:\n  knack inquiry rules\n  knack inquiry rules --from organisations --a-day 5\n  knack inquiry rules --hide-from example.com"
 )]
 pub struct Args {
-    /// From whom inquiries are taken in; an organisation counts when its issuer is on your trust list
+    /// Who may send inquiries; an organisation qualifies if its issuer is on your trust list
     #[arg(long, value_name = "WHO")]
     from: Option<From>,
 
-    /// How many are taken in a day; 0 for as many as come
+    /// Maximum inquiries per day; 0 for no limit
     #[arg(long, value_name = "N")]
     a_day: Option<u32>,
 
-    /// Take in nothing from a domain, such as your employer's, and those below it; what you publish stays visible to them
+    /// Block inquiries from a domain and its subdomains, such as your employer's; your publication stays visible to them
     #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
     hide_from: Vec<String>,
 
-    /// Take in inquiries from a domain again
+    /// Unblock a domain
     #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
     show_to: Vec<String>,
 }

@@ -11,11 +11,11 @@ use crate::{
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack inquiry list\n  knack inquiry show 2 --fetch")]
 pub struct Args {
-    /// Show this one, with the presentation and all that was written
+    /// Show this inquiry, with its presentation and messages
     #[arg(value_name = "N")]
     number: Option<u64>,
 
-    /// Recheck its credentials: fetch their status lists and keys. The issuers' servers learn that somebody verifies
+    /// Recheck its credentials: fetch their status lists and keys. The issuers' servers learn that somebody is verifying
     #[arg(long, requires = "number")]
     fetch: bool,
 }

@@ -32,12 +32,13 @@ use crate::{
 
 /// Issue credentials to everybody in a table
 ///
-/// Every row is checked first, and unless all are good nothing is issued. Whoever holds a badge of the batch gets no second one, however
-/// often the command is run, whatever a spreadsheet made of the table, and into whatever folder. A folder can take several tables: what
-/// is in it stays, and issued.csv lists it all. People whose badge is revoked or suspended are skipped and named.
+/// All rows are validated first, and nothing is issued if any is invalid. The command is idempotent: a person who
+/// holds a badge of the batch gets no second one, even if a spreadsheet reformatted the table or the output folder
+/// differs. A folder can take several tables: its files are kept, and issued.csv lists them all. People whose badge
+/// is revoked or suspended are skipped and reported.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
-The table has at most 50,000 people. It names its columns above them: `did` is whom a credential is about, \
+The table has at most 50,000 people. Its header row names the columns: `did` is the credential's subject, \
 `email` names the files, the others fill the template.
 
 Examples:
@@ -50,7 +51,7 @@ pub struct Args {
     #[arg(value_name = "TABLE")]
     people: PathBuf,
 
-    /// What the credentials state; `knack issuer template new` begins one
+    /// The credential template; `knack issuer template new` creates one
     #[arg(long, value_name = "FILE")]
     template: PathBuf,
 
@@ -62,11 +63,11 @@ pub struct Args {
     #[arg(long)]
     dry_run: bool,
 
-    /// Only go on with a batch that was begun in the folder, with the same table
+    /// Only resume a batch that was started in the folder, with the same table
     #[arg(long, conflicts_with = "dry_run")]
     resume: bool,
 
-    /// Replace the badges that people hold of this batch: each gets a new one with the old date of award, and the old one is revoked
+    /// Replace this batch's badges: each holder gets a new one with the original award date, and the old one is revoked
     #[arg(long, conflicts_with = "resume")]
     reissue: bool,
 
@@ -74,11 +75,12 @@ pub struct Args {
     #[arg(long)]
     award_revoked: bool,
 
-    /// Issue to the address of whoever has no DID: the badge names a hash of it, and its holder can prove it only to you
+    /// Issue to the e-mail address of people without a DID: the badge contains its hash, and the holder can prove ownership
+    /// only to you
     #[arg(long)]
     by_email: bool,
 
-    /// The table's code page, such as windows-1250, where its letters do not show it
+    /// The table's code page, such as windows-1250, if it cannot be detected
     #[arg(long, value_name = "NAME", value_parser = code_page)]
     encoding: Option<&'static Encoding>,
 }
@@ -176,19 +178,19 @@ impl Args {
         let (message, hint) = match faults.iter().filter(|fault| fault.line.is_some()).count() {
             0 if table.is_none() => (
                 format!("{people} was not read; nothing was issued"),
-                "mend what is named, and run the command again",
+                "fix the reported errors, and run the command again",
             ),
             0 => (
                 format!("the template or the home's settings have {count}; nothing was issued"),
-                "mend what is named, and run the command again",
+                "fix the reported errors, and run the command again",
             ),
             of_lines if of_lines < faults.len() => (
                 format!("{people}, the template and the home's settings have {count}; nothing was issued"),
-                "mend what is named, and run the command again",
+                "fix the reported errors, and run the command again",
             ),
             _ => (
                 format!("{people} has {count}; nothing was issued"),
-                "mend the lines named, and run the command again",
+                "fix the reported lines, and run the command again",
             ),
         };
         let error = Error::new(Exit::Failed, message, hint);
@@ -215,7 +217,7 @@ fn evaded(names: &[String], screen: &Screen) {
     if let [first, others @ ..] = names {
         let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
         screen.say(&format!(
-            "a number is in the name of {first}{more}: the name without it is another credential's, which stays"
+            "a number was added to the name of {first}{more}: the plain name belongs to another credential, which is kept"
         ));
     }
 }
@@ -224,7 +226,7 @@ fn tell(report: &BatchReport, out: &Path, has_status: bool, screen: &Screen) {
     data!("issued {} credentials into {}", report.issued, report.out);
     if report.issued_before > 0 {
         screen.say(&format!(
-            "{} more had been issued before, and were not again; --reissue replaces them by what the table says now",
+            "{} more had been issued before and were skipped; --reissue replaces them with the table's current values",
             report.issued_before
         ));
     }
@@ -277,20 +279,18 @@ fn preview(report: &BatchReport, first: Option<&Map<String, Value>>, screen: &Sc
         data!("  issuer  {name} ({})", short(&id));
         data!("  text    {said}");
         data!("  from    {}", text(first.get("validFrom")).unwrap_or_default());
-        data!("  until   {}", text(first.get("validUntil")).unwrap_or_else(|| "without end".to_owned()));
+        data!("  until   {}", text(first.get("validUntil")).unwrap_or_else(|| "no expiry".to_owned()));
         data!("  status  {status}");
     }
     let count = report.would_issue.unwrap_or_default();
     screen.say(&format!("{count} credentials would be issued into {}", report.out));
-    screen.say("nothing was issued; leave --dry-run out to issue them");
+    screen.say("nothing was issued; omit --dry-run to issue them");
 }
 
 /// Reads a file, up to one byte over the bound, which the reader of its content refuses.
 fn read(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes));
-    read.map_err(|e| {
-        Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a file that you may read")
-    })?;
+    read.map_err(|e| Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a readable file"))?;
     Ok(bytes)
 }

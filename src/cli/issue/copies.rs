@@ -31,7 +31,7 @@ pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Resu
                 keys.push(did)
             }
             _ => {
-                let message = format!("{}: not a did:key, or one twice: {line}", path.display());
+                let message = format!("{}: not a did:key, or a duplicate: {line}", path.display());
                 return refuse(message, "the holder makes them with `knack credential keys --single-use N`");
             }
         }

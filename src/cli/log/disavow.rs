@@ -7,26 +7,27 @@ use knackmesh_protocol::time::Timestamp;
 use super::observer;
 use crate::cli::{Client, Outcome, Screen, secret, writing::vacant};
 
-/// After a theft: say from which entry on the log is not yours, and end it
+/// Sign a key-compromise notice, which voids the entries after a checkpoint and closes the log
 ///
-/// It takes the 24 words that `knack issuer log start` printed, typed or on stdin. What was cosigned before the theft stands, and later entries
-/// fall: by default all that this home did not publish. Witnesses stop cosigning the log, and nodes pass the word on. It cannot be taken back.
+/// Requires the 24 words printed by `knack issuer log start`, typed or on stdin. Entries cosigned before the key was
+/// stolen stay valid, and later ones are void: by default, all that this home did not publish. Witnesses stop
+/// cosigning the log, and nodes gossip the notice. This cannot be undone.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack issuer log disavow --since 2026-03-01 --dry-run
   knack issuer log disavow --since 2026-03-01 --out /var/www/school.example/log/disavowal")]
 pub(super) struct Args {
-    /// Since when the thief may have signed: a day in UTC, or an instant such as 2026-03-01T09:00:00Z
+    /// The earliest time of the compromise: a date in UTC, or a timestamp such as 2026-03-01T09:00:00Z
     #[arg(long, value_name = "DATE", value_parser = instant)]
     since: Option<Timestamp>,
-    /// The last state that is yours: a `checkpoint` that you published, or a proof that you gave out
+    /// Your last genuine checkpoint: a `checkpoint` file that you published, or a proof that you issued
     #[arg(long, value_name = "FILE", conflicts_with = "since")]
     last: Option<PathBuf>,
     /// The file to write, for verifiers without a node
     #[arg(long, value_name = "FILE", required_unless_present = "dry_run")]
     out: Option<PathBuf>,
-    /// Say what would stand, and sign nothing
+    /// Show which entries would stay valid, and sign nothing
     #[arg(long)]
     dry_run: bool,
 }
@@ -43,10 +44,11 @@ impl Args {
         let from = report.from;
         let by =
             report.by.map(|by| format!(", cosigned by {},", by.to_rfc3339_seconds())).unwrap_or_default();
-        let outcome = format!("{}: the first {from} entries{by} stand; all later ones fall", report.log);
+        let outcome =
+            format!("{}: the first {from} entries{by} stay valid; all later ones are void", report.log);
         if let Some(out) = self.out.filter(|_| !self.dry_run) {
             vacant(&out)?;
-            screen.say(&format!("the 24 words sign this, for good: {outcome}"));
+            screen.say(&format!("the 24 words sign this, irreversibly: {outcome}"));
             client.release().await;
             let key = secret::words("knack issuer log start")?;
             report = client.tlog().disavow(draft, &key, &out, &observer(screen)).await?;
@@ -55,11 +57,11 @@ impl Args {
             data!("{outcome}");
             let Some(file) = &report.file else { return screen.say("nothing was signed") };
             screen.say(&format!(
-                "wrote {file}, and told {} cosigners; your node tells others while it runs",
+                "wrote {file}, and notified {} witnesses; your node gossips the notice while it runs",
                 report.told.len()
             ));
             screen.say(
-                "begin another log, and issue again what fell and was yours: `knack issuer log start NAME --after`",
+                "start another log, and reissue your genuine credentials that were voided: `knack issuer log start NAME --after`",
             );
         });
         Ok(ExitCode::SUCCESS)

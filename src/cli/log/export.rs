@@ -6,7 +6,7 @@ use knackmesh_protocol::log::VerifierKey;
 
 use crate::cli::{Client, Outcome, Screen};
 
-/// Write your copy of another's log as files for any web server
+/// Export your mirror of another issuer's log as static files
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example:\n  knack issuer log export VKEY --out /var/www/chamber.example/copies/school"

@@ -5,10 +5,11 @@ use std::{path::PathBuf, process::ExitCode};
 use super::observer;
 use crate::cli::{Client, Outcome, Screen};
 
-/// Sign the log with what was issued since, have it cosigned, and write it as files for any web server
+/// Sign a new checkpoint, have witnesses cosign it, and write the log as static files
 ///
-/// The proof of each new credential is written beside the file that it was issued into. The log grows by 256 entries at least, most of them
-/// padding, so that nobody counts what you issue. Publish at a fixed hour, and nobody sees when you do.
+/// The inclusion proof of each new credential is written beside the credential's file. The log grows by at least 256
+/// entries, mostly padding, to hide how many credentials you issue. Publish at a fixed hour to hide when you issue
+/// them.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack issuer log publish --out /var/www/school.example/log")]
 pub(super) struct Args {
@@ -22,13 +23,13 @@ impl Args {
         let report = client.tlog().publish(&self.out, observer(screen)).await?;
         screen.show(&report, || {
             data!(
-                "{}: {} entries, {} of {} cosigners",
+                "{}: {} entries, {} of {} witnesses",
                 report.log,
                 report.entries,
                 report.cosigners,
                 report.of
             );
-            report.copies.iter().for_each(|name| screen.say(&format!("{name} has a copy")));
+            report.copies.iter().for_each(|name| screen.say(&format!("{name} has a mirror")));
             report.proofs.iter().for_each(|proof| screen.say(&format!("wrote {proof}")));
             if report.moved > 0 {
                 screen.say(&format!(

@@ -5,10 +5,11 @@ use std::{path::PathBuf, process::ExitCode};
 use super::observer;
 use crate::cli::{Client, Outcome, Screen};
 
-/// Fetch the entries that a restored home lacks, so that its log goes on
+/// Fetch the entries that a restored home lacks, so that its log can continue
 ///
-/// They come from a witness that keeps a mirror, or from the folder in which the log is published. They count only when they lead to the
-/// newest state that the log signed. To whom you issued since the backup stays lost; the proofs that holders have stay good.
+/// Entries come from a witness's mirror, or from the folder in which the log is published. They are accepted only if
+/// they match the log's newest signed checkpoint. The recipients of credentials issued since the backup cannot be
+/// recovered; holders' proofs stay valid.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack issuer log recover\n  knack issuer log recover --from /var/www/school.example/log"
@@ -24,7 +25,7 @@ impl Args {
         let report = client.tlog().recover(self.from.as_deref(), observer(screen)).await?;
         screen.show(&report, || {
             data!("{}: {} entries, {} of them recovered", report.log, report.entries, report.recovered);
-            screen.say("go on with `knack issuer log publish`, from this home alone");
+            screen.say("continue with `knack issuer log publish`, from this home only");
         });
         Ok(ExitCode::SUCCESS)
     }

@@ -15,11 +15,11 @@ use crate::{
     http::cosigner,
 };
 
-/// Answer the logs that this home cosigns, over HTTP
+/// Serve this home's witness over HTTP
 ///
-/// Logs POST their new state to /add-checkpoint, as C2SP tlog-witness has it. Copies go by /knackmesh-log. Nothing else is answered, so
-/// this address can be open to everybody; others reach it by https through your web server. A node (`knack up`) answers logs without this.
-/// Ctrl-C or SIGTERM ends it.
+/// Logs POST new checkpoints to /add-checkpoint, as specified by C2SP tlog-witness. Mirrors use /knackmesh-log.
+/// Nothing else is served, so the address can be public; expose it over HTTPS through your web server. A node
+/// (`knack up`) acts as a witness without this command. Ctrl-C or SIGTERM stops it.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack issuer log serve --listen 127.0.0.1:8090")]
 pub(super) struct Args {

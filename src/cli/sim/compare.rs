@@ -10,7 +10,8 @@ use crate::{
 
 /// Compare two results, metric by metric
 ///
-/// Of two sweeps, also whether chance explains the difference: by the 95 % interval of Welch's test over the seeds.
+/// For two sweeps, also reports whether the difference is significant, by the 95 % interval of Welch's test over the
+/// seeds.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack sim compare before after\n  knack sim compare before after --json"
@@ -20,7 +21,7 @@ pub struct Args {
     #[arg(value_name = "A")]
     a: PathBuf,
 
-    /// Another
+    /// The folder to compare it with
     #[arg(value_name = "B")]
     b: PathBuf,
 }
@@ -49,10 +50,10 @@ impl Args {
             }
             data!("{table}");
             if comparison.same_history {
-                screen.say("both have the same history, event for event");
+                screen.say("both have the same trace, event for event");
             } else if comparison.one_seed {
                 screen
-                    .say("one seed is not enough to conclude from: compare two results of `knack sim sweep`");
+                    .say("one seed is not enough for a conclusion: compare two results of `knack sim sweep`");
             }
         });
         Ok(ExitCode::SUCCESS)

@@ -27,9 +27,9 @@ use crate::{
 
 /// Simulate networks of peers: scenarios, runs, sweeps, reports
 ///
-/// A scenario is a TOML file that says who is there, what happens and what goes wrong. The peers are those of this program,
-/// unchanged, in virtual time; every promise of the protocol is checked at every step. The same scenario and seed have the
-/// same history everywhere.
+/// A scenario is a TOML file that describes the population, the events and the faults. The peers are those of this
+/// program, unchanged, in virtual time; every protocol invariant is checked at every step. The same scenario and
+/// seed produce the same trace everywhere.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -67,14 +67,14 @@ impl Args {
     }
 }
 
-/// Which scenario, and what replaces what it says.
+/// A scenario, and overrides of its values.
 #[derive(Debug, clap::Args)]
 struct Source {
-    /// A scenario file, or the name of one that ships (see `knack sim new`)
+    /// A scenario file, or the name of a bundled scenario (see `knack sim new`)
     #[arg(value_name = "SCENARIO")]
     scenario: String,
 
-    /// Replace a value of the scenario; again for more
+    /// Override a value of the scenario; may be repeated
     #[arg(long = "set", value_name = "KEY=VALUE")]
     settings: Vec<Assignment>,
 }
@@ -98,7 +98,7 @@ fn stop_on_interrupt() -> Arc<AtomicBool> {
 async fn apart<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Error> {
     tokio::task::spawn_blocking(work)
         .await
-        .map_err(|e| Error::new(Exit::Failed, format!("the run ended early: {e}"), "report this as a fault"))
+        .map_err(|e| Error::new(Exit::Failed, format!("the run ended early: {e}"), "report this as a bug"))
 }
 
 /// Why a run that did not end well failed, and the command that shows the moment before.

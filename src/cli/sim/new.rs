@@ -17,7 +17,7 @@ use crate::{
     sim::{Plan, SHIPPED, ScenarioError, Shipped, find},
 };
 
-/// Begin a scenario: a copy of one that ships, to be changed as you need it; without a name, list them
+/// Copy a bundled scenario for editing; without a name, list them
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:

@@ -9,9 +9,9 @@ use crate::{
     sim::{Duration, Ending, File, Folder, Replayed, replay, scenario},
 };
 
-/// Run a scenario, or a result's run, again up to a moment, and look at its nodes
+/// Replay a scenario or a result up to a given time, and inspect its nodes
 ///
-/// A result is replayed with its own seed and settings. Replayed to its end, it must have the history that it had.
+/// A result is replayed with its own seed and settings. A complete replay must reproduce the original trace.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -21,7 +21,7 @@ pub struct Args {
     #[command(flatten)]
     source: Source,
 
-    /// The moment, counted from the begin of the run: 240393ms, '90 s', '2 min' [default: where the result, or the scenario, ends]
+    /// The time since the start of the run: 240393ms, '90 s', '2 min' [default: where the result, or the scenario, ends]
     #[arg(long, value_name = "TIME")]
     until: Option<Duration>,
 
@@ -55,7 +55,7 @@ impl Args {
             && replayed.trace_hash != manifest.trace_hash
         {
             let message = format!(
-                "this is not what happened: the trace hash is {}, and was {}",
+                "the replay diverged: the trace hash is {}, and was {}",
                 replayed.trace_hash, manifest.trace_hash
             );
             let hint = "use the version of knack, and the Cargo.lock, that the result's manifest names";

@@ -8,7 +8,7 @@ use crate::{
     sim::{Folder, write_report},
 };
 
-/// Draw the plots of a result again, and write its report: one file, which needs no network
+/// Redraw a result's plots, and write its report as one self-contained file
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack sim report results\n  knack sim report results --open")]
 pub struct Args {

@@ -24,7 +24,7 @@ pub struct Args {
     #[command(flatten)]
     source: Source,
 
-    /// Names the run: the same scenario and seed have the same history
+    /// The seed: the same scenario and seed produce the same trace
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
 

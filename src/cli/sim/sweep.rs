@@ -18,7 +18,7 @@ use crate::{
 
 /// Run a scenario with many seeds, and with each value that its `[sweep]` names
 ///
-/// One run is one thread. Plots show means with bands of 95 % confidence over the seeds.
+/// Each run uses one thread. Plots show means with 95 % confidence bands over the seeds.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -32,7 +32,7 @@ pub struct Args {
     #[arg(long, value_name = "SEEDS", default_value = "1..5")]
     seeds: Seeds,
 
-    /// Runs side by side [default: one for each core]
+    /// Number of parallel runs [default: one per core]
     #[arg(short = 'j', long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     jobs: Option<u16>,
 

@@ -13,24 +13,24 @@ use crate::{
     },
 };
 
-/// Hold the model against real nodes on this machine
+/// Validate the model against real nodes on this machine
 ///
-/// Lets real nodes, with homes, stores, indexes and sockets of their own, do in real time what the model does in virtual time,
-/// and compares what both show: times within 10 %, counts within 5 %. Lines have the length that the scenario gives them.
-/// Takes about a minute a seed; a machine that has other work to do delays real nodes, and so spoils the comparison.
+/// Runs the scenario in real time on real nodes, each with its own home, store, index and sockets, and compares them
+/// with the model: times within 10 %, counts within 5 %. Links have the scenario's latency. Takes about a minute per
+/// seed; other load on the machine delays real nodes and distorts the comparison.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack sim validate --out validation
   knack sim validate validation --seeds 1..3 --set population.professionals=15
 
-Exit code 3: something differs and it is not known why.")]
+Exit code 3: there is an unexplained difference.")]
 pub struct Args {
-    /// Scenario files, or names of those that ship [default: validation and validation-look-ups]
+    /// Scenario files, or names of bundled scenarios [default: validation and validation-look-ups]
     #[arg(value_name = "SCENARIO")]
     scenarios: Vec<String>,
 
-    /// Replace a value of the scenarios; again for more
+    /// Override a value of the scenarios; may be repeated
     #[arg(long = "set", value_name = "KEY=VALUE")]
     settings: Vec<Assignment>,
 
@@ -91,7 +91,7 @@ impl Args {
         Err(Error::new(
             Exit::NotVerified,
             format!("the model differs from real nodes: {}", differing.join("; ")),
-            "run it again on a machine that has nothing else to do",
+            "run it again on an idle machine",
         ))
     }
 }

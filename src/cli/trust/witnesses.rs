@@ -11,8 +11,8 @@ use crate::{
 
 /// Store or show the witness policy for issuers' transparency logs
 ///
-/// It applies in `query`, `inquiries` and the shortlist, and is the default of `verify --cosigners`. A credential that names a
-/// log is recognised only if these witnesses saw it around the date that it states.
+/// It applies in `query`, `inquiry` and the shortlist, and is the default of `verify --cosigners`. A credential that
+/// names a log is recognised only if these witnesses saw it around the date that it states.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:

@@ -272,7 +272,7 @@ impl Awards {
 }
 
 fn too_often() -> Refusal {
-    let message = format!("this badge was issued again {REISSUED_MAX} times already");
+    let message = format!("this badge was already reissued {REISSUED_MAX} times");
     Refusal::new(Exit::Refused, message, "change `batch` in the template")
 }
 

@@ -124,7 +124,7 @@ fn found_document(file: &Path, did: &Did) -> Result<Option<Map<String, Value>>, 
     match document.as_ref().and_then(|document| document.get("id")?.as_str()) {
         Some(id) if id == did.as_str() => Ok(document),
         Some(id) => Err(not_replaced(file, &format!("the document of {}", shown(id)))),
-        None => Err(not_replaced(file, "no DID document")),
+        None => Err(not_replaced(file, "not a DID document")),
     }
 }
 
@@ -177,7 +177,7 @@ fn merged(file: &Path, web: &Web, replace: bool) -> Result<Map<String, Value>, E
             Err(Error::new(Exit::Refused, message, "remove entries of DIDs that are no longer in use"))
         }
         Err(_) if replace => Ok(web.did_configuration.content.clone()),
-        Err(e) => Err(not_replaced(file, &format!("no list of linked DIDs ({e})"))),
+        Err(e) => Err(not_replaced(file, &format!("not a list of linked DIDs ({e})"))),
     }
 }
 

@@ -61,7 +61,7 @@ fn no_policy(name: &str, why: &str) -> Refusal {
     Refusal::new(
         Exit::Usage,
         format!("{name}: {why}"),
-        "`knack issuer evidence policy` prints one to begin with",
+        "`knack issuer evidence policy` prints a starting point",
     )
 }
 

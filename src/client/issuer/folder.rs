@@ -104,7 +104,7 @@ impl Folder {
             Some(found) if found.template != journal.template && !found.awards(award) => {
                 return Err(Error::new(
                     Exit::Failed,
-                    format!("{shown} is of another batch: its template awards something else"),
+                    format!("{shown} belongs to another batch: its template awards something else"),
                     "name another folder with --out DIR",
                 ));
             }
@@ -118,14 +118,14 @@ impl Folder {
             None if resume => {
                 return Err(Error::new(
                     Exit::Failed,
-                    format!("no batch was begun in {shown}"),
-                    "leave --resume out to begin it, or name its folder with --out DIR",
+                    format!("no batch was started in {shown}"),
+                    "omit --resume to start it, or name its folder with --out DIR",
                 ));
             }
             None if dir.exists() && !dir.is_dir() => {
                 return Err(Error::new(
                     Exit::Failed,
-                    format!("{shown} is no folder"),
+                    format!("{shown} is not a folder"),
                     "name a new or an empty folder with --out DIR",
                 ));
             }
@@ -234,7 +234,7 @@ fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Error> {
     let path = dir.join(MANIFEST);
     let Ok(bytes) = fs::read(&path) else { return Ok(BTreeMap::new()) };
     let refuse = || {
-        let message = format!("{} is not as it was written, and would be replaced", path.display());
+        let message = format!("{} was modified, and would be overwritten", path.display());
         Error::new(Exit::Failed, message, "move it out of the folder, and run the command again")
     };
     let mut reader = csv::Reader::from_reader(bytes.as_slice());
@@ -305,7 +305,7 @@ mod tests {
 
         fs::write(dir.path().join(MANIFEST), "line;did;id;file\n").unwrap();
         let refused = Folder::look(dir.path(), ("t", &award), Id::of(b"second"), false).err().unwrap();
-        assert!(refused.message.contains("would be replaced"), "{refused:?}");
+        assert!(refused.message.contains("would be overwritten"), "{refused:?}");
         fs::remove_file(dir.path().join(MANIFEST)).unwrap();
         assert!(Folder::look(dir.path(), ("mended", &award), Id::of(b"second"), false).is_ok());
         let other = ["b".to_owned(), "Welding".to_owned()];

@@ -74,7 +74,7 @@ impl Minting {
             report.rows.iter().find(is_it).and_then(|row| Some((row.clone(), row.level?))).ok_or_else(|| {
                 let message =
                     format!("the counts for `{name}` reach no level of the policy (nothing-reached)");
-                Error::new(Exit::Refused, message, "see what does: `knack issuer evidence scan DIR`")
+                Error::new(Exit::Refused, message, "see which skills do: `knack issuer evidence scan DIR`")
                     .with_code(Code::EVIDENCE_INSUFFICIENT)
             })
         };

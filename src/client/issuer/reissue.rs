@@ -115,7 +115,7 @@ impl Issuer<'_> {
     ) -> Result<ReissuePlan, Error> {
         let refuse = |message: &str, hint: &str| Err(Error::new(Exit::Refused, message, hint));
         if award.checks.untampered != Check::Pass {
-            return refuse("the badge is not as you signed it", "name the file that you issued");
+            return refuse("the badge was modified after you signed it", "name the file that you issued");
         }
         let (id, home) = (id_of(credential), self.client.home()?);
         let register = Register::read(*self).await?;
@@ -172,7 +172,7 @@ impl Reissue {
     fn check(&self, award: &Award) -> Result<Option<&'static str>, Error> {
         let refuse = |exit, message: &str, hint: &str| Err(Error::new(exit, message, hint));
         if let Some(subject) = &award.subject {
-            let message = format!("the badge is bound to {subject} already, which can prove to hold it");
+            let message = format!("the badge is already bound to {subject}, who can prove holding it");
             return refuse(Exit::Refused, &message, "its holder can use it as it is");
         }
         if !award.checks.verified {
@@ -184,8 +184,7 @@ impl Reissue {
                     reasons.push(&row.reason);
                 }
             }
-            let message =
-                format!("the badge is not verified, so it is not issued anew: {}", reasons.join("; "));
+            let message = format!("the badge is not verified, so it is not reissued: {}", reasons.join("; "));
             return refuse(
                 Exit::NotVerified,
                 &message,
@@ -193,7 +192,7 @@ impl Reissue {
             );
         }
         let Some(email) = &self.email else {
-            return Ok(Some("it was not checked to whom the badge was awarded: you vouch for that too"));
+            return Ok(Some("the badge's recipient was not checked: you vouch for that too"));
         };
         match identity::compare(&award.recipients, email) {
             Ok(Recipience::Matches) => Ok(None),
@@ -208,7 +207,7 @@ impl Reissue {
             Err(e) => refuse(
                 Exit::Refused,
                 &e.to_string(),
-                "leave --email out if you know otherwise whose badge it is",
+                "omit --email if you have confirmed the badge's owner in another way",
             ),
         }
     }

@@ -125,7 +125,7 @@ impl Issuer<'_> {
         if self.status_lists(Format::Jcs, Vec::new()).await?.iter().any(|list| list.outdated) {
             return Err(Error::new(
                 Exit::Refused,
-                "this home was restored from a backup and does not know what was revoked since",
+                "this home was restored from a backup and does not know of later revocations",
                 "read the published lists first: `knack issuer status-list export --out DIR --from DIR|URL`",
             )
             .with_code(Code::STATUS_OUTDATED));
@@ -246,8 +246,10 @@ fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>,
         let (Named::Id(text) | Named::Holder(text)) = one;
         match found.as_slice() {
             [] => {
-                let message =
-                    format!("this home has issued nothing to or called {}; nothing was changed", shown(text));
+                let message = format!(
+                    "this home has issued no credential to or named {}; nothing was changed",
+                    shown(text)
+                );
                 return Err(Error::new(Exit::Failed, message, "see `knack issuer list`"));
             }
             [_, _, ..] if !all => {

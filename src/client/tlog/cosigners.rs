@@ -49,7 +49,7 @@ impl FromStr for Place {
             Some((_, node)) if network::audience(text).is_some() => (node, Some(text.to_owned())),
             _ => (text, None),
         };
-        let wrong = "after the @ stands an https URL, a node's id, or an address that `knack invite` printed";
+        let wrong = "after the @, give an https URL, a peer id, or an address that `knack invite` printed";
         Ok(Place::Node(node.parse().map_err(|_| wrong)?, address))
     }
 }
@@ -168,7 +168,7 @@ impl Cosigners {
                     Ok(Answer::Held { copied: has, .. }) if has == Some(copied) => {}
                     other => {
                         progress(Progress::Warning(format!(
-                            "the copy at {} is behind: {}",
+                            "the mirror at {} is behind: {}",
                             cosigner.name,
                             why_not(other)
                         )));
@@ -206,7 +206,7 @@ impl Cosigners {
                     collected.signed.push(name);
                 }
                 Said::Ahead(size) => collected.ahead.push(format!(
-                    "{name} has signed a state of {size} entries, and this home knows of {}",
+                    "{name} has signed a checkpoint of {size} entries, and this home knows of {}",
                     tree.size()
                 )),
                 Said::Refused(why) => progress(Progress::Warning(format!("{name} did not sign: {why}"))),
@@ -234,23 +234,27 @@ impl Cosigners {
                         note.add(&lines).is_ok() && matches!(note.cosigned_by(&cosigner.key), Ok(Some(_)));
                     return match is_signed {
                         true => Said::Signed(note.lines_of(&cosigner.key)),
-                        false => {
-                            Said::Refused("its answer has no signature of its own that verifies".to_owned())
-                        }
+                        false => Said::Refused("its response has no valid signature of its own".to_owned()),
                     };
                 }
                 Ok(Answer::Said { status: 409, body: last }) => match last.trim().parse::<u64>() {
                     Ok(last) if last > size => return Said::Ahead(last),
                     Ok(last) if last != old => old = last,
-                    _ => return Said::Refused("it has signed another state of as many entries".to_owned()),
+                    _ => {
+                        return Said::Refused(
+                            "it has signed a different checkpoint of the same size".to_owned(),
+                        );
+                    }
                 },
                 Ok(Answer::Said { status: 422, .. }) => {
-                    return Said::Refused("it has signed a state that this log does not continue".to_owned());
+                    return Said::Refused(
+                        "it has signed a checkpoint that this log is not consistent with".to_owned(),
+                    );
                 }
                 other => return Said::Refused(why_not(other)),
             }
         }
-        Said::Refused("it signs other states of this log at the same time".to_owned())
+        Said::Refused("it is signing other checkpoints of this log concurrently".to_owned())
     }
 }
 
@@ -261,7 +265,7 @@ pub(super) fn why_not(answer: Result<Answer, String>) -> String {
             "404: its server does not know this request".to_owned()
         }
         Ok(Answer::Said { status, body }) => format!("{status}: {}", shown(body.trim())),
-        Ok(_) => "it answered something else".to_owned(),
+        Ok(_) => "unexpected response".to_owned(),
         Err(why) => why,
     }
 }

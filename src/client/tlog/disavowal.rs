@@ -45,7 +45,7 @@ impl Tlog<'_> {
         let entries = Entries::own(self, log.size).await?;
         let judged = cosigners.policy.judge(&last.note, now());
         if last.check(&cosigners.log).is_err() || !judged.is_enough || !entries.hold(&last) {
-            let message = "that is no state of this home's log that enough cosigners signed";
+            let message = "that is not a checkpoint of this home's log that enough witnesses cosigned";
             return Err(Error::new(
                 Exit::Refused,
                 message,
@@ -75,7 +75,7 @@ impl Tlog<'_> {
         let disavowal = Disavowal::sign(recovery_key, last, path.ok_or_else(mismatch)?);
         disavowal.check(&cosigners.log).map_err(|_| {
             let hint =
-                "take those that `knack issuer log start` printed, and not those of `knack node backup`";
+                "use the words that `knack issuer log start` printed, and not those of `knack node backup`";
             Error::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
         })?;
         write_new(out, disavowal.to_string().as_bytes())?;
@@ -86,9 +86,11 @@ impl Tlog<'_> {
         {
             match answer {
                 Ok(Answer::Said { status: 200, .. }) => report.told.push(cosigner.name.clone()),
-                other => {
-                    progress(Progress::Warning(format!("{} was not told: {}", cosigner.name, why_not(other))))
-                }
+                other => progress(Progress::Warning(format!(
+                    "{} was not notified: {}",
+                    cosigner.name,
+                    why_not(other)
+                ))),
             }
         }
         Ok(report)
@@ -101,21 +103,25 @@ impl Tlog<'_> {
         since: Option<Timestamp>,
         cosigners: &Cosigners,
     ) -> Result<SignedCheckpoint, Error> {
-        let name_it = "name the last state that is yours: --last FILE";
+        let name_it = "name your last genuine checkpoint: --last FILE";
         if let Some(file) = last {
             return state_in(file);
         }
         if since.is_some() && cosigners.policy.cosigners().next().is_none() {
             return Err(Error::new(
                 Exit::Usage,
-                "nobody cosigns this log, so its states have no dates",
+                "this log has no witnesses, so its checkpoints have no timestamps",
                 name_it,
             ));
         }
         let since = since.unwrap_or(Timestamp::from_unix_ms(u64::MAX));
         match self.ask(LogOrder::CosignedBefore(since)).await? {
             LogReply::Checkpoint(Some(state)) => SignedCheckpoint::parse(&state).map_err(|_| mismatch()),
-            _ => Err(Error::new(Exit::Refused, "this home has no state that was cosigned by then", name_it)),
+            _ => Err(Error::new(
+                Exit::Refused,
+                "this home has no checkpoint that was cosigned by then",
+                name_it,
+            )),
         }
     }
 }

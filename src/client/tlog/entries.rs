@@ -85,6 +85,6 @@ pub(super) fn published(folder: &Path, log: &VerifierKey) -> Result<Option<Signe
     }
     let there = SignedCheckpoint::parse(&File::read(&file)?.signed_lines()?);
     there.and_then(|there| there.check(log).map(|()| Some(there))).map_err(|e| {
-        Error::new(Exit::Refused, format!("{}: {e}", file.display()), "name a folder of its own for each log")
+        Error::new(Exit::Refused, format!("{}: {e}", file.display()), "use a separate folder for each log")
     })
 }

@@ -28,8 +28,9 @@ impl Tlog<'_> {
         let out = out.as_ref();
         let (log, name) = (key.to_string(), shown(key.name()));
         let LogReply::Checkpoint(Some(state)) = self.ask(LogOrder::Copied { log: log.clone() }).await? else {
-            let hint = "after `knack log cosign VKEY --copy`, one comes with the log's next publication";
-            return Err(Error::new(Exit::Failed, format!("this home has no copy of {name}"), hint));
+            let hint =
+                "after `knack log cosign VKEY --copy`, the mirror is filled with the log's next publication";
+            return Err(Error::new(Exit::Failed, format!("this home has no mirror of {name}"), hint));
         };
         let state = SignedCheckpoint::parse(&state).map_err(|_| mismatch())?;
         let (size, mut entries) = (state.state().size, Entries::default());
@@ -44,7 +45,7 @@ impl Tlog<'_> {
         }
         let there = published(out, key)?;
         if there.as_ref().is_some_and(|there| !entries.hold(there)) {
-            let message = format!("{} has entries that this copy has not", out.display());
+            let message = format!("{} has entries that this mirror lacks", out.display());
             return Err(Error::new(Exit::Refused, message, "name another folder"));
         }
         entries.write(out, there.map_or(0, |there| there.state().size), &state)?;

@@ -36,7 +36,7 @@ impl Tlog<'_> {
             })?;
             let checkpoint = checkpoint.ok_or_else(|| {
                 refuse(
-                    "too few cosigners have signed a state with it",
+                    "too few witnesses have cosigned a checkpoint that includes it",
                     "run `knack issuer log publish` again",
                 )
             })?;

@@ -62,7 +62,7 @@ impl Tlog<'_> {
         let judged = cosigners.policy.judge(&checkpoint.note, now());
         if !judged.is_enough {
             let message = format!(
-                "{} of {} cosigners signed the new state, which is too few",
+                "{} of {} witnesses cosigned the new checkpoint, which is too few",
                 judged.cosigners, judged.of
             );
             let hint =

@@ -27,8 +27,8 @@ enum Source<'a> {
     Copy(&'a Cosigner),
 }
 
-const OR_END: &str = "name the folder in which the log is published with --from DIR, or end this log and begin another: \
-                      `knack issuer log start NAME --after`. Proofs that were given out stay good";
+const OR_END: &str = "name the folder in which the log is published with --from DIR, or close this log and start another: \
+                      `knack issuer log start NAME --after`. Existing proofs stay valid";
 
 impl Tlog<'_> {
     /// Fetches the entries that a restored home lacks: from the `folder` in which the log is published, or from a witness's mirror.
@@ -50,12 +50,12 @@ impl Tlog<'_> {
             if size > log.size { fetch(&own, &newest, &sources, &cosigners, progress).await? } else { own };
         if !entries.hold(&newest) {
             let message = format!(
-                "the log signed a state of {size} entries that contradicts this home: it has two histories"
+                "the log signed a checkpoint of {size} entries that contradicts this home: this is a split view"
             );
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "end it and begin another: `knack issuer log start NAME --after`",
+                "close it and start another: `knack issuer log start NAME --after`",
             ));
         }
         // With nothing lacking, an empty piece tells a restored home that it has the newest state.
@@ -89,7 +89,7 @@ async fn look<'a>(
                 sources.extend(copied.map(|_| Source::Copy(cosigner)));
             }
             other => progress(Progress::Warning(format!(
-                "{} did not say what it holds: {}",
+                "{} did not report its checkpoint: {}",
                 cosigner.name,
                 why_not(other)
             ))),
@@ -103,7 +103,7 @@ async fn look<'a>(
         sources.insert(0, Source::Folder(folder));
     }
     let newest = states.into_iter().max_by_key(|state| state.state().size);
-    let nobody = || Error::new(Exit::Network, "no cosigner has shown a state of the log", OR_END);
+    let nobody = || Error::new(Exit::Network, "no witness returned a checkpoint of the log", OR_END);
     Ok((newest.ok_or_else(nobody)?, sources))
 }
 
@@ -121,7 +121,7 @@ async fn fetch(
         return Err(Error::new(
             Exit::Refused,
             message,
-            "end it and begin another: `knack issuer log start NAME --after`",
+            "close it and start another: `knack issuer log start NAME --after`",
         ));
     }
     for source in sources {
@@ -133,13 +133,13 @@ async fn fetch(
         match read {
             Ok(()) if entries.hold(state) => return Ok(entries),
             Ok(()) => progress(Progress::Warning(format!(
-                "{name}: its entries do not lead from this home's to the signed state"
+                "{name}: its entries do not extend this home's log to the signed checkpoint"
             ))),
             Err(why) => progress(Progress::Warning(format!("{name}: {why}"))),
         }
     }
     let message =
-        format!("the log has {size} entries, this home has {}, and nobody gave the rest", own.size());
+        format!("the log has {size} entries, this home has {}, and no source supplied the rest", own.size());
     Err(Error::new(Exit::Refused, message, OR_END))
 }
 
@@ -166,7 +166,7 @@ async fn read_copy(
         };
         entries.extend(&page, size);
         if page.len() < LOG_PAGE && entries.size() < size {
-            return Err(format!("its copy has no entry {}", entries.size()));
+            return Err(format!("its mirror has no entry {}", entries.size()));
         }
     }
     Ok(())

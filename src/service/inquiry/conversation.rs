@@ -73,7 +73,7 @@ impl OpenHome {
         let found = results.chain(others);
         let found: Vec<Envelope> = found.map(|summary| Envelope(summary.encode())).collect();
         if let Err(error) = self.store.set("last_found", &found) {
-            tracing::debug!(%error, "whom the query found is not remembered");
+            tracing::debug!(%error, "the last query's results were not saved");
         }
     }
 
@@ -83,7 +83,7 @@ impl OpenHome {
         for rank in order.ranks.iter().chain(&people) {
             let (_, summary) = self.found_at(*rank)?;
             if summary.body().expires() <= now() {
-                let message = format!("what number {rank} published has ended");
+                let message = format!("the publication of rank {rank} has ended");
                 return Err(Error::new(Exit::Refused, message, "repeat the query"));
             }
             let claims = summary.body().content().claims().iter();
@@ -100,8 +100,8 @@ impl OpenHome {
             Signed::<Summary>::decode(&envelope.0).is_ok_and(|s| s.body().view().to_string() == person)
         };
         found.iter().position(is_it).map(|at| at + 1).ok_or_else(|| {
-            let message = "somebody whom you ask is not among those whom the last query found";
-            Error::new(Exit::Refused, message, "repeat the query, and ask those whom it finds")
+            let message = "a recipient is not among the results of the last query";
+            Error::new(Exit::Refused, message, "repeat the query, and choose from its results")
         })
     }
 
@@ -328,13 +328,13 @@ impl OpenHome {
         if matches!(thread.state, Progress::Accepted | Progress::Ended) {
             return Err(Error::new(
                 Exit::Refused,
-                "it was answered already",
+                "it was already answered",
                 "write: `knack inquiry message N TEXT`",
             )
             .with_code(Code::INQUIRY_ANSWERED));
         }
         if now() >= thread.inquiry.body().reply_by() {
-            return Err(Error::new(Exit::Refused, "its time is over", "nothing was sent"));
+            return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
         }
         let asked = thread.inquiry.body();
         let has_proof = thread.openings.iter().any(|opening| asked.skills().contains(&opening.skill));
@@ -460,7 +460,7 @@ impl OpenHome {
         // Earlier releases drop a letter whose number they have seen, and restoring a backup would rewind a counter.
         let next = getrandom::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, own.public(), next, now(), tidings)
-            .map_err(|e: LetterError| Error::new(Exit::Usage, e.to_string(), "write less"))?;
+            .map_err(|e: LetterError| Error::new(Exit::Usage, e.to_string(), "shorten the message"))?;
         let letter = Signed::sign(letter, own);
         let asked = thread.inquiry.body();
         let to = match (&thread.summary, asked.invitation()) {
@@ -486,7 +486,7 @@ impl OpenHome {
         let seeker: PublicKey = match who.parse::<u64>() {
             Ok(number) => self.received(number)?.inquiry.body().seeker(),
             Err(_) => who.parse::<Did>().ok().and_then(|did| did.public_key()).ok_or_else(|| {
-                let message = format!("`{}` is no number of an inquiry and no DID of a seeker", shown(who));
+                let message = format!("`{}` is neither an inquiry number nor a searcher's DID", shown(who));
                 Error::new(Exit::Usage, message, "see `knack inquiry inbox`")
             })?,
         };
@@ -516,7 +516,7 @@ fn domain(name: &str) -> Result<String, Error> {
     if name.contains('.') && name.chars().all(is_host) {
         return Ok(name);
     }
-    let message = format!("`{}` is no domain", shown(&name));
+    let message = format!("`{}` is not a domain", shown(&name));
     Err(Error::new(Exit::Usage, message, "name one such as example.org"))
 }
 

@@ -187,7 +187,7 @@ impl OpenHome {
         };
         if let Err(error) = remember() {
             self.store.undo();
-            debug!(%error, "the query is not remembered");
+            debug!(%error, "the query was not saved");
         }
     }
 

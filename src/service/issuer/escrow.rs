@@ -44,8 +44,13 @@ impl OpenHome {
     /// Says, as the assessor, whether something promised was earned. What was said stands.
     pub(crate) fn attest(&mut self, order: &AttestOrder) -> Answer {
         let hint = "ask its holder for the file again";
-        let unreadable =
-            || Error::new(Exit::NotVerified, "it is no promise, or not signed as it says (signature)", hint);
+        let unreadable = || {
+            Error::new(
+                Exit::NotVerified,
+                "it is not an escrowed credential, or its signature is invalid (signature)",
+                hint,
+            )
+        };
         let bytes = wire::unhex(&order.promise).ok_or_else(unreadable)?;
         let promise: Signed<Promise> = Signed::decode(&bytes).map_err(|_| unreadable())?;
         let promise = promise.body();
@@ -66,7 +71,7 @@ impl OpenHome {
             .iter()
             .all(|gain| self.trust.list.recognition(&issuer, &gain.skill) == Recognition::Listed);
         if !is_known && issuer != self.identity.root.did() {
-            let message = format!("you examine nobody for {issuer} yet (issuer-unknown)");
+            let message = format!("you are not an assessor for {issuer} yet (issuer-unknown)");
             return Err(Error::new(
                 Exit::Refused,
                 message,
@@ -75,11 +80,15 @@ impl OpenHome {
         }
         match (before, order.passed) {
             (Some(false), true) => {
-                let message = "you said that this was not earned, and that stands (failed)";
-                return Err(Error::new(Exit::Refused, message, "its issuer can promise it again"));
+                let message = "you already attested that this was not earned, which is final (failed)";
+                return Err(Error::new(
+                    Exit::Refused,
+                    message,
+                    "its issuer can issue a new escrowed credential",
+                ));
             }
             (Some(true), false) => {
-                let message = "you said that this was earned, and its holder may have the key";
+                let message = "you already attested that this was earned, and its holder may have the key";
                 return Err(Error::new(Exit::Refused, message, "ask its issuer to revoke the credential"));
             }
             _ => {}
@@ -92,10 +101,10 @@ impl OpenHome {
 
 fn refusal(e: PromiseError) -> Error {
     let (exit, hint) = match e {
-        PromiseError::Malformed => (Exit::Usage, "say with --criteria what has to be shown"),
+        PromiseError::Malformed => (Exit::Usage, "state the assessment criteria with --criteria"),
         PromiseError::Assessor => (Exit::Usage, "ask the assessor for the DID that `knack init` prints"),
-        PromiseError::NotTheAssessor => (Exit::Refused, "hand it to the assessor whom it names"),
-        PromiseError::Lapsed => (Exit::Refused, "its issuer can promise it again"),
+        PromiseError::NotTheAssessor => (Exit::Refused, "give it to the assessor that it names"),
+        PromiseError::Lapsed => (Exit::Refused, "its issuer can issue a new escrowed credential"),
         PromiseError::KeyOfAnother | PromiseError::Broken => {
             (Exit::NotVerified, "ask its issuer for a new one, and show them this")
         }

@@ -134,7 +134,11 @@ impl OpenHome {
     ) -> Result<Issuance, Error> {
         let skills = order.skills.iter().map(|name| self.skill(name)).collect::<Result<Vec<SkillId>, _>>()?;
         if order.to.is_none() && order.email.is_none() {
-            return Err(Error::new(Exit::Usage, "nobody is named", "name the holder's DID with --to DID"));
+            return Err(Error::new(
+                Exit::Usage,
+                "no holder was given",
+                "name the holder's DID with --to DID",
+            ));
         }
         if skills.is_empty() {
             return Err(Error::new(Exit::Usage, "no skill is named", "name one with --skill URI|NAME"));
@@ -152,7 +156,7 @@ impl OpenHome {
             |text: &str| text.len() >= 8 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
         let is_unnamed = |id: &&SkillId| self.vocabulary.get(id).is_none() && is_number(&label(id));
         if let Some(unnamed) = skills.iter().find(is_unnamed) {
-            let message = format!("what the skill `{unnamed}` is called is not known here");
+            let message = format!("the skill `{unnamed}` has no known name");
             return Err(Error::new(Exit::Usage, message, "name a skill of the vocabulary"));
         }
         let name = order.achievement.clone();
@@ -319,7 +323,7 @@ fn status_base(settings: &IssuerSettings) -> Result<String, Error> {
     const HINT: &str = "set `status_url` under [issuer] in the home's config.toml to a URL below which you publish status \
                         lists, such as https://example.org/status";
     let Some(url) = &settings.status_url else {
-        return Err(Error::new(Exit::Usage, "it is not known where status lists are published", HINT));
+        return Err(Error::new(Exit::Usage, "no URL is configured for status lists", HINT));
     };
     let base = url.trim_end_matches('/');
     let rest = ["https://", "http://localhost", "http://127.0.0.1", "http://[::1]"];
@@ -330,11 +334,7 @@ fn status_base(settings: &IssuerSettings) -> Result<String, Error> {
     if rest.is_some_and(|rest| rest.bytes().all(legal)) && fits && base != "https:" {
         Ok(base.to_owned())
     } else {
-        Err(Error::new(
-            Exit::Usage,
-            format!("config.toml: [issuer] status_url = \"{url}\" will not do"),
-            HINT,
-        ))
+        Err(Error::new(Exit::Usage, format!("config.toml: [issuer] status_url = \"{url}\" is invalid"), HINT))
     }
 }
 

@@ -59,12 +59,12 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "issue with --status what you may have to revoke",
+                "use --status for credentials that you may need to revoke",
             )
             .with_code(Code::NO_STATUS));
         };
         if !PURPOSES.contains(&order.purpose) {
-            let message = format!("its status says nothing of {}", order.purpose);
+            let message = format!("its status does not cover {}", order.purpose);
             return Err(Error::new(Exit::Refused, message, "it can be revoked or suspended"));
         }
         if order.reason.as_ref().is_some_and(|reason| reason.len() > STATUS_REASON_BYTES_MAX) {
@@ -73,7 +73,8 @@ impl OpenHome {
         }
         let revoked = issued.mark(&Purpose::Revocation, place)?;
         if let Some(mark) = revoked.filter(|_| order.purpose != Purpose::Revocation || !order.set) {
-            let message = format!("it was revoked on {}, and that is for good", mark.at.to_rfc3339_seconds());
+            let message =
+                format!("it was revoked on {}, and revocation is permanent", mark.at.to_rfc3339_seconds());
             return Err(Error::new(Exit::Refused, message, "issue a new credential"));
         }
         let changed = issued.mark(&order.purpose, place)?.is_some() != order.set;
@@ -99,7 +100,7 @@ impl OpenHome {
                     true => Err(Error::new(
                         Exit::Refused,
                         format!(
-                            "{name} may lack what was revoked after the backup from which this home was restored"
+                            "{name} may lack revocations made after the backup from which this home was restored"
                         ),
                         "read the published one first: `knack issuer status-list export --out DIR --from DIR|URL`",
                     ).with_code(Code::STATUS_OUTDATED)),

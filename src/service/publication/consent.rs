@@ -392,7 +392,7 @@ fn failure(deletion: &Deletion) -> Option<String> {
 }
 
 fn missing(which: &str) -> Error {
-    let message = format!("`{}` names nothing that somebody may keep", shown(which));
+    let message = format!("`{}` names no recipient of your data", shown(which));
     Error::new(Exit::Usage, message, "see `knack consent recipients` and `knack consent list`")
         .with_code(Code::CONSENT_NOT_FOUND)
 }

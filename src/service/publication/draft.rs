@@ -215,7 +215,7 @@ impl OpenHome {
         let mut excess = if matches!(chosen, Chosen::Only(_)) { Vec::new() } else { selection.truncate() };
         let hidden = selection.retain(|skill| chosen.shows(skill) && !revealing.contains(skill));
         if !hidden.is_empty() {
-            left_out.push(format!("{}: you chose so; `--show all` shows everything", self.labels(&hidden)));
+            left_out.push(format!("{}: by your choice; `--show all` shows everything", self.labels(&hidden)));
         }
         excess.extend(selection.truncate());
         let excess = (!excess.is_empty()).then(|| {
@@ -265,8 +265,8 @@ impl OpenHome {
         let Some(report) = self.last_query()? else {
             return Err(Error::new(
                 Exit::Failed,
-                "no query was made here yet",
-                "ask one: `knack query QUERY`",
+                "no query has been run in this home yet",
+                "run one: `knack query QUERY`",
             ));
         };
         let found = report.results.len();

@@ -132,9 +132,9 @@ impl OpenHome {
             let label = self.vocabulary.display_name(claim.skill());
             let by_linking = candidates.iter().any(|c| c.links && !linkable && proves(&c.credential, claim));
             let reason = match (claim.backing(), by_linking) {
-                (None, _) => "no credential is behind it",
+                (None, _) => "no credential backs it",
                 (Some(_), true) => {
-                    "its copies are used, or bound to your DID: --linkable would attach one all the same"
+                    "its copies are used, or bound to your DID: --linkable would attach one anyway"
                 }
                 (Some(_), false)
                     if candidates

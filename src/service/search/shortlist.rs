@@ -71,9 +71,10 @@ impl OpenHome {
 
     /// What the last query found at a rank, and what was published by whom it found.
     pub(crate) fn found_at(&self, rank: usize) -> Result<(QueryReport, Signed<Summary>), Error> {
-        let hint = "ask the network first: `knack query QUERY`; ranks begin at 1";
-        let report =
-            self.last_query()?.ok_or_else(|| Error::new(Exit::Usage, "no query was made here yet", hint))?;
+        let hint = "search first: `knack query QUERY`; ranks begin at 1";
+        let report = self
+            .last_query()?
+            .ok_or_else(|| Error::new(Exit::Usage, "no query has been run in this home yet", hint))?;
         let found: Vec<Envelope> = self.store.setting("last_found")?.unwrap_or_default();
         let is_there = report.results.iter().any(|row| row.rank == rank)
             || report.withheld.iter().any(|row| row.rank == Some(rank));

@@ -67,22 +67,22 @@ impl OpenHome {
         match found.as_slice() {
             [one] => Ok(*one),
             [] if name.is_empty() => {
-                let hint = "`knack team new FILE` makes one, `knack contract join` reads one";
-                Err(Error::new(Exit::Usage, "no contract is held here", hint)
+                let hint = "`knack team new FILE` creates one, `knack contract join` fetches one";
+                Err(Error::new(Exit::Usage, "this home has no contract", hint)
                     .with_code(Code::CONTRACT_NOT_FOUND))
             }
             [] => {
-                let message = format!("no contract `{}` is held here", shown(&name));
+                let message = format!("this home has no contract `{}`", shown(&name));
                 Err(Error::new(Exit::Usage, message, "see `knack team status`")
                     .with_code(Code::CONTRACT_NOT_FOUND))
             }
             _ if name.is_empty() => {
                 let message = format!("this home holds {} contracts", found.len());
-                Err(Error::new(Exit::Usage, message, "say which: `knack team status` lists them"))
+                Err(Error::new(Exit::Usage, message, "name one: `knack team status` lists them"))
             }
             _ => {
                 let message = format!("{} contracts begin with `{}`", found.len(), shown(&name));
-                Err(Error::new(Exit::Usage, message, "write more of its id"))
+                Err(Error::new(Exit::Usage, message, "give a longer id prefix"))
             }
         }
     }
@@ -137,7 +137,7 @@ impl OpenHome {
             Ok(home.store.flush()?)
         };
         if let Err(error) = hand_on(self) {
-            tracing::warn!(%error, "other members are not told how credentials stand");
+            tracing::warn!(%error, "credential statuses were not sent to other members");
             self.store.undo();
         }
     }
@@ -163,8 +163,9 @@ impl OpenHome {
     async fn having(&mut self, name: &str) -> Result<(Id, Held), Error> {
         let contract = self.contract_named(name)?;
         let held = self.hold(contract).await?.ok_or_else(|| {
-            let hint = "start your node with `knack up`, and wait until the sponsor's runs, too";
-            Error::new(Exit::Network, "the contract has not come yet", hint).with_code(Code::CONTRACT_PENDING)
+            let hint = "start your node with `knack up`, and wait until the sponsor's node is also running";
+            Error::new(Exit::Network, "the contract has not arrived yet", hint)
+                .with_code(Code::CONTRACT_PENDING)
         })?;
         Ok((contract, held))
     }
@@ -175,7 +176,7 @@ impl OpenHome {
             if !self.store.teams.add(contract, part)? && self.store.teams.part(contract, part.id())?.is_none()
             {
                 let hint = "make a new contract for what is left to do";
-                return Err(Error::new(Exit::Refused, "there is no room for more about this contract", hint));
+                return Err(Error::new(Exit::Refused, "this contract has reached its storage limit", hint));
             }
         }
         self.untold.insert(contract);
@@ -185,7 +186,11 @@ impl OpenHome {
     fn propose(&mut self, proposal: Proposal) -> Result<Id, Error> {
         let Proposal { title, seats, issuers, quorum, ends } = proposal;
         if ends <= now() {
-            return Err(Error::new(Exit::Usage, "the contract would have ended already", "let it end later"));
+            return Err(Error::new(
+                Exit::Usage,
+                "the contract's end date has passed",
+                "choose a later end date",
+            ));
         }
         let mut nonce = [0; 32];
         getrandom::fill(&mut nonce).map_err(HomeError::Random)?;
@@ -237,7 +242,7 @@ impl OpenHome {
         for (need, proof) in terms.seats()[seat].needs.iter().zip(proofs) {
             let (credential, skill) = proof.ok_or_else(|| {
                 let message = format!("no credential of yours proves {}", self.need_in_words(need));
-                let hint = "the contract says whose credentials count: `knack team status ID`; import one with `knack import FILE`";
+                let hint = "the contract lists the accepted issuers: `knack team status ID`; import one with `knack import FILE`";
                 Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN)
             })?;
             match chosen.iter_mut().find(|(known, _)| *known == credential) {
@@ -259,12 +264,13 @@ impl OpenHome {
             now(),
         );
         let presented = presented.ok().filter(|text| text.len() <= TEAM_TEXT_BYTES_MAX).ok_or_else(|| {
-            let message = format!("what proves the seat's needs has over {} kB", TEAM_TEXT_BYTES_MAX / 1024);
+            let message = format!("the credentials for this seat exceed {} kB", TEAM_TEXT_BYTES_MAX / 1024);
             Error::new(Exit::Refused, message, "ask your issuer for credentials without pictures in them")
         })?;
         let number = u32::try_from(seat).unwrap_or(u32::MAX);
-        let join = Join::new(contract, self.identity.root.public(), number, ids.clone())
-            .map_err(|e| Error::new(Exit::Refused, e.to_string(), "ask for a seat that needs less"))?;
+        let join = Join::new(contract, self.identity.root.public(), number, ids.clone()).map_err(|e| {
+            Error::new(Exit::Refused, e.to_string(), "apply for a seat with fewer requirements")
+        })?;
         let purpose = format!("a seat on the team: {}", terms.title());
         self.note(Given {
             act: Act::Presented,
@@ -323,8 +329,8 @@ impl OpenHome {
         if held.contract().body().sponsor() == self.identity.root.public() {
             return Ok(());
         }
-        let hint = "members say `knack contract join` and `knack team agree`";
-        Err(Error::new(Exit::Refused, "that is for the sponsor to say", hint)
+        let hint = "members run `knack contract join` and `knack team agree`";
+        Err(Error::new(Exit::Refused, "only the sponsor can do that", hint)
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 
@@ -370,8 +376,8 @@ impl OpenHome {
                     };
                     let fits = |join: &&Signed<Join>| held.unfit(join.body(), seat, now()).is_none();
                     let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
-                        let message = format!("{did} has not asked for the seat {}", shown(&terms.seats()[seat].name));
-                        let hint = "people ask for a seat with `knack contract join`; `knack team status ID` lists them";
+                        let message = format!("{did} has not applied for the seat {}", shown(&terms.seats()[seat].name));
+                        let hint = "people apply for a seat with `knack contract join`; `knack team status ID` lists them";
                         Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
                     })?;
                     Some(chosen.id())
@@ -410,7 +416,7 @@ impl OpenHome {
         let own = self.identity.root.public();
         let Some(finish) = held.finish() else {
             let hint = "wait until the sponsor runs `knack team finish`";
-            return Err(Error::new(Exit::Refused, "the sponsor has not said that it is done", hint)
+            return Err(Error::new(Exit::Refused, "the sponsor has not declared it finished", hint)
                 .with_code(Code::CONTRACT_STEP_REFUSED));
         };
         if held.agreed(finish.id()).contains(&own) {

@@ -67,7 +67,7 @@ impl OpenHome {
         for part in new {
             match held.admit(part, &self.verifier()) {
                 Ok(()) => is_new |= self.store.teams.add(contract, part)?,
-                Err(why) => debug!(%why, "something about a contract is not kept"),
+                Err(why) => debug!(%why, "a contract update was not saved"),
             }
         }
         for id in held.outdated() {

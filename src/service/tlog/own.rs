@@ -98,7 +98,7 @@ impl OpenHome {
             Error::new(
                 Exit::Failed,
                 "this home keeps no log",
-                "begin one: `knack issuer log start NAME --cosigner VKEY`",
+                "start one: `knack issuer log start NAME --cosigner VKEY`",
             )
         })
     }
@@ -139,11 +139,11 @@ impl OpenHome {
         match &former {
             Some(own) if !after => {
                 let message = format!("this home keeps the log {} already", log_name(own));
-                let hint = "add --after to end it and begin another: its proofs stay good";
+                let hint = "add --after to close it and start another: its proofs stay valid";
                 return Err(Error::new(Exit::Refused, message, hint));
             }
             Some(own) if log_name(own) == name => {
-                let message = format!("the log {name} is the one that ends");
+                let message = format!("the log {name} is the one being closed");
                 return Err(Error::new(
                     Exit::Usage,
                     message,
@@ -154,7 +154,7 @@ impl OpenHome {
         }
         let plain = |b: u8| b.is_ascii_alphanumeric() || b"-._~:/".contains(&b);
         if !name.bytes().all(plain) {
-            let message = "the name of a log has letters, digits and -._~:/ only";
+            let message = "a log's name may contain only letters, digits and -._~:/";
             return Err(Error::new(
                 Exit::Usage,
                 message,
@@ -251,7 +251,7 @@ impl OpenHome {
         let Checkpoint { size, root, .. } = head.state();
         if *size > own.size || self.root_of(own, *size)? != *root {
             let message = format!(
-                "the log {} signed a state of {size} entries that this home does not have: it is an old copy, and would begin a second history",
+                "the log {} signed a checkpoint of {size} entries that this home does not have: the home is an old copy, and would create a split view",
                 signer.key().name()
             );
             return Err(Error::new(Exit::Refused, message, LogState::BEHIND));
@@ -267,8 +267,9 @@ impl OpenHome {
             return Ok(());
         }
         let name = log_name(own);
-        let message =
-            format!("this home was restored, and nobody cosigns {name} who could say what it signed since");
+        let message = format!(
+            "this home was restored, and {name} has no witness that could report its later checkpoints"
+        );
         Err(Error::new(Exit::Refused, message, LogState::BEHIND))
     }
 
@@ -351,7 +352,7 @@ impl OpenHome {
         let secret = SecretKey::from_seed(signer_seed(&self.home.log())?);
         let signer = Signer::log(&log_name(own), secret).map_err(damaged)?;
         if signer.key().to_string() != own.key {
-            return Err(damaged("its key is another"));
+            return Err(damaged("its key does not match"));
         }
         Ok(signer)
     }
@@ -375,8 +376,11 @@ fn goes_on(own: &OwnLog) -> Logged<()> {
     if !own.is_disavowed {
         return Ok(());
     }
-    let message = format!("the log {} was disavowed, and takes no more entries", log_name(own));
-    Err(Error::new(Exit::Refused, message, "begin another: `knack issuer log start NAME --after`"))
+    let message = format!(
+        "the log {} was closed by a key-compromise notice, and accepts no more entries",
+        log_name(own)
+    );
+    Err(Error::new(Exit::Refused, message, "start another: `knack issuer log start NAME --after`"))
 }
 
 fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
@@ -386,10 +390,10 @@ fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
 
 fn too_few(heard: usize, of: usize) -> Error {
     let message = format!(
-        "{heard} of {of} cosigners said within the last hour that they know of nothing newer, which is too few to go on"
+        "{heard} of {of} witnesses confirmed within the last hour that they have no newer checkpoint, which is too few to continue"
     );
     let hint =
-        "run `knack issuer log publish` again once they can be reached; what was issued is kept until then";
+        "run `knack issuer log publish` again once they can be reached; new entries are kept until then";
     Error::new(Exit::Network, message, hint)
 }
 

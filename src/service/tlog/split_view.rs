@@ -60,7 +60,7 @@ impl OpenHome {
             && let Some(fork) =
                 told.map_or_else(|| self.contradiction(&key, &state), |fork| Ok(Some(fork)))?
         {
-            warn!(log = rumour.log.name(), "a log has shown two histories");
+            warn!(log = rumour.log.name(), "a log has presented a split view");
             self.rumours.untold.push((TOPIC, format!("{key}\n{fork}")));
             known.fork = Some(fork.to_string());
         }

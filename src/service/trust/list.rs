@@ -62,7 +62,8 @@ impl OpenHome {
                 let signer = self.signer(&settings, None, Algorithm::EdDsa)?;
                 if trusted.own().iter().next().is_none() {
                     let message = "there is no entry of your own to export";
-                    let hint = "make one: `knack trust add DID`; lists that you follow are for their keepers to hand on";
+                    let hint =
+                        "make one: `knack trust add DID`; followed lists are distributed by their signers";
                     return Err(Error::new(Exit::Failed, message, hint));
                 }
                 let (at, id) = (now(), open_badge::uuid(4, random_id()?));
@@ -75,7 +76,7 @@ impl OpenHome {
                 let signed = issuing::sign(document, format, &signer, at).map_err(refusal)?;
                 if signed.text().len() > CREDENTIAL_BYTES_MAX {
                     let message =
-                        format!("the list is over {CREDENTIAL_BYTES_MAX} bytes, more than others read");
+                        format!("the list is over {CREDENTIAL_BYTES_MAX} bytes, more than others accept");
                     return Err(Error::new(Exit::Refused, message, "remove entries that others do not need"));
                 }
                 return Ok(Reply::Issued(signed.text().to_owned()));
@@ -112,12 +113,16 @@ impl OpenHome {
 
     /// Follows a list that its keeper signed, if its keeper was named or is followed already.
     async fn follow(&mut self, order: FollowOrder) -> Answer {
-        const HINT: &str = "name a list as `knack trust export` signs it";
+        const HINT: &str = "name a list signed by `knack trust export`";
         let credential = match import::form(&order.text) {
             Ok(Form::Credential(credential)) => *credential,
-            Ok(_) => return Err(Error::new(Exit::NotVerified, "it is no signed trust list", HINT)),
+            Ok(_) => return Err(Error::new(Exit::NotVerified, "it is not a signed trust list", HINT)),
             Err(e) => {
-                return Err(Error::new(Exit::NotVerified, format!("it is no signed trust list: {e}"), HINT));
+                return Err(Error::new(
+                    Exit::NotVerified,
+                    format!("it is not a signed trust list: {e}"),
+                    HINT,
+                ));
             }
         };
         if !trust_document::is_one(&credential) {
@@ -138,7 +143,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::NotVerified,
                 format!("the list is signed by {keeper}, not by {expected}"),
-                "ask whom you follow for the list as it was signed, or name the one who signed this",
+                "ask the signer whom you follow for their original list, or name this list's signer",
             ));
         }
         if self.trust.list.get(keeper).is_some_and(|entry| entry.distrusted) {
@@ -237,7 +242,7 @@ fn not_own(trusted: &Trusted, issuer: &Did) -> Error {
             Exit::Failed,
             format!("you have no entry of your own on {issuer}; the list of {} names it", list.keeper),
             format!(
-                "distrust it yourself (`knack trust add {issuer} --distrust`), or forget that list (`knack trust remove --from {}`)",
+                "distrust it yourself (`knack trust add {issuer} --distrust`), or unfollow that list (`knack trust remove --from {}`)",
                 list.keeper
             ),
         ),
@@ -248,18 +253,18 @@ fn unverified(checks: &Checks) -> Error {
     Error::new(
         Exit::NotVerified,
         format!("the list is not verified: {}", why_unverified(checks)),
-        "ask its keeper for the list as it was signed; `knack verify FILE` shows every check",
+        "ask its signer for the original list; `knack verify FILE` shows every check",
     )
 }
 
 fn not_followed(e: FollowError) -> Error {
     let hint = match e {
-        FollowError::TooMany => "forget one: `knack trust remove --from DID`",
+        FollowError::TooMany => "unfollow one: `knack trust remove --from DID`",
         FollowError::Older => {
-            "ask its keeper for the newest; to go back to this one, forget the other first (`knack trust remove --from DID`)"
+            "ask its signer for the latest version; to go back to this one, unfollow the other first (`knack trust remove --from DID`)"
         }
         FollowError::Full(_) => {
-            "remove issuers that you no longer need, or forget a list (`knack trust remove --from DID`)"
+            "remove issuers that you no longer need, or unfollow a list (`knack trust remove --from DID`)"
         }
     };
     Error::new(Exit::Refused, e.to_string(), hint)

@@ -85,7 +85,7 @@ impl OpenHome {
                 )))
             }
             Some(row) if row.forked => {
-                Some(Objection::Doubt(format!("the log {} has shown two histories", row.log)))
+                Some(Objection::Doubt(format!("the log {} has presented a split view", row.log)))
             }
             Some(row) if row.late || policy.is_some() && row.state != LogFound::Logged => {
                 Some(Objection::Doubt(row.to_string()))

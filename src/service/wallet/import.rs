@@ -52,8 +52,8 @@ impl OpenHome {
             Form::Presentation | Form::LearnerRecord(..) | Form::Curriculum(_) => {
                 return Err(Error::new(
                     Exit::Usage,
-                    format!("{name}: no credential by itself"),
-                    "use `knack import FILE`, which takes out what it holds",
+                    format!("{name}: not a single credential"),
+                    "use `knack import FILE`, which extracts its contents",
                 ));
             }
         };
@@ -161,14 +161,14 @@ impl OpenHome {
     /// The one whose id begins with `name`.
     fn named(&self, name: &str) -> Result<(Id, KeptCredential), Error> {
         let refuse = |message: &str| {
-            let hint = "`knack credential list` lists what is kept, with its ids";
+            let hint = "`knack credential list` shows the stored credentials and their ids";
             Error::new(Exit::Failed, format!("{}: {message}", shown(name)), hint)
                 .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         };
         let mut meant = self.store.credentials_named(name, 2)?.into_iter();
         match (meant.next(), meant.next()) {
             (None, _) => Err(refuse("no credential here has that id")),
-            (Some(_), Some(_)) => Err(refuse("several ids begin so; name more of it")),
+            (Some(_), Some(_)) => Err(refuse("several ids have this prefix; give a longer one")),
             (Some(one), None) => Ok(one),
         }
     }
@@ -244,7 +244,7 @@ impl OpenHome {
             Err(refusal) => Err(refusal),
         };
         if let Err(refusal) = recalled {
-            tracing::warn!(error = %refusal, "what was fetched about the credentials kept is not read");
+            tracing::warn!(error = %refusal, "the cached documents of stored credentials could not be read");
         }
     }
 
@@ -253,7 +253,7 @@ impl OpenHome {
         let fetcher = self.offline()?;
         let asker = Asker::new(&fetcher, &|_| {});
         let mut badge = Badge::open(form, text, &asker).await.map_err(|refusal| match form {
-            Form::HostedAt(_) => Error::new(refusal.exit, refusal.message, "add --fetch to ask for it")
+            Form::HostedAt(_) => Error::new(refusal.exit, refusal.message, "add --fetch to fetch it")
                 .with_code(Code::FETCH_NEEDED),
             _ => refusal.into(),
         })?;
@@ -315,12 +315,12 @@ fn check_authentic(checks: &Checks, can_be_asked: bool, name: &str) -> Result<()
         // As it was signed, by nobody known: kept with that label, it backs no claim.
         Check::NotChecked if UNBOUND.iter().any(|code| is_for(checks, CheckName::Untampered, code)) => Ok(()),
         Check::NotChecked if can_be_asked => {
-            let hint = "add --fetch to ask its issuer, who learns that somebody verifies";
+            let hint = "add --fetch to ask its issuer, who learns that somebody is verifying";
             refuse(CheckName::Untampered, hint).map_err(|e: Error| e.with_code(Code::FETCH_NEEDED))
         }
         Check::NotChecked => refuse(
             CheckName::Untampered,
-            "ask its issuer for a form that is checked here: an Open Badge 3.0, a W3C Verifiable Credential or an SD-JWT VC",
+            "ask its issuer for a supported format: an Open Badge 3.0, a W3C Verifiable Credential or an SD-JWT VC",
         ),
         _ => refuse(
             CheckName::Untampered,
@@ -342,7 +342,9 @@ fn check_kind(credential: &Credential, name: &str) -> Result<(), Error> {
             ("a status list", "`knack verify --status-list FILE` takes it")
         }
         () if is(trust_document::TYPE) => ("a trust list", "`knack trust import FILE` follows it"),
-        () if is("DomainLinkageCredential") => ("the link of a domain and a DID", "import what is about you"),
+        () if is("DomainLinkageCredential") => {
+            ("a domain linkage credential", "import a credential about you")
+        }
         () => return Ok(()),
     };
     Err(Error::new(Exit::NotVerified, format!("{name}: refused: it is {what}, and about nobody"), hint)
@@ -369,7 +371,7 @@ fn check_recipient(recipients: &[Recipient], order: &ImportOrder) -> Result<(), 
         _ if recipients.is_empty() => Ok(()),
         None => refuse(
             "it is bound to an address, and not to a DID",
-            "add --email ADDRESS, to which it was awarded: it is compared here, and not kept",
+            "add --email ADDRESS with the address that it was awarded to: it is compared locally, and not stored",
         )
         .map_err(|e: Error| e.with_code(Code::EMAIL_NEEDED)),
         Some(email) => match identity::compare(recipients, email) {

@@ -49,7 +49,7 @@ impl OpenHome {
         let showing = showing.map_err(|refusal| match left_out.is_empty() {
             true => refusal,
             false => {
-                let message = format!("{}; left out is {}", refusal.message, left_out.join(", "));
+                let message = format!("{}; left out: {}", refusal.message, left_out.join(", "));
                 Error { message, ..refusal }
             }
         })?;
@@ -117,7 +117,7 @@ impl OpenHome {
 
     fn answer_query(&self, query: &str, held: &[&Credential], order: &ShowOrder) -> Result<Showing, Error> {
         let query = Query::parse(query).map_err(|e| {
-            Error::new(Exit::Usage, e.to_string(), "give a DCQL query in JSON, as OpenID4VP 1.0 has it")
+            Error::new(Exit::Usage, e.to_string(), "give a DCQL query in JSON, as specified by OpenID4VP 1.0")
         })?;
         let holder = Signer::from(&self.identity.root);
         let answers = answering::answer(&query, held, &holder, &order.domain, &order.challenge, now());
@@ -211,8 +211,8 @@ fn bound(chosen: &[Credential], holder: &Signer, order: &ShowOrder) -> Result<Sh
         }
     }
     if showing.is_empty() {
-        let why = why.unwrap_or_else(|| "no credential about you that states that is an SD-JWT".to_owned());
-        let hint = "leave --format out, or ask its issuer for an SD-JWT VC that is bound to your DID";
+        let why = why.unwrap_or_else(|| "none of your matching credentials is an SD-JWT".to_owned());
+        let hint = "omit --format, or ask its issuer for an SD-JWT VC that is bound to your DID";
         return Err(Error::new(Exit::Refused, why, hint));
     }
     Ok(showing)

@@ -23,8 +23,8 @@ impl OpenHome {
     pub(crate) fn present(&mut self, order: PresentOrder) -> Answer {
         let PresentOrder { mut document, format, challenge, domain } = order;
         if document.contains_key("proof") {
-            let hint = "leave its `proof` out";
-            return Err(Error::new(Exit::Usage, "the presentation is signed already", hint));
+            let hint = "omit its `proof`";
+            return Err(Error::new(Exit::Usage, "the presentation is already signed", hint));
         }
         let holder = Signer::from(&self.identity.root);
         document.entry("holder").or_insert_with(|| json!(holder.controller()));
@@ -34,7 +34,7 @@ impl OpenHome {
             purpose: Purpose::Authentication,
         };
         let text = presentation::sign_document(document, &holder, &expected, format, now()).map_err(|e| {
-            let hint = format!("this home presents as {} alone", shown(holder.controller().as_str()));
+            let hint = format!("this home can present only as {}", shown(holder.controller().as_str()));
             Error::new(Exit::Usage, e.to_string(), hint)
         })?;
         let shown = shown_in(&text);

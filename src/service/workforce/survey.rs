@@ -54,8 +54,8 @@ impl OpenHome {
         });
         if let Some(k) = k.filter(|k| *k != own[at].k) {
             if own[at].map.is_some() {
-                let message = "the first map was made with another number of people";
-                let hint = "two maps with different numbers say more than either; leave -k out";
+                let message = "the first map was built with a different k";
+                let hint = "two maps with different k reveal more than either alone; omit -k";
                 return Err(Error::new(Exit::Refused, message, hint));
             }
             own[at].k = k;
@@ -98,7 +98,7 @@ impl OpenHome {
             (None, _) => None,
         };
         let at = at.ok_or_else(|| {
-            let hint = "begin one with `knack workforce survey DID`, and name it with --organisation DID";
+            let hint = "start one with `knack workforce survey DID`, and name it with --organisation DID";
             Error::new(Exit::Usage, "it is not clear which survey is meant", hint)
         })?;
         Ok((own, at))
@@ -112,9 +112,10 @@ impl OpenHome {
         let people: BTreeSet<PublicKey> = surveys.iter().map(|survey| survey.body().employee()).collect();
         let k = usize::try_from(one.k).unwrap_or(usize::MAX);
         if one.map.is_some() && changes(&one.counted, &people) < k {
-            let message =
-                format!("fewer than {k} consents have begun or ended since the last map, which stands");
-            let hint = "two maps that differ by a few people would say what these can do; `knack workforce show` has the last one";
+            let message = format!(
+                "fewer than {k} consents have begun or ended since the last map, which remains current"
+            );
+            let hint = "two maps that differ by a few people would reveal their skills; `knack workforce show` has the last one";
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let above = |skill: &SkillId| self.vocabulary.above(skill).into_iter().cloned().collect::<Vec<_>>();
@@ -124,11 +125,11 @@ impl OpenHome {
             Map::new(surveyor, one.organisation.clone(), one.k, counted, now()).map_err(|e| match e {
                 NotAMap::TooFew => {
                     let message =
-                        format!("fewer than {k} people consent, and a number must stand for that many");
+                        format!("fewer than {k} people consent, and each count must represent that many");
                     Error::new(
                         Exit::Refused,
                         message,
-                        "ask more of the staff: `knack workforce survey` prints what they need",
+                        "ask more of the staff: `knack workforce survey` prints the invitation",
                     )
                 }
                 e => Error::new(Exit::Failed, e.to_string(), "report this"),
@@ -150,7 +151,7 @@ impl OpenHome {
         let left_out =
             leave_out.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
         let Reply::Holdings { holdings, .. } = self.holdings().await? else {
-            return Err(Error::new(Exit::Failed, "the home answered another question", "report this"));
+            return Err(Error::new(Exit::Failed, "unexpected response from the home", "report this"));
         };
         let claims: Vec<Claim> = holdings
             .into_iter()
@@ -161,7 +162,7 @@ impl OpenHome {
             .collect();
         if claims.is_empty() {
             let hint = "claim skills (`knack profile --claim NAME=LEVEL`), or import credentials";
-            return Err(Error::new(Exit::Usage, "nothing is known of what you can", hint));
+            return Err(Error::new(Exit::Usage, "this home has no skills to count", hint));
         }
         let SurveyCode { organisation, surveyor, node } = code.clone();
         let key = pseudonym(&self.identity.root, surveyor, &organisation);

@@ -51,7 +51,7 @@ fn a_backup_makes_the_same_home_on_another_computer() {
 
     let occupied = restore(new.home(), &file, PHRASE);
     assert_eq!(occupied.code, Some(1), "{occupied:?}");
-    assert!(occupied.stdout.contains("there is a home in"), "{occupied:?}");
+    assert!(occupied.stdout.contains("there is already a home in"), "{occupied:?}");
     let empty = tempfile::tempdir().expect("a folder");
     let wrong = restore(&empty.path().join("home"), &file, "seven quiet lakes");
     assert!(wrong.code == Some(1) && wrong.stdout.contains("passphrase"), "{wrong:?}");

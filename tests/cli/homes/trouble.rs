@@ -147,7 +147,7 @@ fn settings_that_were_emptied_are_told_and_can_be_brought_back() {
     home.status();
     fs::write(&config, "").expect("emptied");
     let refused = home.run(&["up"]);
-    assert!(refused.code == Some(1) && refused.stderr.contains("is empty, and had settings"), "{refused:?}");
+    assert!(refused.code == Some(1) && refused.stderr.contains("is empty, but had settings"), "{refused:?}");
     let hint = refused.stderr.split('`').nth(1).expect("a command");
     assert!(Command::new("sh").args(["-c", hint]).status().expect("a shell").success());
     assert!(fs::read_to_string(&config).expect("a file").contains("School"));

@@ -27,7 +27,7 @@ fn a_restored_home_asks_first_and_goes_on_from_a_copy() {
     let lost = school.issue(&holder, "rust", 2);
     publish(&school);
     let later = new.issue(&holder, "rust", 3);
-    publishes_nothing(&new, 5, "has signed a state of 256 entries, and this home knows of 1");
+    publishes_nothing(&new, 5, "has signed a checkpoint of 256 entries, and this home knows of 1");
     let without = new.run(&["log", "recover"]);
     assert!(without.code == Some(5) && without.stderr.contains("--after"), "{without:?}");
 
@@ -69,7 +69,7 @@ fn a_restored_home_without_cosigners_needs_what_was_published_or_a_successor() {
     fs::write(&bundle, changed).expect("written");
     let recover = ["log", "recover", "--from", &school.file("www")];
     let refused = new.run(&recover);
-    assert!(refused.code == Some(5) && refused.stderr.contains("do not lead"), "{refused:?}");
+    assert!(refused.code == Some(5) && refused.stderr.contains("do not extend"), "{refused:?}");
     publishes_nothing(&new, 5, "this home was restored");
     fs::write(&bundle, good).expect("written");
     assert_eq!(new.json(&recover)["recovered"], 255);
@@ -79,7 +79,7 @@ fn a_restored_home_without_cosigners_needs_what_was_published_or_a_successor() {
     // The database of the backup, put into a home that has the second memory.
     fs::copy(other.home().join("own.db"), school.home().join("own.db")).expect("copied");
     fs::remove_dir_all(school.file("www")).expect("removed");
-    publishes_nothing(&school, 5, "would begin a second history");
+    publishes_nothing(&school, 5, "would create a split view");
 
     other.json(&["log", "start", "school.example/log/2", "--after"]);
     assert_eq!(publish(&other)["entries"], 256);

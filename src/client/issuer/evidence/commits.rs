@@ -116,7 +116,7 @@ fn unknown_author(top: &Path, authors: &BTreeMap<String, Work>) -> Refusal {
     let mut known: Vec<_> = authors.iter().collect();
     known.sort_by_key(|(_, work)| std::cmp::Reverse(work.commits));
     let names: Vec<String> = known.iter().take(5).map(|(name, _)| shown(name)).collect();
-    let hint = format!("name whose work is meant: --author ADDRESS; most of it is by {}", names.join(", "));
+    let hint = format!("name the author: --author ADDRESS; most of it is by {}", names.join(", "));
     Refusal::new(
         Exit::Usage,
         format!("{}: the repository has no commit by you or by --author", top.display()),

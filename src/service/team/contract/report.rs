@@ -22,21 +22,19 @@ use crate::{
 /// Why a seat does not hold, or that it does.
 pub(crate) fn why_in_words(why: Option<Why>) -> &'static str {
     match why {
-        None => "every need is proven",
-        Some(Why::Suspended) => "a credential is suspended for now by its issuer",
+        None => "every requirement is proven",
+        Some(Why::Suspended) => "a credential is suspended by its issuer",
         Some(Why::Revoked) => "a credential was revoked by its issuer",
         Some(Why::Expired) => "a credential has expired",
-        Some(Why::Vacant) => "nobody has it",
-        Some(Why::JoinUnknown) => "who has it is not known here yet",
+        Some(Why::Vacant) => "it is vacant",
+        Some(Why::JoinUnknown) => "its member is not known here yet",
         Some(Why::MemberTwice) => "its member has another seat already",
-        Some(Why::JoinOtherSeat) => "its member asked for another seat",
+        Some(Why::JoinOtherSeat) => "its member applied for another seat",
         Some(Why::PresentationUnknown) => "a credential named for it was not shown yet",
         Some(Why::NotTheSubject) => "a credential shown for it is about somebody else",
-        Some(Why::NeedUnproven) => {
-            "no credential shown proves all needs, by an issuer whom the contract names"
-        }
+        Some(Why::NeedUnproven) => "no presented credential from an accepted issuer proves all requirements",
         Some(Why::SponsorContradicts) => "the sponsor signed two different lists of members",
-        Some(Why::Ended) => "the contract's time is over",
+        Some(Why::Ended) => "the contract has expired",
     }
 }
 
@@ -171,24 +169,26 @@ fn leveled(name: &str, level: Level) -> String {
 fn because(row: &ContractRow, is_finished: bool, has_agreed: bool) -> String {
     let next = match (row.state, row.own, is_finished) {
         (State::Open, Position::Sponsor, _) => {
-            "send the invitation to people; give seats to those who ask with `knack team assign ID`"
+            "send the invitation; assign seats to applicants with `knack team assign ID`"
         }
-        (State::Open, Position::Invited, _) => "ask for a seat: `knack contract join ID --seat NAME`",
-        (State::Open, ..) => "the sponsor gives the seats",
-        (State::Active, Position::Sponsor, false) => "when it is done, say so: `knack team finish ID`",
+        (State::Open, Position::Invited, _) => "apply for a seat: `knack contract join ID --seat NAME`",
+        (State::Open, ..) => "the sponsor assigns the seats",
+        (State::Active, Position::Sponsor, false) => "when the work is done, run `knack team finish ID`",
         (State::Active, Position::Member, true) if !has_agreed => {
-            "the sponsor says that it is done; say so, too: `knack team agree ID`"
+            "the sponsor has declared it finished; confirm with `knack team agree ID`"
         }
-        (State::Active, _, true) => "the sponsor says that it is done; not enough members have agreed yet",
-        (State::Active, ..) => "every seat holds",
+        (State::Active, _, true) => {
+            "the sponsor has declared it finished; not enough members have agreed yet"
+        }
+        (State::Active, ..) => "every seat is validly filled",
         (State::Suspended, ..) => {
-            "a credential holds no more: its member shows another with `knack contract join`, or the sponsor assigns the seat anew"
+            "a credential is no longer valid: its member presents another with `knack contract join`, or the sponsor reassigns the seat"
         }
         (State::Complete, Position::Member, _) => {
             "it succeeded; what you earned is among your credentials, and is published with `knack publish`"
         }
-        (State::Complete, ..) => "it succeeded, and its members are awarded what their seats give",
-        (State::Ended, ..) => "its time is over; nothing is awarded",
+        (State::Complete, ..) => "it succeeded, and its members are awarded the skills of their seats",
+        (State::Ended, ..) => "it has expired; nothing is awarded",
         (State::Void, ..) => {
             "the sponsor told different members different things; the two signed lists prove it"
         }

@@ -23,7 +23,7 @@ impl OpenHome {
         }
         let last = self.last_state(&own)?;
         if self.root_of(&own, last.state().size)? != last.state().root {
-            wrong.push("the entries are not those of the state that was signed last".to_owned());
+            wrong.push("the entries do not match the last signed checkpoint".to_owned());
         }
         let (mut frontier, mut unrecorded) = (Frontier::default(), HashSet::new());
         while frontier.size() < own.size {
@@ -35,7 +35,7 @@ impl OpenHome {
             for Placed { entry, opening } in &page {
                 if opening.as_ref().is_some_and(|o| log::entry(&o.salt, o.credential) != *entry) {
                     wrong.push(format!(
-                        "the entry {} is not of the credential that is kept with it",
+                        "the entry {} does not match the credential stored with it",
                         frontier.size()
                     ));
                 }
@@ -46,7 +46,7 @@ impl OpenHome {
             }
         }
         if wrong.is_empty() && frontier != frontier_of(&own)? {
-            wrong.push("the entries are not those that were given their places".to_owned());
+            wrong.push("the entries do not match those that were appended".to_owned());
         }
         // A publication begins after the first entry, or where the one before it was filled up.
         let seed = signer_seed(&self.home.log())?;
@@ -75,7 +75,7 @@ impl OpenHome {
                 {
                     let id = shown(&record.id);
                     wrong.push(format!(
-                        "the entry {entry} revokes {id}, and that was taken back: `knack issuer revoke` it again"
+                        "the entry {entry} revokes {id}, and the revocation was undone: `knack issuer revoke` it again"
                     ));
                 }
             }

@@ -30,10 +30,10 @@ impl OpenHome {
             && head.state() != state.state()
         {
             let message = format!(
-                "the log signed a state of {} entries, and that is not what was found",
+                "the log signed a checkpoint of {} entries, which does not match the entries found",
                 head.state().size
             );
-            let hint = "name the folder in which it is published with --from, or end this log: `knack issuer log start NAME --after`";
+            let hint = "name the folder in which it is published with --from, or close this log: `knack issuer log start NAME --after`";
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let frontier = piece.extend(&frontier_of(&own)?, state.state()).map_err(|e| usage(&e))?;

@@ -44,7 +44,7 @@ impl OpenHome {
     fn take_on(&mut self, log: &str, copy: bool) -> Logged<()> {
         let log: VerifierKey = log.parse().map_err(|e| usage(&e))?;
         if log.is_cosigner() {
-            return Err(usage(&LogError::Malformed("it is the key of a cosigner, and not of a log")));
+            return Err(usage(&LogError::Malformed("this is a witness key, not a log's key")));
         }
         let known = self.store.log.cosigned(log.name())?;
         if known.as_ref().is_some_and(|known| known.key != log.to_string()) {
@@ -66,11 +66,10 @@ impl OpenHome {
         let path = self.home.log().join(COSIGNER);
         match fs::read_to_string(&path) {
             Ok(kept) => {
-                let (digits, kept) =
-                    kept.trim().split_once(' ').ok_or_else(|| damaged("its key as a cosigner"))?;
+                let (digits, kept) = kept.trim().split_once(' ').ok_or_else(|| damaged("its witness key"))?;
                 if name.is_some_and(|name| name != kept) {
                     let message = format!("this home cosigns as {kept} already");
-                    return Err(Error::new(Exit::Refused, message, "leave --name out"));
+                    return Err(Error::new(Exit::Refused, message, "omit --name"));
                 }
                 let seed: Id = digits.parse().map_err(damaged)?;
                 Signer::cosigner(kept, SecretKey::from_seed(seed.0)).map_err(damaged)
@@ -125,10 +124,10 @@ impl OpenHome {
         let (Answer::Held { state: Some(state), .. }, Some(copy)) =
             (self.held_of(log)?, self.store.log.copied(log)?)
         else {
-            return Ok(Answer::said(404, "no copy of this log is kept here"));
+            return Ok(Answer::said(404, "this home has no mirror of this log"));
         };
         if piece.end() > LOG_COPY_ENTRIES_MAX {
-            return Ok(Answer::said(413, format!("a copy has at most {LOG_COPY_ENTRIES_MAX} entries")));
+            return Ok(Answer::said(413, format!("a mirror has at most {LOG_COPY_ENTRIES_MAX} entries")));
         }
         let last = SignedCheckpoint::parse(&state).map_err(damaged)?;
         let frontier = match piece.extend(&copy.frontier, last.state()) {
