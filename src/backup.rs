@@ -26,7 +26,7 @@ pub enum BackupError {
     #[error("wrong passphrase")]
     Passphrase,
     /// It is no file of age's with a passphrase.
-    #[error("it is no backup of a home: {0}")]
+    #[error("it is not a backup of a home: {0}")]
     Foreign(String),
     /// The words are not a key.
     #[error("these are not the 24 words of a key: {0}")]
@@ -86,6 +86,13 @@ pub fn open(sealed: &Path, plain: &mut File, passphrase: String) -> Result<(), B
         }
     }
     Err(BackupError::Passphrase)
+}
+
+/// Whether a file begins as one in the age format does, binary or armored.
+pub(crate) fn is_age(file: &Path) -> io::Result<bool> {
+    let mut head = Vec::new();
+    File::open(file)?.take(64).read_to_end(&mut head)?;
+    Ok(head.starts_with(b"age-encryption.org/") || head.starts_with(b"-----BEGIN AGE ENCRYPTED FILE-----"))
 }
 
 fn decryptor<R: BufRead>(sealed: R) -> Result<Decryptor<R>, BackupError> {

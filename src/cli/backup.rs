@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use serde::Serialize;
 
 use super::{Outcome, Screen, client, secret::passphrase};
-use crate::{backup, home::Home};
+use crate::{backup, client::admin::Admin, home::Home};
 
 /// Back up the home into one encrypted file
 ///
@@ -19,7 +19,7 @@ Examples:
   knack node backup knack.age --passphrase-file ~/.knack-passphrase
   knack node backup --recovery-words")]
 pub struct Args {
-    /// The file to write; replaces an earlier backup
+    /// The file to write; replaces an earlier backup, but no other file
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
@@ -49,7 +49,9 @@ impl Args {
         let recovery_words = self.recovery_words.then(|| backup::words(&root));
         let mut report =
             Report { file: None, did, bytes: None, credentials: None, issued: None, recovery_words };
+        let mut is_replacing = false;
         if let Some(file) = &self.file {
+            is_replacing = Admin::check_backup_target(file)?;
             let phrase = passphrase(self.passphrase_file.as_deref(), true)?;
             let bar = screen.progress("encrypting");
             let written = client(home).admin().backup(file, &phrase).await;
@@ -62,6 +64,9 @@ impl Args {
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
                 data!("{file}: {credentials} credentials, {issued} issued, and the keys of {}", report.did);
+                if is_replacing {
+                    screen.say("replaced the earlier backup");
+                }
                 screen.say("keep it on another device, and the passphrase elsewhere: `knack node restore FILE` restores it");
             }
             if let Some(words) = &report.recovery_words {

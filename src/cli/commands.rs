@@ -98,7 +98,7 @@ commands! {
             examples: ["list", "export 3f2a --out badge.json"],
             verbs: [
                 "list" = "credentials" (credentials::Args, async home),
-                "show" = "credentials" (credentials::Args, async home),
+                "show" = "show-credential" (credentials::Show, async home),
                 "export" (export::Args, async home),
                 "present" (present::Args, async home),
                 "disclosures" (disclosures::Args, async home),

@@ -1,13 +1,18 @@
-//! `knack credential list`.
+//! `knack credential list` and `knack credential show`.
 
 use std::process::ExitCode;
 
+use knackmesh_protocol::text::shown;
+
 use super::{
     Outcome, Screen, client,
-    screen::{short, table, yes},
+    screen::{STRONG, instant, print_checks, short, table, yes},
     source,
 };
-use crate::home::Home;
+use crate::{
+    api::{CredentialRow, Error, Label},
+    home::Home,
+};
 
 /// List the credentials in this home
 ///
@@ -28,15 +33,12 @@ pub struct Args {
 }
 
 impl Args {
-    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let client = client(home);
-        if self.fetch {
-            client.wallet().refresh(&|event| source::report(event, screen)).await?;
+    pub async fn run(mut self, home: &Home, screen: &Screen) -> Outcome {
+        // `knack credentials list`: neither word can be an id.
+        if self.ids.first().is_some_and(|word| word == "list" || word == "ls") {
+            self.ids.remove(0);
         }
-        let credentials = match self.ids.is_empty() {
-            true => client.wallet().credentials().await?,
-            false => client.wallet().credentials_page(self.ids, 0, None).await?,
-        };
+        let credentials = load(self.ids, self.fetch, home, screen).await?;
         screen.show(&credentials, || {
             if credentials.is_empty() {
                 screen.say("no credential yet: `knack import FILE` imports one");
@@ -51,7 +53,7 @@ impl Args {
                     skills.join(", "),
                     short(&c.checks.issuer),
                     yes(c.checks.verified).to_owned(),
-                    c.valid_until.map_or("-".to_owned(), super::screen::instant),
+                    c.valid_until.map_or("-".to_owned(), instant),
                 ]);
             }
             data!("{rows}");
@@ -63,5 +65,60 @@ impl Args {
             }
         });
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Show credentials with their checks
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack credential show 3f2a")]
+pub struct Show {
+    /// An id or id prefix from `knack credential list`, or the credential's own id (urn:uuid:...)
+    #[arg(value_name = "ID", required = true)]
+    ids: Vec<String>,
+
+    /// Fetch the status of your credentials; their issuers learn that somebody is verifying
+    #[arg(long)]
+    fetch: bool,
+}
+
+impl Show {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let credentials = load(self.ids, self.fetch, home, screen).await?;
+        screen.show(&credentials, || credentials.iter().for_each(print));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// The credentials with these ids, or all.
+async fn load(
+    ids: Vec<String>,
+    fetch: bool,
+    home: &Home,
+    screen: &Screen,
+) -> Result<Vec<CredentialRow>, Error> {
+    let client = client(home);
+    if fetch {
+        client.wallet().refresh(&|event| source::report(event, screen)).await?;
+    }
+    match ids.is_empty() {
+        true => client.wallet().credentials().await,
+        false => client.wallet().credentials_page(ids, 0, None).await,
+    }
+}
+
+fn print(credential: &CredentialRow) {
+    let row = &credential.checks;
+    let skills: Vec<String> = credential.skills.iter().map(ToString::to_string).collect();
+    data!("{STRONG}{}{STRONG:#} ({})", row.credential, row.format);
+    data!("id           {}", row.id);
+    data!("issuer       {}", shown(&row.issuer));
+    data!("valid from   {}", credential.valid_from.map_or("-".to_owned(), instant));
+    data!("valid until  {}", credential.valid_until.map_or("-".to_owned(), instant));
+    data!("skills       {}", if skills.is_empty() { "-".to_owned() } else { skills.join(", ") });
+    print_checks(row);
+    // The label of an unbound credential already says so.
+    if !row.verified && !row.labels.contains(&Label::HolderNotProven) {
+        let remedy = if row.has_failed() { "" } else { "; --fetch refreshes its status" };
+        data!("  it backs no claim{remedy}");
     }
 }

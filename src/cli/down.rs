@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use serde::Serialize;
 
 use super::{Outcome, Screen, client};
-use crate::home::Home;
+use crate::home::{Home, HomeError};
 
 /// Stop your node
 ///
@@ -27,6 +27,11 @@ impl Args {
         let stopped = client(home).admin().stop().await;
         progress.finish_and_clear();
         let report = Report { stopped: stopped? };
+        if !report.stopped
+            && let Err(missing @ HomeError::Missing(_)) = home.keys()
+        {
+            return Err(missing.into());
+        }
         screen.show(&report, || {
             screen.say(if report.stopped { "stopped" } else { "no node runs for this home" })
         });

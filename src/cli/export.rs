@@ -14,7 +14,7 @@ use crate::home::Home;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack credential export 3f2a --out badge.json")]
 pub struct Args {
-    /// A credential id or id prefix
+    /// An id or id prefix from `knack credential list`, or the credential's own id (urn:uuid:...)
     #[arg(value_name = "ID")]
     id: String,
 

@@ -14,7 +14,7 @@ use crate::home::Home;
     after_help = "Examples:\n  knack credential list        # shows the ids\n  knack credential remove 4f1c9a02"
 )]
 pub struct Args {
-    /// A credential id or id prefix
+    /// An id or id prefix from `knack credential list`, or the credential's own id (urn:uuid:...)
     #[arg(value_name = "ID", required = true)]
     ids: Vec<String>,
 }

@@ -8,6 +8,26 @@ use clap::{ArgMatches, Command, FromArgMatches, Subcommand, error::ErrorKind};
 
 use super::commands::{self, Definition, Entry, HEADINGS, Noun, entries};
 
+/// Hidden aliases for names that people guess: the parent command (`*` for any), the command, its aliases.
+const ALIASES: &[(&str, &str, &[&str])] = &[
+    ("*", "list", &["ls"]),
+    ("*", "show", &["view"]),
+    ("knack", "down", &["stop"]),
+    ("knack", "status", &["whoami"]),
+    ("knack", "withdraw", &["unpublish"]),
+    ("credential", "import", &["add"]),
+    ("credential", "remove", &["delete"]),
+    ("inquiry", "message", &["reply"]),
+    ("node", "down", &["stop"]),
+    ("config", "show", &["list", "ls"]),
+];
+
+/// Top-level commands that are also hidden verbs of a noun.
+const HIDDEN_VERBS: &[(&str, &str)] = &[("credential", "import"), ("node", "status"), ("node", "down")];
+
+/// The hidden command that does what `--version` does.
+pub(super) const VERSION: &str = "version";
+
 /// A command by its released name, however it was spelled, and its arguments.
 #[derive(Debug)]
 pub(super) struct Invocation {
@@ -21,7 +41,8 @@ impl FromArgMatches for Invocation {
             matches.subcommand().ok_or_else(|| clap::Error::new(ErrorKind::MissingSubcommand))?;
         let noun = nouns().find(|noun| noun.name == name);
         let verb = noun.zip(matches.subcommand()).and_then(|(noun, (typed, matches))| {
-            Some((noun.verbs.iter().find(|(verb, _)| *verb == typed)?.1.name, matches))
+            let listed = noun.verbs.iter().find(|(verb, _)| *verb == typed).map(|(_, command)| command.name);
+            Some((listed.or_else(|| noun.hidden_verbs().find(|verb| *verb == typed))?, matches))
         });
         let base = noun.and_then(|noun| noun.base.as_ref());
         let (name, matches) = verb.unwrap_or((base.map_or(name, |base| base.name), matches));
@@ -43,7 +64,9 @@ impl Subcommand for Invocation {
             name if entries().any(|entry| entry.name() == name) => command,
             _ => command.hide(true),
         };
-        knack.subcommands(all.into_iter().map(shown)).subcommands(nouns)
+        let version = Command::new(VERSION).about("Print the version").hide(true);
+        let all = all.into_iter().map(shown).chain(nouns).chain([version]);
+        knack.subcommands(all.map(|command| with_aliases("knack", command)))
     }
 
     fn augment_subcommands_for_update(knack: Command) -> Command {
@@ -55,6 +78,14 @@ impl Subcommand for Invocation {
     }
 }
 
+/// Adds the [`ALIASES`] to a command and to those below it.
+fn with_aliases(parent: &str, command: Command) -> Command {
+    let name = command.get_name().to_owned();
+    let rows = ALIASES.iter().filter(|(under, of, _)| ["*", parent].contains(under) && *of == name);
+    let aliases = rows.flat_map(|(_, _, aliases)| aliases.iter().copied());
+    command.aliases(aliases).mut_subcommands(|below| with_aliases(&name, below))
+}
+
 fn nouns() -> impl Iterator<Item = &'static Noun> {
     entries().filter_map(|entry| match entry {
         Entry::Noun(noun) => Some(noun),
@@ -63,6 +94,10 @@ fn nouns() -> impl Iterator<Item = &'static Noun> {
 }
 
 impl Noun {
+    fn hidden_verbs(&self) -> impl Iterator<Item = &'static str> {
+        HIDDEN_VERBS.iter().filter(|(noun, _)| *noun == self.name).map(|(_, verb)| *verb)
+    }
+
     fn command(&self, all: &[Command]) -> Command {
         let named = |name: &str| all.iter().find(|command| command.get_name() == name).cloned();
         let own = || {
@@ -83,14 +118,14 @@ impl Noun {
         let verb = |(at, (verb, Definition { name, .. })): (usize, &(&'static str, Definition))| {
             let command = named(name)?.name(*verb).display_order(first + at);
             Some(match (*verb, *name) {
-                ("show", "credentials") => showing(command, "ids", "Show credentials with their checks"),
                 ("show", "inquiries") => {
                     showing(command, "number", "Show an inquiry, sent or received, with its messages")
                 }
                 _ => command,
             })
         };
-        noun.subcommands(self.verbs.iter().enumerate().filter_map(verb))
+        let hidden = self.hidden_verbs().filter_map(named).map(|command| command.hide(true));
+        noun.subcommands(self.verbs.iter().enumerate().filter_map(verb)).subcommands(hidden)
     }
 }
 
@@ -163,6 +198,19 @@ mod tests {
             ("consent recipients", "seen-by"),
             ("issuer log publish --out site", "log publish --out site"),
             ("search rust", "query rust"),
+            ("credential ls", "credentials"),
+            ("trust ls", "trust list"),
+            ("inquiry view 2", "inquiries 2"),
+            ("credential add a.json", "import a.json"),
+            ("credential import a.json", "import a.json"),
+            ("credential delete 3f", "forget 3f"),
+            ("inquiry reply 1 yes", "message 1 yes"),
+            ("node status", "status"),
+            ("whoami", "status"),
+            ("node stop", "down"),
+            ("stop", "down"),
+            ("unpublish", "withdraw"),
+            ("node config list", "config show"),
         ] {
             let read = |line: &str| {
                 let Invocation { name, matches } =

@@ -51,10 +51,13 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     let rows = client(home).inquiry().list(sent).await?;
     let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+    let has_received = sent && rows.is_empty() && !client(home).inquiry().list(false).await?.is_empty();
     screen.show(&tracked.annotate(&rows), || {
         if rows.is_empty() {
-            screen.say(if sent {
-                "you have sent no inquiries: `knack inquiry send RANK`"
+            screen.say(if has_received {
+                "you have sent no inquiries; `knack inquiry inbox` lists those that you received"
+            } else if sent {
+                "you have sent no inquiries: `knack inquiry send RANK --role JOB --contact EMAIL`"
             } else {
                 "you have received no inquiries"
             });
@@ -114,7 +117,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
     data!("kept for   {} days; questions about your data: {}", report.retention_days, report.contact);
     if let Some(promises) = row.promises.filter(|promises| promises.kept + promises.broken > 0) {
         let (kept, all) = (promises.kept, promises.kept + promises.broken);
-        data!("before     answered you in time {kept} of {all} times");
+        data!("history    this sender replied by the promised date in {kept} of {all} cases");
     }
     if let Some(at) = report.recalled {
         data!(
@@ -156,7 +159,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
             print_checks(row);
         }
         presented.failures.iter().for_each(|failure| data!("  {failure}"));
-        data!("deleted    on {}", instant(presented.kept_until));
+        data!("kept until {}, then deleted", instant(presented.kept_until));
     }
 }
 

@@ -144,6 +144,10 @@ pub fn main() -> ExitCode {
         Ok(cli) => cli,
         Err(e) => return misunderstood(&e),
     };
+    if cli.command.name == groups::VERSION {
+        data!("{}", Cli::command().render_version().trim_end());
+        return ExitCode::SUCCESS;
+    }
     let filter = tracing_subscriber::EnvFilter::try_from_default_env()
         .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new("off"));
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();

@@ -242,7 +242,7 @@ pub fn print_query(report: &QueryReport) {
         data!("{WEAK}skills marked ? are self-asserted, not proven{WEAK:#}");
         if let Some(row) = report.results.iter().find(|row| row.can_be_asked) {
             data!(
-                "{WEAK}candidates who can be asked name their issuers, and show credentials on request: `knack inquiry send {}`{WEAK:#}",
+                "{WEAK}candidates who can be asked name their issuers, and show credentials on request: `knack inquiry send {} --role JOB --contact EMAIL`{WEAK:#}",
                 row.rank
             );
         }
@@ -251,7 +251,7 @@ pub fn print_query(report: &QueryReport) {
         data!("{STRONG}withheld{STRONG:#} (matched as stated, not as proven)");
         for w in &report.withheld {
             let how =
-                w.rank.map(|rank| format!("  can be asked: `knack inquiry send {rank}`")).unwrap_or_default();
+                w.rank.map(|rank| format!("  can be asked: `knack inquiry send {rank} --role JOB --contact EMAIL`")).unwrap_or_default();
             data!("  {}  {}{how}", short(&w.view), w.reason);
         }
     }

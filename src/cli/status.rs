@@ -27,7 +27,7 @@ impl Args {
                 .map_or("not published".to_owned(), |t| format!("published until {}", screen::instant(t)));
             data!("node       {}", if status.running { "running" } else { "stopped" });
             data!("did        {}", status.did);
-            data!("view       {}", status.view);
+            data!("pseudonym  {}", status.view);
             data!("peer id    {}", status.peer_id);
             for address in &status.listen {
                 data!("listening  {address}");

@@ -109,7 +109,7 @@ impl Jobs<'_> {
         if contents.is_empty() {
             let hint = "`knack course new --from FILE` shows what is read from a file";
             return Err(
-                Error::new(Exit::Usage, "no offer can be announced", hint).with_code(Code::NO_COURSE_TO_POST)
+                Error::new(Exit::Usage, "no course can be posted", hint).with_code(Code::NO_COURSE_TO_POST)
             );
         }
         self.post(contents, lease_ms).await

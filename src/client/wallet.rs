@@ -121,14 +121,14 @@ impl Wallet<'_> {
         let key = key.ok_or_else(|| {
             Error::new(
                 Exit::Usage,
-                "this is no key: it has 64 digits",
-                "copy all that `knack attest` printed",
+                "this is not a key: 64 hexadecimal digits expected",
+                "copy all that `knack issuer attest` printed",
             )
         })?;
         let credential = promise.redeem(&key).map_err(|e| {
             let hint = match e {
-                PromiseError::Broken => "show its issuer, and others, that the promise was broken",
-                _ => "ask your assessor for the key of this promise",
+                PromiseError::Broken => "show its issuer, and others, that the escrowed credential is not the one promised",
+                _ => "ask your assessor for the key of this escrowed credential",
             };
             Error::new(Exit::NotVerified, e.to_string(), hint)
         })?;

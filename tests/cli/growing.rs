@@ -74,7 +74,7 @@ fn a_path_closes_the_gap_at_the_least_cost_and_tells_what_was_left_out() {
     ada.run(&["profile", "--claim", "infection control=3"]).ok();
     let (role, courses) = (ada.file("role.json"), ada.file("courses.csv"));
     let outcome = finish(ada.command(&["path", &role, "--offers", &courses]).arg("--json")).ok();
-    assert!(outcome.stderr.contains("Everything: `free of cost` is no price"), "{}", outcome.stderr);
+    assert!(outcome.stderr.contains("Everything: `free of cost` is not a price"), "{}", outcome.stderr);
     let report = outcome.json();
     let titles: Vec<String> =
         report["steps"].as_array().expect("steps").iter().map(|s| text(&s["title"])).collect();

@@ -15,6 +15,7 @@ mod documents;
 mod errors;
 mod evidence;
 mod files;
+mod first_use;
 mod growing;
 mod help;
 mod homes;

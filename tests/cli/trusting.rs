@@ -180,7 +180,7 @@ fn only_what_its_keeper_signed_is_followed() {
         ("changed", changed.to_string(), &keeper, "not verified"),
         ("unsigned", unsigned.to_string(), &keeper, "not verified"),
         ("ended", list_of(6, minus(at, 2 * hour), Some(minus(at, hour)), &[]), &keeper, "expired"),
-        ("another kind", award.text().to_owned(), &keeper, "no trust list"),
+        ("another kind", award.text().to_owned(), &keeper, "not a trust list"),
         ("rows", list(&home).to_string(), &keeper, "no JSON object"),
         ("another's", good.clone(), &another, "not by"),
     ] {

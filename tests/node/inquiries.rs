@@ -276,3 +276,19 @@ fn an_acceptance_without_a_credential_arrives_and_can_be_recalled() {
         .to_string();
     assert!(!report.contains("bea@example.org") && !report.contains("Gladly."), "{report}");
 }
+
+#[test]
+fn a_holder_is_led_to_accept_and_told_what_that_disclosed() {
+    let [_school, employer, holder] = cast();
+    let [one, two] = ["One", "Two"].map(|role| {
+        ask(&employer, role);
+        text_of(&arrived(&holder, role)["number"])
+    });
+    assert!(holder.run(&["inquiry", "list"]).ok().stderr.contains("`knack inquiry inbox`"));
+    let early = holder.run(&["inquiry", "message", &one, "Hello?"]);
+    assert!(early.stderr.contains(&format!("`knack inquiry accept {one}`")), "{early:?}");
+    let said = holder.run(&["inquiry", "accept", &one]).ok().stdout;
+    assert!(said.contains("presented  ") && said.contains("revealed   your DID"), "{said}");
+    let said = holder.run(&["inquiry", "accept", &two, "--bare"]).ok().stdout;
+    assert!(said.contains("no credential; your DID was not revealed"), "{said}");
+}

@@ -80,7 +80,7 @@ fn strangers_neither_get_an_application_by_a_title_nor_lead_the_demand() {
     until("all three are known", || (titles(&nurse, "role").len() == 3).then_some(()));
 
     let refused = nurse.run(&["apply", "Night ward 7"]);
-    assert!(refused.stderr.contains("3 announced jobs are called"), "{refused:?}");
+    assert!(refused.stderr.contains("3 job postings are called"), "{refused:?}");
     let id = text(&nurse.json(&["matches"])[0]["notice"]["id"]);
     let application = nurse.json(&["apply", &id[..8]]);
     assert_eq!(application["by"], employers[0].0.did());

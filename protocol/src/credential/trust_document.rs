@@ -20,7 +20,7 @@ pub const TYPE: &str = "TrustListCredential";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TrustDocumentError {
     /// A credential of another type.
-    #[error("it is no trust list: `type` does not name {TYPE}")]
+    #[error("it is not a trust list: `type` does not name {TYPE}")]
     Type,
     /// An entry that is not as it must be.
     #[error(

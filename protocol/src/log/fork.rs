@@ -71,7 +71,7 @@ impl Fork {
         if text.len() > 2 * LOG_SUBMISSION_BYTES_MAX {
             return Err(LogError::TooLong(2 * LOG_SUBMISSION_BYTES_MAX));
         }
-        let malformed = || LogError::Malformed("it is no evidence of two histories");
+        let malformed = || LogError::Malformed("it is not evidence of a split view");
         let (head, rest) = text.split_once("\n\n").ok_or_else(malformed)?;
         let mut lines = head.lines();
         let length =

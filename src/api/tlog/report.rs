@@ -119,19 +119,19 @@ impl fmt::Display for LogRow {
                     write!(f, "states {stated}, and was ")?;
                 }
                 let by = by.to_rfc3339_seconds();
-                write!(f, "logged by {by}, entry {entry} of {log}, {cosigners} of {of} cosigners")
+                write!(f, "logged by {by}, entry {entry} of {log}, {cosigners} of {of} witnesses")
             }
             (LogFound::Logged, entry, _) => {
                 let entry = entry.unwrap_or_default();
                 write!(
                     f,
-                    "entry {entry} of {log}; since when, only cosigners can say: name yours with --cosigners or `knack trust witnesses`"
+                    "entry {entry} of {log}; only witnesses can confirm when it was logged: name yours with --cosigners or `knack trust witnesses`"
                 )
             }
             (LogFound::TooFew, ..) => {
                 write!(
                     f,
-                    "in the log {log}, and only {cosigners} of {of} cosigners have seen it, which is too few"
+                    "in the log {log}, and only {cosigners} of {of} witnesses have seen it, which is too few"
                 )
             }
             (LogFound::Disavowed, entry, _) => {

@@ -2,6 +2,7 @@
 
 use super::{answered, written};
 use crate::{
+    api::{DisclosedRow, Occasion},
     cli::{Outcome, Screen, client},
     client::inquiry::Accept,
     home::Home,
@@ -44,7 +45,37 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { number, share, bare, contact, message } = self;
         let accept = Accept { share, bare, contact, text: message.unwrap_or_default() };
+        let before = client(home).wallet().disclosures(RECENT).await?;
         let report = client(home).inquiry().accept(number, accept).await?;
-        answered(home, screen, &report).await
+        let after = client(home).wallet().disclosures(RECENT).await?;
+        let code = answered(home, screen, &report).await?;
+        if !screen.json {
+            print_presented(added(&before, &after, &report.row.with));
+        }
+        Ok(code)
     }
+}
+
+/// How many disclosure records are compared to find that of an acceptance.
+const RECENT: usize = 32;
+
+/// The disclosure to `sender` that was recorded between two listings, each newest first.
+fn added<'a>(before: &[DisclosedRow], after: &'a [DisclosedRow], sender: &str) -> Option<&'a DisclosedRow> {
+    let is_theirs =
+        |row: &DisclosedRow| row.occasion == Occasion::Inquiry && row.to.as_deref() == Some(sender);
+    let newest = after.iter().find(|row| is_theirs(row))?;
+    let count =
+        |rows: &[DisclosedRow]| rows.iter().filter(|row| is_theirs(row) && row.at == newest.at).count();
+    (count(after) > count(before)).then_some(newest)
+}
+
+fn print_presented(disclosure: Option<&DisclosedRow>) {
+    let Some(disclosure) = disclosure else {
+        data!("presented  no credential; your DID was not revealed");
+        return;
+    };
+    for credential in &disclosure.credentials {
+        data!("presented  {}", credential.name.as_ref().unwrap_or(&credential.id));
+    }
+    data!("revealed   your DID, which the sender can now link to your pseudonym");
 }

@@ -27,12 +27,27 @@ impl Admin<'_> {
     /// and normalised to NFC.
     ///
     /// # Errors
-    /// When the passphrase is too short, or the file cannot be written.
+    /// When the passphrase is too short, or the file cannot be written or exists and is not a backup.
     pub async fn backup(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<BackupReport, Error> {
         let file = file.as_ref().to_owned();
+        Self::check_backup_target(&file)?;
         let (bytes, credentials, issued) =
             self.archive(passphrase, move |plain, phrase| seal(plain, &file, phrase)).await?;
         Ok(BackupReport { bytes, credentials, issued })
+    }
+
+    /// Refuses to overwrite anything but an empty file or an age file. Returns whether `file` is an earlier backup.
+    pub(crate) fn check_backup_target(file: &Path) -> Result<bool, Error> {
+        if !fs::metadata(file).is_ok_and(|found| found.is_file() && found.len() > 0) {
+            return Ok(false);
+        }
+        let cause = match backup::is_age(file) {
+            Ok(true) => return Ok(true),
+            Ok(false) => "is not a backup (an age file)".to_owned(),
+            Err(e) => format!("cannot be read ({e})"),
+        };
+        let message = format!("{} exists and {cause}, so it was not replaced", file.display());
+        Err(Error::new(Exit::Failed, message, "name another file, or remove this one first"))
     }
 
     /// The same backup in memory, for a download.
@@ -171,16 +186,29 @@ fn reserve(home: &Home) -> Result<FolderLock, Error> {
         if let Some(lock) = lock.take_if(|_| !is_open()) {
             return Ok(lock);
         }
-        if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
+        check_stopped(home)?;
+        if Instant::now() >= end {
             return Err(StoreError::Locked(home.own()).into());
         }
         std::thread::sleep(LOCK_POLL);
     }
 }
 
+/// Refuses to restore into a home whose node is running.
+fn check_stopped(home: &Home) -> Result<(), Error> {
+    if UnixStream::connect(home.socket()).is_err() {
+        return Ok(());
+    }
+    let message = format!("{}, and its node is running", HomeError::Occupied(home.dir().to_owned()));
+    let hint =
+        "restore into another folder with --home DIR; if this home is unused, run `knack down` and try again";
+    Err(Error::new(Exit::Failed, message, hint))
+}
+
 /// Makes room in a home in which nothing was done yet, and refuses to replace another.
 fn vacate(home: &Home) -> Result<(), Error> {
     if home.is_kept() {
+        check_stopped(home)?;
         if !Store::open(home)?.is_blank()? {
             return Err(
                 Error::from(HomeError::Occupied(home.dir().to_owned())).with_code(Code::HOME_NOT_BLANK)

@@ -276,7 +276,7 @@ fn mesh(network: &NetworkReport) -> CheckRow {
             "gossip",
             State::Weak,
             "no connected node is in a gossip mesh with this one yet",
-            "wait a few seconds after joining; announcements arrive by comparing all the same",
+            "wait a few seconds after joining; publications still arrive through synchronisation",
         ),
         (_, mesh) => good("gossip", format!("{mesh} nodes in the mesh")),
     }
@@ -287,7 +287,7 @@ fn reachability(network: &NetworkReport) -> CheckRow {
     let through = format!("{} relays", reach.relays.len());
     match (reach.serves, reach.relays.len(), reach.relays_known) {
         (true, _, _) => {
-            good("reachability", "others can connect; this node serves the hash table and relays")
+            good("reachability", "others can connect; this node serves the DHT and relays")
         }
         (false, 1.., _) => good("reachability", format!("others cannot connect; reached through {through}")),
         (false, 0, 0) => row(

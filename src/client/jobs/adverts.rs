@@ -63,8 +63,8 @@ impl JobQuery {
     /// The query for people who meet all that a role or an advert requires, and fit its terms.
     pub fn exact(input: &Input, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
         let query = role_in(input, vocabulary)?.role.role(vocabulary)?.query();
-        let query =
-            query.map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "let the role ask for less"))?;
+        let query = query
+            .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "remove some requirements from the job"))?;
         Ok(JobQuery { query: query.to_string(), notes: Vec::new() })
     }
 }

@@ -125,7 +125,7 @@ pub(crate) fn read(bytes: &[u8], notes: &mut Vec<String>) -> Result<Vec<Course>,
             Err("a table in a PDF does not show its empty cells; use the spreadsheet".to_owned())
         }
         (Some(table), _) => rows(table, notes),
-        (None, Format::Json | Format::Xml | Format::JobPosting) => Err("no offer is in it".to_owned()),
+        (None, Format::Json | Format::Xml | Format::JobPosting) => Err("it contains no course".to_owned()),
         (None, _) => {
             notes
                 .push("no table was found, so the text was read as the description of one course".to_owned());

@@ -80,7 +80,7 @@ impl Input {
     /// The text of the document, and a note on the pages that were not read.
     pub(crate) fn text(&self) -> Result<(String, Vec<String>), Refusal> {
         let document = document_of(&self.bytes, &self.name)?;
-        let notes = Vec::from_iter(document.omission().map(|pages| format!("passed over: {pages}")));
+        let notes = Vec::from_iter(document.omission().map(|pages| format!("skipped: {pages}")));
         Ok((document.text, notes))
     }
 
@@ -111,7 +111,7 @@ pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Documen
     if document.format == Format::Json && document.text.trim_start().starts_with('[') {
         let syntax = serde_json::from_str::<serde::de::IgnoredAny>(&document.text).err();
         let why = syntax.map_or("it is a JSON list".to_owned(), |e| format!("invalid JSON: {e}"));
-        return Err(refuse(&why, "save one role or job advert in a file of its own"));
+        return Err(refuse(&why, "save one job or job advert in a file of its own"));
     }
     Ok(document)
 }

@@ -112,7 +112,7 @@ impl Jobs<'_> {
         let board = self.board().await?;
         if !board.jobs(region).iter().any(|job| job.notice.vouched) {
             let hint = "name occupations, or files with jobs' texts: knack job demand jobs/*.txt";
-            return Err(Error::new(Exit::Usage, "no role is announced, as far as this home knows", hint));
+            return Err(Error::new(Exit::Usage, "this home knows of no job postings", hint));
         }
         Ok(board.demand(region, &self.holdings_with(assumed, vocabulary, on_note).await?, vocabulary))
     }

@@ -81,7 +81,7 @@ pub(crate) struct Price {
 /// Reads `1290`, `1,290.00 EUR`, `€ 1.290,-`, `1.5k` or `free`. `usual` stands in for a missing currency and decides
 /// a sign such as `$`. `mark` is the decimal mark, if the source fixes it. The error continues a quote of the text.
 pub(crate) fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, String> {
-    const NO_PRICE: &str = "is no price";
+    const NO_PRICE: &str = "is not a price";
     let text = text.trim().nfkc().collect::<String>().to_lowercase();
     let text =
         FREE.iter().find_map(|word| text.strip_prefix(word)).map_or(text.clone(), |rest| format!("0{rest}"));

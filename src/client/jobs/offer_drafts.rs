@@ -137,7 +137,7 @@ impl OfferDrafts {
     }
 
     fn refusal(&self, file: &Path) -> Error {
-        refuse(file, self.left_out.first().map_or("no offer is in it", String::as_str))
+        refuse(file, self.left_out.first().map_or("it contains no course", String::as_str))
     }
 }
 
@@ -162,7 +162,7 @@ impl Reader<'_> {
         if text.trim_start().starts_with('{') && text.contains("\"offers\"") && !text.contains("\"@type\"") {
             courses::check_size(&text)?;
             let saved: OfferDrafts =
-                serde_json::from_str(&text).map_err(|e| format!("no list of offers: {e}"))?;
+                serde_json::from_str(&text).map_err(|e| format!("not a list of courses: {e}"))?;
             self.found.offers = saved.offers;
             saved.incomplete.into_iter().for_each(|draft| self.add(draft, None));
             return Ok(());
@@ -175,7 +175,7 @@ impl Reader<'_> {
             match self.draft(course) {
                 Ok(draft) => self.add(draft, course.decimal_mark),
                 Err(why) if course.title.is_empty() => {
-                    self.found.left_out.push(format!("offer {}: {why}", at + 1))
+                    self.found.left_out.push(format!("course {}: {why}", at + 1))
                 }
                 Err(why) => self.found.left_out.push(format!("{}: {why}", shown(&course.title))),
             }
@@ -195,7 +195,7 @@ impl Reader<'_> {
         let time =
             draft.days.as_ref().map(Stated::text).ok_or("it does not say how many days it takes".to_owned());
         let days = time.and_then(|time| {
-            money::days(&time).ok_or_else(|| format!("`{}` is no number of days", shown(&time)))
+            money::days(&time).ok_or_else(|| format!("`{}` is not a number of days", shown(&time)))
         });
         match (self.cost(&draft, mark), days) {
             (Ok(cost), Ok(days)) => {
@@ -253,7 +253,7 @@ impl Reader<'_> {
         let needs = needs.collect::<Result<_, String>>()?;
         let mut register = course.url.clone();
         if let Some(url) = register.take_if(|url| !url.starts_with("https://")) {
-            self.note(&course.title, &format!("`{}` is no https address and was left out", shown(&url)));
+            self.note(&course.title, &format!("`{}` is not an https address and was left out", shown(&url)));
         }
         Ok(Draft {
             title: shown(&course.title),
@@ -281,7 +281,7 @@ impl Reader<'_> {
             }
         }
         gains.dedup_by(|a, b| a.skill == b.skill);
-        if gains.is_empty() { Err("it names no skill that it leads to".to_owned()) } else { Ok(gains) }
+        if gains.is_empty() { Err("it names no skill that it teaches".to_owned()) } else { Ok(gains) }
     }
 
     /// The skills with these names. Beside a description, names are often prose: an unknown one is only noted.

@@ -125,7 +125,7 @@ impl Board {
             return Ok(found.pop());
         }
         let ids: Vec<String> = found.iter().take(NAMED).map(|job| job.notice.short_id()).collect();
-        let message = format!("{} announced jobs are called `{}`", found.len(), shown(named));
+        let message = format!("{} job postings are called `{}`", found.len(), shown(named));
         let hint = format!("name one by its id, as `knack job list` shows it: {}", ids.join(", "));
         Err(Refusal::new(Exit::Usage, message, hint))
     }

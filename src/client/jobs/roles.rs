@@ -166,7 +166,7 @@ impl RoleFile {
         if self.must.len() + self.nice.len() < before {
             return Ok(());
         }
-        let message = format!("the role does not ask for `{name}`");
+        let message = format!("the job does not ask for `{name}`");
         Err(Refusal::new(Exit::Usage, message, "see what it asks for: `knack job show ROLE`"))
     }
 
@@ -196,8 +196,8 @@ impl RoleFile {
             apply: self.apply.clone(),
         };
         Role::try_from(draft).map_err(|e| {
-            let hint = "change the role: `knack job new --help` shows how";
-            Refusal::new(Exit::Usage, format!("this is no role: {e}"), hint)
+            let hint = "change the job: `knack job new --help` shows how";
+            Refusal::new(Exit::Usage, format!("this is not a valid job: {e}"), hint)
         })
     }
 }
@@ -303,7 +303,7 @@ fn notes_on(omissions: &Omissions, vocabulary: &Vocabulary) -> Vec<String> {
         omissions.unread.iter().map(|line| format!("not understood: {}", shown(line))).collect();
     if !omissions.past_limit.is_empty() {
         let labels: Vec<&str> = omissions.past_limit.iter().map(|skill| vocabulary.label(skill)).collect();
-        let limit = format!("{ROLE_NEEDS_MAX} needs with {NEED_SKILLS_MAX} alternatives each");
+        let limit = format!("{ROLE_NEEDS_MAX} requirements with {NEED_SKILLS_MAX} alternatives each");
         notes.push(format!("past the limit of {limit}: {}", labels.join("; ")));
     }
     if omissions.is_cut {
@@ -343,7 +343,7 @@ pub(crate) fn nothing_in(file: &Path) -> Error {
 
 pub(crate) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
     let role: RoleFile = serde_json::from_str(text).map_err(|e| {
-        let message = format!("{} is no role: {e}", file.display());
+        let message = format!("{} is not a job file: {e}", file.display());
         Error::new(Exit::Usage, message, "make one: `knack job new --from JOB_TEXT --out role.json`")
             .with_code(Code::INVALID_ROLE)
     })?;

@@ -6,7 +6,7 @@ use crate::api::{Exit, ListedRow, Refusal};
 
 /// Whether what somebody published still stands, and until when.
 pub fn consent(row: &ListedRow) -> String {
-    let word = if row.consent { "stands until" } else { "ended; it would have lasted until" };
+    let word = if row.consent { "valid until" } else { "ended; it would have lasted until" };
     format!("{word} {}", row.consent_until.to_rfc3339_seconds())
 }
 

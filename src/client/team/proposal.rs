@@ -111,7 +111,11 @@ pub(crate) fn parse(
     Ok(Proposal {
         issuers: issuers(&contract.issuers, trusted, &written)?,
         ends: ends(&contract.ends, now).ok_or_else(|| {
-            written.refuse("ends", "that is no time", "write a date, such as 2027-06-30, or how long: 90days")
+            written.refuse(
+                "ends",
+                "that is not a date or a duration",
+                "write a date, such as 2027-06-30, or how long: 90days",
+            )
         })?,
         quorum: contract.quorum.unwrap_or(majority),
         title: contract.title,
@@ -125,7 +129,7 @@ fn skill(text: &str, written: &Written<'_>, vocabulary: &Vocabulary) -> Result<N
     let (names, level) = match text.rsplit_once('=') {
         Some((names, number)) if number.trim().parse::<u32>().is_ok() => {
             let level = level(number).ok_or_else(|| {
-                let message = format!("`{}` is no level", shown(number));
+                let message = format!("`{}` is not a level", shown(number));
                 written.refuse(text, &message, "a level is a whole number from 1 to 5")
             })?;
             (names, level)

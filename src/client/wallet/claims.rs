@@ -21,7 +21,7 @@ impl Claims {
         vocabulary: &Vocabulary,
     ) -> Result<Self, Error> {
         let review = cv::review(format, text, vocabulary).map_err(|e| {
-            Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the curriculum again")
+            Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again")
         })?;
         if format == CvFormat::Text && review.curriculum.skills.is_empty() {
             let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();

@@ -83,7 +83,7 @@ impl File {
     pub(crate) fn policy(&self) -> Result<Policy, Error> {
         self.text()?.parse().map_err(|e| {
             let hint =
-                "write a line `witness NAME VKEY` for each cosigner, `group NAME K NAME..` and `quorum NAME`";
+                "write a line `witness NAME VKEY` for each witness, `group NAME K NAME..` and `quorum NAME`";
             Error::new(Exit::Usage, format!("{}: {e}", self.name), hint)
         })
     }

@@ -69,7 +69,7 @@ pub fn map_of(digits: &str) -> Result<Signed<Map>, Refusal> {
 pub fn map_in(bytes: &[u8], name: &str) -> Result<Signed<Map>, Refusal> {
     let found = if bytes.len() <= MAP_BYTES_MAX + 128 { Signed::decode(bytes).ok() } else { None };
     found.ok_or_else(|| {
-        let message = format!("{} is no map that somebody signed, or was changed", shown(name));
+        let message = format!("{} is not a signed map, or was changed", shown(name));
         Refusal::new(Exit::NotVerified, message, "ask the surveyor for what `knack workforce export` wrote")
     })
 }

@@ -45,39 +45,39 @@ macro_rules! operations {
 operations! {
     GET "/status", Read => home::status, "The state of the node, as `knack status`";
     GET "/peers", Read => home::peers, "Connected nodes, as `knack node peers`";
-    GET "/profile", Read => home::profile, "What the holder says besides credentials, as `knack profile`";
+    GET "/profile", Read => home::profile, "The self-asserted profile, as `knack profile`";
     GET "/credentials", Read => home::credentials,
         "At most 256 credentials with their checks, as `knack credential list`";
     GET "/disclosures", Read => home::disclosures,
-        "To whom credentials were shown, the newest 256, as `knack credential disclosures`";
-    GET "/issued", Read => home::issued, "A part of what this home issued, with the rows of `knack issuer list`";
+        "The newest 256 disclosures, as `knack credential disclosures`";
+    GET "/issued", Read => home::issued, "One page of issued credentials, with the rows of `knack issuer list`";
     GET "/trust", Read => home::trust, "Recognised and distrusted issuers, as `knack trust list`";
 
-    GET "/preview", Read => publication::preview, "What a stranger would see, as `knack preview`";
+    GET "/preview", Read => publication::preview, "The publication as a stranger would see it, as `knack preview`";
     GET "/consent", Read => publication::consent,
-        "At most 256 things that the owner consented to, as `knack consent list`";
-    GET "/seen-by", Read => publication::seen_by, "Who has seen credentials, as `knack consent recipients`";
-    GET "/deletions", Read => publication::deletions, "Who has deleted what was withdrawn, as `knack withdraw status`";
+        "At most 256 consent records, as `knack consent list`";
+    GET "/seen-by", Read => publication::seen_by, "The recipients of credentials, as `knack consent recipients`";
+    GET "/deletions", Read => publication::deletions, "The state of erasure requests, as `knack withdraw status`";
     POST "/publish", Publish => publication::publish, "Publish what the preview shows, as `knack publish`";
     POST "/withdraw", Publish => publication::withdraw, "End the publication, as `knack withdraw`";
 
     GET "/shortlist", Read => search::shortlist, "The shortlist, as `knack shortlist list`";
-    POST "/query", Query => search::query, "Ask the network for people, as `knack query`";
+    POST "/query", Query => search::query, "Search the network for candidates, as `knack query`";
 
     GET "/inquiries", Read => inquiring::sent, "Inquiries that this home sent, as `knack inquiry list`";
     GET "/inquiries/{number}", Read => inquiring::show,
         "A sent inquiry, as `knack inquiry show N`; it is not marked as read";
-    GET "/inbox", Read => inquiring::received, "Inquiries that came, as `knack inquiry inbox`";
+    GET "/inbox", Read => inquiring::received, "Inquiries that this home received, as `knack inquiry inbox`";
     GET "/inbox/{number}", Read => inquiring::show,
         "A received inquiry, as `knack inquiry show N`; it is not marked as read";
-    GET "/rules", Read => inquiring::rules, "Who may ask, as `knack inquiry rules`";
-    POST "/inquire", Inquire => inquiring::inquire, "Ask people whom the last query found, as `knack inquiry send`";
-    POST "/message", Inquire => inquiring::message, "Write about an accepted inquiry, as `knack inquiry message`";
+    GET "/rules", Read => inquiring::rules, "The rules for incoming inquiries, as `knack inquiry rules`";
+    POST "/inquire", Inquire => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
+    POST "/message", Inquire => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";
     POST "/end", Inquire => inquiring::end, "End an inquiry, as `knack inquiry end`";
-    POST "/accept", Publish => inquiring::accept, "Agree to an inquiry, as `knack inquiry accept`";
+    POST "/accept", Publish => inquiring::accept, "Accept an inquiry, as `knack inquiry accept`";
     POST "/decline", Publish => inquiring::decline, "Decline an inquiry, as `knack inquiry decline`";
-    POST "/block", Publish => inquiring::block, "Take in nothing more of somebody, as `knack inquiry block`";
-    POST "/rules", Publish => inquiring::change_rules, "Change who may ask";
+    POST "/block", Publish => inquiring::block, "Block a sender, as `knack inquiry block`";
+    POST "/rules", Publish => inquiring::change_rules, "Change the rules for incoming inquiries";
 }
 
 pub(super) fn router() -> Router<Site> {

@@ -425,13 +425,17 @@ impl OpenHome {
             Progress::Underway | Progress::Delivered => is_ending,
         };
         if !may {
-            let message = format!("inquiry {number} is not accepted, or was ended");
-            return Err(Error::new(
-                Exit::Refused,
-                message,
-                "see `knack inquiry inbox` and `knack inquiry list`",
-            )
-            .with_code(Code::CONVERSATION_CLOSED));
+            let see = format!("see `knack inquiry show {number}`");
+            let (state, hint) = match thread.state {
+                Progress::Ended => ("was ended", see),
+                Progress::Declined => ("was declined", see),
+                _ if thread.sent => ("has not been accepted yet", format!("wait for the answer; {see}")),
+                _ => {
+                    ("has not been accepted yet", format!("accept it first: `knack inquiry accept {number}`"))
+                }
+            };
+            let message = format!("inquiry {number} {state}");
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::CONVERSATION_CLOSED));
         }
         if !is_ending && self.store.inquiries.journal(number)?.erased.is_some() {
             let message = format!("the conversation of inquiry {number} was deleted");

@@ -95,7 +95,7 @@ impl OpenHome {
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
             let hint = format!(
-                "ask them first: `knack inquiry send {rank}`; then `knack shortlist add --inquiry N`"
+                "ask them first: `knack inquiry send {rank} --role JOB --contact EMAIL`; then `knack shortlist add --inquiry N`"
             );
             return Err(Error::new(Exit::NotVerified, message, hint));
         };

@@ -158,16 +158,25 @@ impl OpenHome {
         Ok(Reply::Credentials(rows))
     }
 
-    /// The one whose id begins with `name`.
+    /// The one whose id begins with `name`, or whose own `id` property, a URL, is `name`.
     fn named(&self, name: &str) -> Result<(Id, KeptCredential), Error> {
         let refuse = |message: &str| {
             let hint = "`knack credential list` shows the stored credentials and their ids";
             Error::new(Exit::Failed, format!("{}: {message}", shown(name)), hint)
                 .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         };
-        let mut meant = self.store.credentials_named(name, 2)?.into_iter();
+        let is_url = name.contains(':');
+        let mut meant =
+            if is_url { self.store.credentials()? } else { self.store.credentials_named(name, 2)? };
+        meant.retain(|(_, kept)| {
+            !is_url
+                || Credential::parse(&kept.text)
+                    .is_ok_and(|c| c.document().get("id").is_some_and(|id| id == name))
+        });
+        let mut meant = meant.into_iter();
         match (meant.next(), meant.next()) {
             (None, _) => Err(refuse("no credential here has that id")),
+            (Some(_), Some(_)) if is_url => Err(refuse("several credentials have that id")),
             (Some(_), Some(_)) => Err(refuse("several ids have this prefix; give a longer one")),
             (Some(one), None) => Ok(one),
         }
@@ -318,6 +327,11 @@ fn check_authentic(checks: &Checks, can_be_asked: bool, name: &str) -> Result<()
             let hint = "add --fetch to ask its issuer, who learns that somebody is verifying";
             refuse(CheckName::Untampered, hint).map_err(|e: Error| e.with_code(Code::FETCH_NEEDED))
         }
+        Check::NotChecked if is_for(checks, CheckName::Untampered, "proof-unknown-suite") => refuse(
+            CheckName::Untampered,
+            "ask its issuer to sign it with a supported suite: eddsa-jcs-2022, eddsa-rdfc-2022, ecdsa-jcs-2019, \
+             ecdsa-rdfc-2019 or Ed25519Signature2020; or as a JWT or SD-JWT",
+        ),
         Check::NotChecked => refuse(
             CheckName::Untampered,
             "ask its issuer for a supported format: an Open Badge 3.0, a W3C Verifiable Credential or an SD-JWT VC",

@@ -9,7 +9,7 @@ const HEAD: &str = "\
 # Commands
 
 This page is made from the help texts: `knack COMMAND --help` prints the same.
-`KNACK_BLESS=1 cargo test --test cli help` writes it anew.
+`KNACK_BLESS=1 cargo test --test cli help` regenerates it.
 
 Data goes to stdout, diagnostics to stderr. The spellings of earlier releases, such as `knack accept`, work too.
 

@@ -56,7 +56,7 @@ fn a_backup_makes_the_same_home_on_another_computer() {
     let wrong = restore(&empty.path().join("home"), &file, "seven quiet lakes");
     assert!(wrong.code == Some(1) && wrong.stdout.contains("passphrase"), "{wrong:?}");
     let foreign = restore(&empty.path().join("home"), "Cargo.toml", PHRASE);
-    assert!(foreign.code == Some(1) && foreign.stdout.contains("no backup"), "{foreign:?}");
+    assert!(foreign.code == Some(1) && foreign.stdout.contains("not a backup"), "{foreign:?}");
     // What failed before is in nobody's way.
     restore(&empty.path().join("home"), &file, PHRASE).ok();
 }
