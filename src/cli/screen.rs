@@ -250,8 +250,10 @@ pub fn print_query(report: &QueryReport) {
     if !report.withheld.is_empty() {
         data!("{STRONG}withheld{STRONG:#} (matched as stated, not as proven)");
         for w in &report.withheld {
-            let how =
-                w.rank.map(|rank| format!("  can be asked: `knack inquiry send {rank} --role JOB --contact EMAIL`")).unwrap_or_default();
+            let how = w
+                .rank
+                .map(|rank| format!("  can be asked: `knack inquiry send {rank} --role JOB --contact EMAIL`"))
+                .unwrap_or_default();
             data!("  {}  {}{how}", short(&w.view), w.reason);
         }
     }

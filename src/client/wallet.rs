@@ -127,7 +127,9 @@ impl Wallet<'_> {
         })?;
         let credential = promise.redeem(&key).map_err(|e| {
             let hint = match e {
-                PromiseError::Broken => "show its issuer, and others, that the escrowed credential is not the one promised",
+                PromiseError::Broken => {
+                    "show its issuer, and others, that the escrowed credential is not the one promised"
+                }
                 _ => "ask your assessor for the key of this escrowed credential",
             };
             Error::new(Exit::NotVerified, e.to_string(), hint)

@@ -37,7 +37,10 @@ impl Claims {
             data!("  {WEAK}it may contain more skills: it is too long to be read in full{WEAK:#}");
         }
         if !self.dropped.is_empty() {
-            data!("  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}", self.dropped.join(", "));
+            data!(
+                "  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}",
+                self.dropped.join(", ")
+            );
         }
     }
 

@@ -286,9 +286,7 @@ fn reachability(network: &NetworkReport) -> CheckRow {
     let reach = &network.reachability;
     let through = format!("{} relays", reach.relays.len());
     match (reach.serves, reach.relays.len(), reach.relays_known) {
-        (true, _, _) => {
-            good("reachability", "others can connect; this node serves the DHT and relays")
-        }
+        (true, _, _) => good("reachability", "others can connect; this node serves the DHT and relays"),
         (false, 1.., _) => good("reachability", format!("others cannot connect; reached through {through}")),
         (false, 0, 0) => row(
             "reachability",

@@ -20,9 +20,8 @@ impl Claims {
         text: &str,
         vocabulary: &Vocabulary,
     ) -> Result<Self, Error> {
-        let review = cv::review(format, text, vocabulary).map_err(|e| {
-            Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again")
-        })?;
+        let review = cv::review(format, text, vocabulary)
+            .map_err(|e| Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again"))?;
         if format == CvFormat::Text && review.curriculum.skills.is_empty() {
             let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();
             let message = format!("{file}: it is a text that names no skill, and no credential{note}");
