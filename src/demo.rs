@@ -416,7 +416,7 @@ fn question(query: String) -> QueryOrder {
     QueryOrder {
         query,
         top: 10,
-        // It ends when everybody has answered; a busy machine takes longer.
+        // Presentations take longer on a busy machine.
         deadline_ms: 20_000,
         purpose: "demonstration of a recruitment query".to_owned(),
         retention_days: 1,

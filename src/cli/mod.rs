@@ -130,6 +130,10 @@ pub struct Cli {
     command: groups::Invocation,
 }
 
+// Released with these auto traits. `ArgMatches` lacks them only because it holds its values as `dyn Any`.
+impl std::panic::UnwindSafe for Cli {}
+impl std::panic::RefUnwindSafe for Cli {}
+
 /// What a command came to: its exit code, when it did what was asked.
 type Outcome = Result<ExitCode, Error>;
 

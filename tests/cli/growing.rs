@@ -136,7 +136,7 @@ fn demand_names_the_skill_that_opens_a_door() {
         (&"SQL".into(), &3.into(), &2.into())
     );
     let shown = ada.run(&["demand", &files[0], &files[1], &files[2], "--have", "statistics=3"]).ok().stdout;
-    assert!(shown.contains("SQL opens most"), "{shown}");
+    assert!(shown.contains("SQL opens the most jobs"), "{shown}");
 }
 
 #[test]
