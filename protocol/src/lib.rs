@@ -57,6 +57,7 @@ pub mod workforce;
 
 pub mod message;
 
+pub mod extension;
 pub mod notice;
 
 pub mod peer;

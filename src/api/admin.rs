@@ -153,3 +153,17 @@ impl From<SettingError> for Refusal {
         Error::from(e).into()
     }
 }
+
+/// Sends an extension of the request protocol to another node. The output is its response in hex.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SendExtension {
+    pub node: knackmesh_protocol::id::NodeId,
+    /// Where to dial it first; may be empty.
+    pub addresses: Vec<String>,
+    pub request_hex: String,
+}
+
+impl Method for SendExtension {
+    const NAME: &'static str = "send_extension";
+    type Output = String;
+}

@@ -70,6 +70,13 @@ impl Code {
     /// The node runs another version, which lacks the operation.
     pub const VERSION_MISMATCH: Code = Code::new("version_mismatch");
 
+    /// Another node was not reached.
+    pub const PEER_UNREACHABLE: Code = Code::new("peer_unreachable");
+    /// Another node runs a version that lacks the request.
+    pub const PEER_OUTDATED: Code = Code::new("peer_outdated");
+    /// Another node is over its rate limit or capacity.
+    pub const PEER_BUSY: Code = Code::new("peer_busy");
+
     pub(crate) const fn new(name: &'static str) -> Code {
         Code(Cow::Borrowed(name))
     }

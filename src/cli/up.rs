@@ -14,7 +14,7 @@ use tokio::sync::watch;
 use super::{Outcome, Screen, client, ending::Ending, fitting};
 use crate::{
     api::{Error, Exit},
-    client::PATIENCE,
+    client::{Client, PATIENCE},
     descriptors,
     home::{Config, Home},
     http::{
@@ -227,6 +227,7 @@ impl Args {
             }
         };
         let (network, news) = (running.network.clone(), running.news.clone());
+        let upkeep = Client::of_node(home, &running);
         let (mut restoring, mut door) = (None, None);
         let ended = async {
             let chosen = async {
@@ -241,6 +242,7 @@ impl Args {
                 () = company(network, !config.bootstrap.is_empty(), screen) => {}
                 () = tell(news, self.notify.as_deref(), screen) => {}
                 () = super::lease::announce(home, screen) => {}
+                () = upkeep.upkeep() => {}
                 () = fitting::tell(home, screen) => {}
             }
             if let Some(page) = page.take() {

@@ -22,16 +22,25 @@ pub mod search;
 pub mod team;
 pub mod tlog;
 pub mod trust;
+mod upkeep;
 pub mod wallet;
 pub mod workforce;
 pub(crate) mod writing;
 
 use std::path::PathBuf;
 
+use knackmesh_protocol::{
+    extension::{self, Extension},
+    id::NodeId,
+    message::Refusal,
+    wire,
+};
+
 pub(crate) use self::connection::{Connection, PATIENCE};
 use crate::{
     api::{
         Code, Error, Exit, Reply, Request,
+        admin::SendExtension,
         method::{self, Call, Method},
     },
     home::{Config, Home},
@@ -161,6 +170,34 @@ impl Client {
 
     pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
         method::decode(self.connection.call(Call::of(params)?).await?)
+    }
+
+    /// Asks another node, through the running node of this home.
+    pub(crate) async fn extension<E: Extension>(
+        &self,
+        node: NodeId,
+        addresses: Vec<String>,
+        body: &E,
+    ) -> Result<E::Response, Error> {
+        let request_hex = wire::hex(&extension::request(body));
+        let response = self.call(&SendExtension { node, addresses, request_hex }).await?;
+        extension::read_response::<E>(&wire::unhex(&response).ok_or_else(mismatch)?).map_err(|refusal| {
+            match refusal {
+                Refusal::Busy => {
+                    Error::new(Exit::Network, "the other node is busy", "try again in a few minutes")
+                        .with_code(Code::PEER_BUSY)
+                }
+                Refusal::Malformed => Error::new(
+                    Exit::Network,
+                    "the other node does not understand the request",
+                    "ask its owner to upgrade knack",
+                )
+                .with_code(Code::PEER_OUTDATED),
+                other => {
+                    Error::new(Exit::Refused, format!("the other node refused: {other:?}"), "ask its owner")
+                }
+            }
+        })
     }
 
     /// For details that a workflow can do without: a node that was started before an upgrade lacks the method.

@@ -1,12 +1,13 @@
 //! What the network tells a node, and which part of it each thing goes to.
 
 use knackmesh_protocol::{
+    extension::Envelope,
     log::rumour,
     peer::{ChannelId, Failure, GossipId, Input, LookUpId, RequestId},
 };
 use tracing::{debug, info, warn};
 
-use super::{Calls, Node, Post, Rounds};
+use super::{Calls, Extensions, Node, Post, Rounds};
 use crate::network;
 
 impl Node {
@@ -43,6 +44,9 @@ impl Node {
                 self.gossip.insert(id, message);
                 Input::Gossip { message: id, from, topic, bytes }
             }
+            network::Event::Request { from, reply, bytes } if Envelope::is_one(&bytes) => {
+                return self.answer_extension(&from, reply, &bytes).await;
+            }
             network::Event::Request { from, reply, bytes } => {
                 let channel = ChannelId(self.next_channel);
                 self.next_channel += 1;
@@ -58,6 +62,9 @@ impl Node {
             }
             network::Event::Response { token, result } if Calls::is_call(token) => {
                 return self.calls.answered(token, result);
+            }
+            network::Event::Response { token, result } if Extensions::is_own(token) => {
+                return self.extensions.answered(token, result);
             }
             network::Event::Response { token, result } => {
                 let result = result.map_err(|failure| match failure {

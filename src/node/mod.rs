@@ -5,8 +5,10 @@
 
 mod calls;
 mod events;
+mod extensions;
 mod joining;
 mod keeping;
+mod methods;
 mod obtaining;
 mod opened;
 mod outbox;
@@ -42,6 +44,7 @@ use tracing::{debug, info, warn};
 
 use self::{
     calls::Calls,
+    extensions::Extensions,
     obtaining::{Obtaining, Refresh},
     outbox::Post,
     requests::Wait,
@@ -167,6 +170,7 @@ pub struct Node {
     rounds: Rounds,
     /// What cosigners were asked.
     calls: Calls,
+    extensions: Extensions,
     /// How many inquiries have news for the owner.
     news: watch::Sender<usize>,
     summaries: watch::Sender<usize>,
@@ -275,6 +279,7 @@ impl Node {
             post: Post::default(),
             rounds: Rounds::default(),
             calls: Calls::default(),
+            extensions: Extensions::default(),
             news: watch::Sender::new(0),
             summaries: watch::Sender::new(0),
             trial: Trial::default(),
@@ -303,8 +308,15 @@ impl Node {
     }
 
     async fn answer(&mut self, request: Request) -> Result<api::Reply, Error> {
-        let (sender, mut receiver) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         self.errand(request, sender).await?;
+        self.run_until_answered(receiver).await
+    }
+
+    async fn run_until_answered<T>(
+        &mut self,
+        mut receiver: oneshot::Receiver<Result<T, Error>>,
+    ) -> Result<T, Error> {
         loop {
             self.settle().await?;
             if let Ok(answer) = receiver.try_recv() {
@@ -438,8 +450,9 @@ impl Node {
                         break Ok(());
                     }
                     Pending::Call(call, sender) => {
-                        let _ = sender.send(self.own.invoke(call).await);
-                        self.tell_news();
+                        if let Err(e) = methods::invoke(&mut self, call, sender).await {
+                            break Err(e);
+                        }
                     }
                 },
                 accepted = listener.accept(), if !is_pausing => match accepted {

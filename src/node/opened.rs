@@ -1,6 +1,8 @@
 //! A home that is opened for requests while no node runs.
 
-use super::{Node, NodeError};
+use tokio::sync::oneshot;
+
+use super::{Node, NodeError, methods};
 use crate::{
     api::{Error, Exit, Refusal, Reply, Request, method::Call},
     home::Home,
@@ -40,11 +42,12 @@ impl Opened {
 
     /// Carries out a typed method.
     pub(crate) async fn call(&mut self, call: Call) -> Result<serde_json::Value, Error> {
-        match &mut self.state {
-            State::Home(home) => home.invoke(call).await,
-            State::Node(node) => node.own.invoke(call).await,
-            State::Closed => Err(Error::new(Exit::Failed, "the home is closed", "try again")),
+        if let (State::Home(home), false) = (&mut self.state, methods::needs_node(&call)) {
+            return home.invoke(call).await;
         }
+        let (node, (sender, receiver)) = (self.node()?, oneshot::channel());
+        methods::invoke(node, call, sender).await?;
+        node.run_until_answered(receiver).await
     }
 
     /// Carries out one request without a network.
@@ -62,12 +65,17 @@ impl Opened {
         {
             return answer;
         }
+        self.node()?.answer(request.clone()).await
+    }
+
+    /// Opens the index and the summaries too, if they are not open yet.
+    fn node(&mut self) -> Result<&mut Node, Error> {
         self.state = match std::mem::replace(&mut self.state, State::Closed) {
             State::Home(home) => State::Node(Box::new(Node::over(*home)?)),
             state => state,
         };
         match &mut self.state {
-            State::Node(node) => node.answer(request.clone()).await,
+            State::Node(node) => Ok(node),
             _ => Err(Error::new(Exit::Failed, "the home is closed", "try again")),
         }
     }

@@ -28,7 +28,7 @@ pub(super) struct Form {
     /// The statements that make the tables of that.
     pub tables: &'static [&'static str],
     /// What each later format adds to the one before.
-    pub later: &'static [&'static str],
+    pub later: &'static [&'static [&'static str]],
 }
 
 impl Form {
@@ -39,10 +39,10 @@ impl Form {
 
     /// What a file of format `version` lacks, with 0 for a new one; `None` when it is of another kind or a later format.
     fn lacks(&self, version: u32) -> Option<Vec<&'static str>> {
-        let later = |from: usize| self.later.get(from..).map(<[_]>::to_vec);
+        let later = |from: usize| self.later.get(from..).map(<[_]>::concat);
         match version.checked_sub(self.first) {
             Some(steps) => later(steps as usize),
-            None if version == 0 => Some([self.tables, self.later].concat()),
+            None if version == 0 => Some([self.tables, &self.later.concat()].concat()),
             None => None,
         }
     }

@@ -76,7 +76,16 @@ const FORM: Form = Form {
         create table status_marks (
             purpose text, page integer, place integer, value blob not null, primary key (purpose, page, place)
         ) strict, without rowid;"],
-    later: &[log::TABLES, inquiries::TABLES, consents::TABLES, teams::TABLES, log::MORE_TABLES],
+    later: &[
+        &[log::TABLES],
+        &[inquiries::TABLES],
+        &[consents::TABLES],
+        &[teams::TABLES],
+        &[log::MORE_TABLES],
+        &[
+            // Format 8.
+        ],
+    ],
 };
 
 /// The last publication, if it ended without a withdrawal. Inquiries sent during its lease may still arrive.

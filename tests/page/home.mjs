@@ -30,6 +30,7 @@ export class Home {
   constructor() {
     assert.ok(PROGRAM, "KNACK names the program; tests/page/run sets it");
     this.run("init");
+    this.run("node", "config", "set", "network.upnp", "false");
   }
 
   /** @param {...string} args */
@@ -57,14 +58,19 @@ export class Home {
     return this;
   }
 
-  /** Ends the node and removes the home. */
-  async end() {
+  /** Ends the node. */
+  async down() {
     const node = this.node;
-    if (node && node.exitCode === null) {
+    if (node && node.exitCode === null && node.signalCode === null) {
       const ended = new Promise((resolve) => node.once("exit", resolve));
       node.kill("SIGTERM");
       await ended;
     }
+  }
+
+  /** Ends the node and removes the home. */
+  async end() {
+    await this.down();
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

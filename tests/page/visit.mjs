@@ -27,7 +27,7 @@ export async function enter(chromium, home, options) {
   const context = await chromium.newContext({ locale: "en-GB", ...options });
   const page = await context.newPage();
   await page.goto(home.run("open", "--print").url);
-  await page.waitForURL((/** @type {URL} */ url) => url.pathname === "/");
+  await page.waitForURL((/** @type {URL} */ url) => url.pathname !== "/open");
   return page;
 }
 
@@ -39,9 +39,8 @@ export async function accessible(page) {
   // Through the browser's own tools: the page's policy lets no other script in.
   await page.evaluate(AXE);
   const found = await page.evaluate("axe.run()");
-  const grave = found.violations.filter((/** @type {{impact: string}} */ one) => ["serious", "critical"].includes(one.impact));
   assert.deepEqual(
-    grave.map((/** @type {{id: string, nodes: {html: string}[]}} */ one) => [one.id, one.nodes.map((node) => node.html)]),
+    found.violations.map((/** @type {{id: string, nodes: {html: string}[]}} */ one) => [one.id, one.nodes.map((node) => node.html)]),
     [],
     page.url(),
   );
@@ -55,14 +54,14 @@ export async function shot(page, name) {
   if (!SHOTS) return;
   mkdirSync(SHOTS, { recursive: true });
   await page.evaluate("scrollTo(0, 0)");
-  for (const scheme of /** @type {const} */ (["light", "dark"])) {
+  const size = page.viewportSize() ?? { width: 1280, height: 900 };
+  for (const [scheme, width] of /** @type {const} */ ([["light", 1280], ["dark", 360]])) {
     await page.emulateMedia({ colorScheme: scheme, reducedMotion: "reduce" });
-    for (const width of [360, 768, 1440]) {
-      await page.setViewportSize({ width, height: 900 });
-      await page.screenshot({ path: join(SHOTS, `${name}-${width}-${scheme}.png`), fullPage: true });
-    }
+    await page.setViewportSize({ width, height: 900 });
+    await page.screenshot({ path: join(SHOTS, `${name}-${width}-${scheme}.png`), fullPage: true });
   }
-  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.emulateMedia({ colorScheme: "light" });
+  await page.setViewportSize(size);
 }
 
 /**
@@ -73,4 +72,15 @@ export async function shot(page, name) {
 export async function until(page, wanted) {
   for (const end = Date.now() + 30_000; Date.now() < end && (await wanted.count()) === 0; ) await page.reload();
   await wanted.first().waitFor();
+}
+
+/** Counts what a person does on a journey: each press, choice or filled field is one action. */
+export class Actions {
+  count = 0;
+
+  /** @param {Promise<unknown>} action */
+  async do(action) {
+    this.count += 1;
+    await action;
+  }
 }

@@ -9,7 +9,10 @@ use super::{
 use crate::{
     inquiry::{Disclosure, Inquiry},
     letter::{Letter, Tidings},
-    limits::{BUDGETS_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST, LETTERS_EVERY_MS},
+    limits::{
+        BUDGETS_MAX, EXTENSION_BYTES_PER_REQUEST, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST,
+        LETTERS_EVERY_MS,
+    },
     message::{Acknowledgement, Refusal, Response},
     recall::Recall,
     signed::Signed,
@@ -81,7 +84,16 @@ impl Peer {
         Response::Deleted(Signed::sign(word, &self.identity.node))
     }
 
-    fn take_turn(&mut self, now: Timestamp, from: &Contact) -> Result<(), Refusal> {
+    /// Charges an [extension](crate::extension) of so many bytes to the sender's rate limit for requests.
+    pub fn admits_extension(&mut self, now: Timestamp, from: &Contact, bytes: usize) -> bool {
+        self.budgets.take(from, 1 + (bytes / EXTENSION_BYTES_PER_REQUEST) as u64, now)
+    }
+
+    /// Charges a request that will wait for a person to the sender's rate limit for messages.
+    ///
+    /// # Errors
+    /// `Busy` past that limit.
+    pub fn take_turn(&mut self, now: Timestamp, from: &Contact) -> Result<(), Refusal> {
         let has_turn = self.letters.take(Party::of(from), 1, LETTERS, now, BUDGETS_MAX);
         if has_turn == Some(true) { Ok(()) } else { Err(Refusal::Busy) }
     }

@@ -120,7 +120,7 @@ impl For {
 
 /// Links that were used, until they would have ended anyway. Only genuine ones come in here.
 #[derive(Debug, Default)]
-pub(super) struct Used(Mutex<BTreeMap<String, Timestamp>>);
+pub(crate) struct Used(Mutex<BTreeMap<String, Timestamp>>);
 
 impl Used {
     /// Takes note of a link; says whether this was its first use.

@@ -6,32 +6,19 @@ use axum::{
 };
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-use super::{dates, site::Screen, words::Language};
-use crate::api::{Error, StatusReport};
+use super::{dates, navigation::Role, site::Screen, words::Language};
+use crate::api::{Code, Error, StatusReport};
 
-/// The lines of the menu: an address and the name of its words.
-const HOLDER: [(&str, &str); 9] = [
-    ("/", "menu-home"),
-    ("/inbox", "inbox"),
-    ("/badges", "menu-badges"),
-    ("/others-see", "menu-others-see"),
-    ("/seen-by", "menu-seen-by"),
-    ("/jobs", "jobs"),
-    ("/grow", "grow"),
-    ("/courses", "courses"),
-    ("/settings", "menu-settings"),
-];
-const OTHERS: [(&str, &str); 9] = [
-    ("/find", "menu-find"),
-    ("/shortlist", "shortlist"),
-    ("/announce", "announce"),
-    ("/award", "award"),
-    ("/awarded", "menu-awarded"),
-    ("/evidence", "evidence"),
-    ("/projects", "menu-projects"),
-    ("/organisation", "menu-organisation"),
-    ("/simulations", "sim"),
-];
+const STYLE: &str = concat!(
+    include_str!("assets/style.css"),
+    include_str!("assets/frame.css"),
+    include_str!("assets/profile.css"),
+    include_str!("assets/inquiry.css"),
+    include_str!("assets/jobs.css"),
+    include_str!("assets/hiring.css"),
+    include_str!("assets/issuer.css"),
+    include_str!("assets/sample.css"),
+);
 
 /// Pictures that several places of a screen use.
 const ICONS: &str = include_str!("assets/icons.svg");
@@ -39,7 +26,7 @@ const ICONS: &str = include_str!("assets/icons.svg");
 /// A file of the page.
 pub(super) fn asset(name: &str) -> Option<Response> {
     let (kind, text) = match name {
-        "style.css" => ("text/css; charset=utf-8", include_str!("assets/style.css")),
+        "style.css" => ("text/css; charset=utf-8", STYLE),
         "page.js" => ("text/javascript; charset=utf-8", include_str!("assets/page.js")),
         "icon.svg" => ("image/svg+xml", include_str!("assets/icon.svg")),
         "icon-off.svg" => ("image/svg+xml", include_str!("assets/icon-off.svg")),
@@ -48,46 +35,114 @@ pub(super) fn asset(name: &str) -> Option<Response> {
     Some(([(header::CONTENT_TYPE, kind)], text).into_response())
 }
 
-/// A whole screen. Without the node's state nothing is said of it.
-pub(super) fn framed(language: Language, state: Option<&StatusReport>, screen: &Screen) -> Html<String> {
-    let until = state.and_then(|state| state.published_until);
-    let count = state.map_or(0, |state| state.news);
-    let news = html! {
-        span.count data-news hidden[count == 0] { span { (count) } span.quiet { " " (language.say("new")) } }
-    };
-    let line = |(address, name): &(&'static str, &str)| {
-        let here = (*address == screen.place).then_some("page");
+/// What surrounds a screen.
+pub(super) struct Frame<'f> {
+    pub language: Language,
+    /// Without the node's state nothing is said of it.
+    pub state: Option<&'f StatusReport>,
+    pub role: Role,
+    /// The address to return to after a change of language.
+    pub here: &'f str,
+    /// The organisation's name.
+    pub name: Option<String>,
+    /// Shown above every screen.
+    pub banner: Markup,
+}
+
+impl Frame<'_> {
+    pub(super) fn around(&self, screen: &Screen) -> Html<String> {
+        let language = self.language;
+        let is_visible = self.state.is_some_and(|state| state.published_until.is_some());
+        let count = self.state.map_or(0, |state| state.news);
+        let title = if count == 0 { screen.title.clone() } else { format!("({count}) {}", screen.title) };
+        let main = html! { main #main { (self.banner) (screen.body) } };
+        if screen.place == Screen::NO_MENU {
+            let body = html! { header.top { (brand(is_visible)) div.bar { (self.languages()) } } (main) };
+            return document(language, &title, "plain", is_visible, &body);
+        }
+        let news = html! {
+            span.count data-news hidden[count == 0] { span { (count) } span.quiet { " " (language.say("new")) } }
+        };
+        let body = html! {
+            header.top {
+                (brand(is_visible))
+                @if let Some(name) = &self.name { span.home-name { (name) } }
+                @if let Some(state) = self.state { (self.signs(state)) }
+                (self.bar())
+                button.menu-button type="button" popovertarget="menu" { (language.say("menu")) (news) }
+            }
+            nav.menu #menu popover aria-label=(language.say("menu-pages")) {
+                ul {
+                    @for (address, name) in self.role.menu() {
+                        li {
+                            a href=(address) aria-current=[(*address == screen.place).then_some("page")] {
+                                (language.say(name))
+                                @if *address == "/inbox" { (news) }
+                            }
+                        }
+                    }
+                }
+                (self.bar())
+            }
+            (main)
+        };
+        document(language, &title, "framed", is_visible, &body)
+    }
+
+    /// The connection, and the profile's visibility for anybody who has or wants one.
+    fn signs(&self, state: &StatusReport) -> Markup {
+        let language = self.language;
         html! {
-            li {
-                a href=(address) aria-current=[here] {
-                    (language.say(name))
-                    @if *address == "/inbox" { (news) }
-                }
+            @match state.peers {
+                0 => { a.connection.off href="/settings#join" { (language.say("nav-not-connected")) } }
+                _ => { span.connection { (language.say("nav-connected")) } }
             }
-        }
-    };
-    let body = html! {
-        header.top {
-            (brand(until.is_some()))
-            @match (state, until) {
-                (None, _) => {}
-                (Some(state), Some(_)) if state.peers == 0 => { a.sign.on href="/" { (language.say("sign-unconnected")) } }
-                (_, Some(until)) => {
+            @match state.published_until {
+                Some(_) if state.peers == 0 => {}
+                Some(until) => {
                     @let (day, time) = dates::short(language, until);
-                    a.sign.on href="/" { span { (language.with("sign-visible", [("day", day.into())])) span.time { " " (time) } } }
+                    a.sign.on href="/home" { span { (language.with("sign-visible", [("day", day.into())])) span.time { " " (time) } } }
                 }
-                (_, None) => { a.sign href="/" { (language.say("sign-hidden")) } }
+                None if self.role == Role::Work && state.peers > 0 => { a.sign href="/home" { (language.say("nav-not-visible")) } }
+                None => {}
             }
-            button.menu-button type="button" popovertarget="menu" { (language.say("menu")) (news) }
         }
-        nav.menu #menu popover aria-label=(language.say("menu-pages")) {
-            ul { @for entry in &HOLDER { (line(entry)) } }
-            h2 { (language.say("menu-also")) }
-            ul { @for entry in &OTHERS { (line(entry)) } }
+    }
+
+    /// In the header where there is room, else below the menu.
+    fn bar(&self) -> Markup {
+        let language = self.language;
+        let name = |role: Role| language.say(&format!("role-{}", role.name()));
+        html! {
+            div.bar {
+                details.switcher {
+                    summary { span.quiet { (language.say("role-switch")) " " } (name(self.role)) }
+                    form method="post" action="/role" {
+                        @for role in Role::ALL { button name="role" value=(role.name()) { (name(role)) } }
+                    }
+                }
+                a href="/tools" { (language.say("nav-tools")) }
+                a href="/settings" { (language.say("nav-settings")) }
+                (self.languages())
+            }
         }
-        main #main { (screen.body) }
-    };
-    document(language, &screen.title, "framed", until.is_some(), &body)
+    }
+
+    fn languages(&self) -> Markup {
+        html! {
+            form method="post" action="/language" {
+                input type="hidden" name="back" value=(self.here);
+                @for other in Language::ALL.into_iter().filter(|other| *other != self.language) {
+                    button.as-link name="language" value=(other.tag()) lang=(other.tag()) { (other.name()) }
+                }
+            }
+        }
+    }
+}
+
+/// A screen with nothing around it.
+pub(super) fn bare(language: Language, screen: &Screen) -> Html<String> {
+    document(language, &screen.title, "bare", false, &html! { main #main { (screen.body) } })
 }
 
 /// What whoever has no link sees.
@@ -115,35 +170,57 @@ pub(super) fn nothing(language: Language) -> Screen {
     Screen { title, place: "", body }
 }
 
-/// What was refused, and what to do.
-pub(super) fn trouble(language: Language, refusal: &Error) -> Screen {
+/// An error that belongs to no form.
+pub(super) fn trouble(language: Language, error: &Error) -> Screen {
+    let (sentence, detail) = explained(language, error);
     let body = html! {
         div.trouble role="alert" tabindex="-1" autofocus {
-            // The program's own words are English.
-            h1 lang="en" { (sentence(&refusal.message)) }
-            (advice(language, refusal))
-            a href="/" { (language.say("nothing-home")) }
+            h1 { (sentence) }
+            (technical(language, detail.as_deref()))
+            p { a href="/" { (language.say("nothing-home")) } }
         }
     };
-    Screen { title: language.with("trouble", [("what", sentence(&refusal.message).into())]), place: "", body }
+    Screen { title: language.with("trouble", [("what", sentence.into())]), place: "", body }
 }
 
-/// What to try: in the reader's language where the error's code has advice.
-pub(super) fn advice(language: Language, error: &Error) -> Markup {
-    match language.advice(&error.code) {
-        Some(advice) => html! { p { (advice) } },
-        None => html! { p lang="en" { (language.say("trouble-try")) " " (error.hint) } },
-    }
-}
-
-/// An error above a form that keeps what was entered.
-pub(super) fn fault(language: Language, refusal: &Error) -> Markup {
+/// An error beside the item that it is about.
+pub(super) fn fault(language: Language, error: &Error) -> Markup {
+    let (sentence, detail) = explained(language, error);
     html! {
-        div.trouble role="alert" tabindex="-1" autofocus {
-            h2 lang="en" { (sentence(&refusal.message)) }
-            (advice(language, refusal))
-        }
+        div.trouble role="alert" tabindex="-1" autofocus { p { b { (sentence) } } (technical(language, detail.as_deref())) }
     }
+}
+
+/// What to try, if the error's code has advice. Its own hint is for the command line.
+pub(super) fn advice(language: Language, error: &Error) -> Markup {
+    html! { @if let Some(advice) = language.of_code("advice", &error.code) { p { (advice) } } }
+}
+
+/// An error and its advice in the reader's language, and the program's own message unless that is the same.
+pub(super) fn explained(language: Language, error: &Error) -> (String, Option<String>) {
+    let general = Code::from(error.exit);
+    let own = language.of_code("error", &error.code).filter(|_| error.code != general);
+    let message = error.message.lines().next().unwrap_or_default();
+    let is_plain =
+        language == Language::English && !["`", " --", "knack "].iter().any(|mark| message.contains(mark));
+    let (said, detail) = match own {
+        None if is_plain => (format!("{}.", sentence(message.trim_end_matches('.'))), None),
+        own => (
+            own.or_else(|| language.of_code("error", &general)).unwrap_or_default(),
+            Some(message.replace('`', "\"")),
+        ),
+    };
+    (
+        language
+            .of_code("advice", &error.code)
+            .map_or_else(|| said.clone(), |advice| format!("{said} {advice}")),
+        detail,
+    )
+}
+
+/// The program's own message, folded away.
+pub(super) fn technical(language: Language, detail: Option<&str>) -> Markup {
+    html! { @if let Some(detail) = detail { details { summary { (language.say("specialists")) } p lang="en" { (sentence(detail)) } } } }
 }
 
 /// With a capital letter in front.

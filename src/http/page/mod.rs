@@ -6,46 +6,31 @@
 //! Invariants: it listens on loopback alone; whoever opens it has a secret from [`Door`]; every text goes through the escaping of
 //! `maud`.
 
-mod adding;
-mod announcing;
-mod answering;
+#[macro_use]
+mod routes;
+
+mod admin;
 mod api;
-mod asking;
-mod awarded;
-mod awarding;
-mod badges;
-mod courses;
 mod dates;
 mod door;
-mod evidence;
-mod finding;
+mod form;
 mod frame;
-mod growing;
 mod guard;
 mod hiring;
-mod inbox;
+mod inquiry;
+mod issuer;
 mod jobs;
-mod joining;
 mod live;
-mod organisation;
-mod others_see;
+mod navigation;
 mod parts;
-mod projects;
-mod publishing;
-mod recognising;
-mod restoring;
-mod routes;
-mod seen_by;
+mod preferences;
+mod profile;
 mod sent;
-mod settings;
-mod shortlist;
-mod simulating;
 mod site;
 mod suggesting;
 pub mod tokens;
-mod visibility;
+mod tools;
 mod words;
-mod working;
 
 use std::{
     io,

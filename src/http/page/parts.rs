@@ -1,17 +1,11 @@
 //! Parts of several screens: checks and verdicts in words, skills with their levels, who is behind a DID.
 
-use std::collections::BTreeMap;
-
-use knackmesh_protocol::{
-    credential::Check, peer::Objection, skill::Level, summary::Terms, text::shown, time::Timestamp,
-};
+use knackmesh_protocol::{credential::Check, peer::Objection, skill::Level, summary::Terms, time::Timestamp};
 use maud::{Markup, html};
 
-use super::{dates, recognising, site::Site, words::Language};
-use crate::{
-    api::{ChecksRow, Error, TrustReport},
-    clock::now,
-};
+pub(super) use super::inquiry::names::Names;
+use super::{dates, words::Language};
+use crate::{api::ChecksRow, clock::now};
 
 /// Days before its end from which on a credential needs its holder.
 const SOON_MS: u64 = 30 * 24 * 60 * 60 * 1000;
@@ -46,36 +40,6 @@ pub(super) fn place(language: Language, terms: &Terms) -> String {
     let place = place.chain(terms.languages.iter().map(ToString::to_string));
     let place = place.chain(terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))));
     place.collect::<Vec<_>>().join(", ")
-}
-
-/// What the owner calls issuers.
-#[derive(Debug, Default)]
-pub(super) struct Names(BTreeMap<String, String>);
-
-impl Names {
-    pub(super) async fn read(site: &Site) -> Result<Self, Error> {
-        Ok(Names::of_report(&recognising::list(site).await?))
-    }
-
-    pub(super) fn of_report(report: &TrustReport) -> Self {
-        let named = report.entries.iter().filter_map(|row| Some((row.issuer.to_string(), row.name.clone()?)));
-        Names(named.collect())
-    }
-
-    /// What an issuer is called: by the owner, else by its domain, else by the end of its key.
-    pub(super) fn of(&self, language: Language, issuer: &str) -> String {
-        if let Some(name) = self.0.get(issuer) {
-            return shown(name);
-        }
-        match issuer.strip_prefix("did:web:") {
-            Some(domain) => shown(domain.split(':').next().unwrap_or(domain)),
-            None => {
-                let letters: Vec<char> = issuer.chars().collect();
-                let end: String = letters[letters.len().saturating_sub(6)..].iter().collect();
-                language.with("unnamed", [("end", shown(&end).into())])
-            }
-        }
-    }
 }
 
 /// The name of a person's entry: five letters that nobody confuses when they are read out.
@@ -201,14 +165,5 @@ mod tests {
     fn a_person_has_a_name_that_stays_and_differs() {
         let (ada, ben) = (person("did:key:ada"), person("did:key:ben"));
         assert_eq!((ada.len(), person("did:key:ada") == ada, ada == ben), (6, true, false));
-    }
-
-    #[test]
-    fn whom_nobody_named_is_called_by_a_domain_or_by_a_key() {
-        let names = Names(BTreeMap::from([("did:web:a.example".to_owned(), "A <b>School</b>".to_owned())]));
-        assert_eq!(names.of(Language::English, "did:web:a.example"), "A <b>School</b>");
-        assert_eq!(names.of(Language::English, "did:web:b.example:dean"), "b.example");
-        assert!(names.of(Language::English, "did:key:z6MkABCDEF").contains("ABCDEF"));
-        assert!(!names.of(Language::English, "").is_empty());
     }
 }

@@ -1,4 +1,4 @@
-//! Every route of the web UI, and the guards before them.
+//! The router of the web UI, and the guards before its routes. Each feature declares its own with `screens!`.
 
 use std::{
     sync::{Arc, atomic::Ordering},
@@ -18,19 +18,18 @@ use knackmesh_protocol::{
     limits::{API_TIMEOUT_MS, PAGE_BODY_BYTES_MAX},
     time::Timestamp,
 };
-use maud::Markup;
 
 use super::{
-    adding, announcing, answering, api, asking, awarded, awarding, badges, courses,
+    api,
     door::For,
-    evidence, finding, frame, growing, guard, hiring, inbox, jobs, joining, live, organisation, others_see,
-    projects, recognising, restoring, seen_by,
+    frame::{self, Frame},
+    guard, live,
+    navigation::{self, Role},
+    preferences::Preferences,
     sent::Sent,
-    settings, shortlist, simulating,
     site::{Answer, Outcome, Site},
-    suggesting, visibility,
+    suggesting,
     words::Language,
-    working,
 };
 use crate::{
     api::{Error, Exit},
@@ -42,111 +41,56 @@ use crate::{
 const NAMING: [&str; 5] = ["/find", "/badges", "/award", "/grow", "/announce"];
 
 /// A request of the owner.
-struct Visit {
-    site: Site,
-    language: Language,
+pub(super) struct Visit {
+    pub site: Site,
+    pub language: Language,
     /// The query of a GET, or the form of a POST.
-    sent: Sent,
+    pub sent: Sent,
     path: String,
 }
 
 impl Visit {
     /// A segment of the path, from 0. It is not percent-decoded, so it never holds a slash.
-    fn segment(&self, at: usize) -> &str {
+    pub(super) fn segment(&self, at: usize) -> &str {
         self.path.split('/').nth(at + 1).unwrap_or_default()
     }
 
     /// The same as a number. Whatever has a number counts from 1.
-    fn number<T: std::str::FromStr + Default>(&self, at: usize) -> T {
+    pub(super) fn number<T: std::str::FromStr + Default>(&self, at: usize) -> T {
         self.segment(at).parse().unwrap_or_default()
     }
 }
 
+/// Declares a feature's routes as `screens()`.
 macro_rules! screens {
     ($visit:ident: $($method:ident $path:literal => $screen:expr,)*) => {
-        fn screens() -> Router<Site> {
-            Router::new()$(.route($path, $method(|State(site): State<Site>, request: Request| {
-                respond(site, request, |$visit| Box::pin(async move { $screen }))
+        pub(super) fn screens() -> axum::Router<$crate::http::page::site::Site> {
+            axum::Router::new()$(.route($path, axum::routing::$method(|axum::extract::State(site), request: axum::extract::Request| {
+                $crate::http::page::routes::respond(site, request, |$visit| Box::pin(async move { $screen }))
             })))*
         }
     };
 }
 
 screens! { v:
-    get "/" => visibility::show(&v.site, v.language).await,
-    get "/announce" => announcing::show(&v.site, v.language, &Markup::default()).await,
-    post "/announce/courses" => courses::announce(&v.site, v.language, v.sent).await,
-    post "/announce/courses/draft" => courses::draft(&v.site, v.language, v.sent).await,
-    post "/announce/job" => hiring::change(&v.site, v.language, v.sent).await,
-    post "/announce/job/draft" => hiring::draft(&v.site, v.language, v.sent).await,
-    post "/announce/withdraw" => announcing::withdraw(&v.site, &v.sent).await,
-    get "/ask" => asking::show(&v.site, v.language, &v.sent).await,
-    post "/ask" => asking::send(&v.site, &v.sent).await,
-    get "/award" => awarding::show(&v.site, v.language),
-    post "/award" => awarding::check(&v.site, v.language, v.sent).await,
-    post "/award/sign" => awarding::sign(&v.site, &v.sent).await,
-    get "/award/{table}" => awarding::look(&v.site, v.language, v.number(1)).await,
-    get "/award/{table}/badges.zip" => awarding::save(&v.site, v.number(1)),
-    get "/awarded" => awarded::show(&v.site, v.language, &v.sent).await,
-    post "/awarded" => awarded::change(&v.site, &v.sent).await,
-    get "/awarded/lists/{name}" => awarded::save(&v.site, v.segment(2)).await,
-    post "/awarded/look" => awarded::look(&v.site, v.language).await,
-    post "/backup" => joining::backup(&v.site, &v.sent).await,
-    get "/badges" => badges::show(&v.site, v.language, &v.sent).await,
-    get "/badges/add" => adding::show(&v.site, v.language).await,
-    post "/badges/add" => adding::add(&v.site, v.language, v.sent).await,
-    post "/badges/claim" => badges::claim(&v.site, &v.sent).await,
-    post "/badges/confirm" => adding::confirm(&v.site, &v.sent).await,
-    post "/badges/remove" => badges::remove(&v.site, &v.sent).await,
-    post "/badges/terms" => working::save(&v.site, &v.sent).await,
-    get "/courses" => courses::list(&v.site, v.language, v.sent).await,
-    get "/evidence" => evidence::show(v.language, &Sent::default(), &Markup::default()),
-    post "/evidence" => evidence::count(&v.site, v.language, v.sent).await,
-    post "/evidence/sign" => evidence::sign(&v.site, v.language, v.sent).await,
-    get "/find" => finding::show(v.language, &finding::Wanted::default(), None),
-    post "/find" => finding::find(&v.site, v.language, &v.sent),
-    get "/find/{search}" => finding::found(&v.site, v.language, v.number(1)).await,
-    get "/grow" => growing::show(v.language, &Markup::default()),
-    post "/grow" => growing::find(&v.site, v.language, v.sent).await,
-    post "/hide" => visibility::hide(&v.site).await,
-    get "/inbox" => inbox::show(&v.site, v.language).await,
-    post "/inbox" => inbox::act(&v.site, &v.sent).await,
-    get "/inbox/{inquiry}" => inbox::one(&v.site, v.language, v.number(1)).await,
-    get "/job" => jobs::one(&v.site, v.language, v.sent).await,
-    post "/job" => jobs::apply(&v.site, &v.sent).await,
-    get "/jobs" => jobs::list(&v.site, v.language, v.sent).await,
-    post "/join" => joining::join(&v.site, &v.sent).await,
-    get "/organisation" => organisation::show(v.language),
-    post "/organisation" => organisation::look(&v.site, v.language, v.sent).await,
-    get "/others-see" => others_see::show(&v.site, v.language, &v.sent).await,
-    post "/others-see" => others_see::publish(&v.site, v.language, &v.sent).await,
-    get "/projects" => projects::list(&v.site, v.language).await,
-    post "/projects" => projects::change(&v.site, &v.sent).await,
-    get "/projects/{contract}" => projects::show(&v.site, v.language, v.segment(1)).await,
-    post "/recheck" => asking::check_again(&v.site, &v.sent).await,
-    post "/recognise" => recognising::change(&v.site, &v.sent).await,
-    get "/restore" => restoring::show(&v.site, v.language).await,
-    post "/restore" => restoring::restore(&v.site, v.language, v.sent).await,
-    post "/rules" => answering::change_rules(&v.site, &v.sent).await,
-    get "/seen-by" => seen_by::show(&v.site, v.language).await,
-    post "/seen-by" => seen_by::recall(&v.site, v.language, &v.sent).await,
-    get "/seen-by/{entry}/receipt.json" => seen_by::receipt(&v.site, v.number(1)).await,
-    get "/settings" => settings::show(&v.site, v.language).await,
-    get "/shortlist" => shortlist::show(&v.site, v.language).await,
-    post "/shortlist" => shortlist::change(&v.site, &v.sent).await,
-    get "/shortlist/{name}" => shortlist::save(&v.site, v.segment(1)).await,
-    get "/simulations" => simulating::show(&v.site, v.language, &v.sent).await,
-    post "/simulations" => simulating::act(&v.site, v.sent).await,
-    get "/simulations/{run}" => simulating::one(&v.site, v.language, v.number(1)).await,
-    get "/simulations/{run}/{name}" => simulating::file(&v.site, v.number(1), v.segment(2)).await,
+    get "/" => navigation::first(&v.site, v.language).await,
+    post "/role" => navigation::choose(&v.site, &v.sent).await,
     get "/suggest" => suggesting::suggest(&v.site, &v.sent).await,
+    get "/welcome" => navigation::welcome(&v.site, v.language).await,
 }
 
 pub(super) fn router(site: Site) -> Router {
     let nothing = |State(site): State<Site>, request: Request| async move {
-        framed(&site, language(request.headers()), Ok(Answer::Nothing)).await
+        framed(&site, language(request.headers()), None, Ok(Answer::Nothing)).await
     };
     let owners = screens()
+        .merge(super::profile::screens())
+        .merge(super::inquiry::screens())
+        .merge(super::jobs::screens())
+        .merge(super::hiring::screens())
+        .merge(super::issuer::screens())
+        .merge(super::tools::screens())
+        .merge(super::admin::screens())
         .route("/news", get(news))
         .route("/language", post(speak))
         .fallback(nothing)
@@ -200,9 +144,14 @@ async fn news(State(site): State<Site>) -> Response {
 }
 
 /// Runs a screen to its end, also when the browser does not wait for it.
-async fn respond(site: Site, request: Request, screen: fn(Visit) -> BoxFuture<'static, Outcome>) -> Response {
+pub(super) async fn respond(
+    site: Site,
+    request: Request,
+    screen: fn(Visit) -> BoxFuture<'static, Outcome>,
+) -> Response {
     let (language, limit) = (language(request.headers()), Duration::from_millis(API_TIMEOUT_MS));
     let own = site.clone();
+    let here = (request.method() == Method::GET).then(|| request.uri().to_string());
     let work = tokio::spawn(async move { screen(visit(own, language, request).await?).await });
     let outcome = match tokio::time::timeout(limit, work).await {
         Ok(Ok(outcome)) => outcome,
@@ -216,7 +165,7 @@ async fn respond(site: Site, request: Request, screen: fn(Visit) -> BoxFuture<'s
             Err(Error::new(Exit::Failed, message, "look again in a while: what was begun goes on"))
         }
     };
-    framed(&site, language, outcome).await
+    framed(&site, language, here, outcome).await
 }
 
 async fn visit(site: Site, language: Language, request: Request) -> Result<Visit, Error> {
@@ -232,7 +181,7 @@ async fn visit(site: Site, language: Language, request: Request) -> Result<Visit
     Ok(Visit { site, language, sent: Sent::of(request.uri().query().unwrap_or_default().as_bytes())?, path })
 }
 
-async fn framed(site: &Site, language: Language, outcome: Outcome) -> Response {
+async fn framed(site: &Site, language: Language, here: Option<String>, outcome: Outcome) -> Response {
     let (status, screen) = match outcome {
         Ok(Answer::Go(to)) => return go(&to),
         Ok(Answer::Data(data)) => {
@@ -245,6 +194,8 @@ async fn framed(site: &Site, language: Language, outcome: Outcome) -> Response {
             return (headers, bytes).into_response();
         }
         Ok(Answer::Screen(screen)) => (StatusCode::OK, screen),
+        Ok(Answer::Refused(screen)) => (StatusCode::UNPROCESSABLE_ENTITY, screen),
+        Ok(Answer::Document(screen)) => return frame::bare(language, &screen).into_response(),
         Ok(Answer::Nothing) => (StatusCode::NOT_FOUND, frame::nothing(language)),
         Err(refusal) => {
             let status = match refusal.exit {
@@ -256,7 +207,15 @@ async fn framed(site: &Site, language: Language, outcome: Outcome) -> Response {
     };
     // A screen without the node's state says so itself.
     let state = site.status().await.ok();
-    (status, frame::framed(language, state.as_ref(), &screen)).into_response()
+    let frame = Frame {
+        language,
+        state: state.as_ref(),
+        role: Role::of_screen(Preferences::read(site.home()).role, screen.place),
+        here: here.as_deref().unwrap_or(screen.place),
+        name: None,
+        banner: maud::Markup::default(),
+    };
+    (status, frame.around(&screen)).into_response()
 }
 
 /// Lets a browser in that brings a link of the owner's, once.
@@ -306,6 +265,13 @@ async fn speak(request: Request) -> Response {
     let chosen = Sent::read(request).await.unwrap_or_default();
     let tag = Language::of_tag(chosen.get("language")).unwrap_or(Language::English).tag();
     let cookie = format!("knack-language={tag}; Path=/; HttpOnly; SameSite=Strict; Max-Age=31536000");
-    (StatusCode::SEE_OTHER, [(header::LOCATION, "/settings".to_owned()), (header::SET_COOKIE, cookie)])
+    // Only a path of this site: `//` and `/\` would name another.
+    let is_local = |path: &&str| {
+        path.starts_with('/')
+            && !path.starts_with("//")
+            && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
+    };
+    let back = Some(chosen.get("back")).filter(is_local).unwrap_or("/settings");
+    (StatusCode::SEE_OTHER, [(header::LOCATION, back.to_owned()), (header::SET_COOKIE, cookie)])
         .into_response()
 }

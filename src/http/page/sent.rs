@@ -14,7 +14,7 @@ use crate::api::{Error, Exit};
 
 /// A file.
 #[derive(Debug)]
-pub(super) struct Upload {
+pub(crate) struct Upload {
     /// The field in which it was chosen.
     pub field: String,
     /// What it is called on the reader's machine.
@@ -24,7 +24,7 @@ pub(super) struct Upload {
 
 /// Fields, in their order, and files.
 #[derive(Debug, Default)]
-pub(super) struct Sent {
+pub(crate) struct Sent {
     fields: Vec<(String, String)>,
     pub files: Vec<Upload>,
 }
@@ -87,6 +87,17 @@ impl Sent {
             )
         };
         (!text.is_empty()).then(|| text.parse().map_err(invalid)).transpose()
+    }
+
+    /// Replaces the values of a field by one.
+    pub(super) fn set(&mut self, name: &str, value: impl Into<String>) {
+        self.fields.retain(|(found, _)| found != name);
+        self.push(name, value);
+    }
+
+    /// Adds a value to a field.
+    pub(super) fn push(&mut self, name: &str, value: impl Into<String>) {
+        self.fields.push((name.to_owned(), value.into()));
     }
 
     /// Every field of a name.

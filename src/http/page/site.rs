@@ -14,11 +14,12 @@ use tempfile::NamedTempFile;
 use tokio::sync::{mpsc, watch};
 
 use super::{
-    awarding,
     door::{Door, Used},
-    finding::Searches,
-    simulating,
-    visibility::Hiding,
+    form::Form,
+    hiring::finding::Searches,
+    issuer::awarding,
+    profile::visibility::Hiding,
+    tools::simulating,
 };
 use crate::{
     api::{Error, Exit, StatusReport},
@@ -33,10 +34,10 @@ const FAREWELL: Duration = Duration::from_secs(2);
 
 /// What the screens know.
 #[derive(Clone, Debug)]
-pub(super) struct Site(pub Arc<Known>);
+pub(crate) struct Site(pub Arc<Known>);
 
 #[derive(Debug)]
-pub(super) struct Known {
+pub(crate) struct Known {
     home: Home,
     client: Client,
     pub door: Door,
@@ -56,9 +57,13 @@ pub(super) struct Known {
 
 /// What a request comes to.
 #[derive(Debug)]
-pub(super) enum Answer {
+pub(crate) enum Answer {
     /// A screen.
     Screen(Screen),
+    /// A form that was refused, with its values and faults.
+    Refused(Screen),
+    /// A document of its own without the menu, such as one to print.
+    Document(Screen),
     /// Another address of the page, which shows what became of it.
     Go(String),
     /// A file to be saved: its kind and its name.
@@ -71,7 +76,7 @@ pub(super) enum Answer {
 
 /// A screen without what stands around each of them.
 #[derive(Debug)]
-pub(super) struct Screen {
+pub(crate) struct Screen {
     pub title: String,
     /// The address of its line in the menu.
     pub place: &'static str,
@@ -82,6 +87,15 @@ pub(super) struct Screen {
 pub(super) type Outcome = Result<Answer, Error>;
 
 impl Screen {
+    /// The place of a screen that shows no menu.
+    pub(super) const NO_MENU: &'static str = "/welcome";
+
+    /// A screen with a form, refused if that has faults.
+    pub(super) fn with_form(title: String, place: &'static str, form: &Form, body: Markup) -> Outcome {
+        let screen = Screen { title, place, body };
+        Ok(if form.has_faults() { Answer::Refused(screen) } else { Answer::Screen(screen) })
+    }
+
     pub(super) fn of(title: String, place: &'static str, body: Markup) -> Outcome {
         Ok(Answer::Screen(Screen { title, place, body }))
     }

@@ -1,4 +1,4 @@
-//! What the page says, in the language of its reader: a file of `words/` a language.
+//! What the page says, in the language of its reader: a folder of `words/` for each language, with a file for each feature.
 
 use std::sync::LazyLock;
 
@@ -6,9 +6,18 @@ use fluent_bundle::{FluentArgs, FluentResource, FluentValue, concurrent::FluentB
 
 use crate::api::Code;
 
+macro_rules! words {
+    ($tag:literal) => {
+        words!($tag: "frame" "common" "errors" "places" "profile" "inquiry" "jobs" "hiring" "issuer" "tools" "admin" "sample")
+    };
+    ($tag:literal: $($file:literal)+) => {
+        concat!($(include_str!(concat!("words/", $tag, "/", $file, ".ftl")), "\n"),+)
+    };
+}
+
 /// A language that the page speaks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Language {
+pub(crate) enum Language {
     English,
     German,
 }
@@ -44,8 +53,8 @@ impl Language {
 
     const fn source(self) -> &'static str {
         match self {
-            Language::English => include_str!("words/en.ftl"),
-            Language::German => include_str!("words/de.ftl"),
+            Language::English => words!("en"),
+            Language::German => words!("de"),
         }
     }
 
@@ -63,9 +72,9 @@ impl Language {
         self.with(name, [])
     }
 
-    /// The web UI's own advice for an error, whose hint is meant for the command line.
-    pub(super) fn advice(self, code: &Code) -> Option<String> {
-        let name = format!("advice-{}", code.as_str().replace('_', "-"));
+    /// The message of a kind, `error` or `advice`, for an error's code.
+    pub(super) fn of_code(self, kind: &str, code: &Code) -> Option<String> {
+        let name = format!("{kind}-{}", code.as_str().replace('_', "-"));
         self.bundle().has_message(&name).then(|| self.say(&name))
     }
 
@@ -112,6 +121,9 @@ mod tests {
     fn each_language_says_the_same_things() {
         for language in Language::ALL {
             assert!(FluentResource::try_new(language.source().to_owned()).is_ok(), "{language:?}");
+            let defined =
+                language.source().lines().filter(|line| line.starts_with(|c: char| c.is_ascii_lowercase()));
+            assert_eq!(defined.count(), names(language).len(), "{language:?} defines a name twice");
         }
         assert_eq!(names(Language::English), names(Language::German));
         assert!(names(Language::English).len() > 100);
@@ -122,8 +134,9 @@ mod tests {
         let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/http/page");
         let known = names(Language::English);
         let mut used = BTreeSet::new();
-        for file in std::fs::read_dir(folder).unwrap() {
-            let path = file.unwrap().path();
+        let mut paths = vec![folder];
+        while let Some(path) = paths.pop() {
+            paths.extend(std::fs::read_dir(&path).into_iter().flatten().map(|entry| entry.unwrap().path()));
             if path.extension().is_none_or(|ending| ending != "rs") || path.ends_with("words.rs") {
                 continue;
             }

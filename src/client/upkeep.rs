@@ -1,0 +1,10 @@
+//! The periodic work of a running node that spans several requests.
+
+use super::Client;
+
+impl Client {
+    /// Does the work that `knack up` does beside its node, for as long as it is polled.
+    pub async fn upkeep(&self) {
+        tokio::join!(std::future::pending::<()>(),);
+    }
+}

@@ -1,0 +1,174 @@
+//! Whether the network works, the address to which credentials are made out, the backup, the language.
+
+use maud::{Markup, html};
+
+use super::{
+    answering, joining,
+    parts::icon,
+    recognising,
+    site::{Outcome, Screen, Site},
+    words::Language,
+};
+use crate::api::{CheckRow, ConditionReport, NetworkReport, State};
+
+pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
+    let status = site.status().await?;
+    let condition = site.client().admin().condition().await?;
+    let recognised = recognising::list(site).await?;
+    let checks = site.client().admin().doctor().await?.checks;
+    let rules = answering::rules(site, language).await?;
+    let title = language.say("menu-settings");
+    let body = html! {
+        div.head { h1 { (title) } }
+        (network(language, &condition, &checks))
+        section #address {
+            h2 { (language.say("address")) }
+            div.panel {
+                p { (language.say("address-why")) }
+                p.raw #did { (status.did) }
+                button type="button" data-copy="did" data-done=(language.say("copied")) hidden { (language.say("address-copy")) }
+            }
+        }
+        (joining::show(language, &condition))
+        (rules)
+        (recognising::show(language, &recognised))
+        (joining::offer(language, &status))
+        section #language {
+            h2 { (language.say("language")) }
+            form.panel method="post" action="/language" {
+                div.actions {
+                    @for other in Language::ALL {
+                        button.slim name="language" value=(other.tag()) lang=(other.tag()) aria-pressed=(other == language) { (other.name()) }
+                    }
+                }
+            }
+        }
+    };
+    Screen::of(title, "/settings", body)
+}
+
+/// What matters of how the node stands: each with its picture, the name of its words and a number in them.
+fn lines(condition: &ConditionReport, network: &NetworkReport) -> Vec<(&'static str, &'static str, u64)> {
+    let count = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
+    let reach = &network.reachability;
+    let minutes = network.clock.map_or(0, |clock| clock.ahead_ms.unsigned_abs() / 60_000);
+    vec![
+        match network.peers.len() {
+            0 => ("bad", "net-alone", 0),
+            peers => ("good", "net-connected", count(peers)),
+        },
+        match (reach.serves, reach.relays.len()) {
+            (true, _) => ("good", "net-reached", 0),
+            (false, 0) => ("care", "net-unreached", 0),
+            (false, relays) => ("good", "net-relayed", count(relays)),
+        },
+        match minutes {
+            0 | 1 => ("good", "net-clock", 0),
+            minutes => ("bad", "net-clock-wrong", minutes),
+        },
+        match condition.refused {
+            Some(_) => ("bad", "net-full", 0),
+            None => ("good", "net-kept", count(condition.summaries)),
+        },
+    ]
+}
+
+/// Checks that the lines about the network have in them already.
+const TOLD: [&str; 4] = ["peers", "reachability", "time", "store"];
+
+/// How a check stands, by its picture.
+const fn kind(state: State) -> &'static str {
+    match state {
+        State::Good => "good",
+        State::Weak => "care",
+        State::Wrong => "bad",
+        State::Skipped => "none",
+    }
+}
+
+fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow]) -> Markup {
+    let lines = condition.network.as_ref().map(|network| lines(condition, network)).unwrap_or_default();
+    let is_due = |check: &&CheckRow| matches!(check.state, State::Weak | State::Wrong);
+    let due: Vec<&CheckRow> =
+        checks.iter().filter(is_due).filter(|check| !TOLD.contains(&check.check.as_str())).collect();
+    let works = !lines.is_empty()
+        && lines.iter().all(|(kind, ..)| *kind != "bad")
+        && due.iter().all(|check| check.state != State::Wrong);
+    html! {
+        section #network {
+            h2 { (language.say("net")) }
+            div.panel {
+                p { b { (language.say(if works { "net-works" } else { "net-broken" })) } }
+                ul.checks.wide {
+                    @for (kind, name, number) in lines {
+                        li class=(kind) {
+                            (icon(kind)) b { (language.with(name, [("n", number.into())])) } span { (language.say(&format!("{name}-why"))) }
+                        }
+                    }
+                    @for check in &due {
+                        li class=(kind(check.state)) {
+                            (icon(kind(check.state))) b { (language.say(&format!("doctor-{}", check.check))) }
+                            span { (language.say(&format!("doctor-{}-why", check.check))) }
+                        }
+                    }
+                }
+                details {
+                    summary { (language.say("doctor")) }
+                    ul.checks.wide {
+                        @for check in checks {
+                            @let ending = if is_due(&check) { "" } else { "-good" };
+                            li class=(kind(check.state)) {
+                                (icon(kind(check.state))) b { (language.say(&format!("doctor-{}{ending}", check.check))) }
+                                @if check.state == State::Skipped { span { (language.say("doctor-skipped")) } }
+                            }
+                        }
+                    }
+                    details {
+                        summary { (language.say("specialists")) }
+                        p.raw lang="en" {
+                            @for check in checks {
+                                (check.check) ": " (check.found) "\n"
+                                @if !check.hint.is_empty() { "  try: " (check.hint) "\n" }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn whatever_is_checked_has_words_in_every_language() {
+        let checks = [
+            "home",
+            "settings",
+            "addresses",
+            "disk",
+            "clock",
+            "store",
+            "index",
+            "listening",
+            "datagrams",
+            "bootstrap",
+            "peers",
+            "versions",
+            "gossip",
+            "reachability",
+            "time",
+            "network",
+        ];
+        for (check, ending) in
+            checks.iter().flat_map(|check| ["", "-why", "-good"].map(|ending| (check, ending)))
+        {
+            let name = format!("doctor-{check}{ending}");
+            for language in Language::ALL {
+                assert_ne!(language.say(&name), name);
+            }
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! Forms that keep what was entered, and say at each field what is wrong with it.
+
+use maud::{Markup, Render, html};
+
+use super::{frame, sent::Sent, words::Language};
+use crate::api::Error;
+
+/// A form's values and faults. A field's name is also its id.
+pub(crate) struct Form {
+    pub language: Language,
+    pub sent: Sent,
+    faults: Vec<Fault>,
+}
+
+struct Fault {
+    field: String,
+    sentence: String,
+    /// The program's own message, in English.
+    detail: Option<String>,
+}
+
+impl Form {
+    /// An empty form; [`Sent::set`] fills in values.
+    pub(crate) fn new(language: Language) -> Form {
+        Form::of(language, Sent::default())
+    }
+
+    /// The form as it was sent.
+    pub(crate) fn of(language: Language, sent: Sent) -> Form {
+        Form { language, sent, faults: Vec::new() }
+    }
+
+    /// Marks a field with a sentence in the reader's language. An empty `field` stands for the whole form.
+    pub(crate) fn fault(&mut self, field: &str, sentence: String) {
+        self.faults.push(Fault { field: field.to_owned(), sentence, detail: None });
+    }
+
+    /// Marks a field with an error of the client.
+    pub(crate) fn error(&mut self, field: &str, error: &Error) {
+        let (sentence, detail) = frame::explained(self.language, error);
+        self.faults.push(Fault { field: field.to_owned(), sentence, detail });
+    }
+
+    /// The value of a field that must be filled in. An empty one is marked.
+    pub(crate) fn required(&mut self, field: &str) -> String {
+        let value = self.sent.get(field).to_owned();
+        if value.is_empty() {
+            self.fault(field, self.language.say("form-required"));
+        }
+        value
+    }
+
+    pub(crate) fn has_faults(&self) -> bool {
+        !self.faults.is_empty()
+    }
+
+    /// The faults, linked to their fields, for the top of the form.
+    pub(crate) fn summary(&self) -> Markup {
+        html! {
+            @if self.has_faults() {
+                div.trouble role="alert" tabindex="-1" autofocus {
+                    h2 { (self.language.with("form-faults", [("n", self.faults.len().into())])) }
+                    @for fault in &self.faults {
+                        p {
+                            @if fault.field.is_empty() { (fault.sentence) }
+                            @else { a href={ "#" (fault.field) } { (fault.sentence) } }
+                        }
+                        (frame::technical(self.language, fault.detail.as_deref()))
+                    }
+                }
+            }
+        }
+    }
+
+    /// The sentences at a control that is not a [`Field`]. Their id is `NAME-fault`.
+    pub(crate) fn at(&self, field: &str) -> Markup {
+        html! {
+            @if self.is_faulty(field) {
+                span.wrong id={ (field) "-fault" } {
+                    @for fault in self.faults.iter().filter(|fault| fault.field == field) { (fault.sentence) " " }
+                }
+            }
+        }
+    }
+
+    pub(crate) fn is_faulty(&self, field: &str) -> bool {
+        self.faults.iter().any(|fault| fault.field == field)
+    }
+
+    /// A line of text. `label` names a message.
+    pub(crate) fn field<'f>(&'f self, name: &'f str, label: &'f str) -> Field<'f> {
+        Field {
+            form: self,
+            name,
+            label,
+            hint: None,
+            control: Control::Input("text"),
+            suggest: None,
+            is_required: false,
+        }
+    }
+}
+
+/// A labelled control with its value, hint and fault.
+pub(crate) struct Field<'f> {
+    form: &'f Form,
+    name: &'f str,
+    label: &'f str,
+    hint: Option<&'f str>,
+    control: Control,
+    suggest: Option<&'f str>,
+    is_required: bool,
+}
+
+enum Control {
+    Input(&'static str),
+    Lines(u8),
+    Select(Vec<(String, String)>),
+}
+
+impl<'f> Field<'f> {
+    /// `hint` names a message.
+    pub(crate) fn hint(self, hint: &'f str) -> Self {
+        Field { hint: Some(hint), ..self }
+    }
+
+    pub(crate) fn required(self) -> Self {
+        Field { is_required: true, ..self }
+    }
+
+    /// Another type of input, such as `email` or `date`. A `password` or `file` is not filled in again.
+    pub(crate) fn kind(self, kind: &'static str) -> Self {
+        Field { control: Control::Input(kind), ..self }
+    }
+
+    pub(crate) fn lines(self, rows: u8) -> Self {
+        Field { control: Control::Lines(rows), ..self }
+    }
+
+    /// A choice among values with their texts.
+    pub(crate) fn options(self, options: impl IntoIterator<Item = (String, String)>) -> Self {
+        Field { control: Control::Select(options.into_iter().collect()), ..self }
+    }
+
+    /// Offers what this address suggests for the text typed.
+    pub(crate) fn suggest(self, address: &'f str) -> Self {
+        Field { suggest: Some(address), ..self }
+    }
+}
+
+impl Render for Field<'_> {
+    fn render(&self) -> Markup {
+        let Field { form, name, is_required, .. } = *self;
+        let (value, invalid) = (form.sent.verbatim(name), form.is_faulty(name).then_some("true"));
+        let described = [self.hint.map(|_| format!("{name}-hint")), invalid.map(|_| format!("{name}-fault"))];
+        let described = described.into_iter().flatten().reduce(|a, b| format!("{a} {b}"));
+        html! {
+            div.field {
+                label for=(name) { (form.language.say(self.label)) }
+                @if let Some(hint) = self.hint { span.hint id={ (name) "-hint" } { (form.language.say(hint)) } }
+                (form.at(name))
+                @match &self.control {
+                    Control::Input(kind) => {
+                        input id=(name) name=(name) type=(kind) value=[(!["password", "file"].contains(kind)).then_some(value)]
+                            required[is_required] aria-invalid=[invalid] aria-describedby=[described]
+                            data-suggest=[self.suggest] autocomplete=[self.suggest.map(|_| "off")];
+                    }
+                    Control::Lines(rows) => {
+                        textarea id=(name) name=(name) rows=(rows) required[is_required] aria-invalid=[invalid]
+                            aria-describedby=[described] { (value) }
+                    }
+                    Control::Select(options) => {
+                        select id=(name) name=(name) aria-invalid=[invalid] aria-describedby=[described] {
+                            @for (option, text) in options { option value=(option) selected[option == value] { (text) } }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use crate::api::Exit;
+
+    #[test]
+    fn a_refused_form_keeps_its_values_as_text_and_names_no_command() {
+        let mut form = Form::of(Language::German, Sent::of(b"town=%22%3E%3Cb%3E&phrase=secret").unwrap());
+        form.error("town", &Error::new(Exit::Usage, "give --town", "run `knack profile`"));
+        let field = form.field("town", "language").render().into_string();
+        assert!(
+            field.contains("value=\"&quot;&gt;&lt;b&gt;\"")
+                && field.contains("aria-describedby=\"town-fault\""),
+            "{field}"
+        );
+        assert!(!field.contains("--town") && !field.contains("knack"), "{field}");
+        assert!(!form.field("phrase", "language").kind("password").render().into_string().contains("secret"));
+    }
+}

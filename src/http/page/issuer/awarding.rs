@@ -1,0 +1,328 @@
+//! Issuing from a table: what a badge says, who gets it, faults by row, one look at all of it, and only then signatures.
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use knackmesh_protocol::limits::PAGE_BATCHES_MAX;
+use maud::{Markup, html};
+
+use super::{
+    dates, parts,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{Error, Exit, IssueOrder},
+    batch::{Fault, Template},
+    client::issuer::{BatchOptions, BatchPlan, Roster, SkipReason, Skipped},
+    clock::now,
+    files::pack,
+};
+
+/// People who are listed before the badges are signed.
+const LISTED: usize = 100;
+
+/// A table that was found good.
+#[derive(Debug)]
+struct Prepared {
+    number: u64,
+    plan: BatchPlan,
+    /// The badges in one file, once they are signed.
+    signed: Mutex<Option<Arc<Vec<u8>>>>,
+}
+
+/// The last tables.
+#[derive(Debug, Default)]
+pub(crate) struct Tables(Mutex<VecDeque<Arc<Prepared>>>);
+
+impl Tables {
+    fn find(&self, number: u64) -> Option<Arc<Prepared>> {
+        let tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        tables.iter().find(|table| table.number == number).cloned()
+    }
+
+    fn add(&self, plan: BatchPlan) -> u64 {
+        let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let number = tables.back().map_or(1, |last| last.number + 1);
+        tables.push_back(Arc::new(Prepared { number, plan, signed: Mutex::new(None) }));
+        while tables.len() > PAGE_BATCHES_MAX {
+            tables.pop_front();
+        }
+        number
+    }
+}
+
+/// The template that a form stands for. Braces in it are braces: only the level can come from the table.
+fn template(sent: &Sent, has_status: bool) -> Result<Template, Error> {
+    let plain = |name: &str| sent.get(name).replace('{', "{{").replace('}', "}}");
+    let mut written = toml::Table::new();
+    for (key, value) in [
+        ("achievement", plain("badge")),
+        ("criteria", plain("criteria")),
+        ("batch", sent.get("round").to_owned()),
+    ] {
+        if !value.is_empty() {
+            written.insert(key.to_owned(), value.into());
+        }
+    }
+    let level = match sent.get("level") {
+        "table" => "{level}",
+        level => level,
+    };
+    written.insert("level".to_owned(), level.into());
+    let skill =
+        if sent.get("skill").is_empty() { format!("credential:{}", plain("badge")) } else { plain("skill") };
+    written.insert("skills".to_owned(), vec![toml::Value::from(skill)].into());
+    if !["", "none"].contains(&sent.get("valid")) {
+        written.insert("expires".to_owned(), sent.get("valid").into());
+    }
+    written.insert("status".to_owned(), (has_status && !sent.get("cancel").is_empty()).into());
+    let wrong = |e: String| Error::new(Exit::Usage, e, "go back, and mend what is named");
+    let text = toml::to_string(&written).map_err(|e| wrong(e.to_string()))?;
+    Template::read(&text).map_err(|e| wrong(e.to_string()))
+}
+
+pub(crate) fn show(site: &Site, language: Language) -> Outcome {
+    let has_status = site.has_status_lists()?;
+    let title = language.say("award");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("award-how")) } }
+        form.flow method="post" action="/award" enctype="multipart/form-data" {
+            fieldset {
+                legend { (language.say("award-badge")) }
+                div.panel {
+                    div.field { label for="badge" { (language.say("award-name")) } input #badge name="badge" required; }
+                    div.field {
+                        label for="skill" { (language.say("award-skill")) }
+                        input #skill name="skill" data-suggest="/suggest?people=1" autocomplete="off";
+                    }
+                    div.field { label for="criteria" { (language.say("award-criteria")) } input #criteria name="criteria"; }
+                    div.line {
+                        div.field {
+                            label for="level" { (language.say("word-level")) }
+                            select #level name="level" {
+                                (parts::levels(language, 3))
+                                option value="table" { (language.say("award-level-table")) }
+                            }
+                        }
+                        div.field {
+                            label for="valid" { (language.say("award-valid")) }
+                            select #valid name="valid" {
+                                option value="none" { (language.say("award-no-end")) }
+                                @for years in [1u8, 2, 3, 5] { option value={ (years) "y" } { (language.with("years", [("years", years.into())])) } }
+                            }
+                        }
+                        div.field {
+                            label for="round" { (language.say("award-round")) }
+                            input #round name="round" value="1" aria-describedby="round-hint";
+                            span.hint #round-hint { (language.say("award-round-hint")) }
+                        }
+                    }
+                    @if has_status {
+                        label { input type="checkbox" name="cancel" value="1" checked; " " (language.say("award-cancel")) }
+                        label { input type="checkbox" name="award-revoked" value="1"; " " (language.say("award-revoked")) }
+                    } @else { p.hint { (language.say("award-no-cancel")) } }
+                }
+            }
+            fieldset {
+                legend { (language.say("award-people")) }
+                div.drop {
+                    strong { (language.say("award-drop")) }
+                    span { (language.say("drop-or")) }
+                    span.hint #kinds { (language.say("award-kinds")) }
+                    input type="file" name="table" required accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose")) aria-describedby="kinds";
+                    span role="status" {}
+                }
+            }
+            button.main-action { (language.say("award-check")) }
+        }
+    };
+    Screen::of(title, "/award", body)
+}
+
+/// Checks a table, and issues nothing.
+pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let template = template(&sent, site.has_status_lists()?)?;
+    let Some(file) = sent.files.first() else {
+        return Err(Error::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
+    };
+    let bytes = file.bytes.clone();
+    let options =
+        BatchOptions { award_revoked: !sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
+    let roster = match site.work(move |_| Roster::read(template, &bytes, options)).await? {
+        Ok(roster) => roster,
+        Err(fault) => return faulty(language, &[fault]),
+    };
+    let number = match site.client().issuer().check_batch(&roster, drop).await? {
+        Ok(plan) => site.tables().add(plan),
+        Err(faults) => return faulty(language, &faults),
+    };
+    Ok(Answer::Go(format!("/award/{number}")))
+}
+
+fn faulty(language: Language, faults: &[Fault]) -> Outcome {
+    let title = language.with("award-faults", [("faults", faults.len().into())]);
+    let body = html! {
+        div.trouble role="alert" tabindex="-1" autofocus {
+            h1 { (title) }
+            p { (language.say("award-faults-why")) }
+            ul {
+                @for fault in faults {
+                    li {
+                        @if let Some(line) = fault.line { (language.with("award-row", [("row", line.into())])) ": " }
+                        @if let Some(column) = &fault.column { (column) ": " }
+                        span lang="en" { (fault.message) }
+                    }
+                }
+            }
+            a href="/award" { (language.say("award-again")) }
+        }
+    };
+    Screen::of(language.with("trouble", [("what", title.clone().into())]), "/award", body)
+}
+
+/// A table that was found good: all of it, before and after it is signed.
+pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcome {
+    let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
+    let (badges, before) = table.plan.counts();
+    let is_signed = table.signed.lock().unwrap_or_else(PoisonError::into_inner).is_some();
+    let issuer = site.home().config()?.issuer;
+    let by = match issuer.name.or(issuer.did.map(String::from)) {
+        Some(name) => name,
+        None => site.status().await?.did,
+    };
+    let title = match is_signed {
+        true => language.with("award-done", [("badges", badges.into())]),
+        false => language.with("award-ready", [("badges", badges.into())]),
+    };
+    let body = html! {
+        @if is_signed {
+            div.done role="status" {
+                h1 { (title) }
+                p { (language.say("award-done-why")) }
+                p.actions {
+                    a.button.main-action href={ "/award/" (number) "/badges.zip" } download="badges.zip" { (language.say("award-save")) }
+                    a href="/awarded" { (language.say("menu-awarded")) }
+                }
+            }
+        } @else {
+            div.head { h1 { (title) } p { (language.say("award-ready-why")) } }
+            @if let Some((first, _)) = table.plan.badges().next() { (reads(language, &first, &by)) }
+        }
+        (parts::notes(&language.say("award-notes"), &table.plan.notes()))
+        (skipped(language, table.plan.skipped()))
+        (people(language, &table.plan, badges + before))
+        @if !is_signed && badges + before > 0 {
+            form method="post" action="/award/sign" {
+                p.actions {
+                    button.main-action name="number" value=(number) { (language.with("award-sign", [("badges", badges.into())])) }
+                    a href="/award" { (language.say("award-not-yet")) }
+                }
+                p.hint { (language.say("award-sign-why")) }
+            }
+        }
+        @if before > 0 { p.note { (language.with("award-before", [("badges", before.into())])) } }
+    };
+    Screen::of(title, "/award", body)
+}
+
+/// What whoever is shown the badge reads.
+fn reads(language: Language, order: &IssueOrder, by: &str) -> Markup {
+    let until = order.valid_for_ms.map(|ms| dates::day(language, now().plus_ms(ms)));
+    let facts = [
+        ("award-name", order.achievement.clone().unwrap_or_default()),
+        ("award-by", order.issuer_name.clone().unwrap_or_else(|| by.to_owned())),
+        ("award-skill", format!("{} ({})", order.skills.join(", "), parts::level(language, order.level))),
+        ("award-criteria", order.criteria.clone().unwrap_or_default()),
+        ("award-until", until.unwrap_or_else(|| language.say("award-no-end"))),
+        ("award-cancel", language.say(if order.status { "yes" } else { "no" })),
+    ];
+    html! {
+        div.split {
+            section.shown aria-labelledby="reads" {
+                h2 #reads { (language.say("award-reads")) }
+                dl.facts.ruled {
+                    @for (name, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
+                        div { dt { (language.say(name)) } dd { (value) } }
+                    }
+                }
+            }
+            section.stays { h2 { (language.say("stays")) } p { (language.say("award-stays")) } }
+        }
+    }
+}
+
+fn skipped(language: Language, skipped: &[Skipped]) -> Markup {
+    html! {
+        @if !skipped.is_empty() {
+            div.note {
+                strong { (language.say("award-skipped")) }
+                ul {
+                    @for one in skipped {
+                        li {
+                            (language.with("award-row", [("row", one.line.into())])) ": " (one.person) ": "
+                            (language.say(if one.reason == SkipReason::Suspended { "award-is-suspended" } else { "award-was-revoked" }))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn people(language: Language, plan: &BatchPlan, all: usize) -> Markup {
+    html! {
+        section {
+            h2 { (language.say("award-who")) }
+            div.panel {
+                table.table role="table" {
+                    caption { (language.with("award-listed", [("all", all.into()), ("listed", all.min(LISTED).into())])) }
+                    thead role="rowgroup" {
+                        tr role="row" {
+                            th scope="col" role="columnheader" { (language.say("award-person")) }
+                            th scope="col" role="columnheader" { (language.say("word-level")) }
+                            th scope="col" role="columnheader" { (language.say("award-state")) }
+                        }
+                    }
+                    tbody role="rowgroup" {
+                        @for (order, before) in plan.badges().take(LISTED) {
+                            tr role="row" {
+                                th scope="row" role="rowheader" { (order.recipient()) }
+                                td role="cell" data-name=(language.say("word-level")) { (parts::level(language, order.level)) }
+                                td role="cell" data-name=(language.say("award-state")) {
+                                    (language.say(if before { "award-had" } else { "award-new" }))
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Signs all badges of a table. Whoever has one of it already gets the same again, so that what was interrupted can be begun anew.
+pub(crate) async fn sign(site: &Site, sent: &Sent) -> Outcome {
+    let number = sent.get("number").parse().unwrap_or_default();
+    let Some(table) = site.tables().find(number) else { return Ok(Answer::Nothing) };
+    let badges = site.client().issuer().issue_batch(&table.plan, drop).await?;
+    let packed = site.work(move |_| pack(&badges)).await?;
+    let packed =
+        packed.map_err(|e| Error::new(Exit::Failed, e.to_string(), "free some memory, and sign again"))?;
+    *table.signed.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(packed));
+    Ok(Answer::Go(format!("/award/{number}")))
+}
+
+/// The badges of a table in one file.
+pub(crate) fn save(site: &Site, number: u64) -> Outcome {
+    let signed = site
+        .tables()
+        .find(number)
+        .and_then(|table| table.signed.lock().unwrap_or_else(PoisonError::into_inner).clone());
+    Ok(signed.map_or(Answer::Nothing, |bytes| {
+        Answer::File("application/zip", "badges.zip".to_owned(), bytes.to_vec())
+    }))
+}

@@ -1,0 +1,116 @@
+//! Roles and their menus, and the first start, which asks for one.
+
+use maud::html;
+use serde::{Deserialize, Serialize};
+
+use super::{
+    preferences::Preferences,
+    profile::visibility,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+
+/// What the owner uses Knack for. It selects a menu, and restricts nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Role {
+    Work,
+    Hire,
+    Issue,
+}
+
+impl Role {
+    pub(super) const ALL: [Role; 3] = [Role::Work, Role::Hire, Role::Issue];
+
+    /// Its value in a form, and the end of its message's name.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Role::Work => "work",
+            Role::Hire => "hire",
+            Role::Issue => "issue",
+        }
+    }
+
+    /// At most five entries: an address and the name of its message. The first is the role's first screen.
+    pub(super) const fn menu(self) -> &'static [(&'static str, &'static str)] {
+        match self {
+            Role::Work => &[
+                ("/home", "nav-home"),
+                ("/profile", "nav-profile"),
+                ("/jobs", "nav-jobs"),
+                ("/inbox", "nav-messages"),
+                ("/seen-by", "nav-privacy"),
+            ],
+            Role::Hire => &[
+                ("/hire", "nav-jobs"),
+                ("/find", "nav-search"),
+                ("/inbox", "nav-messages"),
+                ("/our-organisation", "nav-organisation"),
+            ],
+            Role::Issue => &[
+                ("/certificates", "nav-certificates"),
+                ("/recipients", "nav-recipients"),
+                ("/announce", "nav-courses"),
+                ("/our-organisation", "nav-organisation"),
+            ],
+        }
+    }
+
+    /// The role whose menu a screen shows: the chosen one, unless the screen is only in another's menu.
+    pub(super) fn of_screen(chosen: Option<Role>, place: &str) -> Role {
+        let has_it = |role: &Role| role.menu().iter().any(|(address, _)| *address == place);
+        chosen.into_iter().chain(Role::ALL).find(has_it).or(chosen).unwrap_or(Role::Work)
+    }
+}
+
+/// The first screen of the chosen role, or the question for one in a home that was never used.
+pub(super) async fn first(site: &Site, language: Language) -> Outcome {
+    match Preferences::read(site.home()).role {
+        None if site.status().await?.blank => welcome(site, language).await,
+        None | Some(Role::Work) => visibility::show(site, language).await,
+        Some(role) => Ok(Answer::Go(role.menu()[0].0.to_owned())),
+    }
+}
+
+pub(super) async fn welcome(site: &Site, language: Language) -> Outcome {
+    let title = language.say("welcome");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("welcome-what")) } }
+        form.roles method="post" action="/role" {
+            @for role in Role::ALL {
+                button name="role" value=(role.name()) {
+                    b { (language.say(&format!("role-{}", role.name()))) }
+                    span { (language.say(&format!("role-{}-what", role.name()))) }
+                }
+            }
+            button formaction="/sample" { b { (language.say("role-sample")) } span { (language.say("role-sample-what")) } }
+        }
+        @if site.status().await?.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
+    };
+    Screen::of(title, Screen::NO_MENU, body)
+}
+
+/// Keeps the role. Someone who looks for work from a new home begins with the first step.
+pub(super) async fn choose(site: &Site, sent: &Sent) -> Outcome {
+    let Some(role) = Role::ALL.into_iter().find(|role| role.name() == sent.get("role")) else {
+        return Ok(Answer::Nothing);
+    };
+    Preferences::change(site.home(), |preferences| preferences.role = Some(role))?;
+    let is_new = role == Role::Work && site.status().await?.blank;
+    Ok(Answer::Go(if is_new { "/start" } else { role.menu()[0].0 }.to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_screen_shows_the_chosen_menu_unless_it_belongs_to_another() {
+        assert!(Role::ALL.iter().all(|role| role.menu().len() <= 5));
+        assert_eq!(Role::of_screen(Some(Role::Hire), "/inbox"), Role::Hire);
+        assert_eq!(Role::of_screen(Some(Role::Issue), "/settings"), Role::Issue);
+        assert_eq!(Role::of_screen(Some(Role::Work), "/find"), Role::Hire);
+        assert_eq!(Role::of_screen(None, "/inbox"), Role::Work);
+    }
+}

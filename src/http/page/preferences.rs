@@ -1,0 +1,37 @@
+//! What the owner chose in the web UI. It is kept beside the store, so that choosing leaves a new home free for a restore.
+
+use std::{fs, io, path::PathBuf};
+
+use serde::{Deserialize, Serialize};
+
+use super::navigation::Role;
+use crate::{
+    api::Error,
+    client::writing::write_whole,
+    home::{Home, HomeError},
+};
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Preferences {
+    pub role: Option<Role>,
+}
+
+impl Preferences {
+    /// The defaults if the file is missing or damaged: the owner is then asked again.
+    pub(super) fn read(home: &Home) -> Preferences {
+        fs::read(file(home)).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or_default()
+    }
+
+    pub(super) fn change(home: &Home, change: impl FnOnce(&mut Preferences)) -> Result<(), Error> {
+        let mut preferences = Preferences::read(home);
+        change(&mut preferences);
+        let bytes =
+            serde_json::to_vec(&preferences).map_err(|e| HomeError::Io(file(home), io::Error::other(e)))?;
+        write_whole(&file(home), &bytes)
+    }
+}
+
+fn file(home: &Home) -> PathBuf {
+    home.dir().join("preferences.json")
+}

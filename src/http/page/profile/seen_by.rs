@@ -1,0 +1,144 @@
+//! Who has which credentials, until when, and how to take them back; and who has confirmed to have deleted something.
+
+use maud::{Markup, html};
+
+use super::{
+    dates,
+    frame::sentence,
+    inbox::delivery,
+    parts::{Names, tag},
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::api::{ConsentRow, ConsentState, DeletionsReport};
+
+/// The newest that are listed.
+const NEWEST: usize = 100;
+
+pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
+    draw(site, language, &[]).await
+}
+
+async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Outcome {
+    let publication = site.client().publication();
+    let rows = publication.consents(NEWEST, true).await?;
+    let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
+    let (given, past): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.state == ConsentState::Given);
+    let gap = publication.unrecorded_since().await?;
+    let title = language.say("menu-seen-by");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("seen-all")) } }
+        @if let Some(since) = gap {
+            form.note.care method="post" action="/seen-by" {
+                p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) }
+                p.actions { button.slim name="recall" value="" { (language.say("seen-restored-ask")) } }
+            }
+        }
+        @for row in not_reached {
+            div.note.care role="status" {
+                strong { (language.with("seen-tell", [("who", called(language, row, &names).into())])) }
+                p { (language.say("seen-tell-why")) " " (row.contact) }
+            }
+        }
+        @if rows.is_empty() {
+            div.empty { h2 { (language.say("seen-none")) } p { (language.say("seen-none-why")) } }
+        }
+        @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
+            @if !rows.is_empty() {
+                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row, &names, &deletions)) } } } }
+            }
+        }
+        (confirmed(language, &deletions))
+    };
+    Screen::of(title, "/seen-by", body)
+}
+
+fn called(language: Language, row: &ConsentRow, names: &Names) -> String {
+    if row.to.starts_with("did:") { names.of(language, &row.to) } else { row.to.clone() }
+}
+
+fn line(language: Language, row: &ConsentRow, names: &Names, deletions: &DeletionsReport) -> Markup {
+    let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
+    let request =
+        deletions.waiting.iter().rfind(|request| is_pending && request.to.as_ref() == Some(&row.to));
+    let who = called(language, row, names);
+    let day = |at| dates::day(language, at);
+    html! {
+        div.row-head {
+            h3 { (sentence(&who)) }
+            @match (row.state, row.deleted, row.until) {
+                (_, Some(at), _) => { (tag("good", &language.with("seen-deleted", [("day", day(at).into())]))) }
+                (ConsentState::Ended, None, _) => { (tag("care", &language.say("seen-asked"))) }
+                (ConsentState::Over, None, _) => { (tag("none", &language.say("seen-over"))) }
+                (ConsentState::Given, None, Some(until)) => { span.small.soft { (language.with("seen-until", [("day", day(until).into())])) } }
+                (ConsentState::Given, None, None) => {}
+            }
+        }
+        p {
+            (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
+            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", row.purpose.clone().into())])) }
+        }
+        @if let Some(request) = request { (delivery(language, Some(&request.delivery()))) }
+        ul.skills { @for name in &row.shown { li { (name) } } }
+        @if !row.contact.is_empty() { p.hint { (language.say("asks-contact")) ": " (row.contact) } }
+        form.actions method="post" action="/seen-by" {
+            @if row.state == ConsentState::Given || request.is_some_and(|request| request.trouble.is_some()) {
+                button.slim name="recall" value=(row.number) { (language.with("seen-back", [("who", who.clone().into())])) }
+            }
+            a href={ "/seen-by/" (row.number) "/receipt.json" } download="receipt.json" {
+                (language.say("seen-receipt")) span.quiet { ": " (who) }
+            }
+        }
+    }
+}
+
+/// What confirmations there are, and what one is worth.
+fn confirmed(language: Language, deletions: &DeletionsReport) -> Markup {
+    let (done, all) = (deletions.confirmed.len(), deletions.confirmed.len() + deletions.waiting.len());
+    html! {
+        @if all > 0 {
+            section aria-labelledby="deleted" {
+                h2 #deleted { (language.say("deleted")) }
+                div.panel {
+                    p { b { (language.with("deleted-of", [("done", done.into()), ("all", all.into())])) } }
+                    progress max=(all) value=(done) aria-labelledby="deleted" {}
+                    @if done < all { p { (language.say("deleted-rest")) } }
+                    details {
+                        summary { (language.say("specialists")) }
+                        p.raw lang="en" {
+                            @for row in deletions.waiting.iter().chain(&deletions.confirmed) {
+                                (row.node) " " (row.what) ", asked " (row.since)
+                                @match (&row.confirmed, &row.trouble) {
+                                    (Some(at), _) => { ", deleted " (at) }
+                                    (None, Some(why)) => { ", " (why) }
+                                    (None, None) => {}
+                                }
+                                "\n"
+                            }
+                        }
+                    }
+                }
+                div.note { strong { (language.say("deleted-worth")) } p { (language.say("deleted-worth-why")) } }
+            }
+        }
+    }
+}
+
+/// The signed record of what was agreed to, to be saved.
+pub(crate) async fn receipt(site: &Site, number: u64) -> Outcome {
+    let row = site.client().publication().consent(number).await?;
+    let Some(record) = row.record else { return Ok(Answer::Nothing) };
+    let text = serde_json::to_vec_pretty(&record).unwrap_or_default();
+    Ok(Answer::File("application/json", "receipt.json".to_owned(), text))
+}
+
+/// Has one recipient delete what was shown.
+pub(crate) async fn recall(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let from = Some(sent.get("recall").to_owned()).filter(|number| !number.is_empty());
+    let not_reached = site.client().publication().request_erasure(from).await?.not_reached;
+    match not_reached.is_empty() {
+        true => Ok(Answer::Go("/seen-by".to_owned())),
+        false => draw(site, language, &not_reached).await,
+    }
+}

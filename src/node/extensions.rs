@@ -1,0 +1,94 @@
+//! Extensions of the request protocol: answering those of other nodes, and sending those of clients.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    extension::Envelope,
+    message::{Refusal, Response},
+    peer::Contact,
+    wire,
+};
+use tracing::debug;
+
+use super::{Node, NodeError, methods::Sender};
+use crate::{
+    api::{Code, Error, Exit, admin::SendExtension, method::encode},
+    clock::now,
+    network::{self, RequestFailure},
+};
+
+/// The highest bit that is set in the tokens of these requests.
+const EXTENSION: u64 = 1 << 60;
+
+/// Requests for whose responses clients wait.
+#[derive(Default)]
+pub(super) struct Extensions {
+    waiting: BTreeMap<u64, Sender>,
+    next_token: u64,
+}
+
+impl Extensions {
+    /// Whether the response to a request with this token is to an extension.
+    pub fn is_own(token: u64) -> bool {
+        token / EXTENSION == 1
+    }
+
+    /// Hands a response to the client that waits for it.
+    pub fn answered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
+        let Some(sender) = self.waiting.remove(&token) else { return };
+        // A client that hung up does not want the answer.
+        let _ = sender.send(result.map_err(unreachable).and_then(|bytes| encode(&wire::hex(&bytes))));
+    }
+}
+
+impl Node {
+    /// Sends a client's request to another node.
+    pub(super) async fn send_extension(
+        &mut self,
+        params: SendExtension,
+        sender: Sender,
+    ) -> Result<(), NodeError> {
+        let (Some(_), Some(bytes)) = (&self.network, wire::unhex(&params.request_hex)) else {
+            let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");
+            let _ = sender.send(Err(error.with_code(Code::NODE_STOPPED)));
+            return Ok(());
+        };
+        let token = EXTENSION | self.extensions.next_token;
+        self.extensions.next_token += 1;
+        self.extensions.waiting.insert(token, sender);
+        self.send(network::Command::Request { token, peer: params.node, addresses: params.addresses, bytes })
+            .await
+    }
+
+    /// Answers another node. What a handler has changed is on disk before its response leaves.
+    pub(super) async fn answer_extension(&mut self, from: &Contact, to: network::ReplyTo, bytes: &[u8]) {
+        let refused = |refusal| Response::Refused(refusal).encode();
+        let bytes =
+            match self.peer.admits_extension(now(), from, bytes.len()).then(|| Envelope::decode(bytes)) {
+                None => refused(Refusal::Busy),
+                Some(Err(_)) => refused(Refusal::Malformed),
+                Some(Ok(envelope)) => {
+                    self.extension(from, &envelope).await.unwrap_or_else(|| refused(Refusal::Malformed))
+                }
+            };
+        if let Err(error) = self.send(network::Command::Respond { to, bytes }).await {
+            debug!(%error, "an extension is not answered");
+        }
+    }
+
+    /// The response of an extension's handler; `None` for an unknown name or an illegal body.
+    async fn extension(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
+        match envelope.name() {
+            _ => None,
+        }
+    }
+}
+
+fn unreachable(failure: RequestFailure) -> Error {
+    Error::new(
+        Exit::Network,
+        format!("the other node was not reached: {failure}"),
+        "try again when it is online",
+    )
+    .with_code(Code::PEER_UNREACHABLE)
+}
