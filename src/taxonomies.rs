@@ -3,6 +3,8 @@
 //! Each version is a file, `taxonomies/NAME/VERSION.tsv` in the home: it is there whole or not at all. Earlier versions stay, so that
 //! ids which a later one dropped go on having names.
 
+pub(crate) mod german;
+pub(crate) mod german_pack;
 mod source;
 
 use std::{
@@ -73,7 +75,7 @@ pub fn all(home: &Home) -> Vec<Imported> {
     kept(home).into_iter().filter_map(|(path, text)| Imported::read(&path, &text)).collect()
 }
 
-/// Reads a classification from a file, or from all files of a folder, and keeps it.
+/// Reads a classification from a file, or from all files of a folder or a zip archive, and keeps it.
 ///
 /// # Errors
 /// [`TaxonomyError`] names the file, the line and what to do; then nothing is kept.
@@ -97,11 +99,23 @@ pub(crate) fn import_with_notes(
     notes: &mut Vec<String>,
 ) -> Result<(Imported, Option<Changes>), TaxonomyError> {
     let files = source::read(source, notes)?;
+    keep(home, source, &files, (name, version), now, notes)
+}
+
+/// Keeps the classification that these files hold.
+fn keep(
+    home: &Home,
+    source: &Path,
+    files: &[(String, String)],
+    (name, version): (Option<&str>, Option<&str>),
+    now: Timestamp,
+    notes: &mut Vec<String>,
+) -> Result<(Imported, Option<Changes>), TaxonomyError> {
     let sources: Vec<SourceFile<'_>> = files.iter().map(|(name, text)| SourceFile { name, text }).collect();
     let (taxonomy, skipped) =
         Taxonomy::read_with_notes(&sources).map_err(|e| refuse(e.to_string(), e.hint))?;
     notes.extend(skipped);
-    let name = part(name.map_or_else(|| usual_name(source, &files), str::to_owned).as_str())
+    let name = part(name.map_or_else(|| usual_name(source, files), str::to_owned).as_str())
         .ok_or_else(|| refuse("the name has neither letters nor digits", "name it: --name company"))?;
     let version = version.map(str::to_owned).or_else(|| version_in(source));
     let version = version.unwrap_or_else(|| now.to_rfc3339_seconds().chars().take(10).collect());

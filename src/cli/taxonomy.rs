@@ -68,7 +68,7 @@ enum Action {
         #[arg(value_name = "NAME", required = true)]
         name: Vec<String>,
     },
-    /// Import a taxonomy from a file, or from the folder of a pack
+    /// Import a taxonomy from a file, or from the folder or zip archive of a pack
     ///
     /// Supported formats are the official CSV pack of ESCO in any language and version, O*NET's text files, SKOS in
     /// Turtle, the CSV of the Open Skills Management Tool, CASE packages in JSON, Lightcast's open list in JSON, and

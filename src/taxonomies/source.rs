@@ -1,9 +1,15 @@
 //! The files of a taxonomy as text. Tables pass through the table reader and reach the protocol crate as plain CSV.
 
-use std::{cell::Cell, fs, io, path::Path};
+use std::{
+    cell::Cell,
+    fs,
+    io::{self, Cursor, Read},
+    path::Path,
+};
 
 use knackmesh_protocol::{limits::TAXONOMY_BYTES_MAX, text::shown};
 use unicode_normalization::UnicodeNormalization;
+use zip::{ZipArchive, result::ZipError};
 
 use super::{TaxonomyError, refuse};
 use crate::files::{
@@ -29,14 +35,10 @@ const PUBLISHED: [&str; 10] = [
     "Canonical URL",
 ];
 
-/// The names and texts of a file, or of the files of a folder.
+/// The names and texts of a file, or of the files of a folder or a zip archive.
 pub(super) fn read(source: &Path, notes: &mut Vec<String>) -> Result<Vec<(String, String)>, TaxonomyError> {
     let unreadable = |path: &Path, e: &io::Error| {
         refuse(format!("{} could not be read: {e}", path.display()), "name a file, or the folder of a pack")
-    };
-    let too_large = || {
-        let message = format!("{} has more than {} MiB", source.display(), TAXONOMY_BYTES_MAX >> 20);
-        refuse(message, "leave out what holds no skills")
     };
     let mut paths = vec![source.to_owned()];
     if source.is_dir() {
@@ -45,30 +47,103 @@ pub(super) fn read(source: &Path, notes: &mut Vec<String>) -> Result<Vec<(String
         paths = entries.map_err(|e| unreadable(source, &e))?;
         paths.sort();
     }
-    let (mut found, mut left) = (Vec::new(), TAXONOMY_BYTES_MAX);
+    let mut texts = Texts { source: source.display().to_string(), found: Vec::new(), left: TAXONOMY_BYTES_MAX, notes };
     for path in paths {
         let name = shown(&path.file_name().unwrap_or(path.as_os_str()).to_string_lossy());
-        let ending = path.extension().unwrap_or_default();
-        if path != source && !ENDINGS.split(' ').any(|known| ending.eq_ignore_ascii_case(known)) {
-            notes.push(format!("{name}: skipped, as it is in no known format"));
+        if path != source && !texts.takes(&name) {
             continue;
         }
-        if fs::metadata(&path).map_err(|e| unreadable(&path, &e))?.len() > left as u64 {
-            return Err(too_large());
+        if fs::metadata(&path).map_err(|e| unreadable(&path, &e))?.len() > texts.left as u64 {
+            return Err(texts.too_large());
         }
-        let bytes = fs::read(&path).map_err(|e| unreadable(&path, &e))?;
-        let (text, noted) = text_of(&bytes).map_err(|e| match e {
+        texts.add(name, &fs::read(&path).map_err(|e| unreadable(&path, &e))?, &|_| true)?;
+    }
+    Ok(texts.found)
+}
+
+/// The same for a file in memory, as far as the names of the files are wanted.
+pub(super) fn uploaded(
+    name: &str,
+    bytes: &[u8],
+    is_wanted: &dyn Fn(&str) -> bool,
+    notes: &mut Vec<String>,
+) -> Result<Vec<(String, String)>, TaxonomyError> {
+    let mut texts = Texts { source: shown(name), found: Vec::new(), left: TAXONOMY_BYTES_MAX, notes };
+    texts.add(shown(name), bytes, is_wanted)?;
+    Ok(texts.found)
+}
+
+/// The files that were read so far.
+struct Texts<'n> {
+    source: String,
+    found: Vec<(String, String)>,
+    /// Bytes that may still be read.
+    left: usize,
+    notes: &'n mut Vec<String>,
+}
+
+impl Texts<'_> {
+    /// Whether a file among others is read. One that is not is noted.
+    fn takes(&mut self, name: &str) -> bool {
+        let is_known = ENDINGS.split(' ').any(|ending| ends_in(name, ending));
+        if !is_known {
+            self.notes.push(format!("{name}: skipped, as it is in no known format"));
+        }
+        is_known
+    }
+
+    fn add(&mut self, name: String, bytes: &[u8], is_wanted: &dyn Fn(&str) -> bool) -> Result<(), TaxonomyError> {
+        if ends_in(&name, "zip") {
+            return self.unpack(&name, bytes, is_wanted);
+        }
+        if !is_wanted(&name) {
+            return Ok(());
+        }
+        let (text, noted) = text_of(bytes).map_err(|e| match e {
             TableError::Damaged if bytes.starts_with(b"PK") => refuse(
                 format!("{name}: a zip archive, or a damaged workbook"),
                 "unpack it, and name the folder",
             ),
             e => refuse(format!("{name}: {e}"), "correct the file, or get it again"),
         })?;
-        left = left.checked_sub(text.len()).ok_or_else(too_large)?;
-        notes.extend(noted.iter().map(|note| format!("{name}: {note}")));
-        found.push((name, text));
+        self.left = self.left.checked_sub(text.len()).ok_or_else(|| self.too_large())?;
+        self.notes.extend(noted.iter().map(|note| format!("{name}: {note}")));
+        self.found.push((name, text));
+        Ok(())
     }
-    Ok(found)
+
+    /// Reads the members of an archive in the order of their names, whatever folders they are in.
+    fn unpack(&mut self, name: &str, bytes: &[u8], is_wanted: &dyn Fn(&str) -> bool) -> Result<(), TaxonomyError> {
+        let damaged = |e: ZipError| refuse(format!("{name}: a damaged zip archive ({e})"), "get it again");
+        let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
+        let paths = archive.file_names().map(|path| path.map(String::from));
+        let paths = paths.collect::<Result<Vec<_>, _>>().map_err(damaged)?;
+        let own = |path: &str| shown(path.rsplit(['/', '\\']).next().unwrap_or_default());
+        let mut members: Vec<(String, usize)> = paths.iter().map(|path| own(path)).zip(0..).collect();
+        // Folders have no name of their own, and macOS adds a hidden file for each file.
+        members.retain(|(name, _)| !name.is_empty() && !name.starts_with("._") && is_wanted(name));
+        members.sort();
+        // What unpacks to little text counts too.
+        let mut unpacked = self.left;
+        for (member, at) in members {
+            if self.takes(&member) {
+                let (file, mut content) = (archive.by_index(at).map_err(damaged)?, Vec::new());
+                file.take(unpacked as u64 + 1).read_to_end(&mut content).map_err(|e| damaged(e.into()))?;
+                unpacked = unpacked.checked_sub(content.len()).ok_or_else(|| self.too_large())?;
+                self.add(member, &content, is_wanted)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn too_large(&self) -> TaxonomyError {
+        let message = format!("{} has more than {} MiB", self.source, TAXONOMY_BYTES_MAX >> 20);
+        refuse(message, "leave out what holds no skills")
+    }
+}
+
+fn ends_in(name: &str, ending: &str) -> bool {
+    Path::new(name).extension().is_some_and(|found| found.eq_ignore_ascii_case(ending))
 }
 
 /// The text of a file, and notes on how it was read.

@@ -1,0 +1,245 @@
+//! German names of occupations and of common skills, which come with the program. `german/README.md` has their sources.
+
+use std::{collections::HashMap, sync::LazyLock};
+
+use knackmesh_protocol::{
+    skill::SkillId,
+    vocabulary::{Kind, Resolution, Vocabulary},
+};
+use unicode_normalization::UnicodeNormalization;
+
+/// Words in the longest name that a text is searched for.
+const NAME_WORDS_MAX: usize = 5;
+
+/// Names and what they stand for. Of two equal names, the one added first counts.
+#[derive(Debug, Default)]
+pub(crate) struct Glossary {
+    labels: HashMap<SkillId, String>,
+    /// The folded name, the name as it is written, and its meaning.
+    names: Vec<(String, String, SkillId)>,
+    positions: HashMap<String, usize>,
+}
+
+/// A skill that a text names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mention {
+    pub id: SkillId,
+    /// As written in the text.
+    pub words: String,
+}
+
+pub(crate) static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
+    let vocabulary = Vocabulary::standard();
+    let read = |line: &'static str| {
+        let (english, names) = line.split_once('\t')?;
+        let id = match vocabulary.exact(english)? {
+            Resolution::Unique(id) => id,
+            Resolution::Ambiguous(ids) => {
+                ids.into_iter().find(|id| vocabulary.get(id).is_some_and(|skill| skill.kind != Kind::Group))?
+            }
+            Resolution::Unknown { .. } => return None,
+        };
+        let (label, others) = names.split_once('|').unwrap_or((names, ""));
+        Some((id, [label, others, ""]))
+    };
+    Glossary::of(&rows(include_str!("german/skills.tsv")).filter_map(read).collect::<Vec<_>>())
+});
+
+pub(crate) static OCCUPATIONS: LazyLock<Glossary> = LazyLock::new(|| {
+    let read = |line: &'static str| {
+        let mut cells = line.split('\t');
+        let id: SkillId = format!("http://data.europa.eu/esco/occupation/{}", cells.next()?).parse().ok()?;
+        Some((id, std::array::from_fn(|_| cells.next().unwrap_or_default())))
+    };
+    Glossary::of(&rows(include_str!("german/occupations.tsv")).filter_map(read).collect::<Vec<_>>())
+});
+
+fn rows(table: &str) -> impl Iterator<Item = &str> {
+    table.lines().filter(|line| !line.starts_with('#'))
+}
+
+impl Glossary {
+    /// Each row has a label, everyday names and further names, the last two separated by `|`. They count in this order.
+    pub(crate) fn of(rows: &[(SkillId, [&str; 3])]) -> Glossary {
+        let mut glossary = Glossary::default();
+        for column in 0..3 {
+            for (id, cells) in rows {
+                for name in cells[column].split('|').filter(|name| !name.is_empty()) {
+                    let folded = fold(name);
+                    glossary.positions.entry(folded.clone()).or_insert(glossary.names.len());
+                    glossary.names.push((folded, name.to_owned(), id.clone()));
+                }
+            }
+        }
+        let labelled = rows.iter().filter(|(_, cells)| !cells[0].is_empty());
+        glossary.labels = labelled.map(|(id, cells)| (id.clone(), cells[0].to_owned())).collect();
+        glossary
+    }
+
+    /// How many skills or occupations have a label.
+    pub(crate) fn count(&self) -> usize {
+        self.labels.len()
+    }
+
+    pub(crate) fn label(&self, id: &SkillId) -> Option<&str> {
+        self.labels.get(id).map(String::as_str)
+    }
+
+    /// What a name means, whatever its case, punctuation and spelling of umlauts.
+    pub(crate) fn find(&self, name: &str) -> Option<&SkillId> {
+        self.positions.get(&fold(name)).map(|at| &self.names[*at].2)
+    }
+
+    /// Names that hold a text, with their meanings: first those that begin with it. A short text must begin a word.
+    pub(crate) fn holding(&self, text: &str, most: usize) -> Vec<(&str, &SkillId)> {
+        let wanted = fold(text);
+        let inner = if wanted.len() < 5 { format!(" {wanted}") } else { wanted.clone() };
+        let names = || self.names.iter().filter(|_| !wanted.is_empty());
+        let begun = names().filter(|(folded, ..)| folded.starts_with(&wanted));
+        let mut found: Vec<(&str, &SkillId)> = Vec::new();
+        for (_, name, id) in begun.chain(names().filter(|(folded, ..)| folded.contains(&inner))) {
+            if found.len() == most {
+                break;
+            }
+            if found.iter().all(|(_, known)| *known != id) {
+                found.push((name, id));
+            }
+        }
+        found
+    }
+}
+
+/// The skill of a German name.
+pub(crate) fn skill(name: &str) -> Option<&'static SkillId> {
+    SKILLS.find(name)
+}
+
+/// The occupation of a German job title, in either gender, with or without marks such as `*in` and `(m/w/d)`.
+pub(crate) fn occupation(name: &str) -> Option<&'static SkillId> {
+    OCCUPATIONS.find(name).or_else(|| {
+        let folded = fold(name);
+        let words = folded.split(' ').filter(|word| !["in", "r", "m", "w", "d", "f"].contains(word));
+        let title = words.collect::<Vec<_>>().join(" ");
+        OCCUPATIONS.find(&title).or_else(|| OCCUPATIONS.find(title.strip_suffix("in")?))
+    })
+}
+
+/// The German name of a skill or an occupation.
+pub(crate) fn label(id: &SkillId) -> Option<&'static str> {
+    if id.as_str().contains("/esco/occupation/") { OCCUPATIONS.label(id) } else { SKILLS.label(id) }
+}
+
+/// The skills that a German text names, each once, in the order of the text. A longer name beats its parts.
+pub(crate) fn skills_in(text: &str) -> Vec<Mention> {
+    static STEMMED: LazyLock<HashMap<String, &'static SkillId>> = LazyLock::new(|| {
+        let stemmed = |name: &str| words(name).into_iter().map(|(.., stem)| stem).collect::<Vec<_>>().join(" ");
+        SKILLS.names.iter().rev().map(|(_, name, id)| (stemmed(name), id)).collect()
+    });
+    let text: String = text.nfc().collect();
+    let mut found: Vec<Mention> = Vec::new();
+    for phrase in text.split(['\n', ',', ';', ':', '|']) {
+        let words = words(phrase);
+        let mut at = 0;
+        while at < words.len() {
+            let longest = (1..=NAME_WORDS_MAX.min(words.len() - at)).rev().find_map(|count| {
+                let stems: Vec<&str> = words[at..at + count].iter().map(|(.., stem)| stem.as_str()).collect();
+                Some((count, *STEMMED.get(&stems.join(" "))?))
+            });
+            if let Some((count, id)) = longest.filter(|(_, id)| found.iter().all(|known| known.id != **id)) {
+                let words = phrase[words[at].0..words[at + count - 1].1].to_owned();
+                found.push(Mention { id: id.clone(), words });
+            }
+            at += longest.map_or(1, |(count, _)| count);
+        }
+    }
+    found
+}
+
+/// The start, the end and the stem of each word.
+fn words(text: &str) -> Vec<(usize, usize, String)> {
+    let (mut found, mut start) = (Vec::new(), 0);
+    for part in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
+        let word = part.trim_end_matches(|c: char| !c.is_alphanumeric());
+        if !word.is_empty() {
+            found.push((start, start + word.len(), stem(&fold(word)).to_owned()));
+        }
+        start += part.len();
+    }
+    found
+}
+
+/// A word without its case ending. `deutsche` stays, since it does not name the language.
+fn stem(word: &str) -> &str {
+    let mut stems = ["en", "er", "es", "em", "e", "n", "s"].into_iter().filter_map(|end| word.strip_suffix(end));
+    stems.next().filter(|stem| stem.len() >= 5 && !stem.ends_with("sch")).unwrap_or(word)
+}
+
+/// Lower case, umlauts spelled out, and one space between words.
+fn fold(name: &str) -> String {
+    let mut folded = String::with_capacity(name.len());
+    for letter in name.chars().flat_map(char::to_lowercase) {
+        match letter {
+            'ä' => folded.push_str("ae"),
+            'ö' => folded.push_str("oe"),
+            'ü' => folded.push_str("ue"),
+            'ß' => folded.push_str("ss"),
+            // The dots of a decomposed umlaut.
+            '\u{308}' => folded.push('e'),
+            '+' | '#' => folded.push(letter),
+            _ if letter.is_alphanumeric() => folded.push(letter),
+            _ if folded.is_empty() || folded.ends_with(' ') => {}
+            _ => folded.push(' '),
+        }
+    }
+    folded.truncate(folded.trim_end().len());
+    folded
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    #[test]
+    fn every_label_is_of_a_known_concept_and_means_it() {
+        let vocabulary = Vocabulary::standard();
+        assert_eq!(SKILLS.count(), rows(include_str!("german/skills.tsv")).count());
+        assert!(SKILLS.count() > 300 && OCCUPATIONS.count() > 2900);
+        for (id, name) in &SKILLS.labels {
+            assert_eq!((skill(name), label(id)), (Some(id), Some(name.as_str())));
+        }
+        for (id, name) in &OCCUPATIONS.labels {
+            assert!(vocabulary.occupation(id).is_some(), "{name}");
+            assert_eq!((occupation(name), label(id)), (Some(id), Some(name.as_str())));
+        }
+    }
+
+    #[test]
+    fn a_title_is_found_in_each_of_its_spellings() {
+        let nurse = occupation("Pflegefachkraft").unwrap();
+        for title in ["Krankenpflegerin", "krankenpfleger*in (m/w/d)", "Gesundheits- und Krankenpflegerin"] {
+            assert_eq!(occupation(title), Some(nurse), "{title}");
+        }
+        let cook = occupation("Köchin").unwrap();
+        assert_eq!([occupation("Koechin"), occupation("Ko\u{308}chin")], [Some(cook); 2]);
+        assert_eq!([occupation(""), occupation("in"), occupation("Wundversorgung")], [None; 3]);
+    }
+
+    #[test]
+    fn a_text_gives_each_skill_once_with_its_words() {
+        let text = "- Überwachung der Vitalzeichen\n- Gabe von Medikamenten bei der Deutschen Bahn\nErste Hilfe, Vitalzeichen";
+        let words: Vec<String> = skills_in(text).into_iter().map(|found| found.words).collect();
+        assert_eq!(words, ["Überwachung der Vitalzeichen", "Gabe von Medikamenten", "Erste Hilfe"]);
+    }
+
+    #[test]
+    fn whatever_is_found_stands_in_the_text() {
+        let parts = ["Erste", "Hilfe", "Hygiene", " ", " ", "-", "ß", "İ", "\n", ",", "😀", "Schweißen"];
+        for seed in 0..300u32 {
+            let hash = blake3::hash(&seed.to_le_bytes());
+            let text: String = hash.as_bytes().iter().map(|byte| parts[usize::from(*byte) % parts.len()]).collect();
+            assert!(skills_in(&text).iter().all(|found| text.contains(&found.words)), "{text}");
+        }
+    }
+}
