@@ -161,6 +161,15 @@ impl fmt::Display for PublicKey {
     }
 }
 
+impl FromStr for PublicKey {
+    type Err = NotADid;
+
+    /// Reads a `did:key`.
+    fn from_str(s: &str) -> Result<Self, NotADid> {
+        s.parse::<Did>()?.public_key().ok_or_else(|| NotADid(crate::text::shown(s)))
+    }
+}
+
 impl fmt::Debug for PublicKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "PublicKey({})", self.multibase())

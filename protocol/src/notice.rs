@@ -16,7 +16,7 @@ use crate::{
         MESSAGE_BYTES_MAX, NOTICE_BYTES_MAX,
     },
     message::{Frame, Refusal},
-    role::{Offer, Role},
+    role::{NoticeError, Offer, Role},
     signed::{Kept, Signed, Statement},
     summary::Tombstone,
     time::Timestamp,
@@ -135,6 +135,17 @@ impl Announced {
             Announced::Role(role) => role.apply(),
             Announced::Offer(offer) => offer.register(),
         }
+    }
+
+    /// The same with another page.
+    ///
+    /// # Errors
+    /// When the URL is illegal or too long.
+    pub fn with_page(self, url: String) -> Result<Announced, NoticeError> {
+        Ok(match self {
+            Announced::Role(role) => Announced::Role(Box::new(role.with_apply(url)?)),
+            Announced::Offer(offer) => Announced::Offer(Box::new(offer.with_register(url)?)),
+        })
     }
 }
 

@@ -219,6 +219,12 @@ impl Role {
         self.apply.as_deref()
     }
 
+    /// The same with another page.
+    pub(crate) fn with_apply(self, url: String) -> Result<Role, NoticeError> {
+        check_url("`apply`", Some(&url))?;
+        Ok(Role { apply: Some(url), ..self })
+    }
+
     /// Whom the role is for: whoever has all that it must have, and fits its terms.
     ///
     /// # Errors
@@ -302,6 +308,12 @@ impl Offer {
     /// The page on which people register.
     pub fn register(&self) -> Option<&str> {
         self.register.as_deref()
+    }
+
+    /// The same with another page.
+    pub(crate) fn with_register(self, url: String) -> Result<Offer, NoticeError> {
+        check_url("`register`", Some(&url))?;
+        Ok(Offer { register: Some(url), ..self })
     }
 }
 

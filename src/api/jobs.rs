@@ -1,14 +1,24 @@
 //! What is announced: roles and offers, one's own and those of others.
 
+mod advert;
+pub(crate) mod applications;
+pub(crate) mod postings;
+
 use knackmesh_protocol::{
     id::Id,
     key::Did,
     notice::{Announced, Notice},
+    posting::{Details, NO_PAGE},
     signed::Signed,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
+pub use self::{
+    advert::Advert,
+    applications::{Applicant, ApplicationPreview, ApplicationRow, ApplicationState},
+    postings::{JobRow, OwnPosting, PostingOptions},
+};
 use crate::api::{Code, rfc3339};
 
 impl Code {
@@ -26,6 +36,24 @@ impl Code {
     pub const JOB_UNPROVEN: Code = Code::new("job_unproven");
     /// The home has no such posting.
     pub const POSTING_NOT_FOUND: Code = Code::new("posting_not_found");
+    /// A posting needs the organisation's name and contact, and the home has none.
+    pub const ORGANISATION_NEEDED: Code = Code::new("organisation_needed");
+    /// The closing date of a posting is in the past.
+    pub const CLOSING_DATE_PASSED: Code = Code::new("closing_date_passed");
+    /// The page, the organisation's name and its contact are not a legal URL together.
+    pub const POSTING_URL_INVALID: Code = Code::new("posting_url_invalid");
+    /// The job is no longer posted.
+    pub const POSTING_CLOSED: Code = Code::new("posting_closed");
+    /// The posting takes no applications through the network.
+    pub const POSTING_EXTERNAL: Code = Code::new("posting_external");
+    /// The posting or the profile is not what the applicant was shown.
+    pub const APPLICATION_CHANGED: Code = Code::new("application_changed");
+    /// The home has applied to this job already.
+    pub const ALREADY_APPLIED: Code = Code::new("already_applied");
+    /// No application to this job is waiting to be sent.
+    pub const APPLICATION_NOT_WAITING: Code = Code::new("application_not_waiting");
+    /// Too many applications are waiting to be sent.
+    pub const APPLICATIONS_FULL: Code = Code::new("applications_full");
 }
 
 /// The result of posting jobs or courses.
@@ -57,17 +85,27 @@ pub struct NoticeRow {
 }
 
 impl NoticeRow {
-    /// A notice as it is listed.
+    /// A notice as it is listed: its page is without the [`Details`] in its fragment.
     pub fn new(notice: &Signed<Notice>, own: bool) -> Self {
         let body = notice.body();
+        let (page, _) = Details::split(body.content().page().unwrap_or_default());
         NoticeRow {
             id: notice.id(),
             by: body.by().clone(),
             vouched: body.is_vouched(),
             own,
             expires: body.expires(),
-            content: body.content().clone(),
+            content: body
+                .content()
+                .clone()
+                .with_page(page.to_owned())
+                .unwrap_or_else(|_| body.content().clone()),
         }
+    }
+
+    /// The page on which people apply or register, if the organisation has one.
+    pub fn page(&self) -> Option<&str> {
+        self.content.page().filter(|page| *page != NO_PAGE)
     }
 
     /// The beginning of its id, by which commands take it.

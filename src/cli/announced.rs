@@ -2,7 +2,9 @@
 
 use std::{path::Path, process::ExitCode};
 
-use knackmesh_protocol::{role::Role, text::shown, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    notice::Announced, role::Role, terms::Availability, text::shown, vocabulary::Vocabulary,
+};
 
 use super::{
     Outcome, Screen, client,
@@ -10,7 +12,7 @@ use super::{
 };
 use crate::{
     api::{Error, NoticeRow},
-    client::jobs::{Board, Input, Noted, Posted, RoleFile, roles::is_file_name},
+    client::jobs::{Board, Input, Noted, Posted, PostingOptions, RoleFile, roles::is_file_name},
     home::Home,
 };
 
@@ -56,8 +58,39 @@ fn read_noted(home: &Home, named: &str, vocabulary: &Vocabulary) -> Result<Noted
     }
 }
 
-/// Shows the roles or offers that were announced.
-pub(super) fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
+/// The options of `publish` that jobs and courses share.
+#[derive(Debug, clap::Args)]
+pub(super) struct Dated {
+    /// The closing date (YYYY-MM-DD): your node renews the posting until then, under your organisation's name
+    #[arg(long, value_name = "DATE")]
+    pub until: Option<Availability>,
+    /// The town, which people see with its distance
+    #[arg(long, value_name = "NAME", requires = "until")]
+    town: Option<String>,
+}
+
+impl Dated {
+    /// Posts with `options`, in which the flags take precedence. Without a closing date a posting has no details.
+    pub async fn post(
+        self,
+        contents: Vec<Announced>,
+        mut options: PostingOptions,
+        lease_ms: u64,
+        home: &Home,
+        screen: &Screen,
+    ) -> Outcome {
+        let Some(closes) = self.until else {
+            return show_posted(&client(home).jobs().post(contents, lease_ms).await?, screen);
+        };
+        options.town = self.town.as_deref().map(crate::api::place::town).transpose()?.or(options.town);
+        (options.closes, options.lease_ms) = (Some(closes), Some(lease_ms));
+        let posted = client(home).jobs().post_with(contents, options).await?;
+        screen.say(&format!("it is renewed until {closes} while your node runs"));
+        show_posted(&posted, screen)
+    }
+}
+
+fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
     screen.show(&posted.notices, || print(&posted.notices));
     if !posted.announced {
         screen.say("no node is running: the posting is sent when you start one with `knack up`");
@@ -101,7 +134,7 @@ fn print(rows: &[NoticeRow]) {
             shown(row.content.title()),
             by(row),
             instant(row.expires),
-            row.content.page().map(shown).unwrap_or_default(),
+            row.page().map(shown).unwrap_or_default(),
             row.short_id(),
         ]);
     }

@@ -2,30 +2,37 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{key::PublicKey, text::shown, vocabulary::Vocabulary};
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, announced, client,
+    Outcome, Screen, announced, applications, client,
     having::Having,
     screen::{STRONG, counted},
     writing::write_new,
 };
 use crate::{
-    api::{Error, Exit},
+    api::{
+        Code, Error, Exit,
+        inquiry::details::{Attachment, Reply},
+    },
+    client::jobs::ApplicationState,
     home::Home,
     taxonomies,
 };
 
-/// Apply for a posted job with credentials, after previewing what is disclosed
+/// Apply for a posted job, after previewing what is disclosed
 ///
-/// Without --out this is a preview, and nothing is written. With --out, your credentials for the job's skills are
-/// written as a presentation for that employer only. Upload or send the file as the posting instructs; nothing is
-/// sent automatically.
+/// Without --send or --out this is a preview. --send gives the employer your profile, as `knack preview` shows it, and
+/// your credentials for the job's skills, and opens a conversation. Your profile need not be published.
+///
+/// With --out, those credentials are written as a presentation for that employer only. Upload or send the file as the
+/// posting instructs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack job apply 'Ward manager'
+  knack job apply 'Ward manager' --send --name 'Ada Meyer' --contact ada@example.org --cv cv.pdf
   knack job apply 'Ward manager' --out application.json")]
 pub struct Args {
     /// A posted job, by title or id prefix: see `knack job matches`
@@ -35,6 +42,34 @@ pub struct Args {
     /// The file to write
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+
+    /// Send the application; your node retries while the employer is offline
+    #[arg(long, conflicts_with = "out")]
+    send: bool,
+
+    /// Your name
+    #[arg(long, value_name = "TEXT", requires = "send")]
+    name: Option<String>,
+
+    /// Where the employer reaches you
+    #[arg(long, value_name = "TEXT", requires = "send")]
+    contact: Option<String>,
+
+    /// A message to the employer
+    #[arg(long, value_name = "TEXT", requires = "send")]
+    message: Option<String>,
+
+    /// Your CV
+    #[arg(long, value_name = "FILE", requires = "send")]
+    cv: Option<PathBuf>,
+
+    /// Send no credential
+    #[arg(long, requires = "send")]
+    bare: bool,
+
+    /// Cancel an application that is waiting to be sent
+    #[arg(long, conflicts_with_all = ["out", "send"])]
+    cancel: bool,
 }
 
 #[derive(Serialize)]
@@ -52,16 +87,30 @@ struct Report {
     /// What the file holds; null where none was written.
     credentials: Option<Vec<String>>,
     file: Option<String>,
+    /// Whether the posting names a page.
+    #[serde(skip)]
+    has_page: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if self.cancel {
+            return self.cancel(home, screen).await;
+        }
         let vocabulary = taxonomies::vocabulary(home);
         let board = announced::board(home).await?;
         let Some(job) = board.job(&self.role)? else {
             let message = format!("no posted job is called `{}`", shown(&self.role));
             return Err(Error::new(Exit::Usage, message, "list the posted jobs: `knack job matches`"));
         };
+        if let Some((_, terms)) = board.details(job.notice).application_terms() {
+            let (days, contact) = (terms.retention_days, shown(&terms.contact));
+            screen.say(&format!("the employer keeps an application made with --send for {days} days; contact: {contact}"));
+        }
+        if self.send {
+            let key = board.key(job.notice).ok_or_else(crate::client::mismatch)?;
+            return self.send(key, home, &vocabulary, screen).await;
+        }
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
         let shows = match &self.out {
@@ -76,6 +125,7 @@ impl Args {
             title: shown(job.role.title()),
             by: job.notice.by.to_string(),
             page: job.role.apply().map(shown).unwrap_or_default(),
+            has_page: job.notice.page().is_some(),
             proves: application.proves,
             lacks: application.lacks,
             credentials: self.out.is_some().then(|| shows.clone()),
@@ -83,6 +133,53 @@ impl Args {
             file: self.out.map(|out| out.display().to_string()),
         };
         screen.show(&report, || print(&report));
+        Ok(ExitCode::SUCCESS)
+    }
+
+    async fn send(self, posting: PublicKey, home: &Home, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
+        let cv = self.cv.as_deref().map(announced::input).transpose()?.map(|input| {
+            Attachment::new(input.name.file_name().unwrap_or_default().to_string_lossy().into_owned(), input.bytes)
+        });
+        let reply = Reply {
+            name: self.name.unwrap_or_default(),
+            contact: self.contact.unwrap_or_default(),
+            text: self.message.unwrap_or_default(),
+            cv,
+            bare: self.bare,
+            ..Reply::default()
+        };
+        let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
+        let line = format!("{}: {}", shown(&row.title), applications::state(&row));
+        let code = match row.state {
+            ApplicationState::Waiting | ApplicationState::Sent => {
+                screen.show(&row, || data!("{line}"));
+                return Ok(ExitCode::SUCCESS);
+            }
+            ApplicationState::Closed => Code::POSTING_CLOSED,
+            ApplicationState::Changed => Code::APPLICATION_CHANGED,
+            ApplicationState::Undeliverable => Code::POSTING_EXTERNAL,
+        };
+        Err(Error::new(Exit::Refused, line, "list the posted jobs: `knack job matches`").with_code(code))
+    }
+
+    /// By the title of the application, since its posting may be gone; else by the posting.
+    async fn cancel(&self, home: &Home, screen: &Screen) -> Outcome {
+        let client = client(home);
+        let mut rows = client.jobs().applications().await?;
+        rows.retain(|row| row.state != ApplicationState::Sent && row.title.eq_ignore_ascii_case(&self.role));
+        let posting = match &rows[..] {
+            [row] => Some(row.posting),
+            _ => {
+                let board = client.jobs().board().await?;
+                board.job(&self.role)?.and_then(|job| board.key(job.notice)).or(rows.first().map(|row| row.posting))
+            }
+        };
+        let posting = posting.ok_or_else(|| {
+            let message = format!("no application to `{}` is waiting", shown(&self.role));
+            Error::new(Exit::Usage, message, "see `knack job applications`").with_code(Code::APPLICATION_NOT_WAITING)
+        })?;
+        let row = client.jobs().cancel_application(posting).await?;
+        screen.show(&row, || data!("cancelled the application to {}", shown(&row.title)));
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -97,6 +194,10 @@ fn print(report: &Report) {
         data!("no credential of yours proves: {}", report.lacks.join(", "));
     }
     match &report.file {
+        _ if !report.has_page => {
+            report.file.iter().for_each(|file| data!("wrote {file}"));
+            data!("nothing was sent: the posting names no page, so apply with --send");
+        }
         Some(file) => data!("wrote {file}; submit it at {}", report.page),
         None => {
             data!("nothing was written: `--out FILE` writes the application, to submit at {}", report.page)

@@ -69,7 +69,7 @@ impl Args {
                         (false, 0) => names.join(", "),
                         (false, more) => format!("{}, and {more} more", names.join(", ")),
                     },
-                    notice.content.page().map(shown).unwrap_or_default(),
+                    notice.page().map(shown).unwrap_or_default(),
                     notice.short_id(),
                 ]);
             }

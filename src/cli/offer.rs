@@ -5,13 +5,16 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{role::Currency, text::shown};
 
 use super::{
-    Outcome, Screen, announced, client, lasting_ms,
+    Outcome, Screen, announced, lasting_ms,
     screen::{WEAK, counted, table},
     writing::{write_new, write_whole},
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::offer_drafts::{OfferDrafts, Stated},
+    client::jobs::{
+        PostingOptions,
+        offer_drafts::{OfferDrafts, Stated},
+    },
     home::Home,
     taxonomies,
 };
@@ -77,6 +80,8 @@ A table has a line for each course:
         /// For how long, at most 7d
         #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
         lease: u64,
+        #[command(flatten)]
+        dated: announced::Dated,
     },
     /// List the posted courses
     #[command(after_help = "Example:\n  knack course list")]
@@ -100,16 +105,13 @@ impl Args {
         let (from, currency, confirm, out) = match self.action {
             Action::List { own } => return announced::list(home, false, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, false, screen).await,
-            Action::Publish { offers, register, currency, lease } => {
+            Action::Publish { offers, register, currency, lease, dated } => {
                 let drafts =
                     OfferDrafts::read_complete(&announced::input(&offers)?, currency.as_ref(), &vocabulary)?;
                 say_skipped(&drafts, screen);
                 let left_out = |line| screen.say(&format!("left out: {line}"));
-                let posted = client(home)
-                    .jobs()
-                    .post_courses(drafts.file(), register.as_deref(), lease, &vocabulary, left_out)
-                    .await?;
-                return announced::show_posted(&posted, screen);
+                let contents = drafts.file().to_post(register.as_deref(), &vocabulary, left_out)?;
+                return dated.post(contents, PostingOptions::default(), lease, home, screen).await;
             }
             Action::New { from, currency, confirm, out } => (from, currency, confirm, out),
         };

@@ -3,6 +3,8 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{
+    notice::Announced,
+    place::Hours,
     role::excluding,
     skill::Level,
     terms::{Language, Region, WorkMode},
@@ -18,7 +20,10 @@ use super::{
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::{RoleEdit, RoleFile},
+    client::jobs::{
+        PostingOptions, RoleEdit, RoleFile,
+        roles::is_file_name,
+    },
     home::Home,
     taxonomies,
 };
@@ -57,9 +62,13 @@ Examples:
     ///
     /// The posting contains your DID and the application URL. You do not learn who viewed it. A job replaces an
     /// earlier one with the same title.
-    #[command(
-        after_help = "Example:\n  knack job publish role.json --apply https://hospital.example/jobs/7 --for 7d"
-    )]
+    ///
+    /// With --until, an advert's town, pay and hours are posted too, and at most five skills are required. If your
+    /// organisation has a name and a contact, applications arrive as inquiries and no URL is needed.
+    #[command(after_help = "\
+Examples:
+  knack job publish role.json --apply https://hospital.example/jobs/7 --for 7d
+  knack job publish advert.txt --until 2027-01-31")]
     Publish {
         /// A job file or advert
         #[arg(value_name = "ROLE")]
@@ -70,6 +79,11 @@ Examples:
         /// For how long, at most 7d
         #[arg(long = "for", value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
         lease: u64,
+        #[command(flatten)]
+        dated: announced::Dated,
+        /// full-time, part-time or either
+        #[arg(long, value_name = "HOURS", requires = "until")]
+        hours: Option<Hours>,
     },
     /// List the posted jobs
     #[command(after_help = "Example:\n  knack job list")]
@@ -140,13 +154,16 @@ impl Args {
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
-            Action::Publish { role, apply, lease } => {
-                let mut role = announced::read_role(home, &role, &vocabulary, screen)?;
+            Action::Publish { role, apply, lease, dated, hours } => {
+                let (mut role, mut options) = match dated.until.is_some() && is_file_name(&role) {
+                    true => read_advert(&role, home, &vocabulary, screen)?,
+                    false => (announced::read_role(home, &role, &vocabulary, screen)?, PostingOptions::default()),
+                };
+                options.hours = hours.or(options.hours);
                 role.apply = apply.or(role.apply);
                 let role = role.role(&vocabulary)?;
                 warn(role.title(), screen);
-                let posted = client(home).jobs().post_job(role, lease).await?;
-                return announced::show_posted(&posted, screen);
+                return dated.post(vec![Announced::Role(Box::new(role))], options, lease, home, screen).await;
             }
             Action::Show { role } => {
                 let (_, role) = announced::role(home, &role, &vocabulary, screen).await?;
@@ -173,6 +190,17 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn read_advert(
+    file: &str,
+    home: &Home,
+    vocabulary: &Vocabulary,
+    screen: &Screen,
+) -> Result<(RoleFile, PostingOptions), Error> {
+    let (noted, options) = client(home).jobs().draft_posting(&announced::input(file.as_ref())?, vocabulary)?;
+    noted.notes.iter().for_each(|line| screen.say(&format!("not understood: {line}")));
+    Ok((noted.role, options))
 }
 
 /// A title says whom a job leaves out, though a role has no field for that.

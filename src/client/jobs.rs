@@ -1,13 +1,18 @@
 //! Job and course postings, and how the holder fits them.
 
+mod advert_facts;
+mod advert_reader;
 pub(crate) mod adverts;
+mod applications;
 pub(crate) mod catalogue;
 pub(crate) mod courses;
 pub(crate) mod inputs;
+pub(crate) mod job_list;
 mod matching;
 pub(crate) mod money;
 pub(crate) mod offer_drafts;
 pub(crate) mod offers;
+mod own_postings;
 mod planning;
 pub(crate) mod postings;
 pub(crate) mod report;
@@ -16,6 +21,7 @@ pub(crate) mod roles;
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
 pub use self::{
+    advert_facts::read_pay,
     inputs::Input,
     matching::Assumed,
     offers::{GainLine, OfferFile, OfferLine, Offered},
@@ -25,8 +31,11 @@ pub use self::{
     roles::{NeedLine, Noted, RoleEdit, RoleFile},
 };
 use super::Client;
-pub use crate::api::jobs::{NoticeRow, Posted};
-use crate::api::{Code, Error, Exit, Reply, Request};
+pub use crate::api::jobs::{
+    Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting, Posted,
+    PostingOptions,
+};
+use crate::api::{Code, Error, Exit, Reply, Request, jobs::postings::ListPostings};
 
 /// Job and course postings, and how the holder fits them.
 ///
@@ -65,13 +74,16 @@ impl Jobs<'_> {
         if self.is_home_missing() {
             return Ok(Board::default());
         }
-        let mut notices = Vec::new();
+        let mut listings = Vec::new();
         loop {
-            let rows = self.postings(notices.len(), postings::PAGE).await?;
+            let page = ListPostings { skip: listings.len(), most: postings::PAGE };
+            let Some(rows) = self.client.call_if_known(&page).await? else {
+                return Ok(Board::read(self.client).await?);
+            };
             let is_last = rows.len() < postings::PAGE;
-            notices.extend(rows);
+            listings.extend(rows);
             if is_last {
-                return Ok(Board::new(notices, self.client.trust().list().await?));
+                return Ok(Board::of_listings(listings, self.client.trust().list().await?));
             }
         }
     }
@@ -104,15 +116,7 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
         on_left_out: impl FnMut(String),
     ) -> Result<Posted, Error> {
-        let (contents, left_out) = courses.announced(register, vocabulary);
-        left_out.into_iter().for_each(on_left_out);
-        if contents.is_empty() {
-            let hint = "`knack course new --from FILE` shows what is read from a file";
-            return Err(
-                Error::new(Exit::Usage, "no course can be posted", hint).with_code(Code::NO_COURSE_TO_POST)
-            );
-        }
-        self.post(contents, lease_ms).await
+        self.post(courses.to_post(register, vocabulary, on_left_out)?, lease_ms).await
     }
 
     /// Withdraws the home's postings by title or id prefix, and returns them. `of_roles` restricts titles to jobs (`true`) or

@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     id::Id,
-    limits::OWN_NOTICES_MAX,
+    key::PublicKey,
+    limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
     notice::{Announced, Notice, NoticeItem, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
+    posting::end_of,
     signed::Signed,
     summary::Tombstone,
     text::shown,
@@ -16,7 +18,10 @@ use tracing::warn;
 
 use super::{Node, NodeError};
 use crate::{
-    api::{Error, Exit, NoticeRow, Reply},
+    api::{
+        Code, Error, Exit, NoticeRow, Reply,
+        jobs::postings::{Listing, Post},
+    },
     clock::now,
     network,
     service::{
@@ -39,41 +44,86 @@ impl Node {
     /// Announces roles and offers for as long as `lease_ms`, each in the place of what has its title.
     pub(super) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Answer {
         let at = now();
-        let mut own = self.own.own_notices()?;
-        own.notices.retain(|own| at < own.notice.body().expires());
+        let mut own = self.open_notices(at)?;
         let mut signed = Vec::new();
         for content in contents {
-            let notice = self.sign_notice(&mut own, content, lease_ms, at)?;
-            signed.push(notice);
+            let earlier = own.notices.iter().position(|own| has_title_of(own, &content));
+            signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
         }
-        if own.notices.len() > OWN_NOTICES_MAX {
-            let message = format!("a home can post at most {OWN_NOTICES_MAX} jobs and courses");
-            return Err(Error::new(Exit::Refused, message, "withdraw some of them, or use another home"));
-        }
-        self.keep_notices(&own)?;
-        for notice in &signed {
-            self.notices.announce(at, &NoticeItem::Notice(notice.clone()));
-        }
+        self.publish_notices(&own, &signed, at)?;
         let notices = signed.iter().map(|notice| NoticeRow::new(notice, true)).collect();
         Ok(Reply::Announced { notices, announced: self.network.is_some() })
     }
 
+    /// Posts jobs and courses with their details.
+    pub(super) fn post_with_details(&mut self, Post { contents, options }: Post) -> Result<(Vec<Listing>, bool), Error> {
+        let at = now();
+        let left_ms = options.closes.map_or(u64::MAX, |day| end_of(day).since_ms(at));
+        if left_ms == 0 {
+            return Err(Error::new(Exit::Usage, "the closing date has passed", "choose today or a later day")
+                .with_code(Code::CLOSING_DATE_PASSED));
+        }
+        let lease_ms = options.lease_ms.unwrap_or(LEASE_MAX_MS).min(left_ms);
+        let (mut own, organisation) = (self.open_notices(at)?, self.own.organisation_profile()?);
+        let mut signed = Vec::new();
+        for content in contents {
+            let is_same = |own: &OwnNotice| {
+                has_title_of(own, &content) && (options.town.is_none() || own.details().town == options.town)
+            };
+            let edited = own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);
+            let earlier = edited.or_else(|| own.notices.iter().position(is_same));
+            let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
+            let content = self.own.with_details(content, &options, organisation.as_ref(), posted)?;
+            signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
+        }
+        self.publish_notices(&own, &signed, at)?;
+        Ok((signed.iter().map(|notice| Listing::new(notice, true)).collect(), self.network.is_some()))
+    }
+
+    /// Signs a new lease for each posting that is due, and says when the next one is.
+    pub(super) fn renew_postings(&mut self) -> Result<Option<Timestamp>, Error> {
+        let at = now();
+        let (mut own, mut signed) = (self.open_notices(at)?, Vec::new());
+        for place in 0..own.notices.len() {
+            let Some(lease_ms) = own.notices[place].renewal_ms(at) else { continue };
+            let content = own.notices[place].notice.body().content().clone();
+            signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
+        }
+        if !signed.is_empty() {
+            self.publish_notices(&own, &signed, at)?;
+        }
+        Ok(own.notices.iter().filter_map(OwnNotice::renews_at).min())
+    }
+
+    fn open_notices(&self, at: Timestamp) -> Result<Own, StoreError> {
+        let mut own = self.own.own_notices()?;
+        own.notices.retain(|own| own.is_open(at));
+        Ok(own)
+    }
+
+    fn publish_notices(&mut self, own: &Own, signed: &[Signed<Notice>], at: Timestamp) -> Result<(), Error> {
+        if own.notices.len() > OWN_NOTICES_MAX {
+            let message = format!("a home can post at most {OWN_NOTICES_MAX} jobs and courses");
+            return Err(Error::new(Exit::Refused, message, "withdraw some of them, or use another home"));
+        }
+        self.keep_notices(own)?;
+        for notice in signed {
+            self.notices.announce(at, &NoticeItem::Notice(notice.clone()));
+        }
+        Ok(())
+    }
+
+    /// Signs a notice under the key of the one at `earlier`, which it replaces, or under a new key.
     fn sign_notice(
         &self,
         own: &mut Own,
+        earlier: Option<usize>,
         content: Announced,
         lease_ms: u64,
         at: Timestamp,
     ) -> Result<Signed<Notice>, Error> {
         let title = shown(content.title());
-        let is_same = |own: &OwnNotice| {
-            let known = own.notice.body().content();
-            known.title() == content.title() && known.is_role() == content.is_role()
-        };
-        let number = match own.notices.iter().position(is_same) {
-            Some(place) => own.notices.remove(place).number,
-            None => own.next,
-        };
+        let number = earlier.map_or(own.next, |place| own.notices[place].number);
         own.next = own.next.max(number.saturating_add(1));
         let view = self.own.notice_key(number);
         let sequence = at.unix_ms().max(self.notices.sequence(&view.public()).saturating_add(1));
@@ -82,46 +132,63 @@ impl Node {
             let hint = "give an application or registration URL, and a duration of at most seven days";
             Error::new(Exit::Usage, format!("{title}: {e}"), hint)
         })?;
-        own.notices.push(OwnNotice { number, notice: notice.clone() });
+        let kept = OwnNotice { number, notice: notice.clone() };
+        match earlier {
+            Some(place) => own.notices[place] = kept,
+            None => own.notices.push(kept),
+        }
         Ok(notice)
     }
 
     /// Ends notices of the owner's, by their titles or the beginnings of their ids.
     pub(super) fn withdraw_notices(&mut self, names: &[String], of_roles: Option<bool>) -> Answer {
-        let at = now();
-        let mut own = self.own.own_notices()?;
-        let is_named = |notice: &Signed<Notice>| {
-            let (id, title) = (notice.id().to_string(), notice.body().content().title());
-            let is_of_kind = of_roles.is_none_or(|roles| roles == notice.body().content().is_role());
+        let is_named = |own: &OwnNotice| {
+            let (id, content) = (own.notice.id().to_string(), own.notice.body().content());
+            let is_of_kind = of_roles.is_none_or(|roles| roles == content.is_role());
             names.iter().any(|name| {
-                (is_of_kind && title.eq_ignore_ascii_case(name)) || (name.len() >= 4 && id.starts_with(name))
+                (is_of_kind && content.title().eq_ignore_ascii_case(name))
+                    || (name.len() >= 4 && id.starts_with(name))
             })
         };
-        let (ended, left): (Vec<OwnNotice>, _) =
-            own.notices.into_iter().partition(|own| is_named(&own.notice));
-        own.notices = left;
+        let ended = self.end_notices(is_named)?;
         if ended.is_empty() {
             let hint = "list your postings: `knack job list --own`, `knack course list --own`";
             return Err(Error::new(Exit::Usage, "you have no posting of that name", hint));
         }
-        self.keep_notices(&own)?;
+        Ok(Reply::Notices(ended.iter().map(|own| NoticeRow::new(&own.notice, true)).collect()))
+    }
+
+    pub(super) fn withdraw_posting(&mut self, key: PublicKey) -> Result<(), Error> {
+        self.end_notices(|own| own.key() == key).map(drop)
+    }
+
+    fn end_notices(&mut self, is_meant: impl Fn(&OwnNotice) -> bool) -> Result<Vec<OwnNotice>, Error> {
+        let (at, mut own) = (now(), self.own.own_notices()?);
+        let ended: Vec<OwnNotice> = own.notices.extract_if(.., |own| is_meant(own)).collect();
+        if !ended.is_empty() {
+            self.keep_notices(&own)?;
+        }
         for OwnNotice { number, notice } in &ended {
             let view = self.own.notice_key(*number);
             let body = notice.body();
             let tombstone = Tombstone::up_to(view.public(), body.sequence(), body.expires(), at);
             self.notices.announce(at, &NoticeItem::Tombstone(Signed::sign(tombstone, &view)));
         }
-        Ok(Reply::Notices(ended.iter().map(|own| NoticeRow::new(&own.notice, true)).collect()))
+        Ok(ended)
     }
 
     /// What is announced, some at a time.
     pub(super) fn list_notices(&self, skip: usize, most: usize) -> Answer {
+        Ok(Reply::Notices(self.listings(skip, most)?.into_iter().map(|listing| listing.row).collect()))
+    }
+
+    pub(super) fn listings(&self, skip: usize, most: usize) -> Result<Vec<Listing>, Error> {
         let own: BTreeSet<Id> = self.own.own_notices()?.notices.iter().map(|own| own.notice.id()).collect();
-        let rows = self.notices.alive(now(), skip, most).filter_map(|item| match item {
-            NoticeItem::Notice(notice) => Some(NoticeRow::new(&notice, own.contains(&notice.id()))),
+        let listings = self.notices.alive(now(), skip, most).filter_map(|item| match item {
+            NoticeItem::Notice(notice) => Some(Listing::new(&notice, own.contains(&notice.id()))),
             NoticeItem::Tombstone(_) => None,
         });
-        Ok(Reply::Notices(rows.collect()))
+        Ok(listings.collect())
     }
 
     /// What the owner did is on the disk before anything follows from it.
@@ -199,4 +266,9 @@ impl Node {
             warn!(%error, "a posting was not saved, and will be lost on restart");
         }
     }
+}
+
+fn has_title_of(own: &OwnNotice, content: &Announced) -> bool {
+    let known = own.notice.body().content();
+    known.title() == content.title() && known.is_role() == content.is_role()
 }

@@ -1,4 +1,6 @@
 //! Job postings, and the claims that are compared with them.
 
+pub(crate) mod applicants;
+mod applications;
 pub(crate) mod holdings;
 pub(crate) mod postings;

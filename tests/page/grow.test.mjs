@@ -25,12 +25,15 @@ after(async () => {
 
 test("somebody sees what a job asks for, which skill opens most, and which course closes the gap", async () => {
   const page = await enter(chromium, nurse);
-  await page.getByRole("navigation").getByRole("link", { name: "What is missing for a job?" }).click();
+  await page.goto(new URL("/jobs", page.url()).href);
+  await page.getByRole("link", { name: "Skills gap" }).click();
+  await page.getByRole("button", { name: "Compare" }).click();
+  await page.locator("#role-fault").waitFor();
   await accessible(page);
-  await page.getByRole("combobox", { name: "Occupation" }).pressSequentially("special");
+  await page.getByRole("combobox", { name: "Job title" }).pressSequentially("special");
   await page.getByRole("option", { name: /^specialist nurse/ }).first().click();
   await page.getByRole("button", { name: "Compare" }).click();
-  await page.getByText(/You have \d+ of the \d+ skills/).waitFor();
+  await page.getByText(/\d+ of \d+ requirements/).waitFor();
   await accessible(page);
   await shot(page, "grow");
 
@@ -40,12 +43,13 @@ test("somebody sees what a job asks for, which skill opens most, and which cours
   writeFileSync(other, "Care at home\nWe need first aid and somebody who can manage staff.\n");
   const courses = join(nurse.folder, "courses.csv");
   writeFileSync(courses, 'title,gains,cost,days,provider\n"Leading <b>teams</b>",manage staff,"640 EUR",12,Hanse College\n');
-  await page.getByText("Use job texts, and find courses").click();
-  await page.getByLabel("Or files with job texts").setInputFiles([job, other]);
-  await page.getByLabel("Courses", { exact: true }).setInputFiles(courses);
+  await page.getByRole("combobox", { name: "Job title" }).fill("");
+  await page.getByText("Use job adverts and course lists").click();
+  await page.getByLabel("Or upload job adverts").setInputFiles([job, other]);
+  await page.getByLabel("Course list").setInputFiles(courses);
   await page.getByRole("button", { name: "Compare" }).click();
-  await page.getByRole("heading", { name: "Which skill opens most" }).waitFor();
-  await page.getByText("All that you lack for 2 jobs").waitFor();
+  await page.getByRole("heading", { name: "Skills in demand" }).waitFor();
+  await page.getByText("The only skill missing for 2 jobs").waitFor();
   await page.getByRole("heading", { name: "Leading <b>teams</b>" }).waitFor();
   await accessible(page);
   await shot(page, "grow-jobs");
@@ -54,14 +58,14 @@ test("somebody sees what a job asks for, which skill opens most, and which cours
 test("a line that was unticked is not published, and stays unticked", async () => {
   const page = await enter(chromium, nurse);
   await page.goto(new URL("/others-see", page.url()).href);
+  await page.getByText("Leave out the job title or single skills").click();
   await page.getByRole("checkbox", { name: /first aid/ }).uncheck();
-  await page.getByText("For specialists: the exact record").click();
-  await page.getByRole("button", { name: "Look again with what I ticked" }).click();
+  await page.getByRole("button", { name: "Update the card" }).click();
   assert.ok(!(await page.getByRole("checkbox", { name: /first aid/ }).isChecked()));
   assert.ok(await page.getByRole("checkbox", { name: /wound care/ }).isChecked());
   await accessible(page);
   await shot(page, "untick");
-  await page.getByRole("button", { name: "Show exactly this" }).click();
+  await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByRole("heading", { name: "Not visible yet: you are not connected" }).waitFor();
   const shown = nurse.run("preview").content.claims.length;
   assert.equal(shown, 1);
@@ -77,20 +81,20 @@ test("whoever has a backup begins with it, in the same window", async () => {
   const fresh = new Home();
   try {
     const page = await enter(chromium, await fresh.up());
-    await page.getByRole("link", { name: "I have a backup" }).click();
+    await page.getByRole("link", { name: "Restore a backup" }).click();
     await accessible(page);
-    await page.getByLabel("Your backup file").setInputFiles(backup);
-    await page.getByLabel("The passphrase you chose for it").fill("wrong");
-    await page.getByRole("button", { name: "Restore it" }).click();
+    await page.getByLabel("Backup file").setInputFiles(backup);
+    await page.getByLabel("Passphrase").fill("wrong");
+    await page.getByRole("button", { name: "Restore" }).click();
     await page.getByRole("alert").waitFor();
     await page.goBack();
-    await page.getByLabel("Your backup file").setInputFiles(backup);
-    await page.getByLabel("The passphrase you chose for it").fill("seven quiet rivers");
+    await page.getByLabel("Backup file").setInputFiles(backup);
+    await page.getByLabel("Passphrase").fill("seven quiet rivers");
     await shot(page, "restore");
-    await page.getByRole("button", { name: "Restore it" }).click();
+    await page.getByRole("button", { name: "Restore" }).click();
     await page.getByRole("heading", { name: "Nobody can find you" }).waitFor({ timeout: 60_000 });
     assert.equal(fresh.run("status").did, nurse.run("status").did);
-    await page.getByRole("navigation").getByRole("link", { name: "Skills and badges" }).click();
+    await page.getByRole("navigation").getByRole("link", { name: "My profile" }).click();
     await page.getByText("carry out wound care").first().waitFor();
   } finally {
     await fresh.end();

@@ -4,10 +4,11 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
-import { accessible, browser, enter, shot, until } from "./visit.mjs";
+import { Actions, accessible, browser, enter, shot, until } from "./visit.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
+const CASES = join(import.meta.dirname, "cases");
 const JOB = "Ward <b>lead</b>";
 const COURSES = `title,gains,cost,days
 Leading <i>teams</i>,manage staff,640 EUR,12
@@ -37,7 +38,7 @@ after(async () => {
  * @param {Page} page
  * @param {string} name
  */
-const go = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
+const go = (page, name) => page.goto(new URL(name, page.url()).href);
 
 /**
  * @param {Page} page
@@ -71,46 +72,53 @@ async function save(page, name) {
 
 test("an employer drafts a job, is warned of its title, and announces what it made of it", async () => {
   const page = await enter(chromium, hospital);
-  await go(page, "Announce jobs and courses");
-  await page.getByLabel("A job text, pasted here").fill("Ward\n- carry out wound care\n- manage staff\n- manage budgets\n");
-  await press(page, "Draft the job");
-  await page.getByLabel("How much it is needed: manage budgets").selectOption("strike out");
-  await page.getByLabel("with a badge: carry out wound care").check();
-  await page.getByRole("combobox", { name: "Add a skill" }).fill("first aid");
-  await page.getByLabel("Region").fill("DE-HH");
+  await go(page, "/announce");
+  await page.getByText("Post a job").click();
+  await page.getByLabel("Paste a job advert").fill("Ward\n- carry out wound care\n- manage staff\n- manage budgets\n");
+  await press(page, "Review the job");
+  await page.getByLabel("Importance: manage budgets").selectOption("Remove");
+  await page.getByLabel("with certificate: carry out wound care").check();
+  await page.getByRole("combobox", { name: "Add a requirement" }).fill("first aid");
+  await page.getByLabel("Town", { exact: true }).fill("Hamburg");
+  await page.keyboard.press("Escape");
   await press(page, "Update the draft");
-  await page.getByLabel("How much it is needed: first aid").selectOption("welcome");
-  await page.getByLabel("Title").fill("Young ward lead");
-  await page.getByLabel("Page on which people apply").fill("https://hospital.example/jobs/7");
-  await press(page, "Announce this job");
+  await page.getByLabel("Importance: first aid").selectOption("Preferred");
+  await page.getByLabel("Job title").fill("Young ward lead");
+  await page.getByText("More details").click();
+  await page.getByLabel("Application page").fill("https://hospital.example/jobs/7");
+  await press(page, "Post this job");
   await page.getByText("The title says “young”").waitFor();
   assert.deepEqual(hospital.run("role", "list"), []);
-  await look(page, "hire");
-  await page.getByLabel("Title").fill(JOB);
-  await press(page, "Announce this job");
+  await look(page, "announce-job");
+  await page.getByLabel("Pay").fill("a lot");
+  await press(page, "Post this job");
+  await page.locator("#pay-fault").waitFor();
+  await page.getByLabel("Pay").fill("");
+  await page.getByLabel("Job title").fill(JOB);
+  await press(page, "Post this job");
   await page.getByRole("heading", { name: JOB }).waitFor();
   const role = hospital.run("role", "show", JOB);
   const lines = role.must.map((/** @type {{label: string, tier: string}} */ line) => `${line.label}: ${line.tier}`);
   assert.deepEqual(lines.sort(), ["carry out wound care: issuer", "manage staff: claimed"]);
-  assert.deepEqual([role.nice[0].label, role.terms.region], ["first aid", "DE-HH"]);
+  assert.deepEqual([role.nice[0].label, role.terms.region], ["first aid", "DE"]);
 });
 
 test("a school announces courses, and of guessed skills those that it ticks", async () => {
   const page = await enter(chromium, hospital);
-  await go(page, "Announce jobs and courses");
+  await go(page, "/announce");
   const offers = { "@type": "Offer", price: "0", priceCurrency: "EUR" };
   const course = { "@type": "Course", name: "Data", description: "Learn SQL and Kubernetes.", timeRequired: "P5D", offers };
   const [table, site] = [join(hospital.folder, "courses.csv"), join(hospital.folder, "course.json")];
   writeFileSync(table, COURSES);
   writeFileSync(site, JSON.stringify(course));
-  await page.getByLabel("Courses", { exact: true }).setInputFiles([table, site]);
-  await press(page, "Look at the courses");
+  await page.getByLabel("Course list").setInputFiles([table, site]);
+  await press(page, "Review the courses");
   await page.getByText("Without a price: it states no price").waitFor();
-  await page.getByRole("checkbox", { name: "SQL (skilled)", exact: true }).check();
+  await page.getByRole("checkbox", { name: /^SQL \(\w+\)$/ }).check();
   assert.ok((await page.getByRole("checkbox").count()) > 1);
-  await page.getByLabel("Page on which people register").fill("https://hospital.example/academy");
+  await page.getByLabel("Registration page").fill("https://hospital.example/academy");
   await look(page, "courses-draft");
-  await press(page, "Announce these courses");
+  await press(page, "Post these courses");
   await page.getByRole("button", { name: /Withdraw.*Data/ }).waitFor();
   await look(page, "announce");
   for (const row of hospital.run("offer", "list")) assert.equal(row.content.offer.gains.length, 1);
@@ -123,46 +131,105 @@ test("somebody sees why a job fits, the way there, and what an application shows
     nurse.run("import", file);
   }
   const page = await enter(chromium, nurse);
-  await go(page, "Courses on offer");
-  await page.getByRole("combobox", { name: "Skill or title" }).fill("manage staff");
-  await press(page, "Show");
+  await go(page, "/courses");
+  await page.getByRole("combobox", { name: "Skill or course title" }).fill("manage staff");
+  await page.keyboard.press("Escape");
+  await press(page, "Search");
   await page.waitForURL(/q=/);
   for (const name of ["Leading <i>teams</i>", "Leading in a hurry"]) await until(page, page.getByRole("heading", { name }));
   assert.equal(await page.getByRole("heading", { name: "Data" }).count(), 0);
   await look(page, "courses");
 
-  await go(page, "Jobs that fit");
+  await go(page, "/jobs");
   await until(page, page.getByRole("link", { name: JOB }));
-  await look(page, "jobs");
-  await page.getByLabel("Region").fill("FR");
-  await press(page, "Show");
-  await page.getByText("No job is announced here").waitFor();
-  await go(page, "Jobs that fit");
+  await page.getByLabel("Country", { exact: true }).fill("France");
+  await page.keyboard.press("Escape");
+  await press(page, "Search");
+  await page.getByText("No jobs found").waitFor();
+  await go(page, "/jobs");
   await page.getByRole("link", { name: JOB }).click();
-  await page.getByText("You have 1 of the 2 skills").waitFor();
-  await page.getByText("No course is announced by a school that you").waitFor();
-  await page.getByLabel("Count schools that I do not recognise").check();
-  await press(page, "Find the way");
-  await page.getByText("640 EUR and 12 days together").waitFor();
-  await page.getByLabel("What do you want to save?").selectOption("time");
-  await press(page, "Find the way");
-  await page.getByText("990 EUR and 3 days together").waitFor();
-  await look(page, "job");
+  await page.getByText("1 of 2 requirements").waitFor();
+  await page.getByText("640 EUR and 12 days in total").waitFor();
+  await page.getByText("Course options").click();
+  await page.getByLabel("Choose courses by").selectOption("shortest time");
+  await press(page, "Update courses");
+  await page.getByText("990 EUR and 3 days in total").waitFor();
+  await look(page, "job-external");
+  await page.getByLabel("Include schools that are not verified").uncheck();
+  await press(page, "Update courses");
+  await page.getByText("Courses left out: 3").waitFor();
 
-  assert.equal(await page.getByRole("region", { name: "What an application shows" }).getByRole("listitem").count(), 1);
+  assert.equal(await page.getByRole("region", { name: "Your certificates as a file" }).getByRole("listitem").count(), 1);
   assert.deepEqual(nurse.run("disclosures"), []);
-  const application = readFileSync(await save(page, "Save the application"), "utf8");
+  const application = readFileSync(await save(page, "Download the file"), "utf8");
   assert.ok(application.includes("wound care") && !application.includes("weld"));
   assert.equal(nurse.run("disclosures")[0].to, hospital.run("status").did);
 
   const german = await enter(chromium, hospital, { locale: "de-DE" });
-  await go(german, "Stellen und Kurse ausschreiben");
+  await go(german, "/announce");
   await shot(german, "announce-de");
   await press(german, JOB);
-  await until(page, page.getByRole("heading", { name: "This job is no longer announced" }));
+  await until(page, page.getByRole("heading", { name: "This job is no longer posted" }));
   await press(german, "Data");
   await german.getByRole("heading", { name: "Data" }).waitFor({ state: "detached" });
   assert.equal(hospital.run("offer", "list").length, 2);
+});
+
+test("a nurse who is not published applies, and the employer reads it under Messages", async () => {
+  const employer = await enter(chromium, hospital);
+  await go(employer, "/announce");
+  await employer.getByRole("link", { name: "Add your organisation" }).click();
+  await employer.getByLabel("Organisation name").fill("Roland <i>Park</i> Hospital");
+  await employer.getByLabel("Contact e-mail or phone").fill("jobs@rolandpark.example");
+  await press(employer, "Save");
+  await employer.getByText("Post a job").click();
+  await employer.getByLabel("Or upload the advert").setInputFiles(join(CASES, "job-nurse.txt"));
+  await press(employer, "Review the job");
+  assert.equal(await employer.getByLabel("Pay").inputValue(), "EUR 3,900 to 4,600 a month");
+  await employer.getByLabel("Hours").selectOption("Part time");
+  await look(employer, "announce-advert");
+  await press(employer, "Post this job");
+
+  const claims = ["infection control=3", "monitor patient's vital signs=4", "nurse responsible for general care=4"];
+  nurse.run("profile", ...claims.flatMap((claim) => ["--claim", claim]), "--town", "Delmenhorst", "--travel", "30");
+  const page = await enter(chromium, nurse);
+  await go(page, "/jobs");
+  await until(page, page.getByRole("link", { name: "Registered Nurse" }));
+  const card = await page.locator(".job-card").first().innerText();
+  for (const words of [/Roland <i>Park<\/i> Hospital \(not verified\)/, /Bremen · \d+ km away · part time · EUR 3,900/, /of 5 requirements/, /New/]) {
+    assert.match(card, words);
+  }
+  await look(page, "jobs");
+  const actions = new Actions();
+  await actions.do(page.getByRole("link", { name: "Registered Nurse" }).click());
+  await page.getByRole("heading", { name: "Not on your profile" }).waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /did:|knack=1|knack\.invalid/);
+  await look(page, "job");
+  await actions.do(page.getByRole("link", { name: "I'm interested" }).click());
+  await actions.do(page.getByLabel("Your name").fill("Maren Okafor"));
+  await actions.do(page.getByLabel("E-mail or phone").fill("maren.okafor@example.org"));
+  await actions.do(page.getByLabel("CV", { exact: true }).setInputFiles(join(CASES, "cv-nurse.txt")));
+  await look(page, "job-apply");
+  await hospital.down();
+  await actions.do(press(page, "Send my application"));
+  assert.equal(actions.count, 6);
+  await page.getByText("Waiting to send").waitFor();
+  await look(page, "job-waiting");
+  const german = await enter(chromium, nurse, { locale: "de-DE" });
+  await go(german, "/jobs");
+  await german.getByRole("button", { name: "Bewerbung abbrechen" }).waitFor();
+  await look(german, "jobs-de");
+
+  await hospital.up(...nurse.listen);
+  const messages = await enter(chromium, hospital);
+  await go(messages, "/inbox");
+  await until(messages, messages.getByText("Maren Okafor"));
+  await messages.getByRole("link", { name: "Registered Nurse" }).click();
+  await until(messages, messages.getByRole("link", { name: "Download CV" }));
+  await messages.getByText("maren.okafor@example.org").first().waitFor();
+  await shot(messages, "job-application-received");
+  await page.reload();
+  await page.getByRole("link", { name: "Open the conversation" }).waitFor();
 });
 
 test("an attestor signs what was ticked of recorded work, and it counts as evidence", async () => {
@@ -171,7 +238,7 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
   const lines = ["SQL", "Rust"].flatMap((skill) => [1, 2, 9].map((day) => `${skill},reports,1,2026-03-0${day}`));
   writeFileSync(join(folder, "results.csv"), ["skill,measure,value,day", ...lines, "Kubernetes,uptime,99,2026-03-01"].join("\n"));
   const page = await enter(chromium, hospital);
-  await go(page, "Evidence from work");
+  await go(page, "/evidence");
   await page.getByLabel("Folder").fill(join(folder, "none"));
   await press(page, "Count");
   await page.getByRole("alert").waitFor();
@@ -179,20 +246,20 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
   await press(page, "Count");
   await page.getByRole("checkbox", { name: /^SQL, beginner.*Days with work: 3 of 9/ }).check();
   assert.ok(await page.getByRole("checkbox", { name: /not enough yet/ }).isDisabled());
-  await page.getByLabel("Badge address of the person").fill(hospital.run("status").did);
-  await press(page, "Sign what I ticked");
-  await page.getByText("What you sign of yourself counts as your own word").waitFor();
+  await page.getByLabel("Knack ID of the person").fill(hospital.run("status").did);
+  await press(page, "Sign and download");
+  await page.getByText("This is your own Knack ID").first().waitFor();
   await look(page, "evidence");
-  await page.getByLabel("Badge address of the person").fill(nurse.run("status").did);
+  await page.getByLabel("Knack ID of the person").fill(nurse.run("status").did);
   const had = nurse.run("credentials").length;
-  nurse.run("import", await save(page, "Sign what I ticked"));
+  nurse.run("import", await save(page, "Sign and download"));
   assert.equal(nurse.run("credentials").length, had + 1);
 
   const own = await enter(chromium, nurse);
-  await go(own, "What others see");
-  await own.getByRole("checkbox", { name: /^SQL.*Evidence$/ }).waitFor();
+  await go(own, "/others-see");
+  await own.getByText(/^SQL.*\(Work evidence\)$/).waitFor();
   nurse.run("publish", "--present", "anyone");
-  await go(page, "Find people");
+  await go(page, "/find");
   await page.getByRole("combobox", { name: "Skill or occupation" }).fill("SQL");
   await page.keyboard.press("Escape");
   await press(page, "Search");

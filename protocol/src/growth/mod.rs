@@ -60,6 +60,11 @@ impl Need {
         NeedDraft { any_of: others, level, tier }.try_into()
     }
 
+    /// A need of one skill, at any level and on anybody's word.
+    pub fn of(skill: SkillId) -> Need {
+        Need { any_of: vec![skill], level: Level::MIN, tier: Tier::Claimed }
+    }
+
     /// The skill asked for, then those that do as well.
     pub fn any_of(&self) -> &[SkillId] {
         &self.any_of

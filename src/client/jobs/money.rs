@@ -137,7 +137,7 @@ fn currency(terms: &[&str], usual: &Currency) -> Result<Option<Currency>, String
     }
 }
 
-fn currencies(term: &str) -> Option<&'static str> {
+pub(super) fn currencies(term: &str) -> Option<&'static str> {
     let by_sign = SIGNS.iter().find(|(signs, _)| has(signs, term)).map(|(_, codes)| *codes);
     by_sign.or_else(|| CODES.split(' ').find(|code| code.eq_ignore_ascii_case(term)))
 }
@@ -150,7 +150,7 @@ fn is_known(term: &str) -> bool {
     currencies(term).is_some() || has(TAXES, term) || has(NEUTRAL, term)
 }
 
-fn has(list: &str, word: &str) -> bool {
+pub(super) fn has(list: &str, word: &str) -> bool {
     list.split(' ').any(|known| known == word)
 }
 

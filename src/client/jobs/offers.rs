@@ -18,7 +18,10 @@ use super::{
     inputs::known_as,
     roles::{NeedLine, usual_level},
 };
-use crate::node::skill_named;
+use crate::{
+    api::{Code, Error, Exit},
+    node::skill_named,
+};
 
 /// Offers as they are written to a file and printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,6 +107,22 @@ impl OfferFile {
         }
         let (found, left_out) = self.offers(vocabulary);
         (found.into_iter().map(|offered| Announced::Offer(Box::new(offered.offer))).collect(), left_out)
+    }
+
+    /// As [`OfferFile::announced`], but at least one course must be left.
+    pub(crate) fn to_post(
+        &self,
+        register: Option<&str>,
+        vocabulary: &Vocabulary,
+        on_left_out: impl FnMut(String),
+    ) -> Result<Vec<Announced>, Error> {
+        let (contents, left_out) = self.clone().announced(register, vocabulary);
+        left_out.into_iter().for_each(on_left_out);
+        if contents.is_empty() {
+            let hint = "`knack course new --from FILE` shows what is read from a file";
+            return Err(Error::new(Exit::Usage, "no course can be posted", hint).with_code(Code::NO_COURSE_TO_POST));
+        }
+        Ok(contents)
     }
 
     /// The offers that can be taken; and what was left out, and why.

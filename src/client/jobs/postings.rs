@@ -2,17 +2,23 @@
 //!
 //! Nobody is asked but the home itself.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{
     credential::Format,
     growth::{Basis, Coverage, Credit, Holding, Need, requirements},
-    key::Did,
+    id::Id,
+    key::{Did, PublicKey},
     notice::Announced,
+    posting::Details,
     role::{Offer, Role},
     skill::{SkillId, Tier},
     terms::Region,
     text::shown,
+    time::Timestamp,
     vocabulary::Vocabulary,
 };
 use serde::Serialize;
@@ -22,7 +28,9 @@ use super::{
     offers::Offered,
     report::{DemandReport, GapReport, label_through},
 };
-use crate::api::{Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport};
+use crate::api::{
+    Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport, jobs::postings::Listing,
+};
 
 /// Notices that one answer of the node holds.
 pub(super) const PAGE: usize = 1000;
@@ -36,6 +44,16 @@ pub struct Board {
     pub notices: Vec<NoticeRow>,
     /// Who is on the home's trust list and not distrusted.
     listed: BTreeSet<Did>,
+    /// By the ids of the notices. A node of an earlier release gives none.
+    particulars: BTreeMap<Id, Particulars>,
+}
+
+/// What [`NoticeRow`] has no field for.
+#[derive(Debug)]
+pub(crate) struct Particulars {
+    pub key: PublicKey,
+    pub posted: Timestamp,
+    pub details: Details,
 }
 
 /// An announced role.
@@ -90,7 +108,37 @@ impl Board {
 
     pub(super) fn new(notices: Vec<NoticeRow>, trust: TrustReport) -> Self {
         let listed = trust.entries.into_iter().filter(|entry| !entry.distrusted);
-        Board { notices, listed: listed.map(|entry| entry.issuer).collect() }
+        Board { notices, listed: listed.map(|entry| entry.issuer).collect(), particulars: BTreeMap::new() }
+    }
+
+    pub(super) fn of_listings(listings: Vec<Listing>, trust: TrustReport) -> Self {
+        let mut board = Board::new(Vec::new(), trust);
+        for listing in listings {
+            let details = listing.details();
+            let posted = details.posted.map_or(listing.issued, |posted| posted.min(listing.issued));
+            board.particulars.insert(listing.row.id, Particulars { key: listing.key, posted, details });
+            board.notices.push(listing.row);
+        }
+        board
+    }
+
+    pub(crate) fn particulars(&self, notice: &NoticeRow) -> Option<&Particulars> {
+        self.particulars.get(&notice.id)
+    }
+
+    /// The key that names a posting across renewals and edits.
+    pub fn key(&self, notice: &NoticeRow) -> Option<PublicKey> {
+        self.particulars(notice).map(|particulars| particulars.key)
+    }
+
+    /// The organisation's name, the town and whatever else a posting states besides its role or offer.
+    pub fn details(&self, notice: &NoticeRow) -> Details {
+        self.particulars(notice).map(|particulars| particulars.details.clone()).unwrap_or_default()
+    }
+
+    /// The job with this key.
+    pub fn job_by_key(&self, key: PublicKey) -> Option<Job<'_>> {
+        self.jobs(None).into_iter().find(|job| self.key(job.notice) == Some(key))
     }
 
     /// Whether a notice is certainly the owner's, or that of somebody on the owner's trust list.

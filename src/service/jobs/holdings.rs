@@ -15,27 +15,21 @@ impl OpenHome {
     /// the holder's word.
     pub(crate) async fn holdings(&mut self) -> Answer {
         let own = self.claimed()?;
-        let credentials: Vec<_> = self.own()?.into_iter().map(|(_, credential)| credential).collect();
-        self.recall(&credentials).await?;
         let (mut found, mut left_out) = (Vec::new(), self.unproven()?);
-        for credential in credentials {
-            let name = credential.title();
-            let verified = match credential.verified(&self.verifier()) {
-                Ok(verified) => verified,
-                Err(checks) => {
-                    let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
-                    left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
+        for digest in self.digests().await? {
+            let tier = match &digest.tier {
+                Ok(tier) => *tier,
+                Err(unusable) => {
+                    left_out.push(unusable.reasons.clone());
                     continue;
                 }
             };
-            for achieved in verified.credential().skills() {
-                let skill = achieved.known_by(&self.vocabulary);
+            for (skill, level) in &digest.skills {
                 // Where the issuer states no level, the holder may.
-                let level = achieved.level.or(own.get(&skill).copied()).unwrap_or(Level::MIN);
-                found.push(Holding { skill, level, tier: verified.tier() });
+                let level = level.or(own.get(skill).copied()).unwrap_or(Level::MIN);
+                found.push(Holding { skill: skill.clone(), level, tier });
             }
-            let name = verified.credential().name_claim();
-            found.extend(name.map(|skill| Holding { skill, level: Level::MIN, tier: verified.tier() }));
+            found.extend(digest.name.clone().map(|skill| Holding { skill, level: Level::MIN, tier }));
         }
         found.extend(own.into_iter().map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }));
         found.sort();

@@ -1,9 +1,25 @@
 //! The jobs and courses that a home has posted, and their keys.
 
-use knackmesh_protocol::{key::SecretKey, notice::Notice, signed::Signed};
+use knackmesh_protocol::{
+    key::{PublicKey, SecretKey},
+    notice::{Announced, Notice},
+    posting::{Details, NO_PAGE},
+    signed::Signed,
+    text::shown,
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
-use crate::{service::OpenHome, store::StoreError};
+use crate::{
+    api::{
+        Code, Error, Exit,
+        inquiry::details::OrganisationProfile,
+        jobs::{PostingOptions, postings::Listing},
+    },
+    clock::now,
+    service::{OpenHome, search::shortlist::RETENTION_DAYS},
+    store::StoreError,
+};
 
 /// What the owner announced, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -23,12 +39,115 @@ pub(crate) struct OwnNotice {
 
 pub(crate) const SETTING: &str = "notices";
 
+impl OwnNotice {
+    pub fn key(&self) -> PublicKey {
+        self.notice.body().view()
+    }
+
+    pub fn details(&self) -> Details {
+        Details::split(self.notice.body().content().page().unwrap_or_default()).1
+    }
+
+    /// A posting with a closing date is open until then, even if its lease ran out while the node was stopped.
+    pub fn is_open(&self, at: Timestamp) -> bool {
+        at < self.details().end().unwrap_or(self.notice.body().expires())
+    }
+
+    /// The middle of its lease, if its closing date is after the end of that.
+    pub fn renews_at(&self) -> Option<Timestamp> {
+        let body = self.notice.body();
+        (body.expires() < self.details().end()?).then(|| body.issued().plus_ms(self.lease_ms() / 2))
+    }
+
+    /// The length of its next lease, if that is due.
+    pub fn renewal_ms(&self, at: Timestamp) -> Option<u64> {
+        let left_ms = self.details().end()?.since_ms(at);
+        (self.renews_at()? <= at && left_ms > 0).then(|| self.lease_ms().min(left_ms))
+    }
+
+    fn lease_ms(&self) -> u64 {
+        self.notice.body().expires().since_ms(self.notice.body().issued())
+    }
+}
+
 impl OpenHome {
+    pub(crate) fn own_postings(&self) -> Result<Vec<Listing>, StoreError> {
+        let (own, at) = (self.own_notices()?.notices, now());
+        Ok(own.iter().filter(|own| own.is_open(at)).map(|own| Listing::new(&own.notice, true)).collect())
+    }
+
+    /// A job or course with its details in its page. A job of an organisation with a contact takes applications.
+    pub(crate) fn with_details(
+        &self,
+        content: Announced,
+        options: &PostingOptions,
+        organisation: Option<&OrganisationProfile>,
+        posted: Timestamp,
+    ) -> Result<Announced, Error> {
+        let stated = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let mut details = Details::default();
+        details.organisation = organisation.and_then(|own| stated(&own.name));
+        details.contact = organisation.and_then(|own| stated(&own.contact));
+        (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
+        details.posted = Some(posted);
+        if content.is_role() && details.contact.is_some() {
+            details.node = Some(self.identity.node_id.clone());
+            details.retention_days = Some(RETENTION_DAYS);
+        }
+        let title = shown(content.title());
+        let website = organisation.and_then(|own| stated(&own.website));
+        let page = content.page().map(str::to_owned).or(website);
+        let Some(page) = page.or_else(|| details.contact.as_ref().map(|_| NO_PAGE.to_owned())) else {
+            let hint = "give an application or registration URL, or set your organisation's name and contact";
+            return Err(Error::new(Exit::Usage, format!("{title}: nobody could apply or register"), hint)
+                .with_code(Code::ORGANISATION_NEEDED));
+        };
+        content.with_page(details.join(&page)).map_err(|e| {
+            let hint = "correct the URL, or shorten it or your organisation's name and contact";
+            Error::new(Exit::Usage, format!("{title}: {e}, with the posting's details"), hint)
+                .with_code(Code::POSTING_URL_INVALID)
+        })
+    }
+
     pub(crate) fn own_notices(&self) -> Result<Own, StoreError> {
         Ok(self.store.setting(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn notice_key(&self, number: u32) -> SecretKey {
         self.identity.root.of_notice(number)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use knackmesh_protocol::{
+        growth::Need,
+        limits::LEASE_MAX_MS,
+        role::{Role, RoleDraft},
+        terms::Availability,
+    };
+
+    use super::*;
+
+    const DAY_MS: u64 = 24 * 3600 * 1000;
+
+    #[test]
+    fn a_posting_is_renewed_until_its_closing_date_and_no_longer() {
+        let day = |days: u64| Timestamp::from_unix_ms((20_000 + days) * DAY_MS);
+        let posting = |closes: Option<u64>| {
+            let mut details = Details::default();
+            details.closes = closes.map(|closes| Availability::from_now(day(closes)));
+            let (must, apply) = (vec![Need::of("urn:a".parse().unwrap())], Some(details.join(NO_PAGE)));
+            let role = Role::try_from(RoleDraft { title: "Nurse".into(), must, apply, ..RoleDraft::default() });
+            let (content, key) = (Announced::Role(Box::new(role.unwrap())), SecretKey::from_seed([1; 32]));
+            OwnNotice { number: 0, notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap() }
+        };
+        let dated = posting(Some(30));
+        let renewals = [1, 4, 20, 29, 31].map(|at| dated.renewal_ms(day(at)).map(|ms| ms / DAY_MS));
+        assert_eq!(renewals, [None, Some(7), Some(7), Some(2), None]);
+        assert!(dated.is_open(day(30)) && !dated.is_open(day(31)));
+        assert!(posting(None).renewal_ms(day(6)).is_none() && !posting(None).is_open(day(7)));
     }
 }

@@ -1,148 +1,139 @@
-//! What the owner announces and withdraws, and what lists of jobs and of courses have in common.
+//! The home's own postings, and what the forms for new ones share. For a school this is its list of courses.
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{terms::Availability, text::shown};
 use maud::{Markup, html};
 
 use super::{
-    dates,
-    others_see::{DAY_MS, DAYS},
-    parts::{Names, tag},
+    dates, facts,
+    form::Form,
+    growing,
+    labels::{self, Labels, Wanted},
+    places,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, NoticeRow},
-    client::jobs::Board,
+    api::{Code, Error, Exit, jobs::postings::Listing},
+    client::jobs::{NeedLine, PostingOptions},
 };
 
-pub(crate) const PLACE: &str = "/announce";
-/// Notices of others on one screen.
-const AT_ONCE: usize = 20;
+pub(super) const PLACE: &str = "/announce";
 
-/// The owner's notices below what is to be `said`, and the beginnings of new ones.
-pub(crate) async fn show(site: &Site, language: Language, said: &Markup) -> Outcome {
-    let mut own = site.client().jobs().board().await?.notices;
-    own.retain(|notice| notice.own);
-    own.sort_by_cached_key(|notice| (!notice.content.is_role(), notice.content.title().to_lowercase()));
-    let title = language.say("announce");
+const DAY_MS: u64 = 24 * 3600 * 1000;
+
+/// The postings below what is to be `said`, and the forms that begin new ones.
+pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
+    let (language, mut own) = (form.language, site.client().jobs().own_listings().await?);
+    own.sort_by_cached_key(|own| (own.row.content.is_role(), own.row.content.title().to_lowercase()));
+    let has_organisation = site.client().inquiry().organisation().await?.is_some();
+    let is_about_job = ["text", "jobs", "role"].iter().any(|field| form.is_faulty(field));
+    let title = language.say("announce-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-how")) } }
+        (form.summary())
         (said)
-        @if own.is_empty() { p.note { (language.say("announce-none")) } } @else {
-            section.shown aria-labelledby="own" {
-                h2 #own { (language.say("announce-own")) }
-                form method="post" action="/announce/withdraw" { ul.ruled-list { @for notice in &own { (line(language, notice)) } } }
-            }
+        @if !has_organisation {
+            p.note { (language.say("announce-nameless")) " " a href="/our-organisation?next=%2Fannounce" { (language.say("announce-name")) } }
         }
-        form.panel method="post" action="/announce/job/draft" enctype="multipart/form-data" {
-            h2 { (language.say("announce-new-job")) }
-            div.field { label for="text" { (language.say("grow-text")) } textarea #text name="text" rows="5" {} }
-            div.field { label for="jobs" { (language.say("announce-file")) } input #jobs name="jobs" type="file"; }
-            div.field {
-                label for="role" { (language.say("announce-occupation")) }
-                input #role name="role" data-suggest="/suggest?jobs=1" autocomplete="off";
+        @if own.is_empty() { p.soft { (language.say("announce-none")) } }
+        @for group in own.chunk_by(|a, b| a.row.content.is_role() == b.row.content.is_role()) {
+            section.shown {
+                h2 { (language.say(if group[0].row.content.is_role() { "announce-own-jobs" } else { "announce-own-courses" })) }
+                form method="post" action="/announce/withdraw" { ul.ruled-list { @for own in group { (line(language, own)) } } }
             }
-            button { (language.say("hire-draft")) }
         }
         form.panel method="post" action="/announce/courses/draft" enctype="multipart/form-data" {
             h2 { (language.say("announce-new-courses")) }
-            div.field {
-                label for="courses" { (language.say("grow-courses")) }
-                input #courses name="courses" type="file" multiple required aria-describedby="courses-hint";
-                span.hint #courses-hint { (language.say("grow-courses-hint")) }
+            (growing::files(form, "courses", "grow-courses", true))
+            button.main-action { (language.say("courses-draft")) }
+        }
+        details open[is_about_job] {
+            summary { (language.say("announce-new-job")) }
+            form.panel method="post" action="/announce/job/draft" enctype="multipart/form-data" {
+                (form.field("text", "grow-text").lines(8))
+                (form.field("jobs", "announce-file").kind("file"))
+                (labels::picker(form, "role", "announce-occupation", Wanted::Occupation))
+                button { (language.say("announce-read")) }
             }
-            button { (language.say("courses-draft")) }
         }
     };
-    Screen::of(title, PLACE, body)
+    Screen::with_form(title, PLACE, form, body)
 }
 
-fn line(language: Language, notice: &NoticeRow) -> Markup {
-    let title = shown(notice.content.title());
-    let kind = if notice.content.is_role() { "announce-job" } else { "announce-course" };
+fn line(language: Language, own: &Listing) -> Markup {
+    let (title, details) = (shown(own.row.content.title()), own.details());
+    let day = match details.closes {
+        Some(day) => facts::day_text(day, language),
+        None => dates::moment(language, own.row.expires),
+    };
+    let parts = [
+        details.town.map(|town| places::town(language, town)),
+        Some(language.with("announce-until", [("day", day.into())])),
+        own.row.page().map(shown),
+    ];
     html! {
         li {
             div.row-head {
                 h3 { (title) }
-                button.slim.grave name="id" value=(notice.id) { (language.say("announce-withdraw")) span.quiet { ": " (title) } }
+                button.slim.grave name="key" value=(own.key) { (language.say("announce-withdraw")) span.quiet { ": " (title) } }
             }
-            p.soft {
-                (language.say(kind)) ". " (language.with("notice-own", [("day", dates::moment(language, notice.expires).into())]))
-                " " code { (notice.content.page().unwrap_or_default()) }
-            }
+            p.soft { (parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")) }
         }
     }
 }
 
-pub(crate) async fn withdraw(site: &Site, sent: &Sent) -> Outcome {
-    site.client().jobs().withdraw(vec![sent.get("id").to_owned()], None).await?;
+pub(super) async fn withdraw(site: &Site, sent: &Sent) -> Outcome {
+    match sent.get("key").parse() {
+        Ok(key) => site.client().jobs().withdraw_posting(key).await?,
+        Err(_) => drop(site.client().jobs().withdraw(vec![sent.get("id").to_owned()], None).await?),
+    }
     Ok(Answer::Go(PLACE.to_owned()))
 }
 
-/// The field for how long something is announced.
-pub(crate) fn lease(language: Language, sent: &Sent) -> Markup {
-    html! {
-        div.field {
-            label for="for" { (language.say("see-long")) }
-            select id="for" name="for" {
-                @for days in DAYS.into_iter().rev() {
-                    option value=(days) selected[sent.get("for").parse() == Ok(days)] { (language.with("days", [("days", days.into())])) }
-                }
-            }
-        }
+/// Reads town, hours and closing date. Forms of earlier versions send a number of days in place of the date.
+pub(super) fn options(form: &mut Form) -> PostingOptions {
+    let lease_ms = form.sent.get("for").parse::<u64>().ok().map(|days| days.saturating_mul(DAY_MS));
+    if lease_ms.is_none() {
+        form.required("closes");
     }
+    let (town, hours) = (places::read_town(form, "town"), places::read_hours(form, "hours"));
+    PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, replaces: None }
 }
 
-/// The value of that field.
-pub(crate) fn lease_ms(sent: &Sent) -> Result<u64, Error> {
-    let days = sent.get("for").parse().ok().filter(|days| DAYS.contains(days)).ok_or_else(damaged)?;
-    Ok(days * DAY_MS)
+pub(super) fn day(form: &mut Form, field: &str) -> Option<Availability> {
+    form.sent.parsed(field).unwrap_or_else(|_| {
+        form.fault(field, form.language.say("announce-day-wrong"));
+        None
+    })
+}
+
+/// Reads the optional page on which people apply or register.
+pub(super) fn page(form: &mut Form, field: &str) -> Option<String> {
+    let page = Some(form.sent.get(field).to_owned()).filter(|page| !page.is_empty())?;
+    if !page.starts_with("https://") || !page.bytes().all(|byte| byte.is_ascii_graphic()) {
+        form.fault(field, form.language.say("announce-page-wrong"));
+    }
+    Some(page)
+}
+
+/// Marks the field that a refusal to post is about.
+pub(super) fn refused(form: &mut Form, page: &str, error: &Error) {
+    let is_page = [Code::ORGANISATION_NEEDED, Code::POSTING_URL_INVALID].contains(&error.code);
+    let other = if error.code == Code::CLOSING_DATE_PASSED { "closes" } else { "" };
+    form.error(if is_page { page } else { other }, error);
+}
+
+/// A need's skill with its alternatives.
+pub(super) fn need_name(language: Language, labels: Labels<'_>, line: &NeedLine) -> String {
+    let (name, others) = (shown(&labels.named(&line.skill)), line.or.iter().map(|other| shown(&labels.named(other))));
+    match others.collect::<Vec<_>>().join(", ") {
+        others if others.is_empty() => name,
+        others => format!("{name} {}", language.with("grow-or", [("others", others.into())])),
+    }
 }
 
 /// A form came back with what it does not offer.
-pub(crate) fn damaged() -> Error {
+pub(super) fn damaged() -> Error {
     Error::new(Exit::Usage, "the draft is damaged", "go back, and begin it again")
-}
-
-/// Whose a notice is, how sure that is, and when it ends.
-pub(crate) fn whose(language: Language, notice: &NoticeRow, board: &Board, names: &Names) -> Markup {
-    let (who, day) = (names.of(language, notice.by.as_str()), dates::moment(language, notice.expires));
-    html! {
-        p {
-            (language.with(if notice.own { "notice-own" } else { "notice-by" }, [("who", who.into()), ("day", day.into())])) " "
-            @if !notice.vouched { (tag("care", &language.say("notice-unvouched"))) }
-            @if !notice.own && board.recognises(notice) { (tag("good", &language.say("notice-recognised"))) }
-        }
-    }
-}
-
-/// What one screen has of a long list.
-pub(crate) struct Part<'l, T> {
-    pub rows: &'l [T],
-    skipped: usize,
-    all: usize,
-}
-
-impl<'l, T> Part<'l, T> {
-    /// From where it was asked for; from the beginning where the list has become shorter than that.
-    pub(crate) fn of(list: &'l [T], asked: &Sent) -> Self {
-        let all = list.len();
-        let skipped = asked.get("from").parse().ok().filter(|from| *from < all).unwrap_or(0);
-        Part { rows: &list[skipped..all.min(skipped + AT_ONCE)], skipped, all }
-    }
-
-    /// Leads on to the next part at `place`, with the same field to filter by.
-    pub(crate) fn more(&self, language: Language, place: &str, (field, value): (&str, &str)) -> Markup {
-        let to = self.skipped + self.rows.len();
-        html! {
-            @if self.rows.len() < self.all {
-                form.actions action=(place) {
-                    span.soft { (language.with("notice-listed", [("from", (self.skipped + 1).into()), ("to", to.into()), ("all", self.all.into())])) }
-                    input type="hidden" name=(field) value=(value);
-                    @if to < self.all { button name="from" value=(to) { (language.say("notice-more")) } }
-                }
-            }
-        }
-    }
 }

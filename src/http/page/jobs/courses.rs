@@ -1,6 +1,7 @@
-//! Announced courses: all that are on offer, and a school's draft of its own, which travels in its form.
+//! Posted courses: all that are on offer, and a school's draft of its own, which travels in its form.
 
 use knackmesh_protocol::{
+    place::Town,
     role::{Cost, Offer},
     skill::Level,
     summary::Terms,
@@ -10,104 +11,110 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    announcing::{self, Part, damaged},
+    announcing::{self, damaged},
+    cards::{self, Part},
+    facts,
+    form::Form,
     growing,
+    labels::{self, Labels, Wanted},
+    list,
     parts::{self, Names},
-    recognising,
+    places, recognising,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
     api::{Code, Error},
-    client::jobs::{Board, NeedLine, OfferFile, OfferLine, offer_drafts::OfferDrafts},
+    client::jobs::{Board, NeedLine, OfferFile, OfferLine, PostingOptions, offer_drafts::OfferDrafts},
 };
 
-const PLACE: &str = "/courses";
-
 /// The courses whose title or skills have the words asked for, those of recognised schools first.
-pub(crate) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
+pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
     let (board, names) = (site.client().jobs().board().await?, Names::read(site).await?);
-    site.work(move |site| listed(language, &board, &names, &asked, site.vocabulary())).await?
+    site.work(move |site| listed(site, &Form::of(language, asked), &board, &names)).await?
 }
 
-fn listed(
-    language: Language,
-    board: &Board,
-    names: &Names,
-    asked: &Sent,
-    vocabulary: &Vocabulary,
-) -> Outcome {
-    let wanted = asked.get("q").to_lowercase();
+fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
+    let (language, vocabulary, labels) = (form.language, site.vocabulary(), Labels::new(site, form.language));
+    let wanted = form.sent.get("q").to_lowercase();
     let is_wanted = |offer: &Offer| {
-        let skills = offer.gains().iter().map(|gain| vocabulary.label(&gain.skill));
-        std::iter::once(offer.title()).chain(skills).any(|text| text.to_lowercase().contains(&wanted))
+        let skills = offer.gains().iter().flat_map(|gain| [labels.of(&gain.skill), vocabulary.label(&gain.skill).into()]);
+        std::iter::once(offer.title().to_owned()).chain(skills).any(|text| text.to_lowercase().contains(&wanted))
     };
     let mut offers: Vec<_> = board.offers().filter(|(_, offer)| is_wanted(offer)).collect();
     offers.sort_by_cached_key(|(notice, offer)| (!board.recognises(notice), offer.title().to_lowercase()));
-    let part = Part::of(&offers, asked);
-    let title = language.say("courses");
+    let part = Part::of(&offers, &form.sent);
+    let title = language.say("courses-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("courses-how")) } }
-        form.panel action=(PLACE) {
-            div.line.two {
-                div.field {
-                    label for="q" { (language.say("courses-search")) }
-                    input #q name="q" value=(asked.get("q")) data-suggest="/suggest" autocomplete="off";
-                }
-                button { (language.say("jobs-show")) }
-            }
+        form.line.two action="/courses" role="search" {
+            (labels::picker(form, "q", "courses-search", Wanted::Skill))
+            button { (language.say("jobs-show")) }
         }
         @if offers.is_empty() { div.empty { h2 { (language.say("courses-none")) } p { (language.say("jobs-none-why")) } } }
         ul.list {
             @for (notice, offer) in part.rows {
                 @let needs: Vec<_> = offer.needs().iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();
+                @let details = board.details(notice);
                 li.panel {
                     div.row-head { h2 { (shown(offer.title())) } (price(language, offer.cost(), offer.days())) }
-                    (announcing::whose(language, notice, board, names))
-                    ul.skills { @for gain in offer.gains() { li { (skill(language, vocabulary.label(&gain.skill), gain.level)) } } }
+                    p { (cards::author(language, names, notice.by.as_str(), details.organisation.as_deref(), (notice.own, notice.vouched))) }
+                    ul.skills { @for gain in offer.gains() { li { (skill(language, &labels.of(&gain.skill), gain.level)) } } }
                     @if let Some(also) = offer.also() { p.soft { (shown(also)) } }
-                    (conditions(language, &needs, offer.terms(), offer.register(), vocabulary))
+                    (conditions(language, labels, &needs, (details.town, offer.terms()), notice.page().or(details.contact.as_deref())))
+                    @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", facts::day_text(day, language).into())])) } }
                     @if notice.vouched && !board.recognises(notice) {
                         (recognising::question(language, &language.say("courses-recognise"), notice.by.as_str(), &shown(offer.title())))
                     }
                 }
             }
         }
-        (part.more(language, PLACE, ("q", asked.get("q"))))
+        (part.pages(language, "/courses", &form.sent, &["q"]))
     };
-    Screen::of(title, PLACE, body)
+    Screen::of(title, list::PLACE, body)
 }
 
-/// What was read from a school's files, before it is announced.
-pub(crate) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let drafts = site.work(move |site| uploaded(&sent, site.vocabulary())).await??;
-    let (file, left_out) = (drafts.file(), drafts.left_out);
-    let title = language.say("announce-new-courses");
-    let body = html! {
-        div.head { h1 { (title) } p { (language.say("announce-draft")) } }
-        (growing::left_out(language, &left_out))
+/// What was read from a school's files, before it is posted.
+pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let mut form = Form::new(language);
+    let drafts = site.work(move |site| uploaded(&sent, site.vocabulary())).await?;
+    let Some(drafts) = growing::checked(&mut form, "courses", drafts) else {
+        return announcing::show(site, &form, &Markup::default()).await;
+    };
+    form.sent.set("closes", PostingOptions::usual_closing_date().to_string());
+    let said = html! {
+        (growing::left_out(language, &drafts.left_out))
         (parts::notes(&language.say("courses-notes"), &drafts.notes))
+    };
+    review(site, &form, &drafts.file(), &said)
+}
+
+fn review(site: &Site, form: &Form, file: &OfferFile, said: &Markup) -> Outcome {
+    let (language, labels) = (form.language, Labels::new(site, form.language));
+    let title = language.say("courses-review");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("courses-replaces")) } }
+        (form.summary())
+        (said)
         // Sent in parts, a form with too many ticks is refused and not cut short.
         form.shown method="post" action="/announce/courses" enctype="multipart/form-data" {
             h2 { (language.say("announce-shown")) }
             div.flow {
-                ul.ruled-list { @for (at, offer) in file.offers.iter().enumerate() { (drafted(language, at, offer, site.vocabulary())) } }
-                div.line.two {
-                    @if file.offers.iter().any(|offer| offer.register.is_none()) {
-                        div.field {
-                            label for="register" { (language.say("courses-register")) }
-                            input #register name="register" type="url" required pattern="https://.+" placeholder="https://";
-                        }
-                    }
-                    (announcing::lease(language, &Sent::default()))
+                ul.ruled-list { @for (at, offer) in file.offers.iter().enumerate() { (drafted(form, labels, at, offer)) } }
+                div.line {
+                    (places::town_field(form, "town", "places-town"))
+                    (form.field("closes", "job-closes").kind("date").required())
                 }
-                input type="hidden" name="draft" value=(serde_json::to_string(&file).map_err(|_| damaged())?);
+                @if file.offers.iter().any(|offer| offer.register.is_none()) {
+                    (form.field("register", "courses-register").kind("url").hint("courses-register-hint"))
+                }
+                input type="hidden" name="draft" value=(serde_json::to_string(file).map_err(|_| damaged())?);
                 button.main-action { (language.say("courses-announce")) }
             }
         }
     };
-    Screen::of(title, announcing::PLACE, body)
+    Screen::with_form(title, announcing::PLACE, form, body)
 }
 
 /// The courses in the files of a form.
@@ -122,70 +129,76 @@ fn uploaded(sent: &Sent, vocabulary: &Vocabulary) -> Result<OfferDrafts, Error> 
     Ok(all.with_faults(vocabulary))
 }
 
-fn drafted(language: Language, at: usize, offer: &OfferLine, vocabulary: &Vocabulary) -> Markup {
+fn drafted(form: &Form, labels: Labels<'_>, at: usize, offer: &OfferLine) -> Markup {
+    let (language, field) = (form.language, format!("gain-{at}"));
     let (guessed, named): (Vec<_>, Vec<_>) = offer.gains.iter().partition(|gain| gain.guessed);
-    let label = |name: &str| name.parse().map_or_else(|_| shown(name), |id| vocabulary.label(&id).to_owned());
     html! {
         li {
             div.row-head { h3 { (shown(&offer.title)) } (price(language, &offer.cost, offer.days)) }
-            ul.skills { @for gain in named { li { (skill(language, &label(&gain.skill), gain.level)) } } }
+            ul.skills { @for gain in named { li { (skill(language, &labels.named(&gain.skill), gain.level)) } } }
             @if !guessed.is_empty() { p.hint { (language.say("courses-guessed")) } }
             @for gain in guessed {
                 label.pick {
-                    input type="checkbox" name={ "gain-" (at) } value=(gain.skill);
-                    span { (skill(language, &label(&gain.skill), gain.level)) }
+                    input type="checkbox" name=(field) value=(gain.skill) checked[form.sent.all(&field).any(|one| one == gain.skill)];
+                    span { (skill(language, &labels.named(&gain.skill), gain.level)) }
                 }
             }
-            (conditions(language, &offer.needs, &offer.terms, offer.register.as_deref(), vocabulary))
+            (conditions(language, labels, &offer.needs, (None, &offer.terms), offer.register.as_deref()))
         }
     }
 }
 
-/// Announces a draft. Of the skills that were guessed, those count that were ticked.
-pub(crate) async fn announce(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let mut file: OfferFile = serde_json::from_str(sent.get("draft")).map_err(|_| damaged())?;
+/// Posts a draft. Of the skills that were guessed, those count that were ticked.
+pub(super) async fn announce(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let draft: OfferFile = serde_json::from_str(sent.get("draft")).map_err(|_| damaged())?;
+    let mut file = draft.clone();
     for (at, offer) in file.offers.iter_mut().enumerate() {
         let field = format!("gain-{at}");
         offer.gains.retain(|gain| !gain.guessed || sent.all(&field).any(|ticked| ticked == gain.skill));
     }
     file.confirm();
-    let (jobs, lease_ms, mut left_out) = (site.client().jobs(), announcing::lease_ms(&sent)?, Vec::new());
-    let register = Some(sent.get("register"));
-    let posted =
-        jobs.post_courses(file, register, lease_ms, site.vocabulary(), |line| left_out.push(line)).await;
-    posted.map_err(|error| match left_out.first() {
-        Some(why) if error.code == Code::NO_COURSE_TO_POST => Error { message: why.clone(), ..error },
-        _ => error,
-    })?;
-    match left_out.is_empty() {
-        true => Ok(Answer::Go(announcing::PLACE.to_owned())),
-        false => announcing::show(site, language, &growing::left_out(language, &left_out)).await,
+    let (mut form, mut left_out) = (Form::of(language, sent), Vec::new());
+    let (options, register) = (announcing::options(&mut form), announcing::page(&mut form, "register"));
+    if !form.has_faults() {
+        let posted = match file.to_post(register.as_deref(), site.vocabulary(), |line| left_out.push(line)) {
+            Ok(contents) => site.client().jobs().post_with(contents, options).await.map(drop),
+            Err(error) => Err(error),
+        };
+        match posted {
+            Ok(()) if left_out.is_empty() => return Ok(Answer::Go(announcing::PLACE.to_owned())),
+            Ok(()) => return announcing::show(site, &Form::new(language), &growing::left_out(language, &left_out)).await,
+            Err(error) if error.code == Code::NO_COURSE_TO_POST => form.error("", &error),
+            Err(error) => announcing::refused(&mut form, "register", &error),
+        }
     }
+    review(site, &form, &draft, &growing::left_out(language, &left_out))
 }
 
 fn price(language: Language, cost: &Cost, days: u32) -> Markup {
-    html! { b { (growing::cost(language, cost)) ", " (language.with("days", [("days", days.into())])) } }
+    html! { b { (facts::cost_text(cost, language)) ", " (language.with("courses-days", [("days", days.into())])) } }
 }
 
 fn skill(language: Language, label: &str, level: Level) -> Markup {
-    html! { (label) " " small { "(" (parts::level(language, level)) ")" } }
+    html! { (shown(label)) " " small { "(" (parts::level(language, level)) ")" } }
 }
 
 fn conditions(
     language: Language,
+    labels: Labels<'_>,
     needs: &[NeedLine],
-    terms: &Terms,
+    (town, terms): (Option<Town>, &Terms),
     register: Option<&str>,
-    vocabulary: &Vocabulary,
 ) -> Markup {
-    let need =
-        |need: &NeedLine| format!("{} ({})", need.called(vocabulary), parts::level(language, need.level));
+    let need = |need: &NeedLine| {
+        format!("{} ({})", announcing::need_name(language, labels, need), parts::level(language, need.level))
+    };
     let needs: Vec<String> = needs.iter().map(need).collect();
-    let place = parts::place(language, terms);
+    let mut place = facts::location(language, town, terms);
+    place.extend((!terms.languages.is_empty()).then(|| places::languages(language, &terms.languages)));
     html! {
         @if !needs.is_empty() { p.soft { (language.with("courses-needs", [("skills", needs.join(", ").into())])) } }
-        @if !place.is_empty() { p.soft { (place) } }
+        @if !place.is_empty() { p.soft { (place.join(" · ")) } }
         // Schools write it, so it is a text and no link.
-        @if let Some(page) = register { p.hint { (language.say("grow-register")) " " code { (page) } } }
+        @if let Some(page) = register { p.hint { (language.say("grow-register")) " " (shown(page)) } }
     }
 }

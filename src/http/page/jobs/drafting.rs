@@ -1,152 +1,243 @@
-//! An employer's draft of a job: read from a text, struck out and added to, announced. The draft travels in its form.
+//! An employer's draft of a job: read from an advert, corrected, posted. The draft travels in its form.
 
 use knackmesh_protocol::{
+    notice::Announced,
     role::excluding,
     skill::{Level, Tier},
+    summary::Terms,
+    terms::WorkMode,
     text::shown,
-    vocabulary::Vocabulary,
 };
 use maud::{Markup, html};
 
 use super::{
     announcing::{self, PLACE, damaged},
-    frame, growing, matches, parts,
+    facts,
+    form::Form,
+    growing,
+    labels::{self, Labels, Wanted},
+    parts, places,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
-    working,
 };
 use crate::{
-    api::Error,
-    client::jobs::{NeedLine, RoleFile},
+    api::{Code, Error},
+    client::jobs::{Advert, NeedLine, Noted, PostingOptions, RoleFile, read_pay},
 };
 
 /// The first draft: of a file rather than of a text, and of a text rather than of an occupation.
-pub(crate) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (_, noted) = site.work(move |site| growing::roles(site, &sent)).await??.pop().ok_or_else(damaged)?;
-    show(site, language, &noted.role, &noted.notes, &Sent::default(), None)
+pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let (form, read) = site
+        .work(move |site| {
+            let mut form = Form::of(language, sent);
+            let read = read(site, &mut form);
+            (form, read)
+        })
+        .await?;
+    match read {
+        Some((noted, options)) => show(site, &filled(language, &noted.role, &options), &noted.role, &noted.notes),
+        None => announcing::show(site, &form, &Markup::default()).await,
+    }
 }
 
-/// Takes what was changed, and announces if that was said.
-pub(crate) async fn change(site: &Site, language: Language, sent: Sent) -> Outcome {
+fn read(site: &Site, form: &mut Form) -> Option<(Noted, PostingOptions)> {
+    let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
+    if let Some((field, input)) = growing::adverts(&form.sent).pop() {
+        return growing::checked(form, field, input.and_then(|input| jobs.draft_posting(&input, vocabulary)));
+    }
+    if form.sent.get("role").is_empty() {
+        form.fault("text", form.language.say("grow-no-job"));
+    }
+    let picked = Labels::new(site, form.language).read(form, "role", Wanted::Occupation)?;
+    Some((growing::checked(form, "role", jobs.role_for(&picked.label, vocabulary))?, PostingOptions::default()))
+}
+
+fn filled(language: Language, role: &RoleFile, options: &PostingOptions) -> Form {
+    let (mut form, terms) = (Form::new(language), &role.terms);
+    let region = terms.region.as_ref().filter(|_| options.town.is_none());
+    let values = [
+        ("title", Some(role.title.clone())),
+        ("town", options.town.map(|town| places::town_value(language, town))),
+        ("hours", options.hours.map(|hours| hours.to_string())),
+        ("pay", role.pay.as_ref().map(|pay| facts::pay_text(pay, language))),
+        ("closes", Some(options.closes.unwrap_or_else(PostingOptions::usual_closing_date).to_string())),
+        ("region", region.map(|region| places::region(language, region))),
+        ("languages", Some(places::languages(language, &terms.languages))),
+        ("available", terms.available.map(|day| day.to_string())),
+        ("apply", role.apply.clone()),
+    ];
+    for (field, value) in values {
+        form.sent.set(field, value.unwrap_or_default());
+    }
+    terms.modes.iter().for_each(|mode| form.sent.push("mode", mode.name()));
+    form
+}
+
+/// Takes what was changed, and posts the job if that was asked for.
+pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut role: RoleFile = serde_json::from_str(sent.get("draft")).map_err(|_| damaged())?;
-    // Nothing is announced before its employer has read the warning, and which skill a typed name means.
+    // Nothing is posted before its employer has read the warning, and which skill a typed name means.
     let is_warned = excluding(sent.get("title")).is_none() || role.title == sent.get("title");
     let is_final = sent.get("what") == "announce" && is_warned && sent.get("skill").is_empty();
-    let mut done = edit(&mut role, &sent, site.vocabulary());
-    if is_final && done.is_ok() {
-        done = announce(site, &role, &sent).await;
+    let mut form = Form::of(language, sent);
+    let options = announcing::options(&mut form);
+    edit_needs(site, &mut role, &mut form);
+    edit_facts(&mut role, &mut form, &options);
+    if is_final && !form.has_faults() {
+        match post(site, &role, options).await {
+            Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
+            Err(error) => announcing::refused(&mut form, "apply", &error),
+        }
     }
-    match done {
-        Ok(()) if is_final => Ok(Answer::Go(PLACE.to_owned())),
-        done => show(site, language, &role, &[], &sent, done.err()),
-    }
+    show(site, &form, &role, &[])
 }
 
-async fn announce(site: &Site, role: &RoleFile, sent: &Sent) -> Result<(), Error> {
-    let here = |refusal| Error { hint: "change the draft below".to_owned(), ..Error::from(refusal) };
-    let role = role.role(site.vocabulary()).map_err(here)?;
-    site.client().jobs().post_job(role, announcing::lease_ms(sent)?).await.map(drop)
+async fn post(site: &Site, role: &RoleFile, options: PostingOptions) -> Result<(), Error> {
+    let role = role.role(site.vocabulary()).map_err(|refusal| Error::from(refusal).with_code(Code::INVALID_ROLE))?;
+    site.client().jobs().post_with(vec![Announced::Role(Box::new(role))], options).await.map(drop)
 }
 
-/// What can be refused comes last, so that all else is kept.
-fn edit(role: &mut RoleFile, sent: &Sent, vocabulary: &Vocabulary) -> Result<(), Error> {
-    let level = |name: &str| Level::try_from(sent.get(name).parse::<u8>().ok()?).ok();
-    role.title = sent.get("title").to_owned();
-    role.apply = Some(sent.get("apply").to_owned()).filter(|page| !page.is_empty());
+fn edit_needs(site: &Site, role: &mut RoleFile, form: &mut Form) {
     let lines: Vec<NeedLine> = role.must.drain(..).chain(role.nice.drain(..)).collect();
     for (at, mut line) in lines.into_iter().enumerate() {
-        line.level = level(&format!("level-{at}")).unwrap_or(line.level);
-        line.tier = match (sent.get(&format!("proof-{at}")), line.tier) {
+        let sent = |name: &str| form.sent.get(&format!("{name}-{at}"));
+        let level = sent("level").parse::<u8>().ok().and_then(|level| Level::try_from(level).ok());
+        line.level = level.unwrap_or(line.level);
+        line.tier = match (sent("proof"), line.tier) {
             ("", _) => Tier::Claimed,
             (_, Tier::Claimed) => Tier::Issuer,
             (_, tier) => tier,
         };
-        match sent.get(&format!("need-{at}")) {
+        match sent("need") {
             "must" => role.must.push(line),
             "nice" => role.nice.push(line),
             _ => {}
         }
     }
-    role.terms = working::terms(sent)?;
-    if !sent.get("skill").is_empty() {
-        let line = NeedLine::named(sent.get("skill"), level("level").ok_or_else(damaged)?, vocabulary)?;
+    if let Some(picked) = Labels::new(site, form.language).read(form, "skill", Wanted::Either) {
+        let mut line = NeedLine::of(&Advert::need(picked.id), None, site.vocabulary());
+        let level = form.sent.get("level").parse::<u8>().ok().and_then(|level| Level::try_from(level).ok());
+        line.level = level.filter(|_| line.has_level()).unwrap_or(line.level);
         for list in [&mut role.must, &mut role.nice] {
             list.retain(|known| known.skill != line.skill);
         }
         role.must.push(line);
+        form.sent.set("skill", "");
     }
-    Ok(())
+    if role.must.is_empty() {
+        form.fault("skill", form.language.say("announce-nothing-required"));
+    }
 }
 
-fn show(
-    site: &Site,
-    language: Language,
-    role: &RoleFile,
-    notes: &[String],
-    sent: &Sent,
-    fault: Option<Error>,
-) -> Outcome {
+fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &PostingOptions) {
+    role.title = form.required("title");
+    role.apply = announcing::page(form, "apply");
+    let pay = form.sent.all("pay").next().map(str::to_owned);
+    if let Some(text) = pay {
+        role.pay = read_pay(&text);
+        if role.pay.is_none() && !text.is_empty() {
+            form.fault("pay", form.language.say("announce-pay-wrong"));
+        }
+    }
+    role.terms = Terms {
+        region: places::read_country(form, "region").or(options.town.map(|town| town.region())),
+        languages: places::read_languages(form, "languages"),
+        modes: WorkMode::ALL.into_iter().filter(|mode| form.sent.all("mode").any(|one| one == mode.name())).collect(),
+        available: announcing::day(form, "available"),
+    };
+}
+
+fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String]) -> Outcome {
+    let (language, labels) = (form.language, Labels::new(site, form.language));
     let title = language.say("announce-new-job");
+    let is_open = ["region", "available", "apply"].iter().any(|field| form.is_faulty(field) || !form.sent.get(field).is_empty());
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("announce-draft")) } }
-        @if let Some(refusal) = &fault { (frame::fault(language, refusal)) }
+        div.head { h1 { (title) } p { (language.say("announce-replaces")) } }
+        (form.summary())
         (growing::notes(language, notes))
         form.shown method="post" action="/announce/job" {
             h2 { (language.say("announce-shown")) }
             div.flow {
-                div.field { label for="title" { (language.say("hire-title")) } input #title name="title" value=(role.title) required; }
+                (form.field("title", "announce-job-title").required())
                 @if let Some(word) = excluding(&role.title) {
-                    p.note.care role="alert" { (language.with("hire-excluding", [("word", word.into())])) }
+                    p.note.care role="alert" { (language.with("announce-excluding", [("word", word.into())])) }
                 }
+                div.line {
+                    (places::town_field(form, "town", "places-town"))
+                    (places::hours_field(form, "hours", "places-hours"))
+                    (form.field("closes", "job-closes").kind("date").required())
+                }
+                (form.field("pay", "job-pay-label").hint("announce-pay-hint"))
+                (places::languages_field(form, "languages", "places-languages"))
+                h3 { (language.say("job-asks")) }
                 ul.wanted {
                     @for (at, line) in role.must.iter().chain(&role.nice).enumerate() {
-                        (need(language, at, line, at < role.must.len(), site.vocabulary()))
+                        (need(language, labels, at, line, at < role.must.len()))
                     }
                 }
-                div.line.three {
-                    div.field { label for="skill" { (language.say("word-add")) } input #skill name="skill" data-suggest="/suggest" autocomplete="off"; }
-                    div.field { label for="level" { (language.say("word-level")) } select #level name="level" { (parts::levels(language, 3)) } }
-                    button formnovalidate { (language.say("hire-change")) }
-                }
-                (working::fields(language, &role.terms))
-                @if let Some(pay) = &role.pay { p { (matches::pay(language, pay)) } }
-                @for issuer in &role.accepts { p { (language.say("hire-accepts")) " " code { (issuer) } } }
                 div.line.two {
-                    div.field {
-                        label for="apply" { (language.say("hire-apply")) }
-                        input #apply name="apply" type="url" value=[&role.apply] required pattern="https://.+" placeholder="https://";
-                    }
-                    (announcing::lease(language, sent))
+                    (labels::picker(form, "skill", "announce-add", Wanted::Either))
+                    button formnovalidate { (language.say("announce-update")) }
                 }
+                @for issuer in &role.accepts { p { (language.say("announce-accepts")) " " code { (issuer) } } }
+                details open[is_open || !role.terms.modes.is_empty()] { summary { (language.say("announce-more")) } (more(form)) }
                 input type="hidden" name="draft" value=(serde_json::to_string(role).map_err(|_| damaged())?);
-                button.main-action name="what" value="announce" { (language.say("hire-announce")) }
+                button.main-action name="what" value="announce" { (language.say("announce-post")) }
             }
         }
     };
-    Screen::of(title, PLACE, body)
+    Screen::with_form(title, PLACE, form, body)
 }
 
-fn need(language: Language, at: usize, line: &NeedLine, is_must: bool, vocabulary: &Vocabulary) -> Markup {
-    let name = shown(&line.called(vocabulary));
+fn more(form: &Form) -> Markup {
+    html! {
+        div.flow {
+            fieldset {
+                legend.label { (form.language.say("announce-modes")) }
+                div.actions {
+                    @for mode in WorkMode::ALL {
+                        label.pick {
+                            input type="checkbox" name="mode" value=(mode.name()) checked[form.sent.all("mode").any(|one| one == mode.name())];
+                            (form.language.say(&format!("mode-{}", mode.name())))
+                        }
+                    }
+                }
+            }
+            div.line {
+                (places::country_field(form, "region", "places-country"))
+                (form.field("available", "job-start").kind("date"))
+            }
+            (form.field("apply", "announce-apply").kind("url").hint("announce-apply-hint"))
+        }
+    }
+}
+
+fn need(language: Language, labels: Labels<'_>, at: usize, line: &NeedLine, is_must: bool) -> Markup {
+    let name = announcing::need_name(language, labels, line);
     html! {
         li {
             span { (name) @if let Some(sentence) = &line.because { br; small.soft { (shown(sentence)) } } }
             span {
-                select name={ "need-" (at) } aria-label={ (language.say("hire-need")) ": " (name) } {
-                    option value="must" { (language.say("hire-must")) }
-                    option value="nice" selected[!is_must] { (language.say("hire-nice")) }
-                    option value="out" { (language.say("hire-out")) }
+                select name={ "need-" (at) } aria-label={ (language.say("announce-need")) ": " (name) } {
+                    option value="must" { (language.say("announce-required")) }
+                    option value="nice" selected[!is_must] { (language.say("grow-nice")) }
+                    option value="out" { (language.say("announce-remove")) }
                 }
             }
             span {
                 @if line.has_level() {
-                    select name={ "level-" (at) } aria-label={ (language.say("word-level")) " " (name) } { (parts::levels(language, line.level.get())) }
+                    select name={ "level-" (at) } aria-label={ (language.say("announce-level")) ": " (name) } {
+                        option value="1" { (language.say("announce-any-level")) }
+                        @for level in (2..=5_u8).filter_map(|level| Level::try_from(level).ok()) {
+                            option value=(level.get()) selected[level == line.level] { (parts::level(language, level)) }
+                        }
+                    }
                 }
             }
             label.pick {
                 input type="checkbox" name={ "proof-" (at) } checked[line.tier > Tier::Claimed];
-                (language.say("hire-proof")) span.quiet { ": " (name) }
+                (language.say("announce-proof")) span.quiet { ": " (name) }
             }
         }
     }

@@ -1,22 +1,27 @@
-//! What the owner lacks for a job, which skill opens most, and which courses close the gap. It is reckoned here, and nobody is asked.
+//! What the holder lacks for a job, which skills are in demand, and which courses close the gap. It is computed locally.
 
 use knackmesh_protocol::{
     growth::{By, Holding, State, has_levels},
-    role::{Cost, Currency, Role},
+    posting::NO_PAGE,
+    role::{Currency, Role},
     skill::Level,
     text::shown,
 };
 use maud::{Markup, html};
 
 use super::{
-    matches::ready,
+    cards,
+    facts::cost_text,
+    form::Form,
+    labels::{self, Labels, Wanted},
+    list::PLACE,
     parts::{level, tag},
     sent::{Sent, Upload},
     site::{Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit},
+    api::Error,
     client::jobs::{
         Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
     },
@@ -38,71 +43,74 @@ struct Found {
     notes: Vec<String>,
 }
 
-pub(crate) fn show(language: Language, found: &Markup) -> Outcome {
-    let title = language.say("grow");
+pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
+    let language = form.language;
+    let title = language.say("grow-title");
+    let is_open = form.has_faults() || !form.sent.get("text").is_empty();
+    let by = ["cost", "days"].map(|by| (by.to_owned(), language.say(&format!("grow-by-{by}"))));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("grow-how")) } }
+        (form.summary())
         form.panel method="post" action="/grow" enctype="multipart/form-data" {
             div.line.two {
-                div.field {
-                    label for="role" { (language.say("grow-role")) }
-                    input #role name="role" data-suggest="/suggest?jobs=1" autocomplete="off";
-                }
+                (labels::picker(form, "role", "grow-role", Wanted::Occupation))
                 button.main-action { (language.say("grow-now")) }
             }
-            details {
+            details open[is_open] {
                 summary { (language.say("grow-more")) }
                 div.flow {
-                    div.field { label for="text" { (language.say("grow-text")) } textarea #text name="text" rows="5" {} }
-                    div.field {
-                        label for="jobs" { (language.say("grow-jobs")) }
-                        input #jobs name="jobs" type="file" multiple aria-describedby="jobs-hint";
-                        span.hint #jobs-hint { (language.say("grow-jobs-hint")) }
-                    }
-                    div.field {
-                        label for="courses" { (language.say("grow-courses")) }
-                        input #courses name="courses" type="file" multiple aria-describedby="courses-hint";
-                        span.hint #courses-hint { (language.say("grow-courses-hint")) }
-                    }
-                    div.field {
-                        label for="by" { (language.say("grow-by")) }
-                        select #by name="by" {
-                            option value="cost" { (language.say("grow-by-cost")) }
-                            option value="days" { (language.say("grow-by-days")) }
-                        }
-                    }
-                    div.field {
-                        label for="currency" { (language.say("job-currency")) }
-                        input #currency name="currency" maxlength="3" placeholder="EUR" autocomplete="off";
-                    }
+                    (form.field("text", "grow-text").lines(5))
+                    (files(form, "jobs", "grow-jobs", false))
+                    (files(form, "courses", "grow-courses", false))
+                    (form.field("by", "grow-by").options(by))
+                    (form.field("currency", "job-currency").hint("grow-currency-hint"))
                 }
             }
         }
         (found)
     };
-    Screen::of(title, "/grow", body)
+    Screen::with_form(title, PLACE, form, body)
 }
 
-pub(crate) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
+/// A field for several files. Its hint is the message `LABEL-hint`.
+pub(super) fn files(form: &Form, name: &str, label: &str, is_required: bool) -> Markup {
+    let fault = form.is_faulty(name).then(|| format!(" {name}-fault"));
+    html! {
+        div.field {
+            label for=(name) { (form.language.say(label)) }
+            span.hint id={ (name) "-hint" } { (form.language.say(&format!("{label}-hint"))) }
+            (form.at(name))
+            input id=(name) name=(name) type="file" multiple required[is_required]
+                aria-describedby={ (name) "-hint" (fault.unwrap_or_default()) };
+        }
+    }
+}
+
+pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
     let (holdings, _) = site.client().jobs().holdings().await?;
-    let found = site.work(move |site| reckon(site, &sent, &holdings)).await??;
-    let body = html! {
-        @for gap in &found.gaps { (lacking(language, &shown(&gap.title), gap, &ready(language, gap))) }
-        (notes(language, &found.notes))
-        @if let Some(demand) = &found.demand { (asked_for(language, demand)) }
-        @if let Some(path) = &found.path { (way(language, path, &Markup::default())) }
-        (left_out(language, &found.left_out))
-    };
-    show(language, &body)
+    site.work(move |site| {
+        let mut form = Form::of(language, sent);
+        let Some(found) = compute(site, &mut form, &holdings) else { return show(&form, &Markup::default()) };
+        let labels = Labels::new(site, language);
+        let body = html! {
+            @for gap in &found.gaps { (lacking(language, labels, &shown(&labels.named(&gap.title)), gap)) }
+            (notes(language, &found.notes))
+            @if let Some(demand) = &found.demand { (asked_for(language, labels, demand)) }
+            @if let Some(path) = &found.path { (way(language, labels, path, &Markup::default())) }
+            (left_out(language, &found.left_out))
+        };
+        show(&form, &body)
+    })
+    .await?
 }
 
 /// What of a file does not count, and why.
-pub(crate) fn left_out(language: Language, lines: &[String]) -> Markup {
+pub(super) fn left_out(language: Language, lines: &[String]) -> Markup {
     listed(&language.say("grow-left-out"), lines)
 }
 
 /// What was left out or assumed in reading a job.
-pub(crate) fn notes(language: Language, lines: &[String]) -> Markup {
+pub(super) fn notes(language: Language, lines: &[String]) -> Markup {
     listed(&language.say("grow-notes"), lines)
 }
 
@@ -118,120 +126,152 @@ pub(crate) fn input(file: &Upload) -> Result<Input> {
     Input::new(shown(&file.name), &*file.bytes)
 }
 
-/// The roles of a form, one at least, each after the name of its organisation: an occupation, a text, files.
-pub(crate) fn roles(site: &Site, sent: &Sent) -> Result<Vec<(String, Noted)>> {
-    let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
-    let mut roles = Vec::new();
-    let occupation = sent.get("role");
-    if !occupation.is_empty() {
-        roles.push((occupation.to_owned(), jobs.role_for(occupation, vocabulary)?));
-    }
+/// The adverts of a form with their fields: the pasted one, then the files.
+pub(super) fn adverts(sent: &Sent) -> Vec<(&'static str, Result<Input>)> {
     let typed = Some(sent.get("text")).filter(|text| !text.is_empty());
-    let typed = typed.map(|text| Upload {
-        field: "jobs".into(),
-        name: "text.txt".into(),
-        bytes: text.to_owned().into(),
-    });
-    for job in typed.iter().chain(sent.files.iter().filter(|file| file.field == "jobs")) {
-        let noted = jobs.role_in(&input(job)?, vocabulary)?;
-        roles.push((noted.role.by.clone().unwrap_or_else(|| job.name.clone()), noted));
-    }
-    if roles.is_empty() { Err(no_job()) } else { Ok(roles) }
+    let typed = typed.map(|text| ("text", Input::new("text.txt", text.as_bytes())));
+    let files = sent.files.iter().filter(|file| file.field == "jobs").map(|file| ("jobs", input(file)));
+    typed.into_iter().chain(files).collect()
 }
 
-fn no_job() -> Error {
-    Error::new(Exit::Usage, "no job is named", "name an occupation, or choose a file with a job's text")
+/// The value, or else `None` and a fault at the field.
+pub(super) fn checked<T>(form: &mut Form, field: &str, result: Result<T>) -> Option<T> {
+    result.inspect_err(|error| form.error(field, error)).ok()
 }
 
-fn reckon(site: &Site, sent: &Sent, holdings: &[Holding]) -> Result<Found> {
-    let vocabulary = site.vocabulary();
-    let read = roles(site, sent)?;
-    let mut notes: Vec<String> = read.iter().flat_map(|(_, noted)| noted.notes.clone()).collect();
-    let roles = read.into_iter().map(|(by, noted)| Ok((by, noted.role.role(vocabulary)?)));
-    let roles: Vec<(String, Role)> = roles.collect::<Result<_>>()?;
-    let (_, first) = roles.first().ok_or_else(no_job)?;
-    let (mut catalogue, currency) = (Catalogue::default(), sent.parsed::<Currency>("currency")?);
-    for file in sent.files.iter().filter(|file| file.field == "courses") {
-        notes.extend(catalogue.add(&input(file)?, currency.as_ref(), vocabulary)?);
+/// The roles of a form, one at least, each after the name of its organisation.
+fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(String, Role)>> {
+    let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
+    let mut read: Vec<(&str, String, Result<Noted>)> = Vec::new();
+    if let Some(picked) = Labels::new(site, form.language).read(form, "role", Wanted::Occupation) {
+        read.push(("role", picked.label.clone(), jobs.role_for(&picked.label, vocabulary)));
     }
-    let (courses, mut left_out) = (Comparable::new(catalogue.offers, currency.as_ref())?, catalogue.left_out);
+    for (field, input) in adverts(&form.sent) {
+        let input = checked(form, field, input)?;
+        read.push((field, input.name.display().to_string(), jobs.role_in(&input, vocabulary)));
+    }
+    if read.is_empty() && !form.has_faults() {
+        form.fault("role", form.language.say("grow-no-job"));
+    }
+    let mut roles = Vec::new();
+    for (field, name, noted) in read {
+        let noted = checked(form, field, noted)?;
+        notes.extend(noted.notes);
+        let role = checked(form, field, noted.role.role(vocabulary).map_err(Error::from))?;
+        roles.push((noted.role.by.unwrap_or(name), role));
+    }
+    (!form.has_faults()).then_some(roles)
+}
+
+/// `None` if the form has faults.
+fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> {
+    let (vocabulary, mut notes) = (site.vocabulary(), Vec::new());
+    let roles = roles(site, form, &mut notes)?;
+    let (_, first) = roles.first()?;
+    let Ok(currency) = form.sent.parsed::<Currency>("currency") else {
+        form.fault("currency", form.language.say("grow-currency-hint"));
+        return None;
+    };
+    let mut catalogue = Catalogue::default();
+    let files: Vec<_> = form.sent.files.iter().filter(|file| file.field == "courses").map(input).collect();
+    for file in files {
+        let added = file.and_then(|file| catalogue.add(&file, currency.as_ref(), vocabulary));
+        notes.extend(checked(form, "courses", added)?);
+    }
+    let courses = checked(form, "currency", Comparable::new(catalogue.offers, currency.as_ref()))?;
+    let mut left_out = catalogue.left_out;
     let priced =
         |Offered { offer, .. }: &Offered| format!("{}: it costs {}", shown(offer.title()), offer.cost());
     left_out.extend(courses.others.iter().map(priced));
-    let by = if sent.get("by") == "days" { By::Days } else { By::Cost };
+    let by = if form.sent.get("by") == "days" { By::Days } else { By::Cost };
     let path = (!courses.offers.is_empty()).then(|| courses.path(first, holdings, by, vocabulary));
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
     let gaps = roles.iter().map(|(_, role)| GapReport::new(role, holdings, vocabulary)).collect();
-    Ok(Found { gaps, demand, path, left_out, notes })
+    Some(Found { gaps, demand, path, left_out, notes })
 }
 
-pub(crate) fn lacking(language: Language, heading: &str, gap: &GapReport, badge: &Markup) -> Markup {
-    let (have, lack): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.state == State::Met);
-    let mut lack = lack;
+/// The requirements that are met, and those that are not. The occupation is counted only if there is nothing else.
+pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap: &GapReport) -> Markup {
+    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.state == State::Met);
     lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
-    let all = gap.must.len();
+    let count = |rows: &[&GapRow]| rows.iter().filter(|row| !row.skill.is_occupation()).count();
+    let (met, all) = (count(&have), count(&have) + count(&lack));
     html! {
         section.panel {
-            div.row-head { h2 { (heading) } (badge) }
-            p { b { (language.with("grow-have", [("have", have.len().into()), ("all", all.into())])) } }
-            progress max=(all.max(1)) value=(have.len()) aria-label=(language.say("grow")) {}
+            div.row-head { h2 { (heading) } @if all > 0 { (cards::requirements(language, met, all)) } }
             @if !have.is_empty() {
-                ul.skills { @for row in &have { li { (levelled(language, row)) } } }
-                @for row in have.iter().filter(|row| row.is_indirect()) { p.soft lang="en" { (row.label) ": " (row.because) } }
+                h3 { (language.say("grow-have")) }
+                ul.skills { @for row in &have { li { (levelled(language, labels, row)) } } }
+                @for row in have.iter().filter(|row| row.is_indirect()) { (through(language, labels, row)) }
             }
             @if !lack.is_empty() {
                 h3 { (language.say("grow-lack")) }
-                ul.ruled-list { @for row in &lack { li { (need(language, row)) } } }
+                ul.ruled-list { @for row in &lack { li { (need(language, labels, row)) } } }
             }
             @if !gap.nice.is_empty() {
                 details {
-                    summary { (language.say("grow-nice")) }
-                    ul.ruled-list { @for row in &gap.nice { li { (need(language, row)) } } }
+                    summary { h3.job-inline { (language.say("grow-nice")) } }
+                    ul.ruled-list { @for row in &gap.nice { li { (need(language, labels, row)) } } }
                 }
             }
+            (labels.pack_hint(gap.must.iter().chain(&gap.nice).map(|row| &row.skill)))
         }
     }
 }
 
-/// A need's label, with its level where that matters.
-pub(crate) fn levelled(language: Language, row: &GapRow) -> Markup {
-    html! { (row.label) @if has_levels(&row.skill) { " " small { "(" (level(language, row.level)) ")" } } }
+/// A need's name, with its level where that matters.
+fn levelled(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
+    html! {
+        (labels.of(&row.skill))
+        @if has_levels(&row.skill) && row.level > Level::MIN { " " small.soft { "(" (level(language, row.level)) ")" } }
+    }
 }
 
-fn need(language: Language, row: &GapRow) -> Markup {
-    let (kind, name) = match row.state {
-        _ if row.is_missing_licence() => ("care", "grow-licence"),
-        State::Met => ("good", "grow-met"),
-        State::Prove => ("care", "grow-prove"),
-        State::Raise => ("care", "grow-raise"),
-        State::Ask => ("none", "grow-ask"),
-        State::Near => ("none", "grow-near"),
-        State::New => ("none", "grow-new"),
+/// The other skill through which a need is met, or partly met.
+fn through(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
+    let name = if row.state == State::Met { "grow-through" } else { "grow-related" };
+    html! {
+        @if let Some(held) = &row.held {
+            p.soft { (language.with(name, [("skill", labels.of(&row.skill).into()), ("held", labels.of(&held.skill).into())])) }
+        }
+    }
+}
+
+fn need(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
+    let mark = match row.state {
+        _ if row.is_missing_licence() => Some(("care", "grow-licence")),
+        State::Met => Some(("good", "grow-have")),
+        State::Prove => Some(("care", "grow-prove")),
+        State::Raise => Some(("care", "grow-raise")),
+        State::Ask => Some(("none", "grow-ask")),
+        State::Near => Some(("none", "grow-near")),
+        State::New => None,
     };
+    let others: Vec<String> = row.or.iter().map(|other| labels.named(other)).collect();
     html! {
         div.row-head {
             h4 {
-                (row.label) @if has_levels(&row.skill) { " " small.soft { "(" (level(language, row.level)) ")" } }
-                @if !row.or.is_empty() { " " small.soft { (language.with("grow-or", [("others", row.or.join(", ").into())])) } }
+                (levelled(language, labels, row))
+                @if !others.is_empty() { " " small.soft { (language.with("grow-or", [("others", others.join(", ").into())])) } }
             }
-            (tag(kind, &language.say(name)))
+            @if let Some((kind, name)) = mark { (tag(kind, &language.say(name))) }
         }
-        @if row.is_indirect() || row.is_missing_licence() { p.soft lang="en" { (row.because) } }
+        @if row.is_indirect() { (through(language, labels, row)) }
         @if row.state == State::Ask {
             form method="post" action="/badges/claim" {
                 input type="hidden" name="skill" value=(row.skill);
                 input type="hidden" name="level" value=(row.level.max(Level::MIN).get());
-                button.slim { (language.say("grow-claim")) span.quiet { ": " (row.label) } }
+                button.slim { (language.say("grow-claim")) span.quiet { ": " (labels.of(&row.skill)) } }
             }
         }
     }
 }
 
-pub(crate) fn asked_for(language: Language, demand: &DemandReport) -> Markup {
+pub(super) fn asked_for(language: Language, labels: Labels<'_>, demand: &DemandReport) -> Markup {
     let mut rows: Vec<_> = demand.skills.iter().filter(|row| !row.held || row.opens > 0).collect();
     rows.sort_by_key(|row| std::cmp::Reverse((row.doors(), row.recognised, row.organisations)));
     if rows.is_empty() {
-        return Markup::default();
+        return html! { p { (language.say("grow-most-none")) } };
     }
     html! {
         section.panel {
@@ -240,7 +280,7 @@ pub(crate) fn asked_for(language: Language, demand: &DemandReport) -> Markup {
                 @for row in rows.iter().take(ASKED) {
                     li {
                         div.row-head {
-                            h3 { (row.label) }
+                            h3 { (labels.named(&row.label)) }
                             @if row.opens > 0 { (tag("good", &language.with("grow-opens", [("jobs", row.opens.into())]))) }
                         }
                         p.soft {
@@ -257,24 +297,25 @@ pub(crate) fn asked_for(language: Language, demand: &DemandReport) -> Markup {
 }
 
 /// A path, with `choices` of how it is found below it.
-pub(crate) fn way(language: Language, path: &PathReport, choices: &Markup) -> Markup {
-    let days = |days: u64| language.with("days", [("days", days.into())]);
+pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, choices: &Markup) -> Markup {
+    let days = |days: u64| language.with("courses-days", [("days", days.into())]);
+    let named = |names: Vec<&String>| names.into_iter().map(|name| labels.named(name)).collect::<Vec<_>>().join(", ");
     html! {
         section.panel {
             h2 { (language.say("grow-way")) }
             @if path.steps.is_empty() { p { (language.say("grow-way-none")) } } @else {
-                p { (language.with("grow-way-sum", [("cost", cost(language, &path.cost).into()), ("days", days(path.days).into())])) }
+                p { (language.with("grow-way-sum", [("cost", cost_text(&path.cost, language).into()), ("days", days(path.days).into())])) }
                 ol.ruled-list {
                     @for step in &path.steps {
                         li {
                             h3 { (shown(&step.title)) }
                             p {
-                                @if let Some(provider) = &step.provider { (shown(provider)) ". " }
-                                (cost(language, &step.cost)) ", " (days(step.days.into()))
+                                @if let Some(provider) = &step.provider { (shown(provider)) " · " }
+                                (cost_text(&step.cost, language)) ", " (days(step.days.into()))
                             }
-                            @if !step.closes.is_empty() { p.soft { (language.with("grow-gives", [("skills", step.closes.join(", ").into())])) } }
+                            @if !step.closes.is_empty() { p.soft { (language.with("grow-gives", [("skills", named(step.closes.iter().collect()).into())])) } }
                             // Schools write it, so it is a text and no link.
-                            @if let Some(register) = &step.register { p.hint { (language.say("grow-register")) " " (shown(register)) } }
+                            @if let Some(register) = step.register.as_ref().filter(|page| *page != NO_PAGE) { p.hint { (language.say("grow-register")) " " (shown(register)) } }
                         }
                     }
                 }
@@ -282,16 +323,12 @@ pub(crate) fn way(language: Language, path: &PathReport, choices: &Markup) -> Ma
             @if !path.unoffered.is_empty() {
                 p.note {
                     (language.say("grow-unoffered")) " "
-                    (path.unoffered.iter().map(|row| row.label.as_str()).collect::<Vec<_>>().join(", "))
+                    (named(path.unoffered.iter().map(|row| &row.label).collect()))
                 }
             }
             @if !path.best { p.hint { (language.say("grow-way-unproven")) } }
+            p { a href="/courses" { (language.say("grow-all-courses")) } }
             (choices)
         }
     }
-}
-
-/// A price.
-pub(crate) fn cost(language: Language, cost: &Cost) -> String {
-    if cost.amount == 0 { language.say("grow-free") } else { cost.to_string() }
 }

@@ -1,26 +1,31 @@
-//! Job and course postings: posting them, and how a profile fits them.
+//! Job and course postings: posting them, how a profile fits them, and applying.
 
-pub(super) mod announcing;
-pub(super) mod courses;
-pub(super) mod drafting;
+mod announcing;
+pub(super) mod applying;
+pub(super) mod cards;
+mod courses;
+mod drafting;
+pub(super) mod facts;
 pub(super) mod growing;
-pub(super) mod matches;
+mod job;
+mod list;
 
-use super::{
-    admin::recognising, dates, frame, parts, profile::others_see, profile::working, sent, site, words,
-};
+use super::{admin::recognising, dates, form, inquiry, labels, parts, places, profile, sent, site, words};
 
 screens! { v:
-    get "/announce" => announcing::show(&v.site, v.language, &maud::Markup::default()).await,
+    get "/announce" => announcing::show(&v.site, &form::Form::new(v.language), &maud::Markup::default()).await,
     post "/announce/courses" => courses::announce(&v.site, v.language, v.sent).await,
     post "/announce/courses/draft" => courses::draft(&v.site, v.language, v.sent).await,
     post "/announce/job" => drafting::change(&v.site, v.language, v.sent).await,
     post "/announce/job/draft" => drafting::draft(&v.site, v.language, v.sent).await,
     post "/announce/withdraw" => announcing::withdraw(&v.site, &v.sent).await,
     get "/courses" => courses::list(&v.site, v.language, v.sent).await,
-    get "/grow" => growing::show(v.language, &maud::Markup::default()),
+    get "/grow" => growing::show(&form::Form::new(v.language), &maud::Markup::default()),
     post "/grow" => growing::find(&v.site, v.language, v.sent).await,
-    get "/job" => matches::one(&v.site, v.language, v.sent).await,
-    post "/job" => matches::apply(&v.site, &v.sent).await,
-    get "/jobs" => matches::list(&v.site, v.language, v.sent).await,
+    get "/job" => job::show(&v.site, v.language, v.sent).await,
+    post "/job" => job::save(&v.site, &v.sent).await,
+    get "/job/apply" => applying::show(&v.site, v.language, &v.sent).await,
+    post "/job/apply" => applying::send(&v.site, v.language, v.sent).await,
+    post "/job/cancel" => applying::cancel(&v.site, &v.sent).await,
+    get "/jobs" => list::show(&v.site, v.language, v.sent).await,
 }

@@ -1,0 +1,119 @@
+//! Applying to a posted job: the applicant sends her summary, and the employer answers with an ordinary inquiry.
+//!
+//! Specification: `spec/application.md`.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    consent::{Consent, Present},
+    extension::Extension,
+    id::NodeId,
+    inquiry::{Inquiry, Undertaking},
+    key::{Did, PublicKey, SecretKey},
+    limits::{LEASE_MAX_MS, LEASE_MIN_MS},
+    peer::PublishError,
+    signed::Signed,
+    summary::{Content, Reach, Summary},
+    time::Timestamp,
+};
+
+/// An application.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Apply {
+    /// The key of the posting.
+    pub posting: PublicKey,
+    /// The job title that the applicant was shown.
+    pub title: String,
+    /// The terms that she was shown.
+    pub terms: Undertaking,
+    /// Her profile. Sending the same one again is the same application.
+    pub summary: Signed<Summary>,
+}
+
+/// The employer's answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Applied {
+    /// An inquiry about the job, which she accepts.
+    Inquiry(Box<Signed<Inquiry>>),
+    /// The node has no such posting that is open.
+    Closed,
+    /// The posting's title or terms are no longer those that she was shown.
+    Changed,
+}
+
+impl Extension for Apply {
+    const NAME: &'static str = "apply";
+    type Response = Applied;
+}
+
+impl Apply {
+    /// An application to a posting as it was shown.
+    pub fn new(posting: PublicKey, title: String, terms: Undertaking, summary: Signed<Summary>) -> Apply {
+        Apply { posting, title, terms, summary }
+    }
+
+    /// Whether an inquiry is the employer's, about this application, on the terms that were shown.
+    pub fn is_answered_by(&self, inquiry: &Inquiry, employer: &Did, node: &NodeId) -> bool {
+        inquiry.seeker().did() == *employer
+            && (inquiry.view(), inquiry.summary()) == (self.summary.body().view(), self.summary.id())
+            && *inquiry.undertaking() == self.terms
+            && inquiry.invitation().is_some_and(|asked| asked.node == *node && asked.role == self.title)
+    }
+}
+
+/// Signs a summary for one application. Its lease is long over, so no node would keep it if the employer published it.
+///
+/// # Errors
+/// When the content is too large.
+pub fn private_summary(
+    content: Content,
+    view: &SecretKey,
+    node: NodeId,
+    now: Timestamp,
+) -> Result<Signed<Summary>, PublishError> {
+    let issued = now.minus_ms(LEASE_MAX_MS);
+    let consent = Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, LEASE_MIN_MS)?, view);
+    Ok(Signed::sign(Summary::new(&consent, 0, Reach::Direct(node), issued)?, view))
+}
+
+/// Whether a summary was signed for an application. It was never public, so it is erased with the application.
+pub fn is_private(summary: &Summary) -> bool {
+    summary.sequence() == 0 && summary.expires().since_ms(summary.issued()) == LEASE_MIN_MS
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use crate::{inquiry::Nonce, letter::Invitation, skill::Level, summary::Terms, vocabulary::Vocabulary};
+
+    #[test]
+    fn only_the_inquiry_that_was_promised_answers_an_application() {
+        let now = Timestamp::from_unix_ms(1_800_000_000_000);
+        let [view, employer] = [1, 2].map(|seed| SecretKey::from_seed([seed; 32]));
+        let (node, bare) = (NodeId::of(&employer.public()), [("urn:skill:a".parse().unwrap(), Level::MIN)]);
+        let (content, _) = Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
+        let summary = private_summary(content, &view, NodeId::of(&view.public()), now).unwrap();
+        assert!(is_private(summary.body()) && !summary.body().is_current(now.minus_ms(LEASE_MAX_MS / 2)));
+
+        let terms = |retention_days| Undertaking { purpose: "p".into(), retention_days, contact: "c".into() };
+        let inquiry = |days, role: &str| {
+            let (skills, until) = (vec![bare[0].0.clone()], now.plus_ms(1000));
+            let asked = Inquiry::new(employer.public(), &summary, skills, terms(days), Nonce([0; 32]), now, until);
+            let invitation =
+                Invitation { node: node.clone(), role: role.into(), text: String::new(), organisation: None };
+            asked.unwrap().inviting(invitation, until).unwrap()
+        };
+        let apply = Apply::new(view.public(), "Nurse".into(), terms(30), summary.clone());
+        assert!(apply.is_answered_by(&inquiry(30, "Nurse"), &employer.did(), &node));
+        assert!(!apply.is_answered_by(&inquiry(365, "Nurse"), &employer.did(), &node));
+        assert!(!apply.is_answered_by(&inquiry(30, "Cook"), &employer.did(), &node));
+        assert!(!apply.is_answered_by(&inquiry(30, "Nurse"), &view.did(), &node));
+        assert!(!apply.is_answered_by(&inquiry(30, "Nurse"), &employer.did(), &NodeId::of(&view.public())));
+    }
+}

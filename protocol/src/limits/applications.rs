@@ -1,0 +1,12 @@
+//! Bounds of applications to posted jobs.
+
+limits! {
+    /// Applications that an employer's home holds. Half of `INQUIRIES_MAX`, so that a flood leaves room for its own inquiries.
+    APPLICANTS_MAX: usize = 5_000;
+    /// Own applications that a home remembers. The oldest that is no longer waiting makes room.
+    APPLICATIONS_MAX: usize = 1_000;
+    /// Own applications that wait to be sent. Each may hold a CV.
+    APPLICATIONS_WAITING_MAX: usize = 100;
+    /// How long an application is retried.
+    APPLICATION_DELIVERY_MS: u64 = 2_592_000_000;
+}

@@ -1,0 +1,186 @@
+//! The details of a posting for which a [`Notice`](crate::notice::Notice) has no field.
+//!
+//! Released nodes refuse unknown fields, so these travel in the fragment of the signed `apply` or `register` URL.
+//!
+//! Specification: `spec/notice.md`, "Details".
+
+use std::fmt::Write;
+
+use crate::{
+    id::NodeId,
+    inquiry::Undertaking,
+    place::{Hours, Town},
+    terms::Availability,
+    time::Timestamp,
+};
+
+/// The page of a posting whose organisation has no website.
+pub const NO_PAGE: &str = "https://knack.invalid/";
+/// The purpose that an employer states for every application.
+pub const PURPOSE: &str = "job application";
+
+const MARK: &str = "knack=1";
+const DAY_MS: u64 = 24 * 3600 * 1000;
+
+/// What a posting says besides its role or offer. Each part is only the word of whoever signed it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Details {
+    /// The name of the employer or school.
+    pub organisation: Option<String>,
+    /// Where the work or the course is.
+    pub town: Option<Town>,
+    /// Full or part time.
+    pub hours: Option<Hours>,
+    /// When it was first posted, to the second. Renewals and edits keep it.
+    pub posted: Option<Timestamp>,
+    /// The last day (UTC) on which it is open.
+    pub closes: Option<Availability>,
+    /// The node that takes applications.
+    pub node: Option<NodeId>,
+    /// Where people reach the organisation, also about their data.
+    pub contact: Option<String>,
+    /// For how many days an application is kept.
+    pub retention_days: Option<u32>,
+}
+
+impl Details {
+    /// Splits a URL into the page and its details. Unknown names and illegal values are ignored.
+    pub fn split(url: &str) -> (&str, Details) {
+        let mut details = Details::default();
+        let Some((page, fields)) = fragment(url) else { return (url, details) };
+        for (name, value) in fields.split('&').filter_map(|field| field.split_once('=')) {
+            match name {
+                "o" => details.organisation = decode(value),
+                "t" => details.town = value.parse().ok().and_then(Town::by_id),
+                "h" => details.hours = value.parse().ok(),
+                "p" => {
+                    let seconds = value.parse::<u32>().ok();
+                    details.posted = seconds.map(|seconds| Timestamp::from_unix_ms(1000 * u64::from(seconds)));
+                }
+                "u" => details.closes = value.parse().ok(),
+                "n" => details.node = value.parse().ok(),
+                "c" => details.contact = decode(value),
+                "r" => details.retention_days = value.parse().ok(),
+                _ => {}
+            }
+        }
+        (page, details)
+    }
+
+    /// `page` with these details, in place of any that it has.
+    pub fn join(&self, page: &str) -> String {
+        let page = fragment(page).map_or(page, |(page, _)| page);
+        let fields = [
+            ("o", self.organisation.as_deref().map(encode)),
+            ("t", self.town.map(|town| town.id().to_string())),
+            ("h", self.hours.map(|hours| hours.to_string())),
+            ("p", self.posted.map(|at| (at.unix_ms() / 1000).to_string())),
+            ("u", self.closes.map(|day| day.to_string())),
+            ("n", self.node.as_ref().map(ToString::to_string)),
+            ("c", self.contact.as_deref().map(encode)),
+            ("r", self.retention_days.map(|days| days.to_string())),
+        ];
+        let mut url = format!("{page}{}{MARK}", if page.contains('#') { ';' } else { '#' });
+        for (name, value) in fields {
+            if let Some(value) = value {
+                url.extend(["&", name, "=", &value]);
+            }
+        }
+        url
+    }
+
+    /// The end of the closing day.
+    pub fn end(&self) -> Option<Timestamp> {
+        self.closes.map(end_of)
+    }
+
+    /// The node that takes applications and the terms on which it does, if both are stated and legal.
+    pub fn application_terms(&self) -> Option<(NodeId, Undertaking)> {
+        let (contact, retention_days) = (self.contact.clone()?, self.retention_days?);
+        let terms = Undertaking { purpose: PURPOSE.to_owned(), retention_days, contact };
+        terms.check().ok()?;
+        Some((self.node.clone()?, terms))
+    }
+}
+
+/// The first instant after a day (UTC).
+pub fn end_of(day: Availability) -> Timestamp {
+    Timestamp::from_unix_ms((u64::from(day.days()) + 1) * DAY_MS)
+}
+
+/// The page and the fields after the mark.
+fn fragment(url: &str) -> Option<(&str, &str)> {
+    let at = url.rfind(['#', ';']).filter(|_| url.contains('#'))?;
+    let fields = url[at + 1..].strip_prefix(MARK)?;
+    (fields.is_empty() || fields.starts_with('&')).then_some((&url[..at], fields))
+}
+
+fn encode(text: &str) -> String {
+    let mut encoded = String::new();
+    for byte in text.bytes() {
+        match byte {
+            b' ' => encoded.push('+'),
+            _ if byte.is_ascii_alphanumeric() || b"-._~@:/,()".contains(&byte) => encoded.push(char::from(byte)),
+            // Writing to a string cannot fail.
+            _ => write!(encoded, "%{byte:02X}").unwrap_or_default(),
+        }
+    }
+    encoded
+}
+
+/// `None` unless it is UTF-8 that is not blank and has no control characters.
+fn decode(encoded: &str) -> Option<String> {
+    let (mut bytes, mut rest) = (Vec::new(), encoded.bytes());
+    while let Some(byte) = rest.next() {
+        let mut digit = || char::from(rest.next()?).to_digit(16);
+        bytes.push(match byte {
+            b'+' => b' ',
+            b'%' => u8::try_from(digit()? * 16 + digit()?).ok()?,
+            _ => byte,
+        });
+    }
+    String::from_utf8(bytes).ok().filter(|text| !text.trim().is_empty() && !text.contains(char::is_control))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::key::SecretKey;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn details_come_back_and_leave_the_page_as_it_was(
+            name in "[a-zü][a-zü &=#;%+<\"]{0,20}",
+            page in "https://a\\.example/[a-z#;&=]{0,8}",
+            days in 0..400_u32,
+        ) {
+            let details = Details {
+                organisation: Some(name.clone()),
+                hours: Some(Hours::PartTime),
+                posted: Some(Timestamp::from_unix_ms(u64::from(days) * 1000)),
+                closes: Availability::try_from(days).ok(),
+                node: Some(NodeId::of(&SecretKey::from_seed([1; 32]).public())),
+                contact: Some(name),
+                retention_days: Some(days),
+                ..Details::default()
+            };
+            let url = details.join(&Details::default().join(&page));
+            prop_assert!(url.bytes().all(|byte| byte.is_ascii_graphic()));
+            prop_assert_eq!(details.application_terms().is_some(), days <= crate::limits::RETENTION_DAYS_MAX);
+            prop_assert_eq!(Details::split(&url), (page.as_str(), details));
+        }
+
+        #[test]
+        fn any_fragment_is_read(fields in "(&[othpuncrx]=[0-9A-F%+é-]{0,12}){0,8}") {
+            let url = format!("{NO_PAGE}#{MARK}{fields}");
+            let (page, details) = Details::split(&url);
+            prop_assert_eq!(page, NO_PAGE);
+            prop_assert!(!details.organisation.unwrap_or_default().contains(char::is_control));
+        }
+    }
+}

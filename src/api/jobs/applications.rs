@@ -1,0 +1,173 @@
+//! Applications to posted jobs, at the applicant and at the employer.
+
+use knackmesh_protocol::{
+    application::{Applied, Apply},
+    id::{Id, NodeId},
+    inquiry::Undertaking,
+    key::{Did, PublicKey},
+    signed::Signed,
+    summary::{Content, Summary},
+    time::Timestamp,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::api::{ShowableRow, inquiry::details::Reply, method::Method, rfc3339, schemas};
+
+/// How an application stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ApplicationState {
+    /// The employer's node has not been reached yet.
+    Waiting,
+    /// It has become a conversation.
+    Sent,
+    /// The employer has withdrawn the posting, or it has closed.
+    Closed,
+    /// The job title, the employer's terms or the applicant's certificates are no longer those that she was shown.
+    Changed,
+    /// The employer's node was not reached in time, or takes no applications.
+    Undeliverable,
+}
+
+/// An application of this home.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Application")]
+#[non_exhaustive]
+pub struct ApplicationRow {
+    /// The key of the posting.
+    #[schemars(with = "String")]
+    pub posting: PublicKey,
+    /// The job title.
+    pub title: String,
+    /// The employer's DID.
+    #[schemars(with = "String")]
+    pub by: Did,
+    /// The name that the employer states.
+    pub organisation: Option<String>,
+    /// When it was made.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub at: Timestamp,
+    /// How it stands.
+    pub state: ApplicationState,
+    /// The number of its conversation, once it is sent.
+    pub inquiry: Option<u64>,
+}
+
+/// What an application would give the employer besides the reply, and on which terms.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ApplicationPreview {
+    /// The profile.
+    pub content: Content,
+    /// The certificates that can go with it; `asked` marks those for the job's requirements.
+    pub showable: Vec<ShowableRow>,
+    /// The employer's purpose, retention period and contact.
+    pub terms: Undertaking,
+    /// A digest of all this and of the job title. An application that names it is made only if nothing has changed.
+    pub seen: Id,
+}
+
+/// Somebody who applied to one of this home's postings.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Applicant {
+    /// The key of the posting.
+    pub posting: PublicKey,
+    /// The number of the inquiry that answered the application.
+    pub inquiry: u64,
+    /// The applicant's profile. Its lease is over, so that it cannot be published.
+    pub summary: Signed<Summary>,
+    /// When the application arrived.
+    #[serde(with = "rfc3339")]
+    pub at: Timestamp,
+}
+
+/// A posting that takes applications, as the applicant was shown it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Vacancy {
+    pub posting: PublicKey,
+    pub title: String,
+    pub by: Did,
+    pub organisation: Option<String>,
+    pub node: NodeId,
+    pub terms: Undertaking,
+}
+
+/// Asks what an application would give. No certificate is marked as asked for.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct PreviewApplication(pub Vacancy);
+
+impl Method for PreviewApplication {
+    const NAME: &'static str = "preview_application";
+    type Output = ApplicationPreview;
+}
+
+/// Stores an application to be sent.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct QueueApplication {
+    pub vacancy: Vacancy,
+    pub reply: Reply,
+    pub seen: Option<Id>,
+}
+
+impl Method for QueueApplication {
+    const NAME: &'static str = "queue_application";
+    type Output = ApplicationRow;
+}
+
+/// Asks for the home's applications, newest first.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListApplications {
+    pub only_waiting: bool,
+}
+
+impl Method for ListApplications {
+    const NAME: &'static str = "list_applications";
+    type Output = Vec<ApplicationRow>;
+}
+
+/// Asks what to send for a waiting application, and where. One that has waited too long is given up.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetApplication(pub PublicKey);
+
+impl Method for GetApplication {
+    const NAME: &'static str = "get_application";
+    type Output = Option<(NodeId, Apply)>;
+}
+
+/// Ends the wait of the application with this summary.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SettleApplication {
+    pub posting: PublicKey,
+    pub summary: Id,
+    /// `None` if the other node takes no applications.
+    pub answer: Option<Applied>,
+}
+
+impl Method for SettleApplication {
+    const NAME: &'static str = "settle_application";
+    type Output = ();
+}
+
+/// Deletes an application that was not sent.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct CancelApplication(pub PublicKey);
+
+impl Method for CancelApplication {
+    const NAME: &'static str = "cancel_application";
+    type Output = ApplicationRow;
+}
+
+/// Asks for the applicants to a posting, or to all.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListApplicants {
+    pub posting: Option<PublicKey>,
+}
+
+impl Method for ListApplicants {
+    const NAME: &'static str = "list_applicants";
+    type Output = Vec<Applicant>;
+}

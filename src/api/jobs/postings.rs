@@ -1,0 +1,200 @@
+//! Postings with their details: posting, renewing and listing them.
+
+use knackmesh_protocol::{
+    key::{Did, PublicKey},
+    notice::{Announced, Notice},
+    place::{Hours, Town},
+    posting::Details,
+    role::Pay,
+    signed::Signed,
+    terms::Availability,
+    time::Timestamp,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::{ApplicationState, NoticeRow};
+use crate::api::{method::Method, rfc3339, schemas};
+
+/// How jobs or courses are posted.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PostingOptions {
+    /// Where the work or the course is.
+    pub town: Option<Town>,
+    /// Full or part time.
+    pub hours: Option<Hours>,
+    /// The last day (UTC). A running node renews the posting until then.
+    pub closes: Option<Availability>,
+    /// The length of one lease; seven days when absent.
+    pub lease_ms: Option<u64>,
+    /// The posting to edit. Otherwise one with the same title and town is replaced.
+    pub replaces: Option<PublicKey>,
+}
+
+/// One of the home's own postings.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct OwnPosting {
+    /// Names it across renewals and edits.
+    #[schemars(with = "String")]
+    pub key: PublicKey,
+    /// Its title.
+    pub title: String,
+    /// Whether it is a job, and not a course.
+    pub is_job: bool,
+    /// When its present lease ends.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub expires: Timestamp,
+    /// The last day until which it is renewed, in days since 1970-01-01.
+    #[schemars(with = "Option<u32>")]
+    pub closes: Option<Availability>,
+}
+
+/// A posted job, and how the holder fits it.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct JobRow {
+    /// Names it across renewals and edits.
+    #[schemars(with = "String")]
+    pub key: PublicKey,
+    /// The job title.
+    pub title: String,
+    /// The employer's DID.
+    #[schemars(with = "String")]
+    pub by: Did,
+    /// Whether it is certain that the posting is that DID's.
+    pub vouched: bool,
+    /// Whether this home posted it.
+    pub own: bool,
+    /// The name that the employer states.
+    pub organisation: Option<String>,
+    /// Where the work is, as a GeoNames id.
+    #[schemars(with = "Option<u32>")]
+    pub town: Option<Town>,
+    /// How far that is from the holder's town.
+    pub distance_km: Option<u32>,
+    /// Whether the work is remote.
+    pub is_remote: bool,
+    /// Whether it is remote, or within the distance that the holder would travel.
+    pub is_near: bool,
+    /// What it pays.
+    #[schemars(with = "Option<PaySchema>")]
+    pub pay: Option<Pay>,
+    /// `full-time`, `part-time` or `either`.
+    #[schemars(with = "Option<String>")]
+    pub hours: Option<Hours>,
+    /// Requirements that the holder meets.
+    pub met: usize,
+    /// Requirements, without the occupation.
+    pub required: usize,
+    /// Whether the job is in the holder's occupation.
+    pub is_own_occupation: bool,
+    /// When it was first posted.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub posted: Timestamp,
+    /// Whether that was in the last three days, and the holder has not applied.
+    pub is_new: bool,
+    /// The state of the holder's application.
+    pub application: Option<ApplicationState>,
+}
+
+/// What a job pays, in the smallest unit of the currency.
+#[derive(JsonSchema)]
+#[schemars(rename = "Pay")]
+#[expect(dead_code, reason = "it only describes `Pay`")]
+struct PaySchema {
+    currency: String,
+    from: u64,
+    to: u64,
+    /// `hour`, `day`, `month` or `year`.
+    per: String,
+}
+
+/// A posting with what [`NoticeRow`] has no field for.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Listing {
+    pub row: NoticeRow,
+    pub key: PublicKey,
+    pub issued: Timestamp,
+    /// The page as it was signed.
+    url: String,
+}
+
+impl Listing {
+    pub fn new(notice: &Signed<Notice>, own: bool) -> Listing {
+        let body = notice.body();
+        let url = body.content().page().unwrap_or_default().to_owned();
+        Listing { row: NoticeRow::new(notice, own), key: body.view(), issued: body.issued(), url }
+    }
+
+    pub fn details(&self) -> Details {
+        Details::split(&self.url).1
+    }
+
+    pub fn into_own(self) -> OwnPosting {
+        OwnPosting {
+            key: self.key,
+            title: self.row.content.title().to_owned(),
+            is_job: self.row.content.is_role(),
+            expires: self.row.expires,
+            closes: self.details().closes,
+        }
+    }
+}
+
+/// Posts jobs or courses with details.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Post {
+    pub contents: Vec<Announced>,
+    pub options: PostingOptions,
+}
+
+impl Method for Post {
+    const NAME: &'static str = "post";
+    /// The postings, and whether a node runs.
+    type Output = (Vec<Listing>, bool);
+}
+
+/// Withdraws a posting, unless it has ended.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct WithdrawPosting(pub PublicKey);
+
+impl Method for WithdrawPosting {
+    const NAME: &'static str = "withdraw_posting";
+    type Output = ();
+}
+
+/// Renews the postings that are due.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct RenewPostings;
+
+impl Method for RenewPostings {
+    const NAME: &'static str = "renew_postings";
+    /// When the next one is due.
+    type Output = Option<Timestamp>;
+}
+
+/// Asks for the home's open postings.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListOwnPostings;
+
+impl Method for ListOwnPostings {
+    const NAME: &'static str = "list_own_postings";
+    type Output = Vec<Listing>;
+}
+
+/// Asks for a page of all postings.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ListPostings {
+    pub skip: usize,
+    pub most: usize,
+}
+
+impl Method for ListPostings {
+    const NAME: &'static str = "list_postings";
+    /// `None` stands for a node that lacks the method.
+    type Output = Option<Vec<Listing>>;
+}

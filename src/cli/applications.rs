@@ -1,0 +1,48 @@
+//! `knack job applications`.
+
+use std::process::ExitCode;
+
+use knackmesh_protocol::text::shown;
+
+use super::{
+    Outcome, Screen, client,
+    screen::{instant, short, table},
+};
+use crate::{
+    client::jobs::{ApplicationRow, ApplicationState},
+    home::Home,
+};
+
+/// List the applications that you sent, or that are waiting to be sent
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack job applications")]
+pub struct Args {}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let rows = client(home).jobs().applications().await?;
+        screen.show(&rows, || {
+            if rows.is_empty() {
+                data!("you have no applications");
+                return;
+            }
+            let mut lines = table(["job", "employer", "made", "state"]);
+            for row in &rows {
+                let employer = row.organisation.as_deref().map_or_else(|| short(row.by.as_str()), shown);
+                lines.add_row([shown(&row.title), employer, instant(row.at), state(row)]);
+            }
+            data!("{lines}");
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+pub(super) fn state(row: &ApplicationRow) -> String {
+    match row.state {
+        ApplicationState::Sent => format!("sent: inquiry {}", row.inquiry.unwrap_or_default()),
+        ApplicationState::Waiting => "waiting to send: it is retried while your node runs".to_owned(),
+        ApplicationState::Closed => "not sent: the job is no longer posted".to_owned(),
+        ApplicationState::Changed => "not sent: the job's terms or your profile changed".to_owned(),
+        ApplicationState::Undeliverable => "not sent: the employer's node did not take it".to_owned(),
+    }
+}

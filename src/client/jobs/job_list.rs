@@ -1,0 +1,102 @@
+//! Posted jobs as a list for the holder: near ones first, with the requirements that she meets.
+
+use std::cmp::Reverse;
+
+use knackmesh_protocol::{
+    growth::{Coverage, Holding, State},
+    skill::SkillId,
+    terms::{Region, WorkMode},
+    vocabulary::Vocabulary,
+};
+
+use super::{ApplicationRow, Board, Job, JobRow, Jobs};
+use crate::{
+    api::{Error, place::Place},
+    clock::now,
+};
+
+/// For how long a job is marked as new.
+const NEW_MS: u64 = 3 * 24 * 3600 * 1000;
+
+/// The postings, and all of the holder that they are compared with.
+pub(crate) struct Market {
+    pub board: Board,
+    pub holdings: Vec<Holding>,
+    pub place: Place,
+    pub applications: Vec<ApplicationRow>,
+}
+
+impl Jobs<'_> {
+    /// The posted jobs, of a region if one is named. Those within the holder's travel distance come first; among them,
+    /// those that fit her best.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn list(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
+        Ok(self.market().await?.rows(region, vocabulary))
+    }
+
+    /// Others' jobs in the holder's occupation, or of which she meets at least half of the requirements; newest first.
+    /// A job that is known to be beyond her travel distance is left out.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn newest_fitting(&self, most: usize, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
+        let market = self.market().await?;
+        let mut rows = market.rows(None, vocabulary);
+        rows.retain(|row| {
+            let is_far = !row.is_near && row.town.is_some() && market.place.within().is_some();
+            !row.own && !is_far && (row.is_own_occupation || (row.met > 0 && 2 * row.met >= row.required))
+        });
+        rows.sort_by_key(|row| Reverse(row.posted));
+        rows.truncate(most);
+        Ok(rows)
+    }
+
+    pub(crate) async fn market(&self) -> Result<Market, Error> {
+        let (board, (holdings, _)) = (self.board().await?, self.holdings().await?);
+        let (place, applications) = (self.client.wallet().place().await?, self.applications().await?);
+        Ok(Market { board, holdings, place, applications })
+    }
+}
+
+impl Market {
+    pub fn rows(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Vec<JobRow> {
+        let coverage = Coverage::new(&self.holdings, vocabulary);
+        let ranked = self.board.ranked(region, &self.holdings, vocabulary);
+        let mut rows: Vec<JobRow> = ranked.into_iter().filter_map(|job| self.row(job, &coverage)).collect();
+        rows.sort_by_key(|row| !row.is_near);
+        rows
+    }
+
+    pub fn row(&self, Job { notice, role }: Job<'_>, coverage: &Coverage<'_>) -> Option<JobRow> {
+        let particulars = self.board.particulars(notice)?;
+        let (key, details) = (particulars.key, &particulars.details);
+        let lines = coverage.readiness(role.must(), |_| 0).gap.0;
+        let (occupations, skills): (Vec<_>, Vec<_>) =
+            lines.iter().partition(|line| line.need.any_of().iter().all(SkillId::is_occupation));
+        let is_remote = role.terms().modes.contains(&WorkMode::Remote);
+        let is_within = self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
+        let application = self.applications.iter().find(|row| row.posting == key).map(|row| row.state);
+        Some(JobRow {
+            key,
+            title: role.title().to_owned(),
+            by: notice.by.clone(),
+            vouched: notice.vouched,
+            own: notice.own,
+            organisation: details.organisation.clone(),
+            town: details.town,
+            distance_km: self.place.town.zip(details.town).map(|(home, town)| home.km_to(town)),
+            is_remote,
+            is_near: is_remote || is_within,
+            pay: role.pay().cloned(),
+            hours: details.hours,
+            met: skills.iter().filter(|line| line.state == State::Met).count(),
+            required: skills.len(),
+            is_own_occupation: occupations.iter().any(|line| line.state == State::Met),
+            posted: particulars.posted,
+            is_new: now().since_ms(particulars.posted) < NEW_MS && application.is_none() && !notice.own,
+            application,
+        })
+    }
+}

@@ -1,0 +1,100 @@
+//! Postings and applications by scripts.
+
+use knackmesh_protocol::{key::PublicKey, terms::Availability, vocabulary::Vocabulary};
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use super::input::Body;
+use crate::{
+    api::{Error, Exit, inquiry::details::{Attachment, Reply}},
+    client::{
+        Client,
+        jobs::{ApplicationRow, Input, JobRow, OwnPosting},
+    },
+    taxonomies,
+};
+
+/// Jobs in one answer.
+const JOBS_MAX: usize = 256;
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewPosting {
+    /// The text of a job advert, or of a job file.
+    advert: String,
+    /// The closing date, as `YYYY-MM-DD`; by default the advert's, else in 30 days.
+    until: Option<String>,
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PostingKey {
+    /// The key of the posting.
+    #[schemars(with = "String")]
+    posting: PublicKey,
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewApplication {
+    /// The key of the posting.
+    #[schemars(with = "String")]
+    posting: PublicKey,
+    #[serde(default)]
+    name: String,
+    #[serde(default)]
+    contact: String,
+    #[serde(default)]
+    message: String,
+    cv: Option<Attachment>,
+    /// Skills to prove; when empty, those that the job asks for.
+    #[serde(default)]
+    share: Vec<String>,
+    /// Send no credential.
+    #[serde(default)]
+    bare: bool,
+}
+
+fn vocabulary(client: &Client) -> Result<Vocabulary, Error> {
+    Ok(taxonomies::vocabulary(client.home()?))
+}
+
+pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
+    let mut rows = client.jobs().list(None, &vocabulary(&client)?).await?;
+    rows.truncate(JOBS_MAX);
+    Ok(rows)
+}
+
+pub(super) async fn postings(client: Client) -> Result<Vec<OwnPosting>, Error> {
+    client.jobs().own_postings().await
+}
+
+pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<OwnPosting, Error> {
+    let until = new.until.map(|day| day.parse::<Availability>()).transpose();
+    let until = until.map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `until`"))?;
+    let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
+    let read = tokio::task::spawn_blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await;
+    let mut advert = read.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))??;
+    advert.closes = until.or(advert.closes);
+    client.jobs().post_advert(&advert, None).await
+}
+
+/// Answers with the postings that are left.
+pub(super) async fn withdraw(client: Client, Body(key): Body<PostingKey>) -> Result<Vec<OwnPosting>, Error> {
+    client.jobs().withdraw_posting(key.posting).await?;
+    client.jobs().own_postings().await
+}
+
+pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, Error> {
+    client.jobs().applications().await
+}
+
+pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
+    let NewApplication { posting, name, contact, message, cv, share, bare } = new;
+    let reply = Reply { name, contact, text: message, cv, share, bare };
+    client.jobs().send_application(posting, reply, None, &vocabulary(&client)?).await
+}
+
+pub(super) async fn cancel(client: Client, Body(key): Body<PostingKey>) -> Result<ApplicationRow, Error> {
+    client.jobs().cancel_application(key.posting).await
+}

@@ -1,0 +1,153 @@
+//! Applying to a posted job: the form, and the applications that have not become a conversation.
+
+use knackmesh_protocol::{key::PublicKey, text::shown};
+use maud::{Markup, html};
+
+use super::{
+    cards,
+    form::Form,
+    inquiry::reply,
+    job,
+    list::PLACE,
+    parts::{Names, tag},
+    profile::card::Card,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{Code, Error, Exit},
+    client::jobs::{ApplicationRow, ApplicationState},
+};
+
+pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    let Ok(key) = asked.get("key").parse() else { return Ok(Answer::Nothing) };
+    screen(site, language, key, None).await
+}
+
+pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let (Ok(key), Ok(seen)) = (sent.get("key").parse(), sent.get("seen").parse()) else { return Ok(Answer::Nothing) };
+    let mut form = Form::of(language, sent);
+    let reply = reply::read(&mut form);
+    if !form.has_faults() {
+        match site.client().jobs().send_application(key, reply, Some(seen), site.vocabulary()).await {
+            Ok(row) => return Ok(Answer::Go(address(&row))),
+            Err(error) => form.error("", &error),
+        }
+    }
+    screen(site, language, key, Some(form)).await
+}
+
+pub(super) async fn cancel(site: &Site, sent: &Sent) -> Outcome {
+    let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
+    site.client().jobs().cancel_application(key).await?;
+    Ok(Answer::Go(PLACE.to_owned()))
+}
+
+fn address(row: &ApplicationRow) -> String {
+    row.inquiry.map_or_else(|| format!("/job?key={}", row.posting), |number| format!("/inbox/{number}"))
+}
+
+async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
+    let jobs = site.client().jobs();
+    let (rows, names) = (jobs.list(None, site.vocabulary()).await?, Names::read(site).await?);
+    let Some(row) = rows.iter().find(|row| row.key == key) else { return job::gone(language, &Markup::default()) };
+    if matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent)) {
+        return Ok(Answer::Go(format!("/job?key={key}")));
+    }
+    let title = language.with("apply-title", [("job", shown(&row.title).into())]);
+    let employer = cards::employer(language, row, &names);
+    let head = html! { div.head { h1 { (title) } p { (employer) } p { (cards::line(language, row)) } } };
+    let preview = match jobs.preview_application(key, site.vocabulary()).await {
+        Ok(preview) => preview,
+        Err(error) if error.code == Code::POSTING_CLOSED => return job::gone(language, &Markup::default()),
+        Err(error) if error.exit == Exit::NoConsent => {
+            let body = html! {
+                (head)
+                p { (language.say("apply-no-profile")) }
+                p { a.button.main-action href="/start/cv" { (language.say("apply-create-profile")) } }
+            };
+            return Screen::of(title, PLACE, body);
+        }
+        Err(error) => return Err(error),
+    };
+    let form = form.unwrap_or_else(|| reply::blank(language, &preview.showable));
+    let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
+    let body = html! {
+        (head)
+        (form.summary())
+        form.shown method="post" action="/job/apply" enctype="multipart/form-data" {
+            h2 { (language.say("apply-shown")) }
+            div.flow {
+                input type="hidden" name="key" value=(key);
+                input type="hidden" name="seen" value=(preview.seen);
+                (reply::fields(&form, &preview.showable, &names))
+                h3 { (language.say("apply-profile")) }
+                (Card::of(site, language, String::new(), &preview.content).render(language))
+                p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
+                div.actions {
+                    button.main-action { (language.say("apply-send")) }
+                    a href={ "/job?key=" (key) } { (language.say("apply-back")) }
+                }
+            }
+        }
+    };
+    Screen::with_form(title, PLACE, &form, body)
+}
+
+pub(super) fn state(language: Language, state: ApplicationState) -> Markup {
+    match state {
+        ApplicationState::Sent => tag("good", &language.say("apply-applied")),
+        ApplicationState::Waiting => tag("care", &language.say("apply-waiting")),
+        _ => tag("bad", &language.say("apply-not-sent")),
+    }
+}
+
+/// The state of an application with its reason, and what can be done about it.
+pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
+    let (why, button) = match row.state {
+        ApplicationState::Sent => {
+            return html! {
+                p { (state(language, row.state)) }
+                p { a.button.main-action href=(address(row)) { (language.say("apply-conversation")) } }
+            };
+        }
+        ApplicationState::Waiting => ("apply-waiting-why", "apply-cancel"),
+        ApplicationState::Closed => ("apply-closed-why", "apply-remove"),
+        ApplicationState::Changed => ("apply-changed-why", "apply-remove"),
+        ApplicationState::Undeliverable => ("apply-undeliverable-why", "apply-remove"),
+    };
+    html! {
+        p { (state(language, row.state)) }
+        p { (language.say(why)) }
+        form method="post" action="/job/cancel" {
+            button.slim name="key" value=(row.posting) { (language.say(button)) span.quiet { ": " (shown(&row.title)) } }
+        }
+    }
+}
+
+/// The applications that are waiting or were refused, for a screen that has not read them.
+pub(crate) async fn pending(site: &Site, language: Language) -> Result<Markup, Error> {
+    let rows = site.client().jobs().applications().await?;
+    Ok(unsent(language, &rows, &Names::read(site).await?))
+}
+
+pub(super) fn unsent(language: Language, rows: &[ApplicationRow], names: &Names) -> Markup {
+    let rows: Vec<&ApplicationRow> = rows.iter().filter(|row| row.state != ApplicationState::Sent).collect();
+    html! {
+        @if !rows.is_empty() {
+            section.panel {
+                h2 { (language.say("apply-unsent")) }
+                ul.ruled-list {
+                    @for row in rows {
+                        li {
+                            h3 { (shown(&row.title)) }
+                            p { (names.stated(language, row.by.as_str(), row.organisation.as_deref())) }
+                            (standing(language, row))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,262 @@
+//! One posted job: its facts, how to apply, what the holder lacks, and the courses that close the gap.
+//!
+//! Strangers wrote all of it, so their addresses are texts and no links.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    growth::{By, Coverage, State},
+    role::{Currency, Role},
+    text::shown,
+};
+use maud::{Markup, html};
+
+use super::{
+    applying, cards, dates, facts, growing,
+    labels::Labels,
+    list::PLACE,
+    parts::Names,
+    places,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{Code, Error, Exit},
+    client::jobs::{
+        Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
+    },
+};
+
+/// The parts of the screen that take computing.
+struct Computed {
+    title: String,
+    id: String,
+    page: Option<String>,
+    takes_applications: bool,
+    head: Markup,
+    gap: Markup,
+    /// What a file for the employer would prove.
+    file: Option<Application>,
+}
+
+pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
+    let (market, names) = (site.client().jobs().market().await?, Names::read(site).await?);
+    let computed = site.work(move |site| {
+        compute(site, language, &market, &names, &asked).ok_or_else(|| {
+            let mut rows = market.applications.clone();
+            rows.retain(|row| row.posting.to_string() == asked.get("key"));
+            applying::unsent(language, &rows, &names)
+        })
+    });
+    let job = match computed.await? {
+        Ok(job) => job,
+        Err(application) => return gone(language, &application),
+    };
+    let file = match &job.file {
+        Some(file) => as_file(language, &job, file, &site.client().jobs().preview(file).await?),
+        None => Markup::default(),
+    };
+    let page = html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
+    let body = html! {
+        (job.head)
+        @if !job.takes_applications { (page) (file) }
+        (job.gap)
+        @if job.takes_applications && (job.page.is_some() || job.file.is_some()) {
+            details { summary { (language.say("apply-otherwise")) } div.flow { (page) (file) } }
+        }
+    };
+    Screen::of(job.title, PLACE, body)
+}
+
+fn compute(site: &Site, language: Language, market: &Market, names: &Names, asked: &Sent) -> Option<Computed> {
+    let (job, vocabulary) = (find(&market.board, asked)?, site.vocabulary());
+    let row = market.row(job, &Coverage::new(&market.holdings, vocabulary))?;
+    let details = market.board.details(job.notice);
+    let takes_applications = details.application_terms().is_some() && row.vouched && !row.own;
+    let application = market.applications.iter().find(|one| one.posting == row.key);
+    let has_applied = matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent));
+    let (gap, labels) = (job.fit(&market.holdings, vocabulary).gap, Labels::new(site, language));
+    let until = match details.closes {
+        Some(day) => facts::day_text(day, language),
+        None => dates::day(language, job.notice.expires),
+    };
+    Some(Computed {
+        title: shown(&row.title),
+        id: job.notice.id.to_string(),
+        page: job.notice.page().map(shown),
+        takes_applications,
+        head: html! {
+            div.head { h1 { (shown(&row.title)) } p { (cards::employer(language, &row, names)) } }
+            div.panel {
+                (fact_list(language, &row, job.role, until))
+                @if let Some(application) = application { hr; (applying::standing(language, application)) }
+                @if takes_applications && !has_applied {
+                    p { a.button.main-action href={ "/job/apply?key=" (row.key) } { (language.say("apply-interested")) } }
+                }
+            }
+        },
+        gap: html! {
+            (growing::lacking(language, labels, &language.say("job-asks"), &gap))
+            @if gap.must.iter().any(|row| row.state != State::Met) {
+                div #way { (way(site, language, market, names, job.role, asked)) }
+            }
+        },
+        file: site.client().jobs().application(job, &market.holdings, vocabulary).ok(),
+    })
+}
+
+fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Markup {
+    let terms = role.terms();
+    let mut location = facts::location(language, row.town, terms);
+    location.extend(row.distance_km.filter(|km| *km > 0).map(|km| places::km_away(language, km)));
+    let lines = [
+        ("job-location", location.join(" · ")),
+        ("places-hours", row.hours.map(|hours| places::hours(language, hours)).unwrap_or_default()),
+        ("job-pay-label", row.pay.as_ref().map(|pay| facts::pay_text(pay, language)).unwrap_or_default()),
+        ("places-languages", places::languages(language, &terms.languages)),
+        ("job-start", terms.available.map(|day| facts::day_text(day, language)).unwrap_or_default()),
+        ("job-closes", until),
+    ];
+    html! {
+        dl.facts {
+            @for (name, value) in lines.iter().filter(|(_, value)| !value.is_empty()) {
+                div { dt { (language.say(name)) } dd { (value) } }
+            }
+        }
+    }
+}
+
+/// The application as a file, if it shows what the owner has read.
+pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
+    let changed = || {
+        let message = "the job or your credentials changed since you looked";
+        Error::new(Exit::Refused, message, "look at the job once more").with_code(Code::APPLICATION_CHANGED)
+    };
+    let jobs = site.client().jobs();
+    let (board, (holdings, _)) = (jobs.board().await?, jobs.holdings().await?);
+    let application =
+        jobs.application(find(&board, sent).ok_or_else(changed)?, &holdings, site.vocabulary())?;
+    if digest(&jobs.preview(&application).await?) != sent.get("seen") {
+        return Err(changed());
+    }
+    let text = format!("{}\n", jobs.apply(&application).await?.presentation);
+    Ok(Answer::File("application/json", "application.json".to_owned(), text.into_bytes()))
+}
+
+/// By its key or its whole id, and never by a title, which anybody can choose.
+fn find<'b>(board: &'b Board, sent: &Sent) -> Option<Job<'b>> {
+    match sent.get("key").parse() {
+        Ok(key) => board.job_by_key(key),
+        Err(_) => board.jobs(None).into_iter().find(|job| job.notice.id.to_string() == sent.get("id")),
+    }
+}
+
+fn digest(credentials: &[String]) -> String {
+    blake3::hash(credentials.join("\n").as_bytes()).to_string()
+}
+
+/// Courses of schools that are not verified count, and are marked so, until the options say otherwise.
+fn counts_any(asked: &Sent) -> bool {
+    asked.get("by").is_empty() || !asked.get("any").is_empty()
+}
+
+/// Costs are compared in one currency: that which was chosen, else the default, else that of most courses.
+fn way(site: &Site, language: Language, market: &Market, names: &Names, role: &Role, asked: &Sent) -> Markup {
+    let board = &market.board;
+    let stated = board.offers().filter(|(notice, _)| notice.vouched);
+    let stated: BTreeMap<&str, String> =
+        stated.filter_map(|(notice, _)| Some((notice.by.as_str(), board.details(notice).organisation?))).collect();
+    let school = |did: &str| names.stated(language, did, stated.get(did).map(String::as_str));
+    let (offers, others) = board.offered(role, counts_any(asked), school);
+    let mut currencies = BTreeMap::<Currency, usize>::new();
+    for Offered { offer, .. } in &offers {
+        *currencies.entry(offer.cost().currency.clone()).or_default() += 1;
+    }
+    let chosen: Option<Currency> = asked.get("currency").parse().ok();
+    let default = Comparable::currency_of(&offers, None).ok();
+    let first = currencies
+        .iter()
+        .max_by_key(|(one, count)| (Some(*one) == chosen.as_ref(), Some(*one) == default.as_ref(), **count));
+    let currency = first.map(|(currency, _)| currency);
+    let choices = choices(language, asked, &currencies, currency, others);
+    let Some(Ok(courses)) = currency.map(|currency| Comparable::new(offers, Some(currency))) else {
+        return html! {
+            section.panel {
+                h2 { (language.say("grow-way")) }
+                p { (language.say("job-no-course")) }
+                @if others > 0 { (choices) }
+            }
+        };
+    };
+    let by = if asked.get("by") == "days" { By::Days } else { By::Cost };
+    let path = courses.path(role, &market.holdings, by, site.vocabulary());
+    growing::way(language, Labels::new(site, language), &path, &choices)
+}
+
+fn choices(
+    language: Language,
+    asked: &Sent,
+    currencies: &BTreeMap<Currency, usize>,
+    currency: Option<&Currency>,
+    others: usize,
+) -> Markup {
+    html! {
+        details open[!asked.get("by").is_empty()] {
+            summary { (language.say("job-options")) }
+            form.flow action="/job#way" {
+                @for field in ["key", "id"] { input type="hidden" name=(field) value=(asked.get(field)); }
+                div.line {
+                    div.field {
+                        label for="by" { (language.say("grow-by")) }
+                        select #by name="by" {
+                            option value="cost" { (language.say("grow-by-cost")) }
+                            option value="days" selected[asked.get("by") == "days"] { (language.say("grow-by-days")) }
+                        }
+                    }
+                    @if currencies.len() > 1 {
+                        div.field {
+                            label for="currency" { (language.say("job-currency")) }
+                            select #currency name="currency" {
+                                @for one in currencies.keys() { option selected[Some(one) == currency] { (String::from(one.clone())) } }
+                            }
+                        }
+                    }
+                }
+                label.pick { input type="checkbox" name="any" checked[counts_any(asked)]; (language.say("job-any")) }
+                @if others > 0 { p.hint { (language.with("job-others", [("courses", others.into())])) } }
+                button { (language.say("job-way")) }
+            }
+        }
+    }
+}
+
+/// The certificates as a file, to hand in on the employer's own page.
+fn as_file(language: Language, job: &Computed, application: &Application, credentials: &[String]) -> Markup {
+    html! {
+        section.shown aria-labelledby="apply" {
+            h2 #apply { (language.say("apply-file")) }
+            form.flow method="post" action="/job" {
+                p { (language.say("apply-shows")) }
+                ul { @for name in credentials { li { b { (name) } } } }
+                p { (language.with("apply-proves", [("skills", application.proves.join(", ").into())])) }
+                @if !application.lacks.is_empty() {
+                    p.soft { (language.with("apply-lacks", [("skills", application.lacks.join(", ").into())])) }
+                }
+                input type="hidden" name="seen" value=(digest(credentials));
+                p.hint { (language.say("apply-how")) }
+                button.main-action[!job.takes_applications] name="id" value=(job.id) { (language.say("apply-save")) }
+            }
+        }
+    }
+}
+
+pub(super) fn gone(language: Language, application: &Markup) -> Outcome {
+    let title = language.say("job-gone");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("job-gone-why")) } }
+        (application)
+        p { a.button href=(PLACE) { (language.say("job-all")) } }
+    };
+    Screen::of(title, PLACE, body)
+}

@@ -1,0 +1,31 @@
+//! Applications that arrive for the home's postings.
+
+use knackmesh_protocol::{
+    application::{Applied, Apply},
+    extension::{self, Envelope},
+    message::Refusal,
+    peer::Contact,
+};
+use tracing::warn;
+
+use super::Node;
+use crate::clock::now;
+
+impl Node {
+    /// The response to an application.
+    pub(super) fn application(&mut self, from: &Contact, envelope: &Envelope) -> Vec<u8> {
+        extension::response::<Apply>(self.applied(from, envelope))
+    }
+
+    fn applied(&mut self, from: &Contact, envelope: &Envelope) -> Result<Applied, Refusal> {
+        self.peer.take_turn(now(), from)?;
+        // Otherwise anybody could apply with somebody else's summary.
+        let is_senders = |apply: &Apply| *apply.summary.body().reach().node() == from.node;
+        let apply = envelope.open::<Apply>().filter(is_senders).ok_or(Refusal::Malformed)?;
+        let answer = self.own.answer_application(&apply);
+        self.own.commit(answer).map_err(|error| {
+            warn!(%error, "an application was not stored; the applicant will try again");
+            Refusal::Busy
+        })
+    }
+}

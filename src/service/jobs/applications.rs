@@ -1,0 +1,176 @@
+//! The applicant's side: an application waits in the home until the employer answers it with an inquiry, which is accepted.
+
+use knackmesh_protocol::{
+    application::{Applied, Apply, private_summary},
+    id::{Id, NodeId},
+    key::PublicKey,
+    limits::{APPLICATION_DELIVERY_MS, APPLICATIONS_WAITING_MAX},
+    summary::{Content, Opening},
+    text::shown,
+    wire,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    api::{
+        ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
+        inquiry::details::Reply,
+        jobs::applications::{
+            ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, SettleApplication, Vacancy,
+        },
+    },
+    clock::now,
+    service::{OpenHome, publication::draft::Draft},
+    store::Progress,
+};
+
+/// What is stored of an application only while it waits.
+#[derive(Serialize, Deserialize)]
+struct Unsent {
+    node: NodeId,
+    apply: Apply,
+    openings: Vec<Opening>,
+    reply: Reply,
+}
+
+impl OpenHome {
+    pub(crate) async fn preview_application(&mut self, vacancy: Vacancy) -> Result<ApplicationPreview, Error> {
+        let Draft { content, openings, .. } = self.application_draft().await?;
+        let row = |opening: &Opening| {
+            let credential = self.read_credentials([opening.credential])?.pop().map(|(_, credential)| credential);
+            Ok(credential.map(|credential| ShowableRow {
+                skill: opening.skill.clone(),
+                label: content.label(&opening.skill, &self.vocabulary),
+                credential: shown(&credential.title()),
+                issuer: credential.issuer().to_string(),
+                asked: false,
+            }))
+        };
+        let showable = openings.iter().map(row).filter_map(Result::transpose).collect::<Result<_, Error>>()?;
+        Ok(ApplicationPreview { seen: digest(&vacancy, &content), content, showable, terms: vacancy.terms })
+    }
+
+    /// The profile as it would be published now.
+    async fn application_draft(&mut self) -> Result<Draft, Error> {
+        Ok(self.draft(ProofsOrder::default(), &ClaimsOrder::default()).await?.0)
+    }
+
+    pub(crate) async fn queue_application(&mut self, order: QueueApplication) -> Result<ApplicationRow, Error> {
+        let QueueApplication { vacancy, mut reply, seen } = order;
+        reply.check()?;
+        self.check_room(&vacancy.posting)?;
+        let Draft { content, openings, .. } = self.application_draft().await?;
+        if seen.is_some_and(|seen| seen != digest(&vacancy, &content)) {
+            let message = "the job or your profile has changed since the preview";
+            return Err(Error::new(Exit::Refused, message, "review the application again")
+                .with_code(Code::APPLICATION_CHANGED));
+        }
+        // A name that cannot be proven must fail now, and not when the employer comes online.
+        let is_backed = |id: &_| openings.iter().any(|opening| opening.skill == *id);
+        for name in &mut reply.share {
+            let skill = self.own_claim(name, is_backed)?;
+            if !is_backed(&skill) {
+                let message = format!("no credential of yours proves `{}`", shown(name));
+                return Err(Error::new(Exit::Refused, message, "leave it out").with_code(Code::SKILLS_UNPROVEN));
+            }
+            *name = skill.to_string();
+        }
+        let summary = private_summary(content, &self.identity.view, self.identity.node_id.clone(), now())
+            .map_err(|e| Error::new(Exit::Refused, e.to_string(), "leave some claims out of your profile"))?;
+        let Vacancy { posting, title, by, organisation, node, terms } = vacancy;
+        let apply = Apply::new(posting, title.clone(), terms, summary);
+        let state = ApplicationState::Waiting;
+        let row = ApplicationRow { posting, title, by, organisation, at: now(), state, inquiry: None };
+        self.store.add_application(&posting, &row, &Unsent { node, apply, openings, reply })?;
+        Ok(row)
+    }
+
+    fn check_room(&self, posting: &PublicKey) -> Result<(), Error> {
+        let rows = self.applications(false)?;
+        let stands = |row: &&ApplicationRow| matches!(row.state, ApplicationState::Waiting | ApplicationState::Sent);
+        if rows.iter().filter(stands).any(|row| row.posting == *posting) {
+            let hint = "see `knack job applications`";
+            return Err(Error::new(Exit::Refused, "you have applied to this job already", hint)
+                .with_code(Code::ALREADY_APPLIED));
+        }
+        if rows.iter().filter(|row| row.state == ApplicationState::Waiting).count() >= APPLICATIONS_WAITING_MAX {
+            let message = format!("{APPLICATIONS_WAITING_MAX} applications are waiting to be sent");
+            let hint = "start your node, or cancel some: `knack job apply ROLE --cancel`";
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::APPLICATIONS_FULL));
+        }
+        Ok(())
+    }
+
+    /// Newest first. One whose conversation has ended is left out, so that she can apply again.
+    pub(crate) fn applications(&self, only_waiting: bool) -> Result<Vec<ApplicationRow>, Error> {
+        let mut rows = Vec::new();
+        for row in self.store.applications::<ApplicationRow>(only_waiting)? {
+            let thread = row.inquiry.map(|number| self.store.inquiries.get(number)).transpose()?;
+            if thread.is_none_or(|thread| thread.is_some_and(|thread| thread.state != Progress::Ended)) {
+                rows.push(row);
+            }
+        }
+        Ok(rows)
+    }
+
+    fn unsent(&self, posting: &PublicKey) -> Result<Option<(ApplicationRow, Unsent)>, Error> {
+        let found = self.store.application::<ApplicationRow, Unsent>(posting)?;
+        Ok(found.and_then(|(row, unsent)| Some((row, unsent?))))
+    }
+
+    pub(crate) fn application_to_send(&self, posting: &PublicKey) -> Result<Option<(NodeId, Apply)>, Error> {
+        let Some((row, unsent)) = self.unsent(posting)? else { return Ok(None) };
+        let state = if row.at.plus_ms(APPLICATION_DELIVERY_MS) <= now() {
+            ApplicationState::Undeliverable
+        } else if unsent.apply.summary.body().view() != self.identity.view.public() {
+            // She has taken a new pseudonym, so the old one must not be used again.
+            ApplicationState::Changed
+        } else {
+            return Ok(Some((unsent.node, unsent.apply)));
+        };
+        self.store.settle_application(posting, &ApplicationRow { state, ..row })?;
+        Ok(None)
+    }
+
+    /// Takes the employer's answer. Nothing happens if the application was cancelled or settled meanwhile.
+    pub(crate) fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
+        let found = self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
+        let Some((mut row, Unsent { node, apply, openings, reply })) = found else { return Ok(()) };
+        row.state = match order.answer {
+            Some(Applied::Inquiry(inquiry)) if apply.is_answered_by(inquiry.body(), &row.by, &node) => {
+                match self.accept_offered(&inquiry, Some(openings), &reply) {
+                    Ok(number) => {
+                        row.inquiry = Some(number);
+                        ApplicationState::Sent
+                    }
+                    // The disk refused: the application keeps waiting.
+                    Err(error) if error.exit == Exit::Failed => return Err(error),
+                    Err(error) => {
+                        tracing::warn!(%error, "the answer to an application was not accepted");
+                        self.store.undo();
+                        ApplicationState::Changed
+                    }
+                }
+            }
+            Some(Applied::Closed) => ApplicationState::Closed,
+            Some(_) => ApplicationState::Changed,
+            None => ApplicationState::Undeliverable,
+        };
+        Ok(self.store.settle_application(&order.posting, &row)?)
+    }
+
+    pub(crate) fn cancel_application(&self, posting: &PublicKey) -> Result<ApplicationRow, Error> {
+        let found = self.store.application::<ApplicationRow, Unsent>(posting)?.map(|(row, _)| row);
+        let Some(row) = found.filter(|row| row.state != ApplicationState::Sent) else {
+            let hint = "end the conversation of one that was sent: `knack inquiry end N`";
+            return Err(Error::new(Exit::Refused, "no application to this job is waiting", hint)
+                .with_code(Code::APPLICATION_NOT_WAITING));
+        };
+        self.store.remove_application(posting)?;
+        Ok(row)
+    }
+}
+
+fn digest(vacancy: &Vacancy, content: &Content) -> Id {
+    Id::of(&wire::encode(&(vacancy, content)))
+}

@@ -1,0 +1,164 @@
+//! Applications to posted jobs, and postings that renew until their closing date.
+
+use std::fs;
+
+use knackmesh::{
+    Client,
+    client::{inquiry::OrganisationProfile, jobs::Input},
+};
+use knackmesh_protocol::{place::Hours, role::Per, terms::Availability, vocabulary::Vocabulary};
+
+use crate::{
+    consent::holding,
+    harness::{Knack, site::now, until},
+    notices::titles,
+    pair::{join, sees},
+};
+
+const ADVERT: &str = include_str!("../page/cases/job-nurse.txt");
+const JOB: &str = "Registered Nurse";
+const CV: &str = "Maren Okafor: nine years on surgical wards";
+const APPLY: [&str; 8] = ["job", "apply", JOB, "--send", "--name", "Maren Okafor", "--contact", "maren@example.org"];
+
+fn client(home: &Knack) -> Client {
+    Client::open(home.home()).expect("a home")
+}
+
+fn run<T>(call: impl Future<Output = Result<T, knackmesh::api::Error>>) -> T {
+    tokio::runtime::Runtime::new().expect("a runtime").block_on(call).expect("done")
+}
+
+fn name(hospital: &Knack, contact: &str) {
+    let mut profile = OrganisationProfile::default();
+    (profile.name, profile.contact) = ("Roland Park Hospital".to_owned(), contact.to_owned());
+    run(client(hospital).inquiry().set_organisation(profile));
+}
+
+/// Posts the advert for sixty days.
+fn post(hospital: &Knack, options: &[&str]) {
+    let (file, closes) = (hospital.file("advert.txt"), Availability::from_now(now().plus_ms(60 * 86_400_000)));
+    fs::write(&file, ADVERT).expect("written");
+    hospital.json(&[&["job", "publish", &file, "--until", &closes.to_string()], options].concat());
+}
+
+/// A nurse who is not published knows the job of a hospital that is offline.
+fn offline_employer() -> (Knack, Knack) {
+    let [mut hospital, mut nurse] = Knack::cast(["hospital", "nurse"]);
+    name(&hospital, "jobs@rolandpark.example");
+    post(&hospital, &[]);
+    nurse.json(&["profile", "--claim", "carry out wound care=4"]);
+    nurse.up(&[]);
+    join(&mut hospital, &nurse);
+    until("the nurse knows the job", || (titles(&nurse, "role") == [JOB]).then_some(()));
+    hospital.stop();
+    (hospital, nurse)
+}
+
+#[test]
+fn an_advert_is_read_with_its_facts_and_few_required_skills() {
+    let (hospital, vocabulary) = (Knack::new("hospital"), Vocabulary::standard());
+    let read = |text: &str| {
+        let input = Input::new("advert.txt", text.as_bytes()).expect("a text");
+        client(&hospital).jobs().read_advert(&input, &vocabulary).expect("an advert")
+    };
+    let advert = read(ADVERT);
+    let occupation = advert.occupation.as_ref().map(|id| vocabulary.label(id));
+    assert_eq!((advert.title.as_str(), occupation), (JOB, Some("nurse responsible for general care")));
+    assert_eq!(advert.town.map(|town| town.name(false)), Some("Bremen"));
+    let pay = advert.pay.as_ref().expect("pay");
+    assert_eq!((pay.currency.as_str(), pay.from, pay.to, pay.per), ("EUR", 390_000, 460_000, Per::Month));
+    assert!(advert.closes.expect("a closing date").to_string().ends_with("-01-31"));
+    let required: Vec<&str> = advert.required.iter().map(|need| vocabulary.label(need.skill())).collect();
+    for words in ["wound care", "medication", "vital signs", "infection control"] {
+        assert!(required.len() == 5 && required.iter().any(|label| label.contains(words)), "{required:?}");
+    }
+    let nursing = advert.preferred.iter().filter(|need| vocabulary.label(need.skill()).ends_with("nursing care"));
+    assert_eq!(nursing.map(|need| need.any_of().len()).collect::<Vec<_>>(), [2]);
+    assert_eq!(advert.languages, ["de".parse().expect("a language")]);
+
+    let german = read(
+        "Krankenpflegerin (m/w/d) in Bremen\n\nIhre Aufgaben\n- Sie übernehmen die Wundversorgung auf der Station\n\n\
+         Wir bieten eine Stelle in Teilzeit und 3.900 bis 4.600 € im Monat.\nBewerben Sie sich bis zum 31. Januar.\n",
+    );
+    assert_eq!((german.title.as_str(), german.hours), ("Krankenpflegerin", Some(Hours::PartTime)));
+    assert_eq!((german.occupation, german.pay, german.closes), (advert.occupation, advert.pay, advert.closes));
+    assert_eq!(german.required.first().map(|need| vocabulary.label(need.skill())), Some("carry out wound care"));
+    assert!(read("electrician").occupation.is_some());
+}
+
+#[test]
+fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
+    let (mut hospital, mut nurse) = offline_employer();
+    assert!(!nurse.json(&["job", "list"]).to_string().contains("knack=1"));
+    Knack::new("school").award(&nurse, "infection control", 3);
+    let cv = nurse.file("cv.txt");
+    fs::write(&cv, CV).expect("written");
+    assert_eq!(nurse.json(&[&APPLY[..], &["--cv", &cv]].concat())["state"], "waiting");
+    assert!(nurse.run(&APPLY).stderr.contains("applied to this job already"));
+    nurse.kill();
+
+    hospital.up(&[]);
+    join(&mut nurse, &hospital);
+    let applicant = until("the application arrives", || run(client(&hospital).jobs().applicants(None)).pop());
+    let standing = until("the CV arrives", || {
+        run(client(&hospital).inquiry().standings(&[applicant.inquiry])).pop().filter(|standing| standing.has_cv)
+    });
+    assert_eq!(standing.name.as_deref(), Some("Maren Okafor"));
+    assert!(!holding(hospital.home(), CV.as_bytes()).is_empty());
+    let report = hospital.json(&["inquiry", "show", "1"]);
+    assert_eq!((&report["role"], &report["presented"]["verified"]), (&JOB.into(), &true.into()), "{report:#}");
+    assert_eq!(hospital.json(&["inquiry", "list"]).as_array().map(Vec::len), Some(1));
+    assert_eq!(applicant.posting, run(client(&hospital).jobs().own_postings())[0].key);
+    assert!(!applicant.summary.body().is_current(now()) && hospital.finds("\"wound care\"").is_empty());
+
+    hospital.json(&["inquiry", "message", "1", "Can you come on Monday?"]);
+    sees(&nurse, &["inquiry", "show", "1"], "/letters/1/text", "Can you come on Monday?");
+
+    nurse.run(&["withdraw"]).ok();
+    until("the application is erased", || run(client(&hospital).jobs().applicants(None)).is_empty().then_some(()));
+    for trace in [CV.as_bytes(), b"Maren Okafor", applicant.summary.bytes()] {
+        assert_eq!(holding(hospital.home(), trace), Vec::<String>::new());
+    }
+}
+
+#[test]
+fn an_application_that_is_cancelled_or_refused_gives_the_employer_nothing() {
+    let (mut hospital, mut nurse) = offline_employer();
+    nurse.json(&APPLY);
+    nurse.json(&["job", "apply", JOB, "--cancel"]);
+    assert_eq!(nurse.json(&["job", "applications"]), serde_json::json!([]));
+
+    // She applies on terms that the employer has changed meanwhile.
+    nurse.json(&APPLY);
+    nurse.stop();
+    name(&hospital, "agency@elsewhere.example");
+    post(&hospital, &[]);
+    hospital.up(&[]);
+    join(&mut nurse, &hospital);
+    sees(&nurse, &["job", "applications"], "/0/state", "changed");
+
+    hospital.stop();
+    nurse.json(&APPLY);
+    nurse.stop();
+    hospital.json(&["job", "withdraw", JOB]);
+    hospital.up(&[]);
+    join(&mut nurse, &hospital);
+    sees(&nurse, &["job", "applications"], "/0/state", "closed");
+    assert_eq!(hospital.json(&["inquiry", "list"]), serde_json::json!([]));
+    assert_eq!(holding(hospital.home(), b"Maren Okafor"), Vec::<String>::new());
+}
+
+#[test]
+fn a_posting_whose_lease_ran_out_while_its_node_was_stopped_is_renewed() {
+    let [mut hospital, mut nurse] = Knack::cast(["hospital", "nurse"]);
+    post(&hospital, &["--apply", "https://hospital.example/7", "--for", "3s"]);
+    until("the lease has run out", || titles(&hospital, "role").is_empty().then_some(()));
+    nurse.up(&[]);
+    join(&mut hospital, &nurse);
+    let posting = || nurse.json(&["job", "list"]).get(0).cloned();
+    let first = until("the nurse knows the job", posting);
+    assert_eq!(first["content"]["role"]["apply"], "https://hospital.example/7");
+    until("she knows its next lease", || posting().filter(|next| next["id"] != first["id"]));
+    let refused = nurse.run(&APPLY);
+    assert!(refused.stderr.contains("takes no application") || refused.stderr.contains("posted"), "{refused:?}");
+}
