@@ -17,13 +17,13 @@ use crate::{
     terms::{Availability, Language, Region, WorkMode},
 };
 
-mod codes;
 mod error;
 mod filter;
 mod job;
 mod lexer;
 mod matching;
 mod parser;
+mod places;
 mod simplify;
 mod words;
 

@@ -19,6 +19,7 @@ use crate::{
         CLAIMS_MAX, CLOCK_SKEW_MAX_MS, HEADLINE_BYTES_MAX, LANGUAGES_MAX, LEASE_MAX_MS, SUMMARY_BYTES_MAX,
         SUMMARY_PROOF_BYTES_MAX, SUMMARY_PROOFS_MAX, TOMBSTONE_GRACE_MS,
     },
+    place::{Area, Hours},
     signed::{Signed, Statement},
     skill::{Level, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
@@ -230,6 +231,9 @@ pub struct Content {
     terms: Terms,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     proofs: Vec<String>,
+    /// How many of `claims` are skills. The others state the area and the hours.
+    #[serde(skip)]
+    skills: usize,
 }
 
 #[derive(Deserialize)]
@@ -307,9 +311,19 @@ impl TryFrom<ContentDraft> for Content {
             Err(SummaryError::Proofs)
         } else {
             let ContentDraft { claims, headline, terms, proofs } = d;
-            Ok(Content { claims, headline, terms, proofs })
+            Ok(Content { skills: count_skills(&claims), claims, headline, terms, proofs })
         }
     }
+}
+
+/// The number of claims before the optional area and hours. The first claim is always a skill.
+fn count_skills(claims: &[Claim]) -> usize {
+    let without_last = |count: usize, is_meant: fn(&SkillId) -> bool| match &claims[..count] {
+        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => count - 1,
+        _ => count,
+    };
+    let before_hours = without_last(claims.len(), |id| Hours::of_id(id).is_some());
+    without_last(before_hours, |id| Area::of_id(id).is_some())
 }
 
 /// Each proof is within its bound and proves a claim, and no claim names another.
@@ -345,8 +359,11 @@ impl Content {
         keep: impl Fn(&SkillId) -> bool,
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
-        let claims: Vec<Claim> = self.claims.into_iter().filter(|claim| keep(&claim.skill)).collect();
+        let mut claims: Vec<Claim> = self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
         let headline = selection::headline(&claims, vocabulary);
+        if !claims.is_empty() {
+            claims.extend_from_slice(self.place_claims());
+        }
         ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
     }
 
@@ -369,9 +386,24 @@ impl Content {
         ContentDraft { claims, headline: self.headline, terms: self.terms, proofs }.try_into()
     }
 
-    /// The claims, best first as the holder's node drafted them.
+    /// The claims, best first as the holder's node drafted them, without the area and the hours.
     pub fn claims(&self) -> &[Claim] {
-        &self.claims
+        &self.claims[..self.skills]
+    }
+
+    /// The area and the hours in the form in which they travel, and in which queries filter by them.
+    pub fn place_claims(&self) -> &[Claim] {
+        &self.claims[self.skills..]
+    }
+
+    /// Roughly where the person lives.
+    pub fn area(&self) -> Option<Area> {
+        self.place_claims().iter().find_map(|claim| Area::of_id(&claim.skill))
+    }
+
+    /// The hours that the person wants to work.
+    pub fn hours(&self) -> Option<Hours> {
+        self.place_claims().iter().find_map(|claim| Hours::of_id(&claim.skill))
     }
 
     /// A line of skill labels.
@@ -386,10 +418,10 @@ impl Content {
             vocabulary.get(&claim.skill).map(|skill| skill.label.as_str()).or_else(occupation)
         };
         let mut rest = self.headline.as_str();
-        for (at, claim) in self.claims.iter().enumerate() {
+        for (at, claim) in self.claims().iter().enumerate() {
             let own = known(claim).filter(|label| rest.starts_with(label)).map(str::len);
             let next =
-                self.claims.get(at + 1).and_then(known).and_then(|label| rest.find(&format!(", {label}")));
+                self.claims().get(at + 1).and_then(known).and_then(|label| rest.find(&format!(", {label}")));
             let end = own.or(next).or_else(|| rest.find(", ")).unwrap_or(rest.len());
             if claim.skill == *skill {
                 return rest.get(..end).filter(|label| !label.is_empty());
@@ -420,7 +452,7 @@ impl Content {
 
     /// The claim of a skill.
     pub fn claim(&self, skill: &SkillId) -> Option<&Claim> {
-        self.claims.iter().find(|c| c.skill == *skill)
+        self.claims().iter().find(|c| c.skill == *skill)
     }
 }
 

@@ -86,6 +86,11 @@ impl FromStr for Region {
 }
 
 impl Region {
+    /// A code from the embedded tables.
+    pub(crate) fn known(code: &str) -> Region {
+        Region(code.to_owned())
+    }
+
     /// The code as it was signed or stored.
     pub(crate) fn literal(s: &str) -> Result<Self, NotARegion> {
         let (country, subdivision) = s.split_once('-').map_or((s, None), |(c, s)| (c, Some(s)));

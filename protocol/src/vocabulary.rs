@@ -34,6 +34,7 @@ use self::{
     names::{NameIndex, fold, unqualified},
     table::Table,
 };
+pub(crate) use self::nearest::edit_distance;
 pub use self::{names::Names, occupation::Occupation, related::Relation};
 
 /// The weight of a skill that a vocabulary does not hold, in thousandths of a nat: as rare as a

@@ -436,6 +436,10 @@ impl Peer {
         search.coverage.unreachable += search.waiting + search.routing.silent();
         search.phase = Phase::Proving;
         search.waiting = 0;
+        if search.specification.is_leads_only() {
+            self.searches.insert(id, search);
+            return;
+        }
         let query = &search.specification.query;
         let asked_skills = Asked::of(query, lent.vocabulary);
         let score = |s: &Summary| {

@@ -1,12 +1,14 @@
 //! `key:value` terms, and what no key may be.
 
 use super::{
-    Expr, codes,
+    Expr,
     error::{QueryError, QueryErrorKind},
     lexer::Span,
+    places,
 };
 use crate::{
     key::Did,
+    place::{self, Hours},
     terms::{Availability, Language, Region, WorkMode},
     time::Timestamp,
 };
@@ -123,6 +125,8 @@ pub(super) fn is_key(name: &str) -> bool {
             | "text"
             | "near"
             | "credential"
+            | "within"
+            | "hours"
     )
 }
 
@@ -171,9 +175,9 @@ pub(super) fn read(
         "lang" | "language" => {
             let hint =
                 value.split('-').next().filter(|primary| primary.parse::<Language>().is_ok()).unwrap_or("de");
-            let language: Language = codes::language(value)
-                .unwrap_or(value)
+            let language: Language = value
                 .parse()
+                .or_else(|e| place::language(value).found().ok_or(e))
                 .map_err(|e| refuse(format!("{e}"), &format!("lang:{hint}")))?;
             let note = format!("speaks {language}");
             Ok((Expr::Language(language), note))
@@ -192,6 +196,11 @@ pub(super) fn read(
         "mode" => {
             let mode: WorkMode = value.parse().map_err(|e| refuse(format!("{e}"), "mode:remote"))?;
             Ok((Expr::Mode(mode), format!("works {mode}")))
+        }
+        "hours" => {
+            let filter = value.parse::<Hours>().ok().and_then(|hours| Some((places::hours(hours)?, hours)));
+            let (expr, hours) = filter.ok_or_else(|| refuse("full-time or part-time".into(), "hours:part-time"))?;
+            Ok((expr, format!("would work {hours}, or states no hours")))
         }
         "available" => {
             let day = if value.eq_ignore_ascii_case("now") {

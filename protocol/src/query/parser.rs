@@ -11,7 +11,9 @@ use super::{
 };
 use crate::{
     limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, SEARCH_CELLS_MAX},
-    skill::{Level, SkillId},
+    place,
+    skill::{Level, SkillId, Tier},
+    terms::Region,
     time::Timestamp,
     vocabulary::{Resolution, Vocabulary},
 };
@@ -19,6 +21,7 @@ use crate::{
 mod credentials;
 mod jobs;
 mod names;
+mod places;
 mod settings;
 
 use self::settings::Settings;
@@ -47,17 +50,20 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
         return Err(too_large(whole, format!("a query of more than {QUERY_BYTES_MAX} bytes")));
     }
     if !vocabulary.ranks_jobs() {
-        return parse_with_titles(source, &[], vocabulary, now);
+        return parse_with_titles(source, &[], &[], vocabulary, now);
     }
+    let (places, rest) = places::take(source, vocabulary);
+    let source = rest.as_str();
     let mut spans = jobs::title_spans(source, vocabulary);
     spans.retain(|span| !names::is_skill_phrase(&source[span.at..span.end()], vocabulary));
-    parse_with_titles(source, &spans, vocabulary, now).or_else(|refusal| {
+    parse_with_titles(source, &spans, &places, vocabulary, now).or_else(|refusal| {
         // A title is never refused for its punctuation: "OR Nurse", "(Senior) Buyer, Metals".
         let has_syntax = source.contains(['<', '>', '=', '~', ':', '"'])
             || source.contains(" AND")
             || source.contains(" OR");
-        match !has_syntax && jobs::names_job(source, vocabulary) {
-            true => parse_with_titles(source, &[whole], vocabulary, now),
+        let title = Span { at: 0, length: source.trim_end().len() };
+        match !has_syntax && jobs::names_job(source.trim_end(), vocabulary) {
+            true => parse_with_titles(source, &[title], &places, vocabulary, now),
             false => Err(refusal),
         }
     })
@@ -67,6 +73,7 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
 fn parse_with_titles(
     source: &str,
     titles: &[Span],
+    places: &[Token<'_>],
     vocabulary: &Vocabulary,
     now: Timestamp,
 ) -> Result<Parsed, QueryError> {
@@ -77,6 +84,7 @@ fn parse_with_titles(
         kind: TokenKind::Filter { key: jobs::TITLE, value: &source[span.at..span.end()], value_span: span },
         span,
     }));
+    tokens.extend(places);
     tokens.sort_by_key(|token| token.span.at);
     let settings = Settings::take(&mut tokens, vocabulary)?;
     let read = |room| parse_tokens(source, &tokens, &settings, room, vocabulary, now);
@@ -100,7 +108,7 @@ fn parse_tokens(
     now: Timestamp,
 ) -> Result<Parsed, QueryError> {
     let whole = Span { at: 0, length: source.len() };
-    let end = source.trim_end().len();
+    let end = source.trim_end().len().max(tokens.last().map_or(0, |token| token.span.end()));
     let mut parser = Parser {
         tokens,
         settings,
@@ -116,7 +124,11 @@ fn parse_tokens(
         cut: false,
         nested_constraint: None,
     };
-    let alternatives = parser.alternatives(0)?;
+    let mut alternatives = parser.alternatives(0)?;
+    // A place alone asks for everybody who lives there.
+    for (expr, _) in alternatives.iter_mut().filter(|(expr, _)| !is_positive(expr) && expr.within().is_some()) {
+        *expr = Expr::And(vec![expr.clone(), Expr::Tier(Tier::Claimed)]);
+    }
     if let Some(token) = parser.peek() {
         return Err(match token.kind {
             TokenKind::Close => error(token.span, "a closing parenthesis that nothing opened", &[], ""),
@@ -294,7 +306,15 @@ impl<'a> Parser<'a> {
             TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("near") => {
                 self.near(value, value_span)
             }
+            TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case(places::WITHIN) => {
+                self.within(value, value_span)
+            }
             TokenKind::Filter { key, value, value_span } => {
+                // Like job titles, names of countries belong to the standard vocabulary, not to the grammar.
+                let is_name =
+                    self.settings.reads_jobs && key.eq_ignore_ascii_case("region") && value.parse::<Region>().is_err();
+                let country = is_name.then(|| place::country(value).found()).flatten();
+                let value = country.as_ref().map_or(value, Region::as_str);
                 let (expr, note) = filter::read(key, value, token.span, value_span, self.now)?;
                 if depth > 0 && expr.constrains_claims() {
                     self.nested_constraint.get_or_insert(token.span);

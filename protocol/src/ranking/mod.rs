@@ -190,7 +190,7 @@ pub fn name_issuers(standing: &mut [Standing], summary: &Summary) {
 
 /// Whether `query` holds for a summary whose claims count as `standing`.
 pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabulary: &Vocabulary) -> bool {
-    let claims: Vec<ClaimFacts<'_>> = standing
+    let mut claims: Vec<ClaimFacts<'_>> = standing
         .iter()
         .map(|s| ClaimFacts {
             skill: &s.skill,
@@ -199,6 +199,8 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
             issuer: s.award.as_ref().map(|a| &a.issuer),
         })
         .collect();
+    let place = summary.content().place_claims().iter();
+    claims.extend(place.map(|c| ClaimFacts { skill: c.skill(), level: c.level(), tier: c.tier(), issuer: None }));
     let terms = summary.content().terms();
     // Most queries ask for skills, and every label is looked up.
     let texts = if query.reads_texts() { texts(summary, vocabulary) } else { Vec::new() };

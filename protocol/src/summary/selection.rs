@@ -7,6 +7,7 @@ use crate::{
     credential::VerifiedCredential,
     key::SecretKey,
     limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX},
+    place::{Area, Hours},
     skill::{Level, SkillId},
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
@@ -17,6 +18,8 @@ use crate::{
 pub struct Selection {
     claims: Vec<Claim>,
     openings: Vec<Opening>,
+    /// The area and the hours, which follow the claims and count towards their limit.
+    place: Vec<Claim>,
 }
 
 /// The sections of a summary, in order.
@@ -62,6 +65,17 @@ impl Selection {
         }
     }
 
+    /// States an area and hours. Each takes the room of one claim.
+    pub fn set_place(&mut self, area: Option<Area>, hours: Option<Hours>) {
+        let ids = area.map(Area::id).into_iter().chain(hours.map(Hours::id));
+        self.place = ids.map(|id| Claim::bare(id, Level::MIN)).collect();
+    }
+
+    /// How many claims fit.
+    pub fn room(&self) -> usize {
+        CLAIMS_MAX - self.place.len()
+    }
+
     /// Whether there is a claim of `skill`.
     pub fn contains(&self, skill: &SkillId) -> bool {
         self.claims.iter().any(|claim| claim.skill == *skill)
@@ -85,7 +99,7 @@ impl Selection {
         let fitting =
             ranked.iter().enumerate().filter(|(at, c)| *at < OCCUPATIONS_MAX || !c.skill.is_occupation());
         let kept: BTreeSet<SkillId> =
-            fitting.take(CLAIMS_MAX).map(|(_, claim)| claim.skill.clone()).collect();
+            fitting.take(self.room()).map(|(_, claim)| claim.skill.clone()).collect();
         self.retain(|skill| kept.contains(skill))
     }
 
@@ -100,6 +114,9 @@ impl Selection {
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         self.sort();
         let headline = headline(&self.claims, vocabulary);
+        if !self.claims.is_empty() {
+            self.claims.append(&mut self.place);
+        }
         Ok((
             ContentDraft { claims: self.claims, headline, terms, proofs: Vec::new() }.try_into()?,
             self.openings,

@@ -20,11 +20,16 @@ const NAMED_SHARE: u32 = 250;
 /// Words of a skill's name within a title.
 const NAME_WORDS: usize = 4;
 
-/// Where the titles of a query are.
-pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
+/// The text with spaces for the punctuation that only a title may have.
+pub(super) fn without_marks(source: &str) -> String {
     let is_lone_dash = |at: usize| source[at + 1..].chars().next().is_none_or(char::is_whitespace);
     let is_mark = |at: usize, c: char| matches!(c, ',' | ';') || c == '-' && is_lone_dash(at);
-    let plain: String = source.char_indices().map(|(at, c)| if is_mark(at, c) { ' ' } else { c }).collect();
+    source.char_indices().map(|(at, c)| if is_mark(at, c) { ' ' } else { c }).collect()
+}
+
+/// Where the titles of a query are.
+pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
+    let plain = without_marks(source);
     let tokens = lexer::tokens(&plain).unwrap_or_default();
     let text = |span: Span| &source[span.at..span.end()];
     let (mut spans, mut at) = (Vec::new(), 0);
@@ -166,7 +171,7 @@ fn words_of(pieces: &[(String, Option<&Skill>)], is_kept: impl Fn(Option<&Skill>
         .join(" ")
 }
 
-/// The last word of `nurse in London`: a name that is in no job title and names no skill.
+/// The last word of `nurse in Yorkshire`: a name that is in no job title and names no skill or town.
 fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
     let (rest, last) = title.rsplit_once(' ')?;
     let rest = rest.strip_suffix(" in").unwrap_or(rest).trim_end_matches([',', ' ', '-']);
@@ -223,7 +228,7 @@ impl Parser<'_> {
         let mut any = vec![self.job(job, &format!("`{}`: ", shown(title)), span)?];
         if let Some(place) = place_in(title, self.vocabulary) {
             self.notes.push(format!(
-                "`{}` is not searched for; to search by place, add a filter such as region:GB",
+                "`{}` is not searched for; to search by place, add within:TOWN or region:COUNTRY",
                 shown(place)
             ));
         }

@@ -1,0 +1,167 @@
+#!/usr/bin/env python3
+"""Writes the gazetteer: make.py TOWNS.tsv.gz CLDR_FOLDER. README.md describes the input and the files."""
+
+import collections
+import gzip
+import json
+import math
+import pathlib
+import re
+import sys
+import unicodedata
+
+HERE = pathlib.Path(__file__).parent
+# As DOMINANCE_AT_HOME in src/place/lookup.rs.
+DOMINANCE = 15
+
+# Country, English name, German name. GeoNames has one of the two, and does not say which language a name is in.
+EXONYMS = """AT Vienna Wien|BE Brussels Brüssel|BE Antwerp Antwerpen|BE Liège Lüttich|CH Geneva Genf|CH Lucerne Luzern
+CN Beijing Peking|CZ Prague Prag|DE Munich München|DE Cologne Köln|DE Nuremberg Nürnberg|DK Copenhagen Kopenhagen
+EG Cairo Kairo|FR Strasbourg Straßburg|FR Nice Nizza|GR Athens Athen|IT Rome Rom|IT Milan Mailand|IT Naples Neapel
+IT Venice Venedig|IT Florence Florenz|IT Genoa Genua|IT Bolzano Bozen|JP Tokyo Tokio|LU Luxembourg Luxemburg
+NL The_Hague Den_Haag|PL Warsaw Warschau|PL Kraków Krakau|PT Lisbon Lissabon|RO Bucharest Bukarest|RS Belgrade Belgrad
+RU Moscow Moskau"""
+# ISO 3166-2 codes in the order of GeoNames' admin1 numbers. In US, GB and CH the two agree.
+STATES = {
+    "DE": "BW BY HB HH HE NI NW RP SL SH BB MV SN ST TH BE",
+    "AT": "1 2 3 4 5 6 7 8 9",
+    "AU": "ACT NSW NT QLD SA TAS VIC WA",
+    "CA": "AB BC MB NB NL - NS ON PE QC SK YT NT NU",
+}
+# English name, German name, further names. An empty name keeps that of CLDR, which has no German subdivisions.
+REGIONS = {
+    "GB": "||Great Britain|Britain|Großbritannien", "US": "||USA|United States of America|America|Amerika",
+    "NL": "||Holland|The Netherlands", "AE": "||UAE", "CD": "DR Congo|DR Kongo", "CG": "Congo|Kongo",
+    "HK": "Hong Kong|Hongkong", "MO": "Macao|Macau", "MM": "Myanmar", "DE-BY": "|Bayern", "DE-HE": "|Hessen",
+    "DE-NI": "|Niedersachsen", "DE-NW": "|Nordrhein-Westfalen|NRW", "DE-RP": "|Rheinland-Pfalz", "DE-SN": "|Sachsen",
+    "DE-ST": "|Sachsen-Anhalt", "DE-TH": "|Thüringen", "AT-2": "|Kärnten", "AT-3": "|Niederösterreich",
+    "AT-4": "|Oberösterreich", "AT-6": "|Steiermark", "AT-7": "|Tirol", "AT-9": "|Wien", "CH-GE": "|Genf",
+}
+LANGUAGES = {
+    "zh": "||Mandarin", "fa": "||Farsi", "prs": "Dari|Dari", "bn": "Bengali", "sl": "||Slovene",
+    "gsg": "German Sign Language|Deutsche Gebärdensprache|DGS", "bfi": "British Sign Language||BSL", "ase": "||ASL",
+}
+# Groups of countries, and placeholders.
+LEFT_OUT = "EU EZ QO UN XA XB ZZ mul und zxx".split()
+
+LETTERS = dict(zip("ßæœøłđðþıħəǝ", "ss ae oe o l d d th i h a a".split()))
+for code in [*range(0xC0, 0x250), *range(0x1E00, 0x1F00)]:
+    base = unicodedata.normalize("NFD", chr(code))[0]
+    if base.isascii() and base.islower():
+        LETTERS[chr(code)] = base
+
+
+def key(name):
+    """As `key` in src/place/spelling.rs."""
+    plain = "".join(LETTERS.get(c, c) for c in re.sub("['`‘’ʻʼ\u0300-\u036f]", "", name.lower()))
+    words = "".join(c if c.isalnum() else " " for c in plain).split()
+    return " ".join("st" if word in ("saint", "sankt") else word for word in words)
+
+
+def keys(name):
+    return {key(name), key(name.lower().replace("ä", "ae").replace("ö", "oe").replace("ü", "ue"))}
+
+
+def write(name, rows):
+    text = "".join("\t".join(map(str, row)).rstrip("\t") + "\n" for row in rows)
+    (HERE / name).write_bytes(gzip.compress(text.encode(), 9, mtime=0))
+
+
+def state(country, admin):
+    if country in ("US", "GB", "CH"):
+        return admin
+    codes = STATES.get(country, "").split()
+    return codes[int(admin) - 1] if admin.isdigit() and 0 < int(admin) <= len(codes) else ""
+
+
+def read_towns(path):
+    exonyms = {}
+    for entry in re.split("[|\n]", EXONYMS):
+        country, *names = (part.replace("_", " ") for part in entry.split())
+        exonyms.update({(country, name): names for name in names})
+    for line in gzip.open(path, "rt", encoding="utf-8").read().splitlines()[1:]:
+        number, name, country, admin, latitude, longitude, people, others = line.split("\t")
+        name = " ".join(re.sub('[,"+|]', " ", name).split())
+        english, german = exonyms.get((country, name), (name, "")) if int(people) > 50_000 else (name, "")
+        short = re.split(r" \(| ?/| (?:am|an der|im|in|in der|ob der|vor der|bei|upon|on) ", english)[0]
+        if key(english) and key(english).isascii():
+            yield dict(
+                id=int(number), name=english, german=german, country=country, state=state(country, admin), near="",
+                north=round(float(latitude) * 100), east=round(float(longitude) * 100), people=int(people),
+                own=(keys(english) | keys(german) | keys(short)) - {""},
+                others={k for k in map(key, others.split("|")) if len(k) > 3 and k.isascii()},
+            )
+
+
+def qualify(towns):
+    """Gives namesakes a state or a larger neighbour. Of those that even this does not tell apart, keeps the largest."""
+    named, countries, labels = collections.defaultdict(list), collections.defaultdict(list), set()
+    for town in towns:
+        countries[town["country"]].append(town)
+        for name in town["own"]:
+            named[town["country"], name].append(town)
+    for town in sorted(towns, key=lambda town: (-town["people"], town["id"])):
+        rivals = [other for other in named[town["country"], key(town["name"])] if other is not town]
+        is_plain = all(town["people"] > DOMINANCE * other["people"] for other in rivals)
+        town["shows_state"] = bool(town["state"]) and (town["country"] == "US" or not is_plain)
+        if not is_plain and any(other["state"] == town["state"] or not town["state"] for other in rivals):
+            squeeze = math.cos(math.radians(town["north"] / 100))
+            larger = [o for o in countries[town["country"]] if o["people"] > town["people"] and not o["own"] & town["own"]]
+            away = lambda o: math.hypot(o["north"] - town["north"], (o["east"] - town["east"]) * squeeze)
+            # A city is better known than its neighbours.
+            if larger and (town["people"] < 100_000 or any(o["people"] > town["people"] for o in rivals)):
+                town["near"] = min(larger, key=away)["name"]
+        label = (key(town["name"]), key(town["near"]), town["shows_state"] and town["state"], town["country"])
+        if label not in labels:
+            labels.add(label)
+            yield town
+
+
+def read_names(path, kind):
+    """The names by code in one of CLDR's files, without footnote marks and commas, which separate list items."""
+    tree = json.loads(path.read_text())
+    tree = next(iter(tree["main"].values())) if "main" in tree else tree["subdivisions"]
+    return {code: re.sub("[¹²³,]", "", name) for code, name in tree["localeDisplayNames"][kind].items()}
+
+
+def name_rows(english, german, pattern, overrides):
+    others = collections.defaultdict(list)
+    for code, name in [*english.items(), *german.items()]:
+        others[code.split("-alt-")[0]].append(name)
+    for code in sorted({*english, *overrides}):
+        if re.fullmatch(pattern, code) and code not in LEFT_OUT:
+            own = (overrides.get(code, "") + "||").split("|")
+            first = own[0] or english[code]
+            spelled = {k for name in others[code] + own for k in keys(name)} - {""}
+            yield code, first, own[1] or german.get(code, first), "|".join(sorted(spelled))
+
+
+def write_names(cldr):
+    def regions(locale):
+        countries = read_names(cldr / f"cldr-localenames-full/main/{locale}/territories.json", "territories")
+        parts = read_names(cldr / f"cldr-subdivisions-full/subdivisions/{locale}/{locale}.json", "subdivisions")
+        return countries | {f"{code[:2]}-{code[2:]}".upper(): name for code, name in parts.items()}
+
+    def languages(locale):
+        return read_names(cldr / f"cldr-localenames-full/main/{locale}/languages.json", "languages")
+
+    write("regions.tsv.gz", name_rows(regions("en"), regions("de"), "[A-Z]{2}(-[A-Z0-9]{1,3})?", REGIONS))
+    write("languages.tsv.gz", name_rows(languages("en"), languages("de"), "[a-z]{2,3}", LANGUAGES))
+
+
+def main(path, cldr):
+    towns = sorted(qualify(list(read_towns(path))), key=lambda town: (key(town["name"]), -town["people"], town["id"]))
+    write("towns.tsv.gz", (
+        (t["name"], t["id"], t["country"], t["state"] + "!" * t["shows_state"], t["north"], t["east"],
+         t["people"] // 100, t["near"], t["german"]) for t in towns))
+    write("spellings.tsv.gz", sorted(
+        (name, line, "" if name in t["own"] else "~")
+        for line, t in enumerate(towns) for name in (t["own"] | t["others"]) - {key(t["name"])}))
+    write_names(cldr)
+    plain = collections.defaultdict(str)
+    for letter, base in sorted(LETTERS.items()):
+        plain[base] += letter
+    (HERE / "letters.txt").write_text("".join(f"{base} {letters}\n" for base, letters in sorted(plain.items())))
+
+
+main(sys.argv[1], pathlib.Path(sys.argv[2]))
