@@ -2,6 +2,7 @@
 
 pub(crate) mod batch;
 pub(crate) mod escrow;
+pub(crate) mod pickup;
 pub(crate) mod report;
 
 use knackmesh_protocol::{

@@ -6,6 +6,7 @@
 mod cell;
 mod compat;
 pub(crate) mod number;
+pub(crate) mod people;
 mod row;
 mod table;
 mod template;

@@ -16,10 +16,11 @@ use unicode_normalization::UnicodeNormalization;
 use super::{
     Fault, Table, Template,
     cell::{self, Order},
+    people::Columns,
     table::Missing,
     template::{DID, EMAIL, Pattern},
 };
-use crate::api::{IssueOrder, Registered};
+use crate::api::{IssueOrder, Registered, issuer::pickup::Certificate};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;
@@ -38,6 +39,8 @@ pub struct Batch {
     did: Option<usize>,
     email: Option<usize>,
     name: Option<usize>,
+    /// The columns of names, in a batch of pickups.
+    people: Option<Columns>,
     /// Whether those without a DID get theirs by their address.
     by_email: bool,
 }
@@ -65,10 +68,40 @@ enum Person {
 impl Batch {
     /// A table and its template, with the rows that are good as far as can be told without the node, and the faults of the others, at
     /// most [`CSV_FAULTS_MAX`].
-    pub fn new(
+    pub fn new(table: Table, template: Template, by_email: bool, now: Timestamp) -> (Self, Vec<Row>, Vec<Fault>) {
+        Self::of(table, template, by_email, None, now)
+    }
+
+    /// The same for pickups: everybody is known by name and address, and a column `did` is not read.
+    pub(crate) fn for_pickup(table: Table, template: Template, now: Timestamp) -> (Self, Vec<Row>, Vec<Fault>) {
+        let people = Columns::guess(&table);
+        Self::of(table, template, true, Some(people), now)
+    }
+
+    /// What a row of a batch of pickups asks for.
+    pub(crate) fn certificate(&self, row: &Row) -> Option<Certificate> {
+        let order = self.read(row.at).ok()?;
+        Some(Certificate {
+            batch: order.registered.batch,
+            description: order.description,
+            criteria: order.criteria,
+            skills: order.skills,
+            level: Some(order.level),
+            issuer_name: order.issuer_name,
+            awarded: order.awarded,
+            valid_until: order.valid_for_ms.map(|ms| self.now.plus_ms(ms)),
+            status: order.status,
+            format: order.format,
+            algorithm: order.algorithm,
+            ..Certificate::new(self.people?.full_name(&self.table, row.at), order.email?, order.achievement?)
+        })
+    }
+
+    fn of(
         mut table: Table,
         template: Template,
         by_email: bool,
+        people: Option<Columns>,
         now: Timestamp,
     ) -> (Self, Vec<Row>, Vec<Fault>) {
         let mut faults = Vec::new();
@@ -84,6 +117,13 @@ impl Batch {
         }
         let (did, email) = (table.column(DID), table.column(EMAIL).ok());
         match (did, email) {
+            _ if people.is_some() => {
+                let has_name = people.is_some_and(|people| people.name.is_some());
+                let absent = [(NAME, !has_name), (EMAIL, table.column(EMAIL) == Err(Missing::Absent))];
+                for (column, _) in absent.into_iter().filter(|(_, is_absent)| *is_absent) {
+                    faults.push(Fault::of_line(table.head(), table.lacks(column, Missing::Absent)));
+                }
+            }
             (Ok(_), _) => {}
             (Err(Missing::Absent), Some(_)) if by_email => {}
             (Err(why @ Missing::Repeated), _) => {
@@ -91,13 +131,13 @@ impl Batch {
             }
             (Err(why), email) => {
                 let ask = "ask everybody for theirs, which `knack init` prints";
-                let hint = if email.is_some() { "; or issue to their addresses with --by-email" } else { "" };
+                let hint = if email.is_some() { "; or issue to their addresses with --by-email, or send them codes with --pickup" } else { "" };
                 faults.push(Fault::of_line(table.head(), format!("{}: {ask}{hint}", table.lacks(DID, why))));
             }
         }
         table.note_totals();
-        let (did, name) = (did.ok(), table.column(NAME).ok());
-        let batch = Batch { table, template, now, columns, did, email, name, by_email };
+        let (did, name) = (did.ok().filter(|_| people.is_none()), table.column(NAME).ok());
+        let batch = Batch { table, template, now, columns, did, email, name, people, by_email };
         if !faults.is_empty() {
             return (batch, Vec::new(), faults);
         }
@@ -429,7 +469,7 @@ fn flaw(cell: &str) -> Option<String> {
 }
 
 /// When something was awarded, which has come.
-fn awarded_at(text: &str, order: Option<Order>, now: Timestamp) -> Result<Timestamp, String> {
+pub(super) fn awarded_at(text: &str, order: Option<Order>, now: Timestamp) -> Result<Timestamp, String> {
     let read = cell::instant(text, order);
     let (day, instant) =
         read.ok_or_else(|| format!("`{}` is not a date: write 2026-06-30", shown(text)))??;

@@ -278,7 +278,7 @@ fn is_qualified_email(plain: &str) -> bool {
 }
 
 /// Letters and digits alone, in lower case.
-fn plain(name: &str) -> String {
+pub(super) fn plain(name: &str) -> String {
     name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 

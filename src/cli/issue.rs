@@ -18,14 +18,14 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, client, level, sound_did,
+    Outcome, Screen, client, level, pickup, sound_did,
     writing::{self, Reserved},
 };
 pub(super) use crate::client::issuer::{is_token, printed};
 use crate::{
     api::{Error, Exit, rfc3339},
     batch::valid_for_ms,
-    client::issuer::Badge,
+    client::issuer::{Badge, Certificate, PaperLanguage, Verdict},
     clock::now,
     home::Home,
     node::id_of,
@@ -50,6 +50,7 @@ Examples:
   knack issue --to did:key:z6Mk... --skill rust --level 4 --format sd-jwt --alg ES256 --status --out rust.sd-jwt
   knack issue --to did:key:z6Mk... --skill rust --level 4 --format sd-jwt --copies 10 --copy-to keys.txt --out rust.jwt
   knack issue --to did:key:z6Mk... --skill welding --level 3 --if-attested-by did:key:z6Mk... --by 30d --criteria 'Three seams' --out welder.promise
+  knack issue --pickup --name 'Ada Voigt' --email ada@example.org --skill 'wound care' --level 3
   knack issue batch people.csv --template course.toml --dry-run"
 )]
 pub struct Args {
@@ -68,8 +69,32 @@ enum Many {
 #[derive(Debug, clap::Args)]
 struct One {
     /// The holder's DID, which `knack init` and `knack status` print
-    #[arg(long, value_name = "DID", value_parser = sound_did)]
-    to: Did,
+    #[arg(long, value_name = "DID", value_parser = sound_did, required_unless_present = "pickup")]
+    to: Option<Did>,
+
+    /// Issue to a name and an e-mail address: writes a certificate and an e-mail with a single-use collection code
+    #[arg(long, group = "deferred", requires_all = ["name", "email"], conflicts_with_all = ["to", "copies"])]
+    pickup: bool,
+
+    /// The recipient's name, for the printed certificate; it is not in the credential
+    #[arg(long, value_name = "NAME", requires = "email", conflicts_with = "to")]
+    name: Option<String>,
+
+    /// The recipient's e-mail address; it is not in the credential
+    #[arg(long, value_name = "ADDRESS", conflicts_with = "to")]
+    email: Option<String>,
+
+    /// The class of a pickup; a person gets an achievement once in each
+    #[arg(long, value_name = "NAME", conflicts_with = "to")]
+    batch: Option<String>,
+
+    /// Create the pickup although the person's earlier one was revoked
+    #[arg(long, conflicts_with = "to")]
+    award_revoked: bool,
+
+    /// The language of the certificate and the e-mail [default: en]
+    #[arg(long, value_name = "LANGUAGE", conflicts_with = "to", value_parser = pickup::languages())]
+    language: Option<PaperLanguage>,
 
     /// A skill, licence or occupation, by its URI or name; may be repeated
     #[arg(long, value_name = "URI|NAME", required_unless_present = "achievement")]
@@ -104,11 +129,11 @@ struct One {
     expires: Option<u64>,
 
     /// Escrow it until this assessor attests that it was earned; the holder opens it with the assessor's key (`knack redeem`)
-    #[arg(long, value_name = "DID", value_parser = sound_did, requires_all = ["by", "criteria", "out"], conflicts_with = "copies")]
+    #[arg(long, value_name = "DID", value_parser = sound_did, group = "deferred", requires_all = ["by", "criteria", "out"], conflicts_with = "copies")]
     if_attested_by: Option<Did>,
 
-    /// The deadline for the attestation: a date, or a duration from now
-    #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "if_attested_by")]
+    /// The deadline for the attestation, or for collecting a pickup [default for a pickup: 30d]
+    #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "deferred")]
     by: Option<u64>,
 
     /// The criteria that the assessor checks
@@ -123,7 +148,7 @@ struct One {
     #[arg(long, value_name = "FILE", requires = "copies")]
     copy_to: Option<PathBuf>,
 
-    /// The file to write, which must not exist [default: standard output]
+    /// The file to write, which must not exist [default: standard output]; for a pickup, a folder [default: certificates]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
@@ -172,7 +197,7 @@ pub(super) struct Token<'a> {
     pub(super) credential: &'a str,
 }
 
-fn expires(text: &str) -> Result<u64, String> {
+pub(super) fn expires(text: &str) -> Result<u64, String> {
     valid_for_ms(text, now())
 }
 
@@ -188,12 +213,13 @@ impl Args {
 
 impl One {
     async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let Some(to) = self.to.clone() else { return self.create_pickup(home, screen).await };
         let keys = match (self.copies, &self.copy_to) {
-            (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &self.to)?,
+            (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &to)?,
             _ => Vec::new(),
         };
         let badge = Badge {
-            to: self.to,
+            to,
             skills: self.skill,
             level: self.level,
             achievement: self.achievement,
@@ -231,6 +257,31 @@ impl One {
                 let written = Written::new(&path, &text, self.format, self.alg)?;
                 screen.show(&written, || screen.say(&format!("wrote {}", written.file)));
             }
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+
+    async fn create_pickup(self, home: &Home, screen: &Screen) -> Outcome {
+        let [name, email, achievement] = [self.name, self.email, self.achievement].map(Option::unwrap_or_default);
+        let certificate = Certificate {
+            batch: self.batch,
+            skills: self.skill,
+            level: self.level,
+            issuer_name: self.issuer_name,
+            valid_until: self.expires.map(|ms| now().plus_ms(ms)),
+            status: self.status,
+            format: self.format,
+            algorithm: Some(self.alg),
+            code_valid_for_ms: self.by,
+            ..Certificate::new(name, email, achievement)
+        };
+        let (client, out) = (client(home), self.out.unwrap_or_else(|| pickup::FOLDER.into()));
+        let plan = client.issuer().check_pickups(vec![certificate], self.award_revoked).await?;
+        for prepared in client.issuer().create_pickups(&plan).await? {
+            if prepared.verdict == Verdict::Existing {
+                screen.say("this person has a pickup for it already, and gets no second one");
+            }
+            pickup::deliver(&client, prepared.granted()?, &out, self.language.unwrap_or_default(), screen).await?;
         }
         Ok(ExitCode::SUCCESS)
     }

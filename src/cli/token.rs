@@ -12,7 +12,7 @@ use super::{
 use crate::{
     api::{Error, Exit},
     home::Home,
-    http::page::tokens::{self, May},
+    http::page::tokens::{self, Permission},
     webhook,
 };
 
@@ -42,7 +42,7 @@ enum Action {
 
         /// Its permissions
         #[arg(long, value_name = "PERMISSION", value_delimiter = ',', required = true, value_parser = permission())]
-        may: Vec<May>,
+        may: Vec<Permission>,
     },
     /// List the tokens
     List,
@@ -56,9 +56,9 @@ enum Action {
     },
 }
 
-fn permission() -> impl TypedValueParser<Value = May> {
-    let names = PossibleValuesParser::new(May::ALL.map(May::name));
-    names.map(|name| May::ALL.into_iter().find(|may| may.name() == name).unwrap_or(May::Read))
+fn permission() -> impl TypedValueParser<Value = Permission> {
+    let names = PossibleValuesParser::new(Permission::ALL.map(Permission::name));
+    names.map(|name| Permission::ALL.into_iter().find(|may| may.name() == name).unwrap_or(Permission::Read))
 }
 
 #[derive(Serialize)]
@@ -76,7 +76,7 @@ struct Signing {
 #[derive(Serialize)]
 struct Row {
     name: String,
-    may: Vec<May>,
+    may: Vec<Permission>,
     since: String,
 }
 
@@ -85,14 +85,14 @@ impl Args {
         home.keys()?;
         match self.action {
             Action::New { name, may } => {
-                let made = Made { token: tokens::make(home, &name, &may)?, name };
+                let made = Made { token: tokens::grant(home, &name, &may)?, name };
                 screen.show(&made, || data!("{}", made.token));
                 screen.say("it is not shown again; send it as `Authorization: Bearer TOKEN`");
             }
             Action::List => {
                 let row = |token: tokens::Token| Row {
+                    may: token.permissions(),
                     name: token.name,
-                    may: token.may,
                     since: instant(token.since),
                 };
                 let rows: Vec<Row> = tokens::all(home)?.into_iter().map(row).collect();

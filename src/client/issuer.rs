@@ -3,10 +3,13 @@
 pub(crate) mod awards;
 mod badge;
 mod batch;
+mod collection;
 pub(crate) mod did;
 pub(crate) mod evidence;
 mod folder;
 pub(crate) mod minting;
+pub(crate) mod papers;
+mod pickups;
 pub(crate) mod reissue;
 pub(crate) mod revocation;
 pub(crate) mod status_lists;
@@ -16,6 +19,8 @@ use knackmesh_protocol::credential::Format;
 pub use self::{
     badge::Badge,
     batch::{BatchOptions, BatchPlan, FolderPlan, Roster},
+    papers::{PaperLanguage, Papers},
+    pickups::PickupPlan,
     revocation::Filter,
     status_lists::StatusExport,
 };
@@ -31,6 +36,10 @@ use crate::api::{
 pub use crate::{
     api::issuer::{
         batch::{BatchReport, BatchRow, SkipReason, Skipped},
+        pickup::{
+            Certificate, Collection, CollectionState, Pickup, PickupFilter, PickupPage, PickupRow, PickupState,
+            Prepared, Verdict,
+        },
         report::{ExportedList, IssuedRow, Standing, StatusChange},
     },
     batch::{Fault, Template},

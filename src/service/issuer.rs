@@ -1,5 +1,7 @@
 //! Issuing credentials, and their status.
 
+pub(crate) mod collections;
 pub(crate) mod escrow;
 pub(crate) mod issuance;
+mod pickups;
 pub(crate) mod register;

@@ -72,6 +72,12 @@ pub struct Registered {
 }
 
 impl Registered {
+    /// Whether the name, the address or one of `others` contains `text`. Case is ignored.
+    pub(crate) fn mentions(&self, others: [Option<&str>; 3], text: &str) -> bool {
+        let (own, sought) = ([self.name.as_deref(), self.email.as_deref()], text.to_lowercase());
+        others.iter().chain(&own).flatten().any(|one| one.to_lowercase().contains(&sought))
+    }
+
     fn is_empty(&self) -> bool {
         *self == Registered::default()
     }

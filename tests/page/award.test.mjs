@@ -1,4 +1,4 @@
-// An issuer in a real browser: from a spreadsheet to badges that verify, and one that is cancelled.
+// An issuer in a real browser: from a spreadsheet to badges that verify, and one that is revoked.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -25,20 +25,21 @@ after(async () => {
   await Promise.all([school, ada].map((home) => home?.end()));
 });
 
-test("a school mends a table, awards badges that verify, and cancels one", async () => {
+test("a school corrects a table of DIDs, issues badges that verify, and revokes one", async () => {
   const page = await enter(chromium, school);
   const did = ada.run("status").did;
   const table = join(school.folder, "people.csv");
 
   const choose = async (/** @type {string} */ rows) => {
     writeFileSync(table, `name;did;level\n${rows}`);
-    await page.getByRole("navigation").getByRole("link", { name: "Award badges" }).click();
-    await page.getByLabel("Badge", { exact: true }).fill("First aid {course}");
-    await page.getByRole("combobox", { name: "Skill that it proves" }).fill("first aid");
-    await page.getByLabel("How well?").selectOption("table");
+    await page.goto(new URL("/certificates", page.url()).href);
+    await page.getByRole("link", { name: "My list has Knack IDs" }).click();
+    await page.getByLabel("Certificate", { exact: true }).fill("First aid {course}");
+    await page.getByRole("combobox", { name: "Skill" }).fill("first aid");
+    await page.getByLabel("Level").selectOption("table");
     await page.locator("input[type=file]").setInputFiles(table);
     await accessible(page);
-    await page.getByRole("button", { name: "Check this table" }).click();
+    await page.getByRole("button", { name: "Preview" }).click();
   };
   await choose(`=cmd|x;${did};3\nBen;did:key:z6Mk;2\n`);
   await page.getByText("Row 3").waitFor();
@@ -47,29 +48,29 @@ test("a school mends a table, awards badges that verify, and cancels one", async
   assert.deepEqual(school.run("issued"), []);
 
   await choose(`=cmd|x;${did};3\n`);
-  await page.getByRole("heading", { name: "Award 1 badge?" }).waitFor();
+  await page.getByRole("heading", { name: "1 certificate is ready to issue" }).waitFor();
   await page.getByRole("rowheader", { name: "=cmd|x" }).waitFor();
   await accessible(page);
   await shot(page, "award-check");
   assert.deepEqual(school.run("issued"), []);
-  await page.getByRole("button", { name: "Sign and award 1 badge" }).click();
+  await page.getByRole("button", { name: "Issue 1 certificate" }).click();
   const saving = page.waitForEvent("download");
-  await page.getByRole("link", { name: "Save the badges" }).click();
+  await page.getByRole("link", { name: "Download all (zip)" }).click();
   const saved = join(school.folder, "badges.zip");
   await (await saving).saveAs(saved);
   const imported = ada.run("import", saved);
   assert.equal(imported[0].imported.credential.credential, "First aid {course}");
   assert.equal(imported[0].imported.credential.untampered, "PASS");
 
-  await page.getByRole("link", { name: "Awarded badges" }).first().click();
-  await page.getByText("Cancel", { exact: false }).first().waitFor();
+  await page.getByRole("link", { name: "Recipients" }).first().click();
+  await page.getByRole("heading", { name: "Issued to Knack IDs" }).waitFor();
   await accessible(page);
   await shot(page, "awarded");
   await page.locator("td summary").click();
-  await page.getByRole("button", { name: /Cancel for good/ }).click();
-  await page.getByText("Cancelled", { exact: true }).waitFor();
+  await page.getByRole("button", { name: /Revoke permanently/ }).click();
+  await page.getByText("Revoked", { exact: true }).waitFor();
   assert.equal(school.run("issued")[0].standing, "revoked");
   const list = page.waitForEvent("download");
-  await page.getByRole("link", { name: "Save the new list" }).first().click();
+  await page.getByRole("link", { name: "Download list" }).first().click();
   await (await list).saveAs(join(school.folder, "list.json"));
 });

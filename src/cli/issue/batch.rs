@@ -17,15 +17,17 @@ use serde_json::{Map, Value};
 
 use super::{
     super::{
-        Outcome, Screen, client,
-        screen::{short, table},
+        Outcome, Screen, client, pickup,
+        screen::{counted, short, table},
     },
-    PUBLISH,
+    PUBLISH, expires,
 };
 use crate::{
     api::{Error, Exit},
     batch::{Fault, Table, Template},
-    client::issuer::{BatchOptions, BatchReport, MANIFEST, Roster, Skipped},
+    client::issuer::{
+        BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped, Verdict,
+    },
     files::encoding,
     home::Home,
 };
@@ -45,7 +47,8 @@ Examples:
   knack issuer template new 'Rust course' --out course.toml
   knack issue batch people.xlsx --template course.toml --dry-run
   knack issue batch people.csv --template course.toml --out badges
-  knack issue batch people.csv --template course.toml --out badges --reissue")]
+  knack issue batch people.csv --template course.toml --out badges --reissue
+  knack issue batch class-list.xlsx --template course.toml --pickup")]
 pub struct Args {
     /// The people: CSV in any encoding, or a workbook (.xlsx, .ods, .xls)
     #[arg(value_name = "TABLE")]
@@ -80,6 +83,19 @@ pub struct Args {
     #[arg(long)]
     by_email: bool,
 
+    /// Issue to names and e-mail addresses, without DIDs: writes a certificate and an e-mail with a single-use collection
+    /// code for each person, and a mail-merge table
+    #[arg(long, conflicts_with_all = ["by_email", "reissue", "resume"])]
+    pickup: bool,
+
+    /// How long the collection codes are valid, or their last day [default: 30d]
+    #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "pickup")]
+    by: Option<u64>,
+
+    /// The language of the certificates and e-mails [default: en]
+    #[arg(long, value_name = "LANGUAGE", value_parser = pickup::languages(), requires = "pickup")]
+    language: Option<PaperLanguage>,
+
     /// The table's code page, such as windows-1250, if it cannot be detected
     #[arg(long, value_name = "NAME", value_parser = code_page)]
     encoding: Option<&'static Encoding>,
@@ -99,13 +115,22 @@ struct Faulty<'a> {
     faults: &'a [Fault],
 }
 
+/// The pickups of a table, as `--json` tells them.
+#[derive(Serialize)]
+struct Pickups<'a> {
+    out: String,
+    dry_run: bool,
+    pickups: &'a [Prepared],
+}
+
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (template, bytes) = (self.template()?, read(&self.people, CSV_BYTES_MAX)?);
         let (out, has_status) = (self.out(), template.has_status());
         let Args { reissue, award_revoked, by_email, encoding, .. } = self;
         let options = BatchOptions { reissue, award_revoked, by_email, encoding };
-        let roster = match Roster::read(template, &bytes, options) {
+        let read = if self.pickup { Roster::read_for_pickup } else { Roster::read };
+        let roster = match read(template, &bytes, options) {
             Ok(roster) => roster,
             Err(fault) => return Ok(self.faulty(&[fault], None, screen)),
         };
@@ -114,6 +139,9 @@ impl Args {
             .notes()
             .iter()
             .for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
+        if self.pickup {
+            return self.create_pickups(&roster, home, screen).await;
+        }
         let client = client(home);
         let bar = screen.counter("checking", roster.rows());
         let checked = client.issuer().check_batch(&roster, |rows| bar.inc(rows)).await?;
@@ -136,6 +164,47 @@ impl Args {
             screen.show(&report, || tell(&report, &out, has_status, screen));
         }
         evaded(&renamed, screen);
+        Ok(ExitCode::SUCCESS)
+    }
+
+    async fn create_pickups(&self, roster: &Roster, home: &Home, screen: &Screen) -> Outcome {
+        let (client, (rows, mut faults)) = (client(home), roster.certificates());
+        let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
+        let rows = rows.into_iter().map(|one| Certificate { code_valid_for_ms: self.by, ..one }).collect();
+        let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
+        let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {
+            one.as_ref().err().map(|error| Fault::of_line(*line, format!("{error} ({})", error.hint)))
+        };
+        faults.extend(lines.iter().zip(plan.checked()).filter_map(fault));
+        if !faults.is_empty() {
+            faults.sort();
+            faults.truncate(CSV_FAULTS_MAX);
+            return Ok(self.faulty(&faults, Some(roster.table()), screen));
+        }
+        let all = match self.dry_run {
+            true => plan.checked().iter().flatten().cloned().collect(),
+            false => client.issuer().create_pickups(&plan).await?,
+        };
+        let mut granted: Vec<Pickup> = Vec::new();
+        for (line, one) in lines.iter().zip(&all) {
+            let (people, name) = (self.people.display(), &one.pickup.row.name);
+            match one.clone().granted() {
+                Ok(pickup) => granted.push(pickup),
+                Err(why) => screen.say(&format!("{people}:{line}: skipped {name}: {why}; {}", why.hint)),
+            }
+        }
+        let (out, new) = (self.out(), all.iter().filter(|one| one.verdict == Verdict::New).count());
+        if !self.dry_run {
+            client.issuer().papers(self.language.unwrap_or_default()).await?.write(&out, &granted, true)?;
+            pickup::advise(&client, &granted, screen).await?;
+        }
+        screen.show(&Pickups { out: out.display().to_string(), dry_run: self.dry_run, pickups: &all }, || {
+            let done = if self.dry_run { "would issue" } else { "issued" };
+            data!("{done} {} into {}", counted(new, "certificate"), out.display());
+            if let before @ 1.. = granted.len() - new {
+                screen.say(&format!("{before} more had been issued before, and stay as they were"));
+            }
+        });
         Ok(ExitCode::SUCCESS)
     }
 

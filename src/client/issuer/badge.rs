@@ -114,7 +114,7 @@ impl Badge {
     }
 
     fn order(&self, client: &Client) -> Result<IssueOrder, Error> {
-        let (skills, level) = self.awarded(client)?;
+        let (skills, level) = awarded(&self.skills, self.achievement.as_deref(), self.level, client)?;
         Ok(IssueOrder {
             achievement: self.achievement.clone(),
             issuer_name: self.issuer_name.clone(),
@@ -126,33 +126,38 @@ impl Badge {
             ..IssueOrder::new(self.to.clone(), skills, level)
         })
     }
+}
 
-    /// The skills and their level. A credential without skills states its own name.
-    fn awarded(&self, client: &Client) -> Result<(Vec<String>, Level), Error> {
-        let mut skills = self.skills.clone();
-        if skills.is_empty() {
-            skills.extend(self.achievement.iter().map(|name| format!("credential:{name}")));
-        }
-        if let Some(level) = self.level {
-            return Ok((skills, level));
-        }
-        let (vocabulary, mut level) = (taxonomies::vocabulary(client.home()?), Level::MIN);
-        for name in &mut skills {
-            let read = names::concept(name, &vocabulary)?;
-            let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
-                Error::new(
-                    Exit::Usage,
-                    format!("the skill `{name}` needs --level"),
-                    "add --level N, from 1 to 5",
-                )
-            })?;
-            level = level.max(usual);
-            if id != read {
-                *name = id.to_string();
-            }
-        }
-        Ok((skills, level))
+/// The skills and their level. A credential without skills states its own name.
+pub(super) fn awarded(
+    skills: &[String],
+    achievement: Option<&str>,
+    level: Option<Level>,
+    client: &Client,
+) -> Result<(Vec<String>, Level), Error> {
+    let mut skills = skills.to_vec();
+    if skills.is_empty() {
+        skills.extend(achievement.map(|name| format!("credential:{name}")));
     }
+    if let Some(level) = level {
+        return Ok((skills, level));
+    }
+    let (vocabulary, mut level) = (taxonomies::vocabulary(client.home()?), Level::MIN);
+    for name in &mut skills {
+        let read = names::concept(name, &vocabulary)?;
+        let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
+            Error::new(
+                Exit::Usage,
+                format!("the skill `{name}` needs --level"),
+                "add --level N, from 1 to 5",
+            )
+        })?;
+        level = level.max(usual);
+        if id != read {
+            *name = id.to_string();
+        }
+    }
+    Ok((skills, level))
 }
 
 /// A credential as it is written into a file: JSON in lines, a token as it is.

@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 use serde_json::{Map, Value};
 
 use super::{
-    BatchReport, BatchRow, Issuer, Skipped,
+    BatchReport, BatchRow, Certificate, Issuer, Skipped,
     awards::{Award, Awards, Repeat},
     folder::{Folder, MANIFEST, Name},
     printed,
@@ -184,6 +184,20 @@ impl Roster {
         let table = Table::read(bytes, &wanted, options.encoding)?;
         let (batch, rows, faults) = Batch::new(table, template, options.by_email, now());
         Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
+    }
+
+    /// Reads a table of names and e-mail addresses. Next: [`Roster::certificates`].
+    pub(crate) fn read_for_pickup(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
+        let wanted: Vec<&str> = template.columns().into_iter().collect();
+        let table = Table::read(bytes, &wanted, options.encoding)?;
+        let (batch, rows, faults) = Batch::for_pickup(table, template, now());
+        Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
+    }
+
+    /// The certificate of each good row with its line, and the faults of the other rows.
+    pub(crate) fn certificates(&self) -> (Vec<(u64, Certificate)>, Vec<Fault>) {
+        let good = self.rows.iter().filter_map(|row| Some((row.line, self.batch.certificate(row)?)));
+        (good.collect(), self.faults.clone())
     }
 
     /// The table, with notes on how it was read.

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 
 use super::{Issuer, StatusChange};
 use crate::{
-    api::{Code, Error, Exit, IssuedRow, Registered, Standing, StatusOrder},
+    api::{Code, Error, Exit, IssuedRow, Standing, StatusOrder},
     batch::Table,
     files,
     node::id_of,
@@ -49,7 +49,13 @@ impl Issuer<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn register(&self, filter: &Filter) -> Result<Vec<IssuedRow>, Error> {
-        Ok(self.newest(filter, usize::MAX).await?.0)
+        let (mut rows, mut next) = (Vec::new(), Some(0));
+        while let Some(from) = next {
+            let page = self.issued_page(from).await?;
+            rows.extend(page.rows.into_iter().filter(|row| filter.matches(row)));
+            next = page.next;
+        }
+        Ok(rows)
     }
 
     /// Revokes a credential for good. `reason` is kept in the register, and not published.
@@ -88,24 +94,6 @@ impl Issuer<'_> {
             .await
     }
 
-    /// The last `most` matching entries, oldest first, and how many match.
-    pub(crate) async fn newest(
-        &self,
-        filter: &Filter,
-        most: usize,
-    ) -> Result<(Vec<IssuedRow>, usize), Error> {
-        let (mut rows, mut count, mut next) = (Vec::new(), 0, Some(0));
-        while let Some(from) = next {
-            let mut page = self.issued_page(from).await?;
-            page.rows.retain(|row| filter.matches(row));
-            count += page.rows.len();
-            rows.extend(page.rows);
-            rows.drain(..rows.len().saturating_sub(most));
-            next = page.next;
-        }
-        Ok((rows, count))
-    }
-
     /// The ids of a selection, each once. Fails when one is not this home's, or it is unclear which is meant.
     pub(crate) async fn select(&self, selection: &Selection) -> Result<Vec<String>, Error> {
         let Selection { named, batch, all } = selection;
@@ -137,11 +125,7 @@ impl Issuer<'_> {
 impl Filter {
     pub(crate) fn matches(&self, row: &IssuedRow) -> bool {
         let is_text = |text: &String| {
-            let Registered { name, email, .. } = &row.registered;
-            let texts =
-                [Some(&row.id), row.name.as_ref(), row.subject.as_ref(), name.as_ref(), email.as_ref()];
-            let sought = text.to_lowercase();
-            texts.into_iter().flatten().any(|own| own.to_lowercase().contains(&sought))
+            row.registered.mentions([Some(row.id.as_str()), row.name.as_deref(), row.subject.as_deref()], text)
         };
         self.standing.is_none_or(|standing| row.standing == standing)
             && self.batch.as_ref().is_none_or(|batch| row.registered.batch.as_ref() == Some(batch))
@@ -276,6 +260,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
+    use crate::api::Registered;
 
     fn row(id: &str, subject: &str, email: &str) -> IssuedRow {
         IssuedRow {

@@ -43,7 +43,7 @@ fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
 }
 
 /// A text that a spreadsheet shows as it is: what begins like a formula would be reckoned.
-fn plain(text: &str) -> Cow<'_, str> {
+pub(crate) fn plain(text: &str) -> Cow<'_, str> {
     if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { format!("'{text}").into() } else { text.into() }
 }
 
@@ -66,11 +66,13 @@ pub fn csv(rows: &[ListedRow]) -> Result<String, Refusal> {
     String::from_utf8(bytes).map(|text| format!("\u{feff}{text}")).map_err(|e| failed(e.to_string()))
 }
 
+/// A text for an HTML element or a quoted attribute.
+pub(crate) fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
 /// The list as a page to print.
 pub fn html(rows: &[ListedRow]) -> String {
-    let escaped = |text: &str| {
-        text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-    };
     let mut page = String::from(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>Shortlist</title>\n\
          <style>body{font:1rem system-ui;margin:2rem}td,th{border:1px solid #999;padding:.3rem;text-align:left;vertical-align:top}\

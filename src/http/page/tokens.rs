@@ -40,6 +40,39 @@ impl May {
     }
 }
 
+/// Every permission. [`May`] is released and cannot gain those that came later.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Permission {
+    Read,
+    Query,
+    Publish,
+    Inquire,
+    /// Create, resend and revoke pickups, and read their codes.
+    Issue,
+}
+
+impl Permission {
+    pub(crate) const ALL: [Self; 5] = [Self::Read, Self::Query, Self::Publish, Self::Inquire, Self::Issue];
+
+    pub(crate) fn name(self) -> &'static str {
+        self.released().map_or("issue", May::name)
+    }
+
+    fn released(self) -> Option<May> {
+        May::ALL.into_iter().find(|may| Self::of(*may) == self)
+    }
+
+    const fn of(may: May) -> Self {
+        match may {
+            May::Read => Self::Read,
+            May::Query => Self::Query,
+            May::Publish => Self::Publish,
+            May::Inquire => Self::Inquire,
+        }
+    }
+}
+
 /// A token, without its secret.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Token {
@@ -51,6 +84,14 @@ pub struct Token {
     #[serde(with = "rfc3339")]
     pub since: Timestamp,
     hash: String,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    may_issue: bool,
+}
+
+impl Token {
+    pub(crate) fn permissions(&self) -> Vec<Permission> {
+        self.may.iter().copied().map(Permission::of).chain(self.may_issue.then_some(Permission::Issue)).collect()
+    }
 }
 
 /// The tokens of a home.
@@ -72,6 +113,11 @@ pub fn all(home: &Home) -> Result<Vec<Token>, HomeError> {
 /// # Errors
 /// When the system gives no random numbers, or the file cannot be written.
 pub fn make(home: &Home, name: &str, may: &[May]) -> Result<String, HomeError> {
+    grant(home, name, &may.iter().copied().map(Permission::of).collect::<Vec<_>>())
+}
+
+/// As [`make`], with any permission.
+pub(crate) fn grant(home: &Home, name: &str, permissions: &[Permission]) -> Result<String, HomeError> {
     let mut bytes = [0; 32];
     getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
     let text = format!("knack_{}", hex(&bytes));
@@ -79,7 +125,8 @@ pub fn make(home: &Home, name: &str, may: &[May]) -> Result<String, HomeError> {
     tokens.retain(|token| token.name != name);
     tokens.push(Token {
         name: name.to_owned(),
-        may: may.to_vec(),
+        may: permissions.iter().filter_map(|one| one.released()).collect(),
+        may_issue: permissions.contains(&Permission::Issue),
         since: now(),
         hash: hash(&text).to_hex().to_string(),
     });
@@ -102,11 +149,11 @@ pub fn remove(home: &Home, name: &str) -> Result<bool, HomeError> {
 }
 
 /// What whoever brings this text may do; nothing when it is no token of the home.
-pub(super) fn permissions(home: &Home, text: &str) -> Option<Vec<May>> {
+pub(super) fn permissions(home: &Home, text: &str) -> Option<Vec<Permission>> {
     let brought = hash(text);
     // The comparison of hashes takes the same time whatever they are.
     let is_it = |token: &Token| blake3::Hash::from_hex(&token.hash).is_ok_and(|known| known == brought);
-    all(home).ok()?.into_iter().find(is_it).map(|token| token.may)
+    all(home).ok()?.into_iter().find(is_it).map(|token| token.permissions())
 }
 
 fn write(home: &Home, tokens: &[Token]) -> Result<(), HomeError> {
@@ -135,9 +182,9 @@ mod tests {
         let home = Home::find(Some(dir.path().to_owned())).unwrap();
         assert_eq!(permissions(&home, ""), None);
         let first = make(&home, "report", &[May::Read]).unwrap();
-        assert_eq!(permissions(&home, &first), Some(vec![May::Read]));
+        assert_eq!(permissions(&home, &first), Some(vec![Permission::Read]));
         let second = make(&home, "report", &[May::Query]).unwrap();
-        assert_eq!((permissions(&home, &first), permissions(&home, &second)), (None, Some(vec![May::Query])));
+        assert_eq!((permissions(&home, &first), permissions(&home, &second)), (None, Some(vec![Permission::Query])));
         assert!(!fs::read_to_string(file(&home)).unwrap().contains(&second));
         assert!(remove(&home, "report").unwrap() && !remove(&home, "report").unwrap());
         assert_eq!(permissions(&home, &second), None);

@@ -59,7 +59,7 @@ impl OpenHome {
     }
 
     /// Signs an achievement credential and keeps its record, which the caller makes durable.
-    fn issue_one(&mut self, order: &IssueOrder, dry: bool) -> Result<Issued, Error> {
+    pub(super) fn issue_one(&mut self, order: &IssueOrder, dry: bool) -> Result<Issued, Error> {
         let settings = self.home.config()?.issuer;
         let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
         let terms = self.terms(&settings, algorithm, order.format, order.status)?;

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
         status::{Publication, Purpose, StatusList},
     },
     did::{Document, Documents, method_of, web},
-    key::Algorithm,
+    key::{Algorithm, Did},
     limits::{
         ISSUED_ROWS_MAX, STATUS_ENTRIES_MIN, STATUS_LIST_TTL_MS, STATUS_LIST_VALID_MS,
         STATUS_REASON_BYTES_MAX,
@@ -26,7 +26,7 @@ use super::issuance::{is_p256_key, random_number, refusal};
 use crate::{
     api::{
         Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
-        StatusRow,
+        StatusRow, issuer::pickup::ListIssuedDirectly,
     },
     clock::now,
     service::{Answer, OpenHome},
@@ -43,6 +43,28 @@ impl OpenHome {
         let next = records.last().filter(|_| full).map(|(number, _)| number + 1);
         let rows = records.into_iter().map(|(_, record)| self.row(record)).collect::<Result<_, _>>()?;
         Ok(Reply::IssuedList(IssuedPage { rows, next }))
+    }
+
+    /// Reads no more of the register than the page needs.
+    pub(crate) fn issued_directly(&self, params: ListIssuedDirectly) -> Result<IssuedPage, Error> {
+        let (most, mut rows) = (params.most.clamp(1, ISSUED_ROWS_MAX), Vec::new());
+        let mut before = params.before.unwrap_or(u64::MAX);
+        loop {
+            let records = self.store.pickups().issued_directly(before, most as u64 + 1)?;
+            if records.is_empty() {
+                return Ok(IssuedPage { rows, next: None });
+            }
+            for (number, record) in records {
+                let about = [Some(record.id.as_str()), record.name.as_deref(), record.subject.as_ref().map(Did::as_str)];
+                if record.registered.mentions(about, &params.text) {
+                    if rows.len() == most {
+                        return Ok(IssuedPage { rows, next: Some(before) });
+                    }
+                    rows.push(self.row(record)?);
+                }
+                before = number;
+            }
+        }
     }
 
     /// Revokes, suspends or reinstates. What is revoked stays so.
@@ -83,6 +105,7 @@ impl OpenHome {
             issued.set_mark(&order.purpose, place, mark.as_ref())?;
             if order.purpose == Purpose::Revocation {
                 self.enter_revocation(&record.id)?;
+                self.store.pickups().credential_revoked(&record.id)?;
             }
             self.store.flush()?;
         }
@@ -261,7 +284,7 @@ impl OpenHome {
         Ok((Bitstring::decode(encoded, 1).map_err(|e| refuse(&e.to_string()))?, credential.valid_from()))
     }
 
-    fn row(&self, record: IssuedRecord) -> Result<IssuedRow, Error> {
+    pub(super) fn row(&self, record: IssuedRecord) -> Result<IssuedRow, Error> {
         let issued = &self.store.issued;
         let mut status = Vec::new();
         let is_p256 = record.algorithm.is_none() && is_p256_key(&record.issuer);

@@ -1,4 +1,4 @@
-//! Issuing and revoking. The HTTP API has no route for either.
+//! Issuing to DIDs and revoking. The HTTP API has routes for pickups alone.
 
 use std::{
     fs,

@@ -4,7 +4,7 @@ use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
 use serde_json::{Map, Value, json};
 
 use super::{Failure, ROOT, operation::Operation};
-use crate::http::page::tokens::May;
+use crate::http::page::tokens::Permission;
 
 const SCHEMAS: &str = "/components/schemas";
 
@@ -37,7 +37,7 @@ pub(super) fn document(operations: &[Operation]) -> Value {
 fn describe(operation: &Operation, schemas: &mut Schemas) -> Value {
     let path = operation.path.replace('{', "by_").replace('}', "").replace(['/', '-', '.'], "_");
     let summary = match operation.needs {
-        May::Read => operation.summary.to_owned(),
+        Permission::Read => operation.summary.to_owned(),
         needs => format!("{}; needs the permission `{}`", operation.summary, needs.name()),
     };
     let mut entry = json!({

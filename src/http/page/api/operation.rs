@@ -13,7 +13,7 @@ use super::{
     json_response,
     openapi::Signature,
 };
-use crate::{api::Error, client::Client, http::page::tokens::May};
+use crate::{api::Error, client::Client, http::page::tokens::Permission};
 
 type Responding = BoxFuture<'static, Result<Response, Failure>>;
 
@@ -23,7 +23,7 @@ pub(super) struct Operation {
     pub method: Method,
     /// Relative to `/api/v1`, with parameters in braces.
     pub path: &'static str,
-    pub needs: May,
+    pub needs: Permission,
     pub summary: &'static str,
     pub describe: fn(&mut Signature<'_>),
     pub call: Arc<dyn Fn(Client, Received) -> Responding + Send + Sync>,
@@ -33,7 +33,7 @@ impl Operation {
     pub fn new<H: Handler<Inputs>, Inputs>(
         method: Method,
         path: &'static str,
-        needs: May,
+        needs: Permission,
         handler: H,
         summary: &'static str,
     ) -> Self {

@@ -1,62 +1,47 @@
-//! What this home issued: how it stands, cancelling and putting on hold, and the lists by which others learn of it.
+//! Badges that were issued to DIDs, revoking and suspending them, and the status lists by which others learn of it.
 
 use knackmesh_protocol::credential::{Format, status::Purpose};
 use maud::{Markup, html};
 
 use super::{
+    super::frame,
     dates,
     parts::tag,
     publishing,
+    recipients::{PLACE, address},
     sent::Sent,
-    site::{Answer, Outcome, Screen, Site},
+    site::{Answer, Outcome, Site},
     words::Language,
 };
 use crate::{
     api::{Error, Exit, IssuedRow, Standing, StatusListRow},
-    client::issuer::{Filter, status_lists::Health},
+    client::issuer::status_lists::Health,
 };
 
-/// The newest that are listed.
-const NEWEST: usize = 100;
+const ROWS_A_PAGE: usize = 50;
 
-pub(crate) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
-    draw(site, language, asked, &[]).await
-}
-
-/// Asks the issuer's website for its lists, and says how they are.
-pub(crate) async fn look(site: &Site, language: Language) -> Outcome {
-    let found = site.client().issuer().check_published().await?;
-    draw(site, language, &Sent::default(), &found).await
-}
-
-async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) -> Outcome {
-    let sought = asked.get("q");
-    let issuer = site.client().issuer();
-    let filter = Filter { text: Some(sought.to_owned()), ..Filter::default() };
-    let (mut rows, count) = issuer.newest(&filter, NEWEST).await?;
-    rows.reverse();
-    let (lists, log) = (issuer.status_lists(Format::Jcs, Vec::new()).await?, issuer.log_state().await.ok());
-    let title = language.say("menu-awarded");
-    let body = html! {
-        div.row-head {
-            div.head { h1 { (title) } }
-            a.button.main-action href="/award" { (language.say("award")) }
-        }
-        (published(language, &lists, health))
-        @if let Some(log) = &log { (publishing::show_log(language, log)) }
-        @if count == 0 && sought.is_empty() {
-            div.empty { h2 { (language.say("awarded-none")) } p { (language.say("awarded-none-why")) } }
-        } @else {
-            section {
-                form.line.two method="get" action="/awarded" role="search" {
-                    div.field { label for="q" { (language.say("awarded-find")) } input #q name="q" type="search" value=(sought); }
-                    button { (language.say("find-now")) }
-                }
-                div.panel { (table(language, &rows, count)) }
+/// A page of the badges that were issued to DIDs; `None` when none matches.
+pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Result<Option<Markup>, Error> {
+    let page = site.client().issuer().issued_directly(asked.get("q"), asked.parsed("before")?, ROWS_A_PAGE).await?;
+    Ok((!page.rows.is_empty()).then(|| {
+        html! {
+            section aria-labelledby="direct" {
+                h2 #direct { (language.say("awarded-direct")) }
+                div.panel { (table(language, &page.rows)) }
+                @if let Some(next) = page.next { p { a href={ (address(asked, "before", next)) "#direct" } { (language.say("certs-older")) } } }
             }
         }
-    };
-    Screen::of(title, "/awarded", body)
+    }))
+}
+
+/// The status lists and the transparency log, if the issuer has any.
+pub(super) async fn publication(site: &Site, language: Language, health: &[Health]) -> Result<Markup, Error> {
+    let issuer = site.client().issuer();
+    let (lists, log) = (issuer.status_lists(Format::Jcs, Vec::new()).await?, issuer.log_state().await.ok());
+    Ok(html! {
+        (published(language, &lists, health))
+        @if let Some(log) = &log { (publishing::show_log(language, log)) }
+    })
 }
 
 /// The lists that others read, each to be saved and put on the issuer's website.
@@ -75,7 +60,7 @@ fn published(language: Language, lists: &[StatusListRow], health: &[Health]) -> 
                             }
                             p { (language.say("lists-where")) " " code { (list.url) } }
                             @if let Some(health) = health.get(at) { p role="status" { (publishing::health(language, health)) } }
-                            @if list.outdated { p { (tag("bad", &language.say("lists-outdated"))) } } @else {
+                            @if list.outdated { p { (tag("bad", &language.say("lists-outdated"))) } (frame::technical(language, Some("Run: knack issuer status-list export --out DIR --from URL"))) } @else {
                                 a.button.slim href={ "/awarded/lists/" (list.name) } download=(list.name) { (language.say("lists-save")) }
                             }
                         }
@@ -90,19 +75,21 @@ fn published(language: Language, lists: &[StatusListRow], health: &[Health]) -> 
     }
 }
 
-fn table(language: Language, rows: &[IssuedRow], count: usize) -> Markup {
+fn table(language: Language, rows: &[IssuedRow]) -> Markup {
     let heads = ["award-person", "award-name", "awarded-on", "award-state", "awarded-do"];
     html! {
         table.table role="table" {
-            caption { (language.with("award-listed", [("all", count.into()), ("listed", rows.len().into())])) }
             thead role="rowgroup" { tr role="row" { @for name in heads { th scope="col" role="columnheader" { (language.say(name)) } } } }
             tbody role="rowgroup" {
                 @for row in rows {
                     @let registered = &row.registered;
-                    @let person = registered.name.as_ref().or(registered.email.as_ref()).or(row.subject.as_ref());
-                    @let person = person.cloned().unwrap_or_default();
+                    @let known = registered.name.clone().or_else(|| registered.email.clone());
+                    @let person = known.clone().unwrap_or_else(|| language.say("awarded-unnamed"));
                     tr role="row" {
-                        th scope="row" role="rowheader" { (person) }
+                        th scope="row" role="rowheader" {
+                            (person)
+                            @if known.is_none() { (frame::technical(language, row.subject.as_ref().map(|did| format!("Knack ID: {did}")).as_deref())) }
+                        }
                         td role="cell" data-name=(language.say("award-name")) { (row.name.as_deref().unwrap_or_default()) }
                         td role="cell" data-name=(language.say("awarded-on")) { (dates::day(language, row.issued)) }
                         td role="cell" data-name=(language.say("award-state")) { (standing(language, row.standing)) }
@@ -129,7 +116,7 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
         @match row.standing {
             Standing::Good => {
                 details {
-                    summary { (language.say("cancel")) span.quiet { ": " (person) } }
+                    summary { (language.say("award-revoke")) span.quiet { ": " (person) } }
                     form.flow method="post" action="/awarded" {
                         input type="hidden" name="id" value=(row.id);
                         div.field {
@@ -152,8 +139,8 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
     }
 }
 
-/// Cancels a badge, puts it on hold, or ends that.
-pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
+/// Revokes, suspends or reinstates a badge.
+pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let (issuer, id) = (site.client().issuer(), sent.get("id"));
     let reason = Some(sent.get("why")).filter(|why| !why.is_empty());
     match sent.get("do") {
@@ -164,11 +151,11 @@ pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
             return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do"));
         }
     };
-    Ok(Answer::Go("/awarded".to_owned()))
+    Ok(Answer::Go(PLACE.to_owned()))
 }
 
 /// Exports a list as a download.
-pub(crate) async fn save(site: &Site, name: &str) -> Outcome {
+pub(super) async fn save(site: &Site, name: &str) -> Outcome {
     let text = site.client().issuer().export_status_list(name).await?;
     let name = name.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
     Ok(Answer::File("application/vc", name, text.into_bytes()))

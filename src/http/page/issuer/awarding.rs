@@ -1,14 +1,19 @@
-//! Issuing from a table: what a badge says, who gets it, faults by row, one look at all of it, and only then signatures.
+//! Issuing to a table of DIDs: the badge, the faults by row, a preview, and then the signatures.
 
 use std::{
-    collections::VecDeque,
-    sync::{Arc, Mutex, PoisonError},
+    collections::BTreeMap,
+    sync::{
+        Arc, Mutex, PoisonError,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use knackmesh_protocol::limits::PAGE_BATCHES_MAX;
 use maud::{Markup, html};
 
 use super::{
+    certificates::PLACE,
+    class_list::Draft,
     dates, parts,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -28,29 +33,53 @@ const LISTED: usize = 100;
 /// A table that was found good.
 #[derive(Debug)]
 struct Prepared {
-    number: u64,
     plan: BatchPlan,
     /// The badges in one file, once they are signed.
     signed: Mutex<Option<Arc<Vec<u8>>>>,
 }
 
-/// The last tables.
+/// The last tables, each kind by number.
 #[derive(Debug, Default)]
-pub(crate) struct Tables(Mutex<VecDeque<Arc<Prepared>>>);
+pub(crate) struct Tables {
+    badges: Recent<Prepared>,
+    /// How many tables of badges there were.
+    added: AtomicU64,
+    pub(super) lists: Recent<Draft>,
+}
+
+#[derive(Debug)]
+pub(super) struct Recent<T>(Mutex<BTreeMap<u64, Arc<T>>>);
+
+impl<T> Default for Recent<T> {
+    fn default() -> Self {
+        Recent(Mutex::default())
+    }
+}
+
+impl<T> Recent<T> {
+    pub(super) fn find(&self, number: u64) -> Option<Arc<T>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&number).cloned()
+    }
+
+    /// Keeps a table in place of one with that number, and drops the one with the lowest number when there are too many.
+    pub(super) fn put(&self, number: u64, table: T) -> Arc<T> {
+        let (mut tables, table) = (self.0.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(table));
+        tables.insert(number, table.clone());
+        if tables.len() > PAGE_BATCHES_MAX {
+            tables.pop_first();
+        }
+        table
+    }
+}
 
 impl Tables {
     fn find(&self, number: u64) -> Option<Arc<Prepared>> {
-        let tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        tables.iter().find(|table| table.number == number).cloned()
+        self.badges.find(number)
     }
 
     fn add(&self, plan: BatchPlan) -> u64 {
-        let mut tables = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let number = tables.back().map_or(1, |last| last.number + 1);
-        tables.push_back(Arc::new(Prepared { number, plan, signed: Mutex::new(None) }));
-        while tables.len() > PAGE_BATCHES_MAX {
-            tables.pop_front();
-        }
+        let number = self.added.fetch_add(1, Ordering::Relaxed) + 1;
+        self.badges.put(number, Prepared { plan, signed: Mutex::new(None) });
         number
     }
 }
@@ -87,9 +116,9 @@ fn template(sent: &Sent, has_status: bool) -> Result<Template, Error> {
 
 pub(crate) fn show(site: &Site, language: Language) -> Outcome {
     let has_status = site.has_status_lists()?;
-    let title = language.say("award");
+    let title = language.say("award-title");
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("award-how")) } }
+        div.head { h1 { (title) } p { (language.say("award-how")) " " a href="/certificates/new" { (language.say("award-by-name")) } } }
         form.flow method="post" action="/award" enctype="multipart/form-data" {
             fieldset {
                 legend { (language.say("award-badge")) }
@@ -102,7 +131,7 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
                     div.field { label for="criteria" { (language.say("award-criteria")) } input #criteria name="criteria"; }
                     div.line {
                         div.field {
-                            label for="level" { (language.say("word-level")) }
+                            label for="level" { (language.say("certs-level")) }
                             select #level name="level" {
                                 (parts::levels(language, 3))
                                 option value="table" { (language.say("award-level-table")) }
@@ -112,7 +141,7 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
                             label for="valid" { (language.say("award-valid")) }
                             select #valid name="valid" {
                                 option value="none" { (language.say("award-no-end")) }
-                                @for years in [1u8, 2, 3, 5] { option value={ (years) "y" } { (language.with("years", [("years", years.into())])) } }
+                                @for years in [1u8, 2, 3, 5] { option value={ (years) "y" } { (language.with("certs-years", [("years", years.into())])) } }
                             }
                         }
                         div.field {
@@ -131,7 +160,6 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
                 legend { (language.say("award-people")) }
                 div.drop {
                     strong { (language.say("award-drop")) }
-                    span { (language.say("drop-or")) }
                     span.hint #kinds { (language.say("award-kinds")) }
                     input type="file" name="table" required accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose")) aria-describedby="kinds";
                     span role="status" {}
@@ -140,7 +168,7 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
             button.main-action { (language.say("award-check")) }
         }
     };
-    Screen::of(title, "/award", body)
+    Screen::of(title, PLACE, body)
 }
 
 /// Checks a table, and issues nothing.
@@ -181,7 +209,7 @@ fn faulty(language: Language, faults: &[Fault]) -> Outcome {
             a href="/award" { (language.say("award-again")) }
         }
     };
-    Screen::of(language.with("trouble", [("what", title.clone().into())]), "/award", body)
+    Screen::of(language.with("trouble", [("what", title.clone().into())]), PLACE, body)
 }
 
 /// A table that was found good: all of it, before and after it is signed.
@@ -205,7 +233,7 @@ pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcom
                 p { (language.say("award-done-why")) }
                 p.actions {
                     a.button.main-action href={ "/award/" (number) "/badges.zip" } download="badges.zip" { (language.say("award-save")) }
-                    a href="/awarded" { (language.say("menu-awarded")) }
+                    a href="/recipients" { (language.say("nav-recipients")) }
                 }
             }
         } @else {
@@ -226,7 +254,7 @@ pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcom
         }
         @if before > 0 { p.note { (language.with("award-before", [("badges", before.into())])) } }
     };
-    Screen::of(title, "/award", body)
+    Screen::of(title, PLACE, body)
 }
 
 /// What whoever is shown the badge reads.
@@ -238,7 +266,7 @@ fn reads(language: Language, order: &IssueOrder, by: &str) -> Markup {
         ("award-skill", format!("{} ({})", order.skills.join(", "), parts::level(language, order.level))),
         ("award-criteria", order.criteria.clone().unwrap_or_default()),
         ("award-until", until.unwrap_or_else(|| language.say("award-no-end"))),
-        ("award-cancel", language.say(if order.status { "yes" } else { "no" })),
+        ("award-cancel", language.say(if order.status { "award-yes" } else { "award-no" })),
     ];
     html! {
         div.split {
@@ -250,7 +278,7 @@ fn reads(language: Language, order: &IssueOrder, by: &str) -> Markup {
                     }
                 }
             }
-            section.stays { h2 { (language.say("stays")) } p { (language.say("award-stays")) } }
+            section.stays { h2 { (language.say("award-stays-title")) } p { (language.say("award-stays")) } }
         }
     }
 }
@@ -283,7 +311,7 @@ fn people(language: Language, plan: &BatchPlan, all: usize) -> Markup {
                     thead role="rowgroup" {
                         tr role="row" {
                             th scope="col" role="columnheader" { (language.say("award-person")) }
-                            th scope="col" role="columnheader" { (language.say("word-level")) }
+                            th scope="col" role="columnheader" { (language.say("certs-level")) }
                             th scope="col" role="columnheader" { (language.say("award-state")) }
                         }
                     }
@@ -291,7 +319,7 @@ fn people(language: Language, plan: &BatchPlan, all: usize) -> Markup {
                         @for (order, before) in plan.badges().take(LISTED) {
                             tr role="row" {
                                 th scope="row" role="rowheader" { (order.recipient()) }
-                                td role="cell" data-name=(language.say("word-level")) { (parts::level(language, order.level)) }
+                                td role="cell" data-name=(language.say("certs-level")) { (parts::level(language, order.level)) }
                                 td role="cell" data-name=(language.say("award-state")) {
                                     (language.say(if before { "award-had" } else { "award-new" }))
                                 }

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 
-use super::{dates, parts::tag, words::Language};
+use super::{super::frame, dates, parts::tag, words::Language};
 use crate::{api::LogState, client::issuer::status_lists::Health};
 
 pub(crate) fn health(language: Language, health: &Health) -> Markup {
@@ -28,7 +28,7 @@ pub(crate) fn show_log(language: Language, log: &LogState) -> Markup {
     let name = log.key.split('+').next().unwrap_or_default();
     html! {
         section aria-labelledby="log" {
-            h2 #log { (language.say("log")) }
+            h2 #log { (language.say("log-title")) }
             div.panel {
                 p { (language.say("log-why")) }
                 p {
@@ -38,7 +38,7 @@ pub(crate) fn show_log(language: Language, log: &LogState) -> Markup {
                         (pending, _) => { (tag("care", &language.with("log-pending", [("badges", pending.into())]))) }
                     }
                 }
-                p.hint { (name) }
+                (frame::technical(language, Some(&format!("The log {name} is published by: knack issuer log publish"))))
             }
         }
     }

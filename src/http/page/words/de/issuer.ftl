@@ -1,103 +1,242 @@
-yes = Ja
-years = { $years ->
+certs-new = Zertifikate ausstellen
+certs-how = Namen und E-Mail-Adressen genügen. Jede Person erhält ein Zertifikat zum Drucken und einen Code, um das digitale abzuholen.
+certs-counts = { $issued } ausgestellt, { $collected } abgeholt{ $revoked ->
+    [0] {""}
+   *[other] , { $revoked } widerrufen
+}
+certs-older = Ältere anzeigen
+certs-school = Ihre Schule
+certs-school-name = Name der Schule
+certs-school-email = E-Mail der Schule
+certs-school-email-hint = Der Absender der E-Mails.
+certs-logo = Logo (optional)
+certs-logo-hint = PNG oder JPEG. Sie können es später unter Organisation ändern.
+certs-certificate = Das Zertifikat
+certs-title = Titel
+certs-skills = Kenntnisse (optional)
+certs-skills-hint = Trennen Sie mehrere mit Semikolon. Arbeitgeber können Ihre Teilnehmenden damit finden.
+certs-level = Niveau
+certs-date = Datum
+certs-years = { $years ->
     [one] 1 Jahr
    *[other] { $years } Jahre
 }
-award-how = Sagen Sie, was der Nachweis belegt, und wählen Sie eine Tabelle derer, die ihn bekommen. Unterschrieben wird erst, wenn Sie alles gesehen haben.
-award-badge = Der Nachweis
-award-name = Nachweis
-award-skill = Fähigkeit, die er belegt (auf Englisch, optional)
-award-criteria = Was dafür zu zeigen war
-award-level-table = wie in der Spalte „level“ der Tabelle
+certs-class = Kurs
+certs-class-hint = Innerhalb eines Kurses erhält niemand dasselbe Zertifikat zweimal.
+certs-list = Die Teilnehmerliste
+certs-list-drop = Liste auswählen oder hier ablegen
+certs-list-hint = Excel, LibreOffice oder CSV, mit Spalten für Name und E-Mail. Ein Datum in der Liste ersetzt das Datum oben.
+certs-list-upload = Teilnehmerliste hochladen
+certs-list-again = Wählen Sie Ihre Liste erneut aus.
+certs-list-missing = Wählen Sie Ihre Teilnehmerliste aus.
+certs-list-lost = Die hochgeladene Liste ist nicht mehr gespeichert. Wählen Sie sie erneut aus.
+certs-list-unread = Diese Liste ist nicht lesbar. Sie braucht eine Zeile mit Überschriften und dann eine Zeile je Person.
+certs-preview = Vorschau
+certs-by-id = Meine Liste enthält Knack-IDs statt E-Mail-Adressen
+certs-fault-date = Geben Sie ein Datum ein, das nicht in der Zukunft liegt, etwa 2026-06-30.
+certs-fault-valid = Ab dem { $day } gerechnet ist dieser Zeitraum schon vorbei.
+certs-ready = { $n ->
+    [one] 1 Zertifikat kann ausgestellt werden
+   *[other] { $n } Zertifikate können ausgestellt werden
+}
+certs-nobody-new = Niemand auf dieser Liste braucht ein neues Zertifikat
+certs-not-yet = Prüfen Sie die Angaben vor dem Ausstellen.
+certs-preview-of = Vorschau
+certs-columns = Spalten Ihrer Liste
+certs-column-name = Vorname oder ganzer Name
+certs-column-surname = Nachname
+certs-column-none = Nicht in der Liste
+certs-columns-apply = Vorschau aktualisieren
+certs-columns-hint = Wenn Sie eine Spalte ändern, wird die Liste neu gelesen und Ihre Korrekturen entfallen.
+certs-row = Zeile
+certs-name = Name
+certs-email = E-Mail
+certs-leave-out = Auslassen
+certs-has-one = Hat dieses Zertifikat bereits
+certs-was-revoked = Übersprungen: wurde widerrufen
+certs-is-suspended = Übersprungen: ist ausgesetzt
+certs-range = { $from } bis { $to } von { $all }
+certs-previous = Zurück
+certs-next = Weiter
+certs-private = Namen und E-Mail-Adressen stehen nicht im digitalen Zertifikat.
+certs-no-status = Sie haben keine Widerrufsliste auf Ihrer Website eingerichtet. Andere sehen daher nicht, wenn Sie ein Zertifikat nach der Abholung widerrufen.
+certs-issue = { $n ->
+    [one] 1 Zertifikat ausstellen
+   *[other] { $n } Zertifikate ausstellen
+}
+certs-check = Speichern und erneut prüfen
+certs-send = Senden Sie jeder Person ihre E-Mail
+certs-send-how = Knack versendet selbst keine E-Mails. Öffnen Sie jede in Ihrem E-Mail-Programm und senden Sie sie, oder nutzen Sie die Tabelle für einen Serienbrief.
+certs-files = Dateien
+certs-zip = Alle herunterladen (Zip)
+certs-zip-part = { $from } bis { $to } herunterladen (Zip)
+certs-csv = Tabelle für Serienbrief
+certs-add-people = Personen hinzufügen
+certs-reach = Lassen Sie Knack laufen, damit die Zertifikate abgeholt werden können.
+certs-reach-local = Diese Codes funktionieren nur in Ihrem lokalen Netzwerk.
+certs-reach-machine = Diese Codes funktionieren nur auf diesem Computer.
+certs-renew = { $n ->
+    [one] Neuen Code für 1 Person erstellen
+   *[other] Neue Codes für { $n } Personen erstellen
+}
+certs-restored-why = Sie haben eine Sicherung wiederhergestellt. Knack hat alle offenen Codes gesperrt, denn sie könnten danach eingelöst oder widerrufen worden sein. Mit einem neuen Code könnte jemand ein zweites Mal abholen. Prüfen Sie das vorher.
+certs-search = Suchen
+certs-no-match = Keine Treffer für Ihre Suche.
+certs-print = Zertifikat drucken
+certs-print-how = Zum Drucken oder Speichern als PDF drücken Sie Strg+P (Cmd+P am Mac).
+certs-back = Zurück
+certs-download = Zertifikat herunterladen
+certs-download-email = E-Mail herunterladen
+certs-state-collected = Abgeholt
+certs-collected-on = Abgeholt am { $day }
+certs-state-waiting = Noch nicht abgeholt
+certs-state-expired = Code abgelaufen
+certs-state-restored = Code nach Wiederherstellung gesperrt
+certs-code-until = Code gültig bis
+certs-resend = Erneut senden
+certs-resend-why = Es entstehen ein neuer Code und eine neue E-Mail. Der alte Code wird ungültig.
+certs-resend-now = Neuen Code erstellen
+certs-resent = Der neue Code ist erstellt. Laden Sie die E-Mail herunter und senden Sie sie.
+certs-revoke-code = Das Zertifikat wurde noch nicht abgeholt. Sein Code wird ungültig.
+certs-revoke-unseen = Dieses Zertifikat wurde ohne Widerrufsliste ausgestellt. Der Widerruf steht nur in Ihren Unterlagen: Für Arbeitgeber bleibt es gültig.
+certs-revoke-listed = Andere sehen den Widerruf, sobald Sie die neue Widerrufsliste auf Ihrer Website veröffentlichen.
+certs-revoked-code = Der Code ist ungültig, und es wurde damit kein digitales Zertifikat ausgestellt.
+certs-revoked-unseen = Nur in Ihren Unterlagen widerrufen. Es wurde ohne Widerrufsliste ausgestellt und bleibt daher für Arbeitgeber gültig. Bitten Sie die Person, es zu löschen.
+certs-revoked-listed = Andere sehen den Widerruf, sobald die neue Widerrufsliste auf Ihrer Website steht. Sie finden sie in der Empfängerliste.
+collect-title = Zertifikat abholen
+collect-how = Ihre Schule hat Ihnen einen Code per E-Mail geschickt oder auf Ihr Zertifikat gedruckt.
+collect-code = Abholcode
+collect-code-hint = Sie können die ganze E-Mail einfügen.
+collect-now = Zertifikat abholen
+collect-privacy = Sie werden mit dem Netzwerk der Schule verbunden. Die Schule erfährt Ihre Knack-ID. Es wird nichts veröffentlicht.
+collect-done = Sie haben Ihr Zertifikat abgeholt
+collect-from = von { $name }
+collect-done-next = Es steht jetzt in Ihrem Profil. Es enthält weder Ihren Namen noch Ihre E-Mail-Adresse.
+collect-to-profile = Zu meinem Profil
+collect-waiting = Ihre Schule ist gerade nicht erreichbar
+collect-waiting-why = Ihr Code ist gespeichert. Solange Knack läuft, versucht es das weiter und fügt das Zertifikat Ihrem Profil hinzu. Wenn es länger als einige Tage dauert, wenden Sie sich an die Schule.
+collect-reload = Aktualisieren
+collect-give-up = Nicht weiter versuchen
+collect-dismiss = Ausblenden
+collect-refused = Ein Zertifikat konnte nicht abgeholt werden
+collect-note-waiting = Ein Zertifikat wird abgeholt, sobald Ihre Schule online ist
+error-pickup-not-found = Diesen Empfänger gibt es nicht.
+error-pickup-name = Geben Sie einen Namen ein. Er darf nicht zu lang sein und keine verstümmelten Zeichen enthalten.
+error-pickup-email = Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.
+error-pickup-date = Das Datum liegt in der Zukunft, oder das Zertifikat wäre schon abgelaufen.
+error-pickup-duplicate = Diese Adresse steht schon in einer früheren Zeile. Ändern Sie sie, oder lassen Sie die Zeile aus.
+error-pickup-no-issuer = Geben Sie zuerst unter Organisation den Namen Ihrer Schule ein.
+error-pickup-no-address = Knack hat keine Adresse, unter der es erreichbar ist. Prüfen Sie Ihre Verbindung.
+error-pickup-closed = Dieses Zertifikat wurde schon abgeholt oder widerrufen und erhält keinen neuen Code.
+error-collection-invalid = Dieser Text enthält keinen vollständigen Code. Ein Code beginnt mit KNACK1. Fügen Sie am besten die ganze E-Mail ein.
+error-collection-several = Dieser Text enthält mehrere Codes. Fügen Sie jeweils nur einen ein.
+error-collection-unknown = Die Schule kennt diesen Code nicht. Bitten Sie um einen neuen.
+error-collection-expired = Dieser Code ist abgelaufen. Bitten Sie die Schule um einen neuen.
+error-collection-replaced = Dieser Code wurde ersetzt. Verwenden Sie den aus der neuesten E-Mail der Schule.
+error-collection-revoked = Die Schule hat dieses Zertifikat widerrufen.
+error-collection-taken = Dieser Code wurde schon verwendet. Wenn Sie das nicht waren, sagen Sie es der Schule.
+error-collection-restored = Die Schule hat eine Sicherung wiederhergestellt, daher ist dieser Code gesperrt. Bitten Sie um einen neuen.
+error-collections-full = Zu viele Codes warten. Entfernen Sie zuerst einige davon.
+award-title = An Knack-IDs ausstellen
+award-how = Für Personen, deren Knack-ID Sie haben. Ausgestellt wird erst nach der Vorschau.
+award-by-name = Ich habe nur Namen und E-Mail-Adressen
+award-badge = Das Zertifikat
+award-name = Zertifikat
+award-skill = Kenntnis (optional)
+award-criteria = Kriterien
+award-level-table = Wie in der Spalte „level“ der Liste
 award-valid = Gültig für
-award-no-end = Ohne Ende
-award-round = Durchgang
-award-round-hint = In einem Durchgang bekommt jeder diesen Nachweis einmal. Ändern Sie das für den nächsten Kurs.
-award-cancel = Er kann widerrufen werden
-award-no-cancel = Diese Nachweise können später nicht widerrufen werden: Knack weiß nicht, wo Ihre Website Widerrufe aufführt (status_url in den Einstellungen).
-award-people = Wer ihn bekommt
-award-drop = Ihre Tabelle hier ablegen
-award-kinds = Eine CSV-Datei oder eine Mappe von Excel oder LibreOffice. Die erste Zeile nennt die Spalten. In der Spalte „did“ stehen die Nachweis-Adressen; „name“ und „email“ bleiben bei Ihnen.
-award-choose = Eine Tabelle auswählen
-award-check = Diese Tabelle prüfen
-award-faults = { $faults ->
-    [one] 1 Stelle der Tabelle braucht Sie
-   *[other] { $faults } Stellen der Tabelle brauchen Sie
-}
-award-faults-why = Es wurde nichts ausgestellt. Verbessern Sie die Tabelle, und wählen Sie sie noch einmal aus.
-award-row = Zeile { $row }
-award-again = Zurück zum Nachweis
+award-no-end = Unbefristet
+award-round = Kurs
+award-round-hint = Innerhalb eines Kurses erhält niemand dasselbe Zertifikat zweimal.
+award-cancel = Kann widerrufen werden
+award-no-cancel = Diese Zertifikate können nicht widerrufen werden: Sie haben keine Widerrufsliste auf Ihrer Website eingerichtet.
+award-people = Empfänger
+award-who = Empfänger
+award-drop = Liste auswählen oder hier ablegen
+award-kinds = Excel, LibreOffice oder CSV, mit den Knack-IDs in einer Spalte „did“. Die Spalten „name“ und „email“ bleiben bei Ihnen.
+award-choose = Liste hochladen
+award-check = Vorschau
+award-faults = { $faults } Fehler in der Liste
+award-faults-why = Es wurde nichts ausgestellt. Korrigieren Sie die Liste und laden Sie sie erneut hoch.
+award-again = Zurück zum Formular
 award-ready = { $badges ->
-    [one] 1 Nachweis ausstellen?
-   *[other] { $badges } Nachweise ausstellen?
+    [one] 1 Zertifikat kann ausgestellt werden
+   *[other] { $badges } Zertifikate können ausgestellt werden
 }
-award-ready-why = Jede Zeile ist gut. Noch ist nichts unterschrieben.
-award-reads = Wem der Nachweis gezeigt wird, der liest
-award-stays = Die Namen und E-Mail-Adressen in Ihrer Tabelle. Ein Nachweis lautet auf eine Nachweis-Adresse, nicht auf einen Namen.
-award-who = Wer ihn bekommt
-award-listed = { $listed } von { $all }
-award-person = Person
-award-state = Stand
-award-new = neu
-award-revoked = Auch an Personen ausstellen, deren Nachweis widerrufen wurde
-award-skipped = Diese Personen bekommen keinen Nachweis
-award-was-revoked = der Nachweis wurde widerrufen
-award-is-suspended = der Nachweis ist ausgesetzt
-award-notes = Wie die Tabelle gelesen wurde
-award-had = schon ausgestellt
+award-ready-why = Noch wurde nichts ausgestellt.
+award-reads = Inhalt des Zertifikats
+award-stays-title = Bleibt auf diesem Computer
+award-stays = Die Namen und E-Mail-Adressen Ihrer Liste. Ein Zertifikat lautet auf eine Knack-ID.
+award-yes = Ja
+award-no = Nein
+award-person = Name
+award-state = Status
+award-new = Neu
+award-revoked = Auch an Personen ausstellen, deren Zertifikat widerrufen wurde
+award-skipped = Diese Personen werden übersprungen
+award-was-revoked = das Zertifikat wurde widerrufen
+award-is-suspended = das Zertifikat ist ausgesetzt
+award-notes = Wie die Liste gelesen wurde
+award-had = Bereits ausgestellt
 award-sign = { $badges ->
-    [one] 1 Nachweis unterschreiben und ausstellen
-   *[other] { $badges } Nachweise unterschreiben und ausstellen
+    [one] 1 Zertifikat ausstellen
+   *[other] { $badges } Zertifikate ausstellen
 }
-award-sign-why = Widerrufen können Sie später, wenn der Nachweis es vorsieht. Wer ihn prüft, sieht dann, dass es ihn gab.
-award-not-yet = Noch nicht
+award-sign-why = Ein ausgestelltes Zertifikat lässt sich nicht mehr ändern.
+award-not-yet = Abbrechen
 award-before = { $badges ->
-    [one] 1 Person hat diesen Nachweis schon und bekommt keinen zweiten.
-   *[other] { $badges } Personen haben diesen Nachweis schon und bekommen keinen zweiten.
+    [one] 1 Person hat dieses Zertifikat bereits und erhält kein zweites.
+   *[other] { $badges } Personen haben dieses Zertifikat bereits und erhalten kein zweites.
 }
 award-done = { $badges ->
-    [one] 1 Nachweis ist unterschrieben
-   *[other] { $badges } Nachweise sind unterschrieben
+    [one] 1 Zertifikat ausgestellt
+   *[other] { $badges } Zertifikate ausgestellt
 }
-award-done-why = Speichern Sie sie, und schicken Sie jeder Person den ihren.
-award-save = Nachweise speichern
-awarded-none = Sie haben noch nichts ausgestellt
-awarded-none-why = Was Sie unterschreiben, steht dann hier und kann widerrufen werden.
-awarded-find = Name einer Person oder eines Nachweises
+award-done-why = Laden Sie sie herunter und senden Sie jeder Person ihres.
+award-save = Alle herunterladen (Zip)
+award-by = Ausgestellt von
+award-revoke = Widerrufen
+awarded-none = Sie haben noch keine Zertifikate ausgestellt
+awarded-none-why = Hier sehen Sie dann, wer sein Zertifikat abgeholt hat, und können es erneut senden oder widerrufen.
+awarded-find = Name, E-Mail oder Zertifikat
+awarded-direct = An Knack-IDs ausgestellt
+awarded-unnamed = Kein Name erfasst
 awarded-on = Ausgestellt
-awarded-do = Aktion
-standing-good = Gültig
 standing-hold = Ausgesetzt
 standing-cancelled = Widerrufen
 standing-fixed = Nicht widerrufbar
-cancel = Widerrufen
-cancel-why = Warum?
-cancel-hint = Nur für Sie. Andere sehen, dass er widerrufen wurde, nicht warum.
+cancel-why = Grund (optional)
+cancel-hint = Nur für Ihre Unterlagen. Er wird nicht veröffentlicht.
 cancel-now = Endgültig widerrufen
 hold = Aussetzen
-hold-end = Wieder gelten lassen
-lists = Wie andere erfahren, was Sie widerrufen haben
-lists-why = Sie lesen Listen auf Ihrer Website. Speichern Sie jede Liste nach einer Änderung, mindestens einmal im Monat, und stellen Sie sie dorthin.
-lists-cancelled = Widerrufene Nachweise
-lists-hold = Ausgesetzte Nachweise
+hold-end = Wieder in Kraft setzen
+lists = Widerrufslisten
+lists-why = Andere lesen diese Listen auf Ihrer Website. Laden Sie jede nach einer Änderung dort hoch, mindestens einmal im Monat.
+lists-cancelled = Widerrufene Zertifikate
+lists-hold = Ausgesetzte Zertifikate
+lists-where = Hochladen nach
+lists-save = Liste herunterladen
+lists-outdated = Sie haben eine Sicherung wiederhergestellt. Die veröffentlichte Liste muss zuerst abgeglichen werden.
+lists-look = Meine Website prüfen
+lists-look-why = Knack lädt die veröffentlichten Listen herunter.
+log-title = Transparenzprotokoll
+log-why = Es belegt, wann ein Zertifikat ausgestellt wurde, auch wenn es Ihre Website nicht mehr gibt.
+log-good = Jedes Zertifikat steht darin
+log-unproven = Einigen Zertifikaten fehlt noch der Beleg. Veröffentlichen Sie das Protokoll erneut.
+log-pending = { $badges ->
+    [one] 1 Eintrag ist noch nicht veröffentlicht
+   *[other] { $badges } Einträge sind noch nicht veröffentlicht
+}
+award-row = Zeile { $row }
+award-listed = { $listed } von { $all }
+awarded-do = Aktion
+standing-good = Gültig
 lists-set = { $set } von { $all }
-lists-where = Gehört nach
-lists-save = Neue Liste speichern
-lists-outdated = Dieses Zuhause wurde aus einer Sicherung wiederhergestellt. Führen Sie zuerst knack issuer status-list export aus.
-award-by = Ausgestellt von
 award-until = Gültig bis
-lists-look = Auf meiner Website nachsehen
-lists-look-why = Sie erfährt, dass jemand nachgesehen hat.
 lists-good = Veröffentlicht und aktuell
 lists-good-until = Veröffentlicht und gültig bis { $day }
 lists-ending = Veröffentlicht, endet aber am { $day }: neu speichern und veröffentlichen
 lists-behind = Die veröffentlichte Liste ist älter als Ihre: neu speichern und veröffentlichen
 lists-missing = Unter dieser Adresse steht keine solche Liste
 lists-unknown = Ihre Website war nicht zu erreichen
-log-why = Es belegt, wann ein Nachweis ausgestellt wurde, auch wenn es Ihre Website nicht mehr gibt.
-log-good = Jeder Nachweis steht darin
-log-unproven = Einigen Nachweisen fehlt noch der Beleg. Führen Sie knack issuer log publish noch einmal aus.
-log-pending = { $badges ->
-    [one] 1 Nachweis wartet darauf, aufgenommen zu werden. Führen Sie knack issuer log publish aus.
-   *[other] { $badges } Nachweise warten darauf, aufgenommen zu werden. Führen Sie knack issuer log publish aus.
-}

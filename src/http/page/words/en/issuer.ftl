@@ -1,103 +1,245 @@
-yes = Yes
-years = { $years ->
+certs-new = Issue certificates
+certs-how = Names and e-mail addresses are enough. Each person gets a certificate to print and a code to collect the digital one.
+certs-counts = { $issued } issued, { $collected } collected{ $revoked ->
+    [0] {""}
+   *[other] , { $revoked } revoked
+}
+certs-older = Show older ones
+certs-school = Your school
+certs-school-name = School name
+certs-school-email = School e-mail
+certs-school-email-hint = The sender of the e-mails.
+certs-logo = Logo (optional)
+certs-logo-hint = PNG or JPEG. You can change it later under Organisation.
+certs-certificate = The certificate
+certs-title = Title
+certs-skills = Skills (optional)
+certs-skills-hint = Separate several with semicolons. Employers can find your students by them.
+certs-level = Level
+certs-date = Date
+certs-years = { $years ->
     [one] 1 year
    *[other] { $years } years
 }
-award-how = Say what the badge proves, and choose a table of the people who get it. Nothing is signed before you have seen all of it.
-award-badge = The badge
-award-name = Badge
-award-skill = Skill that it proves, if any
-award-criteria = What had to be shown for it
-award-level-table = as in the column “level” of the table
+certs-class = Class
+certs-class-hint = Within a class, nobody gets the same certificate twice.
+certs-list = The class list
+certs-list-drop = Choose your list, or drop it here
+certs-list-hint = Excel, LibreOffice or CSV, with columns for name and e-mail. Dates in the list replace the date above.
+certs-list-upload = Upload your class list
+certs-list-again = Choose your list again.
+certs-list-missing = Choose your class list.
+certs-list-lost = The uploaded list is no longer in memory. Choose it again.
+certs-list-unread = This list could not be read. It needs a row of headings, then one row per person.
+certs-preview = Preview
+certs-by-id = My list has Knack IDs instead of e-mail addresses
+certs-fault-date = Enter a date that is not in the future, such as 2026-06-30.
+certs-fault-valid = Counted from { $day }, this period is already over.
+certs-ready = { $n ->
+    [one] 1 certificate is ready to issue
+   *[other] { $n } certificates are ready to issue
+}
+certs-nobody-new = Nobody on this list needs a new certificate
+certs-not-yet = Check the details before you issue.
+certs-preview-of = Preview
+certs-columns = Columns of your list
+certs-column-name = First or full name
+certs-column-surname = Surname
+certs-column-none = Not in the list
+certs-columns-apply = Update preview
+certs-columns-hint = Changing a column reads the list again and discards your corrections.
+certs-row = Row
+certs-name = Name
+certs-email = E-mail
+certs-leave-out = Leave out
+certs-has-one = Already has this certificate
+certs-was-revoked = Skipped: was revoked
+certs-is-suspended = Skipped: is suspended
+certs-range = { $from } to { $to } of { $all }
+certs-previous = Previous
+certs-next = Next
+certs-private = Names and e-mail addresses are not written into the digital certificate.
+certs-no-status = You have not set up a revocation list on your website, so others cannot see it if you revoke a certificate after it was collected.
+certs-issue = { $n ->
+    [one] Issue 1 certificate
+   *[other] Issue { $n } certificates
+}
+certs-check = Save and check again
+certs-send = Send each person their e-mail
+certs-send-how = Knack sends no e-mails itself. Open each one in your mail program and press Send, or use the table for a mail merge.
+certs-files = Files
+certs-zip = Download all (zip)
+certs-zip-part = Download { $from } to { $to } (zip)
+certs-csv = Mail-merge table
+certs-add-people = Add people
+certs-reach = Keep Knack running so that people can collect.
+certs-reach-local = These codes work only in your local network.
+certs-reach-machine = These codes work only on this computer.
+certs-renew = { $n ->
+    [one] Create a new code for 1 person
+   *[other] Create new codes for { $n } people
+}
+certs-restored-why = You restored a backup, so Knack stopped all open codes: they may have been collected or revoked after the backup was made. With a new code, a person could collect a second time. Check before you create one.
+certs-search = Search
+certs-no-match = Nobody matches your search.
+certs-print = Print certificate
+certs-print-how = To print or save as PDF, press Ctrl+P (Cmd+P on a Mac).
+certs-back = Back
+certs-download = Download certificate
+certs-download-email = Download e-mail
+certs-state-collected = Collected
+certs-collected-on = Collected on { $day }
+certs-state-waiting = Not collected yet
+certs-state-expired = Code expired
+certs-state-restored = Code stopped by a restore
+certs-code-until = Code valid until
+certs-resend = Resend
+certs-resend-why = This creates a new code and a new e-mail. The old code stops working.
+certs-resend-now = Create a new code
+certs-resent = The new code is ready. Download the e-mail and send it.
+certs-revoke-code = The certificate has not been collected. Its code will stop working.
+certs-revoke-unseen = This certificate was issued without a revocation list. Revoking it changes only your own records: for employers it will still verify as valid.
+certs-revoke-listed = Others will see the revocation once you publish the new revocation list on your website.
+certs-revoked-code = The code no longer works, and no digital certificate was issued with it.
+certs-revoked-unseen = Revoked in your own records only. It was issued without a revocation list, so for employers it still verifies as valid. Ask the person to delete it.
+certs-revoked-listed = Others see the revocation once the new revocation list is on your website. Download it under Recipients.
+collect-title = Collect a certificate
+collect-how = Your school sent you a code by e-mail, or printed it on your certificate.
+collect-code = Collection code
+collect-code-hint = You can paste the whole e-mail.
+collect-now = Collect my certificate
+collect-privacy = This connects you to the school's network. The school learns your Knack ID. Nothing is published.
+collect-done = You have collected your certificate
+collect-from = from { $name }
+collect-done-next = It is now in your profile. It does not contain your name or e-mail address.
+collect-to-profile = Go to my profile
+collect-waiting = Your school cannot be reached right now
+collect-waiting-why = Your code is saved. Knack keeps trying while it runs, and adds the certificate to your profile. If this takes more than a few days, contact the school.
+collect-reload = Refresh
+collect-give-up = Stop trying
+collect-dismiss = Dismiss
+collect-refused = A certificate could not be collected
+collect-note-waiting = A certificate will be collected as soon as your school is online
+error-pickup-not-found = There is no such recipient.
+error-pickup-name = Enter a name. It must not be very long or contain garbled characters.
+error-pickup-email = Enter one e-mail address, such as ada@example.org.
+error-pickup-date = The date is in the future, or the certificate would already have expired.
+error-pickup-duplicate = This address is already in an earlier row. Change it, or leave this row out.
+error-pickup-no-issuer = Enter your school's name under Organisation first.
+error-pickup-no-address = Knack has no address at which people can reach it. Check your connection.
+error-pickup-closed = This certificate was already collected or revoked, so it gets no new code.
+error-collection-invalid = There is no complete code in this text. A code begins with KNACK1. Try pasting the whole e-mail.
+error-collection-several = This text contains several codes. Paste one at a time.
+error-collection-unknown = The school does not know this code. Ask for a new one.
+error-collection-expired = This code has expired. Ask the school for a new one.
+error-collection-replaced = This code was replaced. Use the one in the school's latest e-mail.
+error-collection-revoked = The school has revoked this certificate.
+error-collection-taken = This code has already been used. If that was not you, tell the school.
+error-collection-restored = The school restored a backup, which stopped this code. Ask for a new one.
+error-collections-full = Too many codes are waiting. Stop trying some of them first.
+award-title = Issue to Knack IDs
+award-how = For people who gave you their Knack ID. Nothing is issued before you have seen the preview.
+award-by-name = I only have names and e-mail addresses
+award-badge = The certificate
+award-name = Certificate
+award-skill = Skill (optional)
+award-criteria = Criteria
+award-level-table = As in the column “level” of the list
 award-valid = Valid for
-award-no-end = No end
-award-round = Round
-award-round-hint = In one round everybody gets this badge once. For the next course, change it.
-award-cancel = It can be cancelled
-award-no-cancel = These badges cannot be cancelled later: Knack does not know where your website lists cancelled ones (status_url in the settings).
-award-people = Who gets it
-award-drop = Drop your table here
-award-kinds = A CSV file or a workbook of Excel or LibreOffice. Its first row names the columns. The column “did” has the badge addresses; “name” and “email” stay with you.
-award-choose = Choose a table
-award-check = Check this table
+award-no-end = No expiry
+award-round = Class
+award-round-hint = Within a class, nobody gets the same certificate twice.
+award-cancel = Can be revoked
+award-no-cancel = These certificates cannot be revoked: you have not set up a revocation list on your website.
+award-people = Recipients
+award-who = Recipients
+award-drop = Choose your list, or drop it here
+award-kinds = Excel, LibreOffice or CSV, with the Knack IDs in a column called “did”. The columns “name” and “email” stay with you.
+award-choose = Upload your list
+award-check = Preview
 award-faults = { $faults ->
-    [one] 1 thing in the table needs you
-   *[other] { $faults } things in the table need you
+    [one] Fix 1 problem in your list
+   *[other] Fix { $faults } problems in your list
 }
-award-faults-why = Nothing has been awarded. Mend the table, and choose it again.
-award-row = Row { $row }
-award-again = Back to the badge
+award-faults-why = Nothing has been issued. Correct the list and upload it again.
+award-again = Back to the form
 award-ready = { $badges ->
-    [one] Award 1 badge?
-   *[other] Award { $badges } badges?
+    [one] 1 certificate is ready to issue
+   *[other] { $badges } certificates are ready to issue
 }
-award-ready-why = Every row is good. Nothing has been signed yet.
-award-reads = Whoever is shown the badge reads
-award-stays = The names and e-mail addresses in your table. A badge is made out to a badge address, not to a name.
-award-who = Who gets it
-award-listed = { $listed } of { $all }
-award-person = Person
-award-state = State
-award-new = new
-award-revoked = Award it again to people whose badge was cancelled
-award-skipped = These people get no badge
-award-was-revoked = their badge was cancelled
-award-is-suspended = their badge is on hold
-award-notes = How the table was read
-award-had = awarded before
+award-ready-why = Nothing has been issued yet.
+award-reads = What the certificate says
+award-stays-title = Stays on this computer
+award-stays = The names and e-mail addresses in your list. A certificate is issued to a Knack ID.
+award-yes = Yes
+award-no = No
+award-person = Name
+award-state = Status
+award-new = New
+award-revoked = Issue again to people whose certificate was revoked
+award-skipped = These people are skipped
+award-was-revoked = their certificate was revoked
+award-is-suspended = their certificate is suspended
+award-notes = How the list was read
+award-had = Already issued
 award-sign = { $badges ->
-    [one] Sign and award 1 badge
-   *[other] Sign and award { $badges } badges
+    [one] Issue 1 certificate
+   *[other] Issue { $badges } certificates
 }
-award-sign-why = You can cancel a badge later if it was made so, but everybody who checks it will see that it existed.
-award-not-yet = Not yet
+award-sign-why = A certificate cannot be changed once it is issued.
+award-not-yet = Cancel
 award-before = { $badges ->
-    [one] 1 person has this badge already, and gets no second one.
-   *[other] { $badges } people have this badge already, and get no second one.
+    [one] 1 person already has this certificate and gets no second one.
+   *[other] { $badges } people already have this certificate and get no second one.
 }
 award-done = { $badges ->
-    [one] 1 badge is signed
-   *[other] { $badges } badges are signed
+    [one] 1 certificate issued
+   *[other] { $badges } certificates issued
 }
-award-done-why = Save them, and send each person theirs.
-award-save = Save the badges
-awarded-none = You have awarded nothing yet
-awarded-none-why = Badges that you sign stand here, with a way to cancel them.
-awarded-find = Name of a person or badge
-awarded-on = Awarded
+award-done-why = Download them and send each person theirs.
+award-save = Download all (zip)
+award-by = Issued by
+award-revoke = Revoke
+awarded-none = You have not issued any certificates yet
+awarded-none-why = Here you will see who has collected theirs, and can resend or revoke one.
+awarded-find = Name, e-mail or certificate
+awarded-direct = Issued to Knack IDs
+awarded-unnamed = No name recorded
+awarded-on = Issued
+standing-hold = Suspended
+standing-cancelled = Revoked
+standing-fixed = Cannot be revoked
+cancel-why = Reason (optional)
+cancel-hint = For your own records. It is not published.
+cancel-now = Revoke permanently
+hold = Suspend
+hold-end = Reinstate
+lists = Revocation lists
+lists-why = Others read these lists on your website. Upload each one there after a change, and at least once a month.
+lists-cancelled = Revoked certificates
+lists-hold = Suspended certificates
+lists-where = Upload to
+lists-save = Download list
+lists-outdated = You restored a backup. The published list has to be merged first.
+lists-look = Check my website
+lists-look-why = Knack downloads the published lists.
+log-title = Transparency log
+log-why = It proves when a certificate was issued, even after your website is gone.
+log-good = Every certificate is in it
+log-unproven = Some certificates have no proof yet. Publish the log again.
+log-pending = { $badges ->
+    [one] 1 entry is not published yet
+   *[other] { $badges } entries are not published yet
+}
+award-row = Row { $row }
+award-listed = { $listed } of { $all }
 awarded-do = Action
 standing-good = Valid
-standing-hold = On hold
-standing-cancelled = Cancelled
-standing-fixed = Cannot be cancelled
-cancel = Cancel
-cancel-why = Why?
-cancel-hint = For your own memory. Others see that the badge was cancelled, not why.
-cancel-now = Cancel for good
-hold = Put on hold
-hold-end = End the hold
-lists = How others learn what you cancelled
-lists-why = They read lists on your website. Save each list after a change, at least once a month, and put it there.
-lists-cancelled = Cancelled badges
-lists-hold = Badges put on hold
 lists-set = { $set } of { $all }
-lists-where = Belongs at
-lists-save = Save the new list
-lists-outdated = This home was restored from a backup. Run knack issuer status-list export first.
-award-by = Awarded by
 award-until = Valid until
-lists-look = Look at my website
-lists-look-why = It learns that somebody looked.
 lists-good = Published, and up to date
 lists-good-until = Published, and good until { $day }
 lists-ending = Published, but ends on { $day }: save and publish it again
 lists-behind = The published list is older than yours: save and publish it again
 lists-missing = There is no such list at this address
 lists-unknown = Your website could not be asked
-log-why = It proves when a badge was awarded, also when your website is gone.
-log-good = Every badge is in it
-log-unproven = Some badges have no proof beside them yet. Run knack issuer log publish again.
-log-pending = { $badges ->
-    [one] 1 badge waits to be put in it. Run knack issuer log publish.
-   *[other] { $badges } badges wait to be put in it. Run knack issuer log publish.
-}

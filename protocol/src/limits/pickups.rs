@@ -1,0 +1,12 @@
+//! Bounds of pickups.
+
+limits! {
+    /// How long a collection code is valid, unless its issuer says otherwise.
+    PICKUP_CODE_TTL_MS: u64 = 2_592_000_000;
+    /// How long a collection code is valid at most, and how long a holder's node tries it.
+    PICKUP_CODE_TTL_MAX_MS: u64 = 31_622_400_000;
+    /// A text that is searched for a collection code: an e-mail with its attachments.
+    PICKUP_TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
+    /// Collection codes that a holder's home remembers.
+    COLLECTIONS_MAX: usize = 64;
+}

@@ -1,0 +1,337 @@
+//! Pickups: credentials that wait until somebody brings their collection code.
+
+use knackmesh_protocol::{credential::Format, key::Algorithm, skill::Level, time::Timestamp};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::api::{Code, Error, IssuedPage, Standing, method::Method, rfc3339, schemas};
+
+impl Code {
+    /// The home has no pickup with that number.
+    pub const PICKUP_NOT_FOUND: Code = Code::new("pickup_not_found");
+    /// A recipient's name is empty, too long or garbled.
+    pub const PICKUP_NAME: Code = Code::new("pickup_name");
+    /// A recipient's e-mail address is invalid.
+    pub const PICKUP_EMAIL: Code = Code::new("pickup_email");
+    /// The date of the award is in the future, or the certificate would have expired.
+    pub const PICKUP_DATE: Code = Code::new("pickup_date");
+    /// A list names the same person twice for one certificate.
+    pub const PICKUP_DUPLICATE: Code = Code::new("pickup_duplicate");
+    /// The issuer has no name.
+    pub const PICKUP_NO_ISSUER: Code = Code::new("pickup_no_issuer");
+    /// The issuer's node does not run, or has no address for the code.
+    pub const PICKUP_NO_ADDRESS: Code = Code::new("pickup_no_address");
+    /// The pickup was collected or revoked, so it gets no new code.
+    pub const PICKUP_CLOSED: Code = Code::new("pickup_closed");
+    /// A text holds no collection code, or a damaged one.
+    pub const COLLECTION_INVALID: Code = Code::new("collection_invalid");
+    /// A text holds several collection codes.
+    pub const COLLECTION_SEVERAL: Code = Code::new("collection_several");
+    /// The issuer does not know the code.
+    pub const COLLECTION_UNKNOWN: Code = Code::new("collection_unknown");
+    /// The code has expired.
+    pub const COLLECTION_EXPIRED: Code = Code::new("collection_expired");
+    /// A newer code took its place.
+    pub const COLLECTION_REPLACED: Code = Code::new("collection_replaced");
+    /// The certificate was revoked.
+    pub const COLLECTION_REVOKED: Code = Code::new("collection_revoked");
+    /// Another DID collected with the code.
+    pub const COLLECTION_TAKEN: Code = Code::new("collection_taken");
+    /// The issuer was restored from a backup, and has to send a new code.
+    pub const COLLECTION_RESTORED: Code = Code::new("collection_restored");
+    /// Too many codes wait in this home.
+    pub const COLLECTIONS_FULL: Code = Code::new("collections_full");
+}
+
+/// A certificate for somebody who is known by name and e-mail address. Neither gets into the credential.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Certificate {
+    /// The recipient's name, for the printed certificate.
+    pub name: String,
+    /// The recipient's e-mail address.
+    pub email: String,
+    /// The achievement's name; the skills' names when empty.
+    #[serde(default)]
+    pub achievement: String,
+    /// The class. A person gets an achievement once in each.
+    pub batch: Option<String>,
+    /// What was achieved.
+    pub description: Option<String>,
+    /// What had to be shown for it.
+    pub criteria: Option<String>,
+    /// Skills, licences or occupations, by URI or name.
+    #[serde(default)]
+    pub skills: Vec<String>,
+    /// The level of all of them, from 1 to 5; required for skills.
+    #[schemars(with = "Option<u8>")]
+    pub level: Option<Level>,
+    /// The issuer's name. Default: the organisation's, else that of `config.toml`.
+    pub issuer_name: Option<String>,
+    /// When it was awarded. Default: now.
+    #[serde(default, with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub awarded: Option<Timestamp>,
+    /// When the credential expires. Default: never.
+    #[serde(default, with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub valid_until: Option<Timestamp>,
+    /// Whether the credential gets a status, by which others learn of a revocation. Needs a status URL.
+    #[serde(default)]
+    pub status: bool,
+    /// How the credential is secured, unless the wallet chooses.
+    #[serde(default)]
+    #[schemars(with = "String")]
+    pub format: Format,
+    /// Which of the home's keys signs. Default: Ed25519.
+    #[schemars(with = "Option<String>")]
+    pub algorithm: Option<Algorithm>,
+    /// How long the code is valid. Default: 30 days.
+    pub code_valid_for_ms: Option<u64>,
+}
+
+impl Certificate {
+    /// A certificate that states an achievement and no skill.
+    pub fn new(name: impl Into<String>, email: impl Into<String>, achievement: impl Into<String>) -> Self {
+        Certificate { name: name.into(), email: email.into(), achievement: achievement.into(), ..Self::default() }
+    }
+}
+
+/// How a pickup stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum PickupState {
+    /// Its code is valid.
+    Waiting,
+    /// Its code has expired.
+    Expired,
+    /// Its code was stopped by a restore, since it may have been used after the backup.
+    Restored,
+    /// The credential was issued.
+    Collected,
+    /// It was revoked, before or after collection.
+    Revoked,
+}
+
+impl PickupState {
+    pub(crate) const ALL: [Self; 5] = [Self::Waiting, Self::Expired, Self::Restored, Self::Collected, Self::Revoked];
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Waiting => "waiting",
+            Self::Expired => "expired",
+            Self::Restored => "restored",
+            Self::Collected => "collected",
+            Self::Revoked => "revoked",
+        }
+    }
+
+    /// Whether it can get a new code.
+    pub(crate) const fn is_open(self) -> bool {
+        matches!(self, Self::Waiting | Self::Expired | Self::Restored)
+    }
+}
+
+/// A pickup, without its code.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct PickupRow {
+    /// Its number, from 1.
+    pub number: u64,
+    /// The recipient's name.
+    pub name: String,
+    /// The recipient's e-mail address.
+    pub email: String,
+    /// The achievement's name.
+    pub achievement: String,
+    /// The class; may be empty.
+    pub batch: String,
+    /// The names of its skills.
+    pub skills: Vec<String>,
+    /// Their level.
+    #[schemars(with = "u8")]
+    pub level: Level,
+    /// The issuer's name.
+    pub issuer_name: String,
+    /// When it was awarded.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub awarded: Timestamp,
+    /// When the credential expires.
+    #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub valid_until: Option<Timestamp>,
+    /// How it stands.
+    pub state: PickupState,
+    /// When its code expires.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub code_expires: Timestamp,
+    /// When it was collected.
+    #[serde(with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub collected: Option<Timestamp>,
+    /// The DID that collected it.
+    pub holder: Option<String>,
+    /// The `id` of the credential that was issued.
+    pub credential: Option<String>,
+    /// How that credential stands. With `no_status`, others cannot learn of a revocation.
+    pub standing: Option<Standing>,
+}
+
+/// A pickup with its code.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Pickup {
+    /// The pickup.
+    #[serde(flatten)]
+    pub row: PickupRow,
+    /// The collection code, while it is valid. Whoever has it can collect.
+    pub code: Option<String>,
+}
+
+/// Which pickups are listed. The default lists the newest 256.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PickupFilter {
+    /// Text in the name, the address or the achievement. Case is ignored.
+    pub text: Option<String>,
+    /// The class.
+    pub batch: Option<String>,
+    /// The achievement's exact name.
+    pub achievement: Option<String>,
+    /// The state.
+    pub state: Option<PickupState>,
+    /// How many to skip.
+    pub skip: u64,
+    /// How many to list, at most 256.
+    pub most: Option<u64>,
+}
+
+/// Some pickups, newest first.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct PickupPage {
+    /// The pickups.
+    pub rows: Vec<PickupRow>,
+    /// How many match.
+    pub total: u64,
+}
+
+/// The pickups of one achievement in one batch.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Class {
+    pub newest: PickupRow,
+    pub issued: u64,
+    pub collected: u64,
+    pub revoked: u64,
+}
+
+/// What becomes of a certificate that is to be issued.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[schemars(rename = "PickupVerdict")]
+#[non_exhaustive]
+pub enum Verdict {
+    /// It gets a new pickup.
+    New,
+    /// The person has a pickup for it already.
+    Existing,
+    /// The person got this badge without a pickup.
+    Held,
+    /// The person's earlier one was revoked.
+    Revoked,
+    /// The person's earlier one is suspended.
+    Suspended,
+}
+
+/// A certificate's verdict, with its pickup: the new one, the earlier one, or with number 0 the one that it would get.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "PreparedPickup")]
+#[non_exhaustive]
+pub struct Prepared {
+    /// What becomes of it.
+    pub verdict: Verdict,
+    /// The pickup.
+    #[serde(flatten)]
+    pub pickup: Pickup,
+}
+
+/// How a code stands with its holder.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum CollectionState {
+    /// The issuer was not reached. A running node tries again.
+    Waiting,
+    /// The credential is in the wallet.
+    Collected,
+    /// It was refused.
+    Refused,
+}
+
+/// A code that this home's owner pasted.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Collection {
+    /// A name for the code that reveals nothing.
+    pub id: String,
+    /// How it stands.
+    pub state: CollectionState,
+    /// The achievement's name, once it is collected.
+    pub achievement: Option<String>,
+    /// The name that the issuer states in the credential.
+    pub issuer_name: Option<String>,
+    /// The credential's id in the wallet.
+    pub credential: Option<String>,
+    /// Why it was refused, or why the last attempt failed.
+    pub error: Option<Error>,
+    /// When it was pasted.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub since: Timestamp,
+}
+
+/// A collection as the home keeps it: with its code for as long as it waits.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct KeptCollection {
+    pub collection: Collection,
+    pub code: Option<String>,
+}
+
+/// Declares typed methods. `addresses` are those of the own node, for codes; without any, no code is returned.
+macro_rules! methods {
+    ($($(#[$doc:meta])* $name:ident $wire:literal { $($field:ident: $kind:ty),* } -> $output:ty;)*) => {$(
+        $(#[$doc])*
+        #[derive(Serialize, Deserialize)]
+        pub(crate) struct $name { $(pub $field: $kind),* }
+
+        impl Method for $name {
+            const NAME: &'static str = $wire;
+            type Output = $output;
+        }
+    )*};
+}
+
+methods! {
+    /// Stores nothing. The flag of each result says whether the person has any pickup of this achievement.
+    CheckPickups "check_pickups" { certificates: Vec<Certificate>, award_revoked: bool }
+        -> Vec<Result<(Prepared, bool), Error>>;
+    CreatePickups "create_pickups" { certificates: Vec<Certificate>, award_revoked: bool, addresses: Vec<String> }
+        -> Vec<Prepared>;
+    ListPickups "list_pickups" { filter: PickupFilter } -> PickupPage;
+    ListClasses "list_pickup_classes" { skip: u64, most: u64 } -> Vec<Class>;
+    GetPickups "get_pickups" { numbers: Vec<u64>, addresses: Vec<String> } -> Vec<Pickup>;
+    ResendPickup "resend_pickup"
+        { number: u64, email: Option<String>, code_valid_for_ms: Option<u64>, addresses: Vec<String> } -> Pickup;
+    RevokePickup "revoke_pickup" { number: u64, reason: Option<String> } -> PickupRow;
+    /// Credentials that were issued without a pickup, newest first. `next` is the `before` of the following page.
+    ListIssuedDirectly "list_issued_directly" { text: String, before: Option<u64>, most: usize } -> IssuedPage;
+    ListCollections "list_collections" {} -> Vec<KeptCollection>;
+    /// Without `kept`, forgets it.
+    SetCollection "set_collection" { id: String, kept: Option<KeptCollection> } -> ();
+    /// The signed request for a code, as hexadecimal CBOR.
+    SignClaim "sign_pickup_claim" { code: String } -> String;
+}

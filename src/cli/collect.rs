@@ -1,0 +1,34 @@
+//! `knack import CODE`.
+
+use std::{path::PathBuf, process::ExitCode};
+
+use knackmesh_protocol::{pickup::has_code, text::shown};
+
+use super::{Outcome, Screen, client, screen::GOOD};
+use crate::{api::Exit, client::issuer::CollectionState, home::Home};
+
+/// The arguments as one text, if they hold a collection code and name no file. A shell splits a printed code at its spaces.
+pub(super) fn code_in(arguments: &[PathBuf]) -> Option<String> {
+    let text = arguments.iter().map(|one| one.to_string_lossy()).collect::<Vec<_>>().join(" ");
+    (has_code(&text) && !arguments.iter().any(|one| one.is_file())).then_some(text)
+}
+
+/// Exits with 6 while the issuer is not reached.
+pub(super) async fn run(code: &str, home: &Home, screen: &Screen) -> Outcome {
+    let progress = screen.progress("collecting");
+    let collection = client(home).wallet().collect(code).await;
+    progress.finish_and_clear();
+    let collection = collection?;
+    let is_collected = collection.state == CollectionState::Collected;
+    screen.show(&collection, || {
+        let text = |text: &Option<String>| shown(text.as_deref().unwrap_or("?"));
+        if is_collected {
+            data!("{GOOD}collected{GOOD:#} {} by {}", text(&collection.achievement), text(&collection.issuer_name));
+            screen.say("nothing is published until you run `knack publish`");
+        } else {
+            collection.error.iter().for_each(|error| screen.say(&format!("not collected yet: {error}")));
+            screen.say("the code is saved, and your node tries again by itself while `knack up` runs");
+        }
+    });
+    Ok(if is_collected { ExitCode::SUCCESS } else { ExitCode::from(Exit::Network as u8) })
+}

@@ -1,0 +1,193 @@
+//! Collecting a certificate by its code, now or once its issuer is online.
+
+use std::{
+    collections::BTreeMap,
+    time::{Duration, Instant},
+};
+
+use knackmesh_protocol::{
+    credential::Credential,
+    limits::{MESSAGE_BYTES_MAX, PICKUP_CODE_TTL_MAX_MS},
+    pickup::{Collect, CollectionCode, Handover},
+    wire,
+};
+use tracing::{debug, warn};
+
+use crate::{
+    api::{
+        Code, Error, Exit, ImportOrder, Request,
+        issuer::pickup::{Collection, CollectionState, KeptCollection, ListCollections, SetCollection, SignClaim},
+    },
+    client::{Client, Connection, mismatch, wallet::Wallet},
+    clock::now,
+    network::check_entry,
+    service::issuer::collections::find_code,
+    settings,
+};
+
+/// The pause between attempts is a tenth of the code's age, within these bounds.
+const RETRY_MIN: Duration = Duration::from_secs(10);
+const RETRY_MAX: Duration = Duration::from_secs(10 * 60);
+
+impl Wallet<'_> {
+    /// Collects the certificate whose code is in `text`, which may be a whole e-mail, and joins its issuer's network.
+    ///
+    /// While the issuer is not reached the result is [`CollectionState::Waiting`], and [`Client::upkeep`] tries again.
+    /// Without a running node, one runs for as long as this call.
+    ///
+    /// # Errors
+    /// [`Code::COLLECTION_INVALID`], or the issuer's refusal: [`Code::COLLECTION_EXPIRED`], [`Code::COLLECTION_TAKEN`]
+    /// and their like.
+    pub async fn collect(&self, text: &str) -> Result<Collection, Error> {
+        let (code, home) = (find_code(text)?, self.client.home()?);
+        if let Some(e) = code.addresses().iter().find_map(|address| check_entry(address).err()) {
+            let error = Error::new(Exit::Usage, format!("the collection code is invalid: {e}"), "ask for a new code");
+            return Err(error.with_code(Code::COLLECTION_INVALID));
+        }
+        let waiting = Collection {
+            id: code.secret().id().short(),
+            state: CollectionState::Waiting,
+            achievement: None,
+            issuer_name: None,
+            credential: None,
+            error: None,
+            since: now(),
+        };
+        self.keep_collection(&waiting, Some(code.to_string())).await?;
+        let may_start = matches!(self.client.connection, Connection::Home(_));
+        let collection = if may_start && self.client.admin().node_status().await?.is_none() {
+            let node = Box::pin(self.client.start(&home.config()?)).await?;
+            let collection = Client::of_node(home, &node).wallet().collect_and_join(&code, waiting).await;
+            node.stop().await?;
+            collection?
+        } else {
+            self.collect_and_join(&code, waiting).await?
+        };
+        match collection {
+            Collection { state: CollectionState::Refused, error: Some(error), id, .. } => {
+                self.forget_collection(&id).await?;
+                Err(error)
+            }
+            collection => Ok(collection),
+        }
+    }
+
+    /// The codes that were pasted lately, oldest first.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn collections(&self) -> Result<Vec<Collection>, Error> {
+        Ok(self.client.call(&ListCollections {}).await?.into_iter().map(|kept| kept.collection).collect())
+    }
+
+    /// Stops trying a code, or dismisses its refusal. A credential that was collected stays.
+    ///
+    /// # Errors
+    /// When the home cannot be written.
+    pub async fn forget_collection(&self, id: &str) -> Result<(), Error> {
+        self.client.call(&SetCollection { id: id.to_owned(), kept: None }).await
+    }
+
+    /// Tries waiting codes again, for as long as it is polled.
+    pub(crate) async fn retry_collections(&self) {
+        let mut tried: BTreeMap<String, Instant> = BTreeMap::new();
+        loop {
+            tokio::time::sleep(RETRY_MIN).await;
+            let all = self.client.call(&ListCollections {}).await.unwrap_or_else(|error| {
+                debug!(%error, "waiting collection codes were not read");
+                Vec::new()
+            });
+            tried.retain(|id, _| all.iter().any(|kept| kept.collection.id == *id));
+            for KeptCollection { collection, code } in all {
+                let Some(code) = code.and_then(|code| find_code(&code).ok()) else { continue };
+                let pause = Duration::from_millis(now().since_ms(collection.since) / 10).min(RETRY_MAX);
+                if tried.get(&collection.id).is_some_and(|at| at.elapsed() < pause) {
+                    continue;
+                }
+                tried.insert(collection.id.clone(), Instant::now());
+                if let Err(error) = self.try_collecting(&code, collection).await {
+                    warn!(%error, "a certificate was not collected");
+                }
+            }
+        }
+    }
+
+    /// A code that is refused adds no address to the settings.
+    async fn collect_and_join(&self, code: &CollectionCode, waiting: Collection) -> Result<Collection, Error> {
+        let (collection, addresses) = (self.try_collecting(code, waiting).await?, code.addresses());
+        let is_relayed = addresses.iter().any(|address| address.contains("/p2p-circuit"));
+        match collection.state {
+            CollectionState::Refused => {}
+            // Only joining dials through a relay.
+            CollectionState::Waiting if is_relayed => match self.client.admin().join(&addresses.join(" ")).await {
+                Ok(_) => return self.try_collecting(code, collection).await,
+                Err(error) if error.exit == Exit::Network => {}
+                Err(error) => return Err(error),
+            },
+            CollectionState::Waiting | CollectionState::Collected => {
+                settings::add_bootstrap(self.client.home()?, &addresses)?;
+                self.client.request(Request::Join { addresses }).await?;
+            }
+        }
+        Ok(collection)
+    }
+
+    /// One attempt. Its result is recorded unless the code still waits.
+    async fn try_collecting(&self, code: &CollectionCode, waiting: Collection) -> Result<Collection, Error> {
+        let is_hopeless = now().since_ms(waiting.since) > PICKUP_CODE_TTL_MAX_MS;
+        let collection = match self.fetch_certificate(code).await {
+            Ok((credential, id)) => Collection {
+                state: CollectionState::Collected,
+                achievement: credential.name(),
+                issuer_name: credential.issuer_name(),
+                credential: Some(id),
+                error: None,
+                ..waiting
+            },
+            Err(error) if matches!(error.exit, Exit::Network | Exit::Failed) && !is_hopeless => {
+                return Ok(Collection { error: Some(error), ..waiting });
+            }
+            Err(error) => Collection { state: CollectionState::Refused, error: Some(error), ..waiting },
+        };
+        self.keep_collection(&collection, None).await?;
+        Ok(collection)
+    }
+
+    /// Asks the issuer and stores the credential. Also returns its id in the wallet.
+    async fn fetch_certificate(&self, code: &CollectionCode) -> Result<(Credential, String), Error> {
+        let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
+        let claim: Collect = wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
+        let text = issued(self.client.extension(code.node(), code.addresses(), &claim).await?)?;
+        let own = claim.0.body().holder.did();
+        let credential = Credential::parse(&text).ok().filter(|credential| credential.subject() == Some(&own));
+        let credential = credential.ok_or_else(|| {
+            Error::new(Exit::NotVerified, "the issuer sent no credential about you", "tell the issuer")
+        })?;
+        let stored = self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
+        Ok((credential, stored.credential.checks.id))
+    }
+
+    async fn keep_collection(&self, collection: &Collection, code: Option<String>) -> Result<(), Error> {
+        let kept = Some(KeptCollection { collection: collection.clone(), code });
+        self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
+    }
+}
+
+fn issued(handover: Handover) -> Result<String, Error> {
+    const ASK: &str = "ask the issuer for a new code";
+    let (code, message, hint) = match handover {
+        Handover::Issued(text) => return Ok(text),
+        Handover::Unknown => (Code::COLLECTION_UNKNOWN, "the issuer does not know this code", ASK),
+        Handover::Expired => (Code::COLLECTION_EXPIRED, "this code has expired", ASK),
+        Handover::Replaced => {
+            (Code::COLLECTION_REPLACED, "this code was replaced", "use the code in the issuer's latest e-mail")
+        }
+        Handover::Revoked => (Code::COLLECTION_REVOKED, "this certificate was revoked", "ask the issuer why"),
+        Handover::Taken => {
+            (Code::COLLECTION_TAKEN, "this code was already used by another DID", "if that was not you, tell the issuer")
+        }
+        Handover::Restored => (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK),
+        _ => return Err(Error::new(Exit::Network, "the issuer cannot sign right now", "try again later")),
+    };
+    Err(Error::new(Exit::Refused, message, hint).with_code(code))
+}

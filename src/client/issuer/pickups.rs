@@ -1,0 +1,229 @@
+//! Issuing to names and e-mail addresses: each certificate waits as a pickup until its code is used.
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX;
+
+use super::{Issuer, SkipReason, awards::register::Register, badge::awarded};
+use crate::{
+    api::{
+        Code, Error, Exit, IssuedPage, Registered, Standing,
+        issuer::pickup::{
+            Certificate, CheckPickups, Class, CreatePickups, GetPickups, ListClasses, ListIssuedDirectly,
+            ListPickups, Pickup, PickupFilter, PickupPage, PickupRow, PickupState, Prepared, ResendPickup,
+            RevokePickup, Verdict,
+        },
+    },
+    client::{admin::InviteReport, mismatch},
+};
+
+/// Certificates that were checked. Next: [`Issuer::create_pickups`].
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PickupPlan {
+    certificates: Vec<Certificate>,
+    checked: Vec<Result<Prepared, Error>>,
+    award_revoked: bool,
+}
+
+impl PickupPlan {
+    /// What becomes of each certificate, or what is wrong with it, in their order.
+    pub fn checked(&self) -> &[Result<Prepared, Error>] {
+        &self.checked
+    }
+
+    /// How many have this verdict.
+    pub fn count(&self, verdict: Verdict) -> usize {
+        self.checked.iter().flatten().filter(|one| one.verdict == verdict).count()
+    }
+}
+
+impl Issuer<'_> {
+    /// Checks certificates, and creates nothing. With `award_revoked`, people whose earlier one was revoked get a new one.
+    ///
+    /// # Errors
+    /// When the home cannot be asked. Faults of single certificates are in the plan.
+    pub async fn check_pickups(
+        &self,
+        mut certificates: Vec<Certificate>,
+        award_revoked: bool,
+    ) -> Result<PickupPlan, Error> {
+        for one in &mut certificates {
+            let achievement = Some(one.achievement.as_str()).filter(|name| !name.is_empty());
+            let (skills, level) = awarded(&one.skills, achievement, one.level, self.client)?;
+            (one.skills, one.level) = (skills, Some(level));
+        }
+        let (register, mut seen, mut checked) = (Register::read(*self).await?, BTreeSet::new(), Vec::new());
+        for some in certificates.chunks(ISSUE_AT_ONCE_MAX) {
+            for one in self.client.call(&CheckPickups { certificates: some.to_vec(), award_revoked }).await? {
+                let asked = certificates.get(checked.len()).ok_or_else(mismatch)?;
+                checked.push(one.and_then(|(mut prepared, has_pickups)| {
+                    let row = &prepared.pickup.row;
+                    if !seen.insert((row.email.clone(), &asked.batch, &asked.achievement, &asked.skills)) {
+                        let message = format!("{} is listed twice for this certificate", row.email);
+                        return Err(Error::new(Exit::Usage, message, "give each person their own address")
+                            .with_code(Code::PICKUP_DUPLICATE));
+                    }
+                    if !has_pickups {
+                        prepared.verdict = by_register(&register, row, award_revoked);
+                    }
+                    Ok(prepared)
+                }));
+            }
+        }
+        Ok(PickupPlan { certificates, checked, award_revoked })
+    }
+
+    /// Creates the pickups of a plan, and returns a result for each certificate. Repeating it creates no second one.
+    ///
+    /// # Errors
+    /// The first fault of the plan, or [`Code::PICKUP_NO_ADDRESS`] unless the node runs; then nothing is created.
+    pub async fn create_pickups(&self, plan: &PickupPlan) -> Result<Vec<Prepared>, Error> {
+        let mut all = plan.checked.iter().cloned().collect::<Result<Vec<_>, _>>()?;
+        let addresses = self.pickup_reach().await?.addresses;
+        let is_due = |at: &usize| matches!(all[*at].verdict, Verdict::New | Verdict::Existing);
+        let due: Vec<usize> = (0..all.len()).filter(is_due).collect();
+        for some in due.chunks(ISSUE_AT_ONCE_MAX) {
+            let create = CreatePickups {
+                certificates: some.iter().map(|at| plan.certificates[*at].clone()).collect(),
+                award_revoked: plan.award_revoked,
+                addresses: addresses.clone(),
+            };
+            for (at, prepared) in some.iter().zip(self.client.call(&create).await?) {
+                all[*at] = prepared;
+            }
+        }
+        Ok(all)
+    }
+
+    /// Creates one pickup, or returns the one that the person has for this certificate.
+    ///
+    /// # Errors
+    /// As [`Issuer::create_pickups`], and when an earlier badge of the person rules it out.
+    pub async fn create_pickup(&self, certificate: Certificate) -> Result<Pickup, Error> {
+        let plan = self.check_pickups(vec![certificate], false).await?;
+        self.create_pickups(&plan).await?.pop().ok_or_else(mismatch)?.granted()
+    }
+
+    /// One page of pickups, newest first.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn pickups(&self, filter: &PickupFilter) -> Result<PickupPage, Error> {
+        self.client.call(&ListPickups { filter: filter.clone() }).await
+    }
+
+    /// A pickup with its code, which names the node's current addresses.
+    ///
+    /// # Errors
+    /// [`Code::PICKUP_NOT_FOUND`]; [`Code::PICKUP_NO_ADDRESS`] when it waits and the node does not run.
+    pub async fn pickup(&self, number: u64) -> Result<Pickup, Error> {
+        let row = self.pickup_row(number).await?;
+        self.with_codes(&[row]).await?.pop().ok_or_else(mismatch)
+    }
+
+    /// Makes a new code, which voids the old one. `email` corrects the address; `valid_for_ms` defaults to 30 days.
+    ///
+    /// # Errors
+    /// As [`Issuer::pickup`]; [`Code::PICKUP_CLOSED`] once it is collected or revoked.
+    pub async fn resend_pickup(
+        &self,
+        number: u64,
+        email: Option<String>,
+        valid_for_ms: Option<u64>,
+    ) -> Result<Pickup, Error> {
+        let addresses = self.pickup_reach().await?.addresses;
+        self.client.call(&ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await
+    }
+
+    /// Voids the code, and revokes the credential if it was collected. If [`PickupRow::standing`] is then
+    /// [`Standing::NoStatus`], the credential still verifies for others.
+    ///
+    /// # Errors
+    /// [`Code::PICKUP_NOT_FOUND`].
+    pub async fn revoke_pickup(&self, number: u64, reason: Option<String>) -> Result<PickupRow, Error> {
+        self.client.call(&RevokePickup { number, reason }).await
+    }
+
+    pub(crate) async fn pickup_row(&self, number: u64) -> Result<PickupRow, Error> {
+        let mut found = self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
+        Ok(found.pop().ok_or_else(mismatch)?.row)
+    }
+
+    /// Every pickup that matches, oldest first.
+    pub(crate) async fn all_pickups(&self, filter: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
+        let mut rows = Vec::new();
+        loop {
+            let page = self.pickups(&PickupFilter { skip: rows.len() as u64, most: None, ..filter.clone() }).await?;
+            let is_last = page.rows.is_empty() || (rows.len() + page.rows.len()) as u64 >= page.total;
+            rows.extend(page.rows);
+            if is_last {
+                rows.reverse();
+                return Ok(rows);
+            }
+        }
+    }
+
+    pub(crate) async fn with_codes(&self, rows: &[PickupRow]) -> Result<Vec<Pickup>, Error> {
+        let addresses = match rows.iter().any(|row| row.state == PickupState::Waiting) {
+            true => self.pickup_reach().await?.addresses,
+            false => Vec::new(),
+        };
+        let mut pickups = Vec::new();
+        for some in rows.chunks(ISSUE_AT_ONCE_MAX) {
+            let numbers = some.iter().map(|row| row.number).collect();
+            pickups.extend(self.client.call(&GetPickups { numbers, addresses: addresses.clone() }).await?);
+        }
+        Ok(pickups)
+    }
+
+    pub(crate) async fn classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
+        self.client.call(&ListClasses { skip, most }).await
+    }
+
+    /// Credentials that were issued without a pickup and mention `text`, newest first.
+    pub(crate) async fn issued_directly(
+        &self,
+        text: &str,
+        before: Option<u64>,
+        most: usize,
+    ) -> Result<IssuedPage, Error> {
+        self.client.call(&ListIssuedDirectly { text: text.to_owned(), before, most }).await
+    }
+
+    /// The addresses that codes name, and for whom they work.
+    pub(crate) async fn pickup_reach(&self) -> Result<InviteReport, Error> {
+        let network = self.client.admin().condition().await?.network;
+        network.as_ref().and_then(InviteReport::of).ok_or_else(|| {
+            let message = "a collection code names your node's address, and no node with an address runs";
+            Error::new(Exit::Network, message, "start it with `knack up`, and keep it running while people collect")
+                .with_code(Code::PICKUP_NO_ADDRESS)
+        })
+    }
+}
+
+impl Prepared {
+    /// The pickup, or why the person gets none.
+    pub(crate) fn granted(self) -> Result<Pickup, Error> {
+        let (why, advice) = match self.verdict {
+            Verdict::New | Verdict::Existing => return Ok(self.pickup),
+            Verdict::Held => ("the badge was issued before, without a code", "another batch awards it again"),
+            Verdict::Revoked => SkipReason::Revoked.explain(),
+            Verdict::Suspended => SkipReason::Suspended.explain(),
+        };
+        Err(Error::new(Exit::Refused, why, advice))
+    }
+}
+
+/// What a badge that the person got without a pickup means for a new one.
+fn by_register(register: &Register, row: &PickupRow, award_revoked: bool) -> Verdict {
+    let batch = Some(row.batch.clone()).filter(|batch| !batch.is_empty());
+    let person = Registered { batch, name: Some(row.name.clone()), email: Some(row.email.clone()) };
+    match register.latest(None, &person, &row.achievement).map(|earlier| earlier.standing) {
+        None => Verdict::New,
+        Some(Standing::Revoked) if award_revoked => Verdict::New,
+        Some(Standing::Revoked) => Verdict::Revoked,
+        Some(Standing::Suspended) => Verdict::Suspended,
+        Some(Standing::Good | Standing::NoStatus) => Verdict::Held,
+    }
+}

@@ -1,0 +1,304 @@
+//! A class list before it is issued: its columns, its rows to be corrected, and a preview of one certificate.
+
+use std::sync::Arc;
+
+use knackmesh_protocol::time::Timestamp;
+use maud::{Markup, html};
+
+use super::{
+    certificates::PLACE,
+    downloads,
+    form::Form,
+    parts,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{Code, Error},
+    batch::{
+        Table,
+        people::{Columns, Person, award_date},
+        valid_for_ms,
+    },
+    client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
+    clock::now,
+};
+
+/// Each row has four fields, and a form at most `PAGE_FIELDS_MAX`.
+const ROWS_A_PAGE: usize = 100;
+
+/// A list as it stands on the screen.
+#[derive(Clone, Debug)]
+struct List {
+    /// What its certificates have in common.
+    class: Certificate,
+    /// How long they are valid from their date, such as `2y`.
+    valid_for: Option<String>,
+    table: Arc<Table>,
+    columns: Columns,
+    /// Each person, and whether the row is left out.
+    people: Vec<(Person, bool)>,
+    award_revoked: bool,
+}
+
+/// A list that was checked. Its plan has an entry for each person who is not left out.
+#[derive(Debug)]
+pub(super) struct Draft {
+    list: List,
+    plan: PickupPlan,
+    /// By position in the list.
+    findings: Vec<Finding>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Finding {
+    /// The cell, and the name of the message.
+    Problem(&'static str, &'static str),
+    Good(Verdict),
+    LeftOut,
+}
+
+/// Checks a new list, and returns the address of its screen.
+pub(super) async fn begin(
+    site: &Site,
+    class: Certificate,
+    valid_for: Option<String>,
+    table: Table,
+) -> Result<String, Error> {
+    let columns = Columns::guess(&table);
+    let people = everybody(&columns, &table);
+    let list = List { class, valid_for, table: Arc::new(table), columns, people, award_revoked: false };
+    // An address from before a restart must not lead to another list.
+    let number = now().unix_ms();
+    site.tables().lists.put(number, list.check(site).await?);
+    Ok(format!("/certificates/list/{number}"))
+}
+
+fn everybody(columns: &Columns, table: &Table) -> Vec<(Person, bool)> {
+    columns.people(table).into_iter().map(|person| (person, false)).collect()
+}
+
+impl List {
+    /// `None` for a date that cannot be used.
+    fn awarded(&self, person: &Person) -> Option<Timestamp> {
+        if person.date.is_empty() { self.class.awarded } else { award_date(&person.date, now()) }
+    }
+
+    fn certificate(&self, person: &Person) -> Certificate {
+        let awarded = self.awarded(person).or(self.class.awarded);
+        let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
+        let valid_until = awarded.zip(self.valid_for.as_deref()).and_then(end);
+        Certificate { name: person.name.clone(), email: person.email.clone(), awarded, valid_until, ..self.class.clone() }
+    }
+
+    /// Fails on what no correction of a row can fix.
+    async fn check(self, site: &Site) -> Result<Draft, Error> {
+        let kept = self.people.iter().filter(|(_, is_out)| !is_out);
+        let certificates = kept.map(|(person, _)| self.certificate(person)).collect();
+        let plan = site.client().issuer().check_pickups(certificates, self.award_revoked).await?;
+        let mut checked = plan.checked().iter();
+        let finding = |(person, is_out): &(Person, bool)| {
+            Ok(match (!is_out).then(|| checked.next()).flatten() {
+                None => Finding::LeftOut,
+                Some(Ok(_)) if self.awarded(person).is_none() => Finding::Problem("date", "certs-fault-date"),
+                Some(Ok(prepared)) => Finding::Good(prepared.verdict),
+                Some(Err(error)) => problem(error).ok_or_else(|| error.clone())?,
+            })
+        };
+        let findings = self.people.iter().map(finding).collect::<Result<_, Error>>()?;
+        Ok(Draft { list: self, plan, findings })
+    }
+}
+
+fn problem(error: &Error) -> Option<Finding> {
+    let known = [
+        (Code::PICKUP_NAME, "name", "error-pickup-name"),
+        (Code::PICKUP_EMAIL, "email", "error-pickup-email"),
+        (Code::PICKUP_DUPLICATE, "email", "error-pickup-duplicate"),
+        (Code::PICKUP_DATE, "date", "error-pickup-date"),
+    ];
+    known.into_iter().find(|(code, ..)| *code == error.code).map(|(_, cell, said)| Finding::Problem(cell, said))
+}
+
+impl Draft {
+    fn problems(&self) -> usize {
+        self.findings.iter().filter(|finding| matches!(finding, Finding::Problem(..))).count()
+    }
+
+    fn first_new(&self) -> Option<&Prepared> {
+        self.plan.checked().iter().flatten().find(|one| one.verdict == Verdict::New)
+    }
+}
+
+pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &Sent) -> Outcome {
+    let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
+    let (list, problems, new) = (&draft.list, draft.problems(), draft.plan.count(Verdict::New));
+    let title = match (problems, new) {
+        (0, 0) => language.say("certs-nobody-new"),
+        (0, _) => language.with("certs-ready", [("n", new.into())]),
+        _ => language.with("award-faults", [("faults", problems.into())]),
+    };
+    let preview = match draft.first_new().filter(|_| problems == 0) {
+        Some(first) => Some(downloads::sheet(site, language, first.pickup.clone(), "h3").await?),
+        None => None,
+    };
+    let from = asked.parsed("from")?.unwrap_or(0);
+    let has_revoked = list.award_revoked || draft.plan.count(Verdict::Revoked) > 0;
+    let body = html! {
+        div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
+        form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
+            input type="hidden" name="count" value=(new);
+            @if let Some(preview) = &preview {
+                section aria-labelledby="preview" { h2 #preview { (language.say("certs-preview-of")) } (preview) }
+            }
+            (columns(language, list))
+            (parts::notes(&language.say("award-notes"), list.table.notes()))
+            (rows(language, &draft, from))
+            @if has_revoked {
+                label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
+            }
+            p.hint { (language.say("certs-private")) @if !list.class.status { " " (language.say("certs-no-status")) } }
+            p.actions {
+                @if preview.is_some() {
+                    button.main-action name="do" value="issue" { (language.with("certs-issue", [("n", new.into())])) }
+                } @else {
+                    button.main-action { (language.say("certs-check")) }
+                }
+                a href=(PLACE) { (language.say("award-not-yet")) }
+            }
+        }
+    };
+    Screen::of(title, PLACE, body)
+}
+
+/// Its button is the form's first, so that the Enter key never issues.
+fn columns(language: Language, list: &List) -> Markup {
+    let (mut form, Columns { name, surname, email, date }) = (Form::new(language), list.columns);
+    let fields = [
+        ("column-name", "certs-column-name", name),
+        ("column-surname", "certs-column-surname", surname),
+        ("column-email", "certs-email", email),
+        ("column-date", "certs-date", date),
+    ];
+    for (field, _, column) in fields {
+        form.sent.set(field, column.map(|at| at.to_string()).unwrap_or_default());
+    }
+    let headings = list.table.columns().iter().enumerate().filter(|(_, heading)| !heading.is_empty());
+    let options: Vec<(String, String)> = [(String::new(), language.say("certs-column-none"))]
+        .into_iter()
+        .chain(headings.map(|(at, heading)| (at.to_string(), heading.clone())))
+        .collect();
+    html! {
+        fieldset {
+            legend { (language.say("certs-columns")) }
+            div.panel {
+                div.class-columns { @for (field, label, _) in fields { (form.field(field, label).options(options.clone())) } }
+                p.actions { button.slim { (language.say("certs-columns-apply")) } span.hint { (language.say("certs-columns-hint")) } }
+            }
+        }
+    }
+}
+
+/// Rows with problems come first.
+fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
+    let mut order: Vec<usize> = (0..draft.findings.len()).collect();
+    order.sort_by_key(|at| !matches!(draft.findings[*at], Finding::Problem(..)));
+    let (all, has_dates) = (order.len(), draft.list.columns.date.is_some());
+    let cells = [("name", "certs-name"), ("email", "certs-email"), ("date", "certs-date")];
+    let cells = &cells[..if has_dates { 3 } else { 2 }];
+    let end = from.saturating_add(ROWS_A_PAGE).min(all);
+    html! {
+        section aria-labelledby="people" {
+            h2 #people { (language.say("award-who")) }
+            div.panel {
+                table.table.class-rows role="table" {
+                    thead role="rowgroup" {
+                        tr role="row" {
+                            th scope="col" role="columnheader" { (language.say("certs-row")) }
+                            @for (_, heading) in cells { th scope="col" role="columnheader" { (language.say(heading)) } }
+                            th scope="col" role="columnheader" { (language.say("certs-leave-out")) }
+                        }
+                    }
+                    tbody role="rowgroup" { @for at in order.iter().take(end).skip(from) { (row(language, draft, *at, cells)) } }
+                }
+            }
+            @if all > ROWS_A_PAGE {
+                p.actions {
+                    span { (language.with("certs-range", [("from", from.saturating_add(1).into()), ("to", end.into()), ("all", all.into())])) }
+                    @if from > 0 { button.slim name="from" value=(from.saturating_sub(ROWS_A_PAGE)) { (language.say("certs-previous")) } }
+                    @if end < all { button.slim name="from" value=(end) { (language.say("certs-next")) } }
+                }
+            }
+        }
+    }
+}
+
+fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> Markup {
+    let ((person, is_out), finding) = (&draft.list.people[at], draft.findings[at]);
+    let label = |heading: &str| {
+        format!("{}, {}", language.say(heading), language.with("award-row", [("row", person.row.into())]))
+    };
+    let remark = match finding {
+        Finding::Good(Verdict::Existing | Verdict::Held) => Some("certs-has-one"),
+        Finding::Good(Verdict::Revoked) => Some("certs-was-revoked"),
+        Finding::Good(Verdict::Suspended) => Some("certs-is-suspended"),
+        _ => None,
+    };
+    html! {
+        tr.bad[matches!(finding, Finding::Problem(..))] role="row" {
+            th scope="row" role="rowheader" data-name=(language.say("certs-row")) {
+                (person.row) input type="hidden" name="shown" value=(at);
+            }
+            @for ((cell, heading), value) in cells.iter().zip([&person.name, &person.email, &person.date]) {
+                @let fault = match finding { Finding::Problem(wrong, said) if wrong == *cell => Some(said), _ => None };
+                td role="cell" data-name=(language.say(heading)) {
+                    input name={ (cell) "-" (at) } value=(value) aria-label=(label(heading))
+                        aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault.map(|_| format!("fault-{at}"))];
+                    @if let Some(said) = fault { span.wrong id={ "fault-" (at) } { (language.say(said)) } }
+                    @if let Some(remark) = remark.filter(|_| *cell == "name") { (parts::tag("none", &language.say(remark))) }
+                }
+            }
+            td role="cell" data-name=(language.say("certs-leave-out")) {
+                input type="checkbox" name={ "out-" (at) } value="1" checked[*is_out] aria-label=(label("certs-leave-out"));
+            }
+        }
+    }
+}
+
+/// Saves what was entered. It issues only if that leaves the columns and the number on the button as they were.
+pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
+    let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
+    let mut list = List { award_revoked: !sent.get("award-revoked").is_empty(), ..draft.list.clone() };
+    let columns = Columns {
+        name: sent.parsed("column-name")?,
+        surname: sent.parsed("column-surname")?,
+        email: sent.parsed("column-email")?,
+        date: sent.parsed("column-date")?,
+    };
+    let is_same = columns == list.columns;
+    if is_same {
+        for at in sent.all("shown").filter_map(|at| at.parse::<usize>().ok()) {
+            let Some((person, is_out)) = list.people.get_mut(at) else { continue };
+            let cell = |name: &str| sent.get(&format!("{name}-{at}")).to_owned();
+            *is_out = !cell("out").is_empty();
+            *person = Person { row: person.row, name: cell("name"), email: cell("email"), date: cell("date") };
+        }
+    } else {
+        (list.people, list.columns) = (everybody(&columns, &list.table), columns);
+    }
+    let draft = site.tables().lists.put(number, list.check(site).await?);
+    let is_agreed = sent.get("do") == "issue" && sent.parsed("count")? == Some(draft.plan.count(Verdict::New));
+    if is_same && is_agreed && draft.problems() == 0 {
+        let created = site.client().issuer().create_pickups(&draft.plan).await?;
+        if let Some(first) = created.iter().find(|one| one.verdict == Verdict::New) {
+            return Ok(Answer::Go(format!("/recipients?class={}&issued=1", first.pickup.row.number)));
+        }
+    }
+    Ok(Answer::Go(format!("/certificates/list/{number}?from={}", sent.parsed::<usize>("from")?.unwrap_or(0))))
+}
+
+/// Lists are kept in memory alone.
+fn gone() -> Answer {
+    Answer::Go("/certificates/new?lost=1".to_owned())
+}

@@ -1,0 +1,99 @@
+//! Collect a certificate: its holder pastes the code.
+
+use maud::{Markup, html};
+
+use super::{
+    super::frame,
+    form::Form,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{api::Error, client::issuer::CollectionState};
+
+const PLACE: &str = "/profile";
+
+pub(super) async fn show(site: &Site, form: Form) -> Outcome {
+    let language = form.language;
+    let title = language.say("collect-title");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("collect-how")) } }
+        (form.summary())
+        (waiting(site, language).await?)
+        form.flow.class-form method="post" action="/collect" {
+            (form.field("code", "collect-code").lines(5).hint("collect-code-hint").required())
+            button.main-action { (language.say("collect-now")) }
+            p.hint { (language.say("collect-privacy")) }
+        }
+    };
+    Screen::with_form(title, PLACE, &form, body)
+}
+
+/// Collects with the code in a text. A refusal returns the form with that text.
+pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outcome {
+    match site.client().wallet().collect(text).await {
+        Ok(collection) => Ok(Answer::Go(format!("/collect/{}", collection.id))),
+        Err(error) => {
+            let mut form = Form::new(language);
+            form.sent.set("code", text);
+            form.error("code", &error);
+            show(site, form).await
+        }
+    }
+}
+
+/// What became of a code.
+pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome {
+    let all = site.client().wallet().collections().await?;
+    let Some(collection) = all.into_iter().find(|one| one.id == id) else { return Ok(Answer::Nothing) };
+    let title = language.say(match collection.state {
+        CollectionState::Collected => "collect-done",
+        CollectionState::Waiting => "collect-waiting",
+        CollectionState::Refused => "collect-refused",
+    });
+    let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { button.as-link { (language.say(name)) } } };
+    let body = html! {
+        @match collection.state {
+            CollectionState::Collected => {
+                div.done role="status" {
+                    h1 { (title) }
+                    p {
+                        b { (collection.achievement.as_deref().unwrap_or_default()) }
+                        @if let Some(name) = &collection.issuer_name { " " (language.with("collect-from", [("name", name.as_str().into())])) }
+                    }
+                    p { (language.say("collect-done-next")) }
+                }
+                p.actions { a.button.main-action href="/profile" { (language.say("collect-to-profile")) } }
+            }
+            CollectionState::Waiting => {
+                div.head { h1 { (title) } p { (language.say("collect-waiting-why")) } }
+                div.actions {
+                    a.button.main-action href="/profile" { (language.say("collect-to-profile")) }
+                    a href={ "/collect/" (id) } { (language.say("collect-reload")) }
+                    (forget("collect-give-up"))
+                }
+            }
+            CollectionState::Refused => {
+                div.head { h1 { (title) } }
+                @if let Some(error) = &collection.error { (frame::fault(language, error)) }
+                (forget("collect-dismiss"))
+            }
+        }
+    };
+    Screen::of(title, PLACE, body)
+}
+
+pub(super) async fn forget(site: &Site, id: &str) -> Outcome {
+    site.client().wallet().forget_collection(id).await?;
+    Ok(Answer::Go("/collect".to_owned()))
+}
+
+/// A note for each code that waits for its issuer, or was refused meanwhile.
+pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
+    let all = site.client().wallet().collections().await?;
+    Ok(html! {
+        @for one in all.iter().filter(|one| one.state != CollectionState::Collected) {
+            @let said = if one.state == CollectionState::Waiting { "collect-note-waiting" } else { "collect-refused" };
+            p.note.care { a href={ "/collect/" (one.id) } { (language.say(said)) } }
+        }
+    })
+}

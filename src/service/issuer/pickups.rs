@@ -1,0 +1,355 @@
+//! Pickups at their issuer: creating, resending and revoking them, and issuing the credential when one is collected.
+
+use knackmesh_protocol::{
+    credential::status::Purpose,
+    key::Did,
+    limits::{
+        ISSUE_AT_ONCE_MAX, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, SHOWN_TEXT_BYTES_MAX, STATUS_REASON_BYTES_MAX,
+    },
+    pickup::{CollectionCode, Handover, Secret},
+    skill::Level,
+    text::shown,
+    time::Timestamp,
+};
+
+use crate::{
+    api::{
+        Code, Error, Exit, IssueOrder, Registered, Standing, StatusOrder,
+        issuer::pickup::{
+            Certificate, CheckPickups, Class, CreatePickups, GetPickups, ListClasses, Pickup, PickupFilter,
+            PickupPage, PickupRow, PickupState, Prepared, ResendPickup, RevokePickup, Verdict,
+        },
+    },
+    batch::{flaw, is_same_achievement, people::is_email},
+    clock::now,
+    service::{OpenHome, random_id},
+    store::pickups::{Collected, PickupQuery, PickupRecord, Stage},
+};
+
+const ROWS_MAX: u64 = 256;
+const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+
+impl OpenHome {
+    pub(crate) fn check_pickups(
+        &mut self,
+        params: CheckPickups,
+    ) -> Result<Vec<Result<(Prepared, bool), Error>>, Error> {
+        check_count(&params.certificates)?;
+        let check = |certificate| {
+            let (verdict, record, is_known) = self.judge_pickup(certificate, params.award_revoked)?;
+            Ok((Prepared { verdict, pickup: self.pickup_of(record, &[])? }, is_known))
+        };
+        Ok(params.certificates.into_iter().map(check).collect())
+    }
+
+    pub(crate) fn create_pickups(&mut self, params: CreatePickups) -> Result<Vec<Prepared>, Error> {
+        check_count(&params.certificates)?;
+        let create = |certificate| {
+            let (verdict, mut record, _) = self.judge_pickup(certificate, params.award_revoked)?;
+            if verdict == Verdict::New {
+                self.store.pickups().put(&mut record)?;
+            }
+            Ok(Prepared { verdict, pickup: self.pickup_of(record, &params.addresses)? })
+        };
+        params.certificates.into_iter().map(create).collect()
+    }
+
+    /// The verdict, the new or the earlier record, and whether the person has any pickup of this achievement.
+    fn judge_pickup(
+        &mut self,
+        certificate: Certificate,
+        award_revoked: bool,
+    ) -> Result<(Verdict, PickupRecord, bool), Error> {
+        let new = self.draft_pickup(certificate)?;
+        let mut earlier = self.store.pickups().of_person(&new.email, &new.batch)?;
+        earlier.retain(|old| is_same_achievement(&old.achievement, &new.achievement));
+        let mut barred = None;
+        for old in &earlier {
+            let row = self.pickup_row(old.clone())?;
+            // A table may award one person several skills under one name, a row each.
+            let overlaps = old.labels.is_empty()
+                || new.labels.is_empty()
+                || old.skills.iter().any(|skill| new.skills.contains(skill));
+            match (row.state, row.standing) {
+                (PickupState::Revoked, _) if award_revoked => {}
+                (PickupState::Revoked, _) => barred = barred.or(Some((Verdict::Revoked, old))),
+                (_, Some(Standing::Suspended)) => barred = Some((Verdict::Suspended, old)),
+                _ if overlaps => return Ok((Verdict::Existing, old.clone(), true)),
+                _ => {}
+            }
+        }
+        let (verdict, record) = barred.map_or((Verdict::New, new), |(verdict, old)| (verdict, old.clone()));
+        Ok((verdict, record, !earlier.is_empty()))
+    }
+
+    /// Checks a certificate by signing it on trial, so that collecting it cannot fail on its content.
+    fn draft_pickup(&mut self, certificate: Certificate) -> Result<PickupRecord, Error> {
+        let at = now();
+        let name = line("the recipient's name", &certificate.name).map_err(|e| e.with_code(Code::PICKUP_NAME))?;
+        let email = email(&certificate.email)?;
+        let awarded = certificate.awarded.unwrap_or(at);
+        if awarded > at || certificate.valid_until.is_some_and(|until| until <= at) {
+            let message = "the date of the award is in the future, or the certificate has expired already";
+            return Err(Error::new(Exit::Usage, message, "correct the dates").with_code(Code::PICKUP_DATE));
+        }
+        let (mut skills, mut labels) = (Vec::new(), Vec::new());
+        for written in &certificate.skills {
+            match written.strip_prefix("credential:") {
+                Some(named) => {
+                    skills.push(written.clone());
+                    labels.push(named.trim().trim_matches('"').to_owned());
+                }
+                None => {
+                    let id = self.skill(written)?;
+                    labels.push(self.vocabulary.display_name(&id).into_owned());
+                    skills.push(id.to_string());
+                }
+            }
+        }
+        let achievement = Some(certificate.achievement).filter(|name| !name.is_empty());
+        let achievement = line("the achievement's name", &achievement.unwrap_or_else(|| labels.join(", ")))?;
+        labels.retain(|label| !matches!(skills.as_slice(), [one] if one.starts_with("credential:") && shown(label) == achievement));
+        let batch = certificate.batch.filter(|batch| !batch.is_empty());
+        let record = PickupRecord {
+            number: 0,
+            stage: Stage::Waiting,
+            name,
+            email,
+            batch: batch.map(|batch| line("the name of the batch", &batch)).transpose()?.unwrap_or_default(),
+            achievement,
+            description: certificate.description,
+            criteria: certificate.criteria,
+            skills,
+            labels,
+            level: certificate.level.unwrap_or(Level::MIN),
+            issuer_name: self.pickup_issuer(certificate.issuer_name)?,
+            awarded,
+            valid_until: certificate.valid_until,
+            status: certificate.status,
+            preferred: (certificate.format, certificate.algorithm),
+            secret: Secret::new(random_id()?),
+            expires: code_expiry(certificate.code_valid_for_ms, certificate.valid_until)?,
+            collected: None,
+            revocation_reason: None,
+        };
+        self.issue_one(&order(&record, self.identity.root.did()), true)?;
+        Ok(record)
+    }
+
+    fn pickup_issuer(&self, given: Option<String>) -> Result<String, Error> {
+        let name = match given {
+            Some(name) => Some(name),
+            None => self.organisation_profile()?.map(|profile| profile.name).or(self.home.config()?.issuer.name),
+        };
+        let name = name.ok_or_else(|| {
+            let hint = "set it with `knack node config set issuer.name NAME`";
+            Error::new(Exit::Usage, "a certificate needs the issuer's name", hint).with_code(Code::PICKUP_NO_ISSUER)
+        })?;
+        line("the issuer's name", &name)
+    }
+
+    pub(crate) fn list_pickups(&self, filter: &PickupFilter) -> Result<PickupPage, Error> {
+        let (stage, expired) = match filter.state {
+            None => (None, None),
+            Some(PickupState::Waiting) => (Some(Stage::Waiting), Some((false, now()))),
+            Some(PickupState::Expired) => (Some(Stage::Waiting), Some((true, now()))),
+            Some(PickupState::Restored) => (Some(Stage::Restored), None),
+            Some(PickupState::Collected) => (Some(Stage::Collected), None),
+            Some(PickupState::Revoked) => (Some(Stage::Revoked), None),
+        };
+        let query = PickupQuery {
+            batch: filter.batch.as_deref(),
+            achievement: filter.achievement.as_deref(),
+            text: filter.text.as_deref(),
+            stage,
+            expired,
+        };
+        let most = filter.most.unwrap_or(ROWS_MAX).min(ROWS_MAX);
+        let (records, total) = self.store.pickups().list(&query, filter.skip, most)?;
+        let rows = records.into_iter().map(|record| self.pickup_row(record)).collect::<Result<_, _>>()?;
+        Ok(PickupPage { rows, total })
+    }
+
+    pub(crate) fn pickup_classes(&self, params: ListClasses) -> Result<Vec<Class>, Error> {
+        let class = |[newest, issued, collected, revoked]: [u64; 4]| {
+            Ok(Class { newest: self.pickup_row(self.pickup_record(newest)?)?, issued, collected, revoked })
+        };
+        self.store.pickups().classes(params.skip, params.most.min(ROWS_MAX))?.into_iter().map(class).collect()
+    }
+
+    pub(crate) fn get_pickups(&self, params: GetPickups) -> Result<Vec<Pickup>, Error> {
+        params.numbers.iter().map(|number| self.pickup_of(self.pickup_record(*number)?, &params.addresses)).collect()
+    }
+
+    /// Makes a new code, which voids the old one.
+    pub(crate) fn resend_pickup(&self, params: ResendPickup) -> Result<Pickup, Error> {
+        let mut record = self.pickup_record(params.number)?;
+        if matches!(record.stage, Stage::Collected | Stage::Revoked) {
+            let was = if record.stage == Stage::Revoked { "revoked" } else { "collected" };
+            let message = format!("pickup {} was {was}, so it gets no new code", record.number);
+            let hint = "to award it again, revoke it and issue it with --award-revoked";
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::PICKUP_CLOSED));
+        }
+        if let Some(address) = &params.email {
+            record.email = email(address)?;
+        }
+        record.expires = code_expiry(params.code_valid_for_ms, record.valid_until)?;
+        (record.stage, record.secret) = (Stage::Waiting, Secret::new(random_id()?));
+        self.store.pickups().put(&mut record)?;
+        self.pickup_of(record, &params.addresses)
+    }
+
+    /// Voids the code, and revokes the credential if one was issued with a status.
+    pub(crate) fn revoke_pickup(&mut self, params: RevokePickup) -> Result<PickupRow, Error> {
+        let RevokePickup { number, reason } = params;
+        if reason.as_ref().is_some_and(|reason| reason.len() > STATUS_REASON_BYTES_MAX) {
+            let message = format!("the reason is over {STATUS_REASON_BYTES_MAX} bytes");
+            return Err(Error::new(Exit::Usage, message, "shorten it"));
+        }
+        let mut record = self.pickup_record(number)?;
+        if record.stage != Stage::Revoked {
+            (record.stage, record.revocation_reason) = (Stage::Revoked, reason.clone());
+            self.store.pickups().put(&mut record)?;
+            if let Some(collected) = record.collected.as_ref().filter(|_| record.status) {
+                let id = collected.credential.clone();
+                self.set_status(StatusOrder { id, purpose: Purpose::Revocation, set: true, reason })?;
+            }
+        }
+        self.pickup_row(record)
+    }
+
+    /// Issues the credential behind a secret to a DID whose control the transport has checked. The caller commits.
+    pub(crate) fn hand_over(&mut self, secret: &Secret, holder: Did) -> Result<Handover, Error> {
+        let Some(mut record) = self.store.pickups().of_secret(secret)? else { return Ok(Handover::Unknown) };
+        let is_anothers = record.collected.as_ref().is_some_and(|collected| collected.holder != holder);
+        match self.pickup_row(record.clone())?.state {
+            PickupState::Revoked => return Ok(Handover::Revoked),
+            _ if record.secret.id() != secret.id() => return Ok(Handover::Replaced),
+            PickupState::Expired => return Ok(Handover::Expired),
+            PickupState::Restored => return Ok(Handover::Restored),
+            PickupState::Collected if is_anothers => return Ok(Handover::Taken),
+            PickupState::Collected | PickupState::Waiting => {}
+        }
+        if let Some(collected) = &record.collected {
+            let text = self.store.issued.get(&collected.credential)?.and_then(|issued| issued.text);
+            return Ok(text.map_or(Handover::Unknown, Handover::Issued));
+        }
+        let issued = self.issue_one(&order(&record, holder.clone()), false)?;
+        record.stage = Stage::Collected;
+        record.collected = Some(Collected { at: now(), holder, credential: issued.id });
+        self.store.pickups().put(&mut record)?;
+        Ok(Handover::Issued(issued.text))
+    }
+
+    fn pickup_record(&self, number: u64) -> Result<PickupRecord, Error> {
+        self.store.pickups().get(number)?.ok_or_else(|| {
+            Error::new(Exit::Failed, format!("this home has no pickup {number}"), "see `knack issuer pickup list`")
+                .with_code(Code::PICKUP_NOT_FOUND)
+        })
+    }
+
+    fn pickup_of(&self, record: PickupRecord, addresses: &[String]) -> Result<Pickup, Error> {
+        let (secret, row) = (record.secret, self.pickup_row(record)?);
+        if row.state != PickupState::Waiting || addresses.is_empty() {
+            return Ok(Pickup { row, code: None });
+        }
+        let code = CollectionCode::new(self.identity.node.public(), addresses, secret).ok_or_else(|| {
+            Error::new(Exit::Failed, "the node's addresses do not fit into a code", "see `knack doctor`")
+                .with_code(Code::PICKUP_NO_ADDRESS)
+        })?;
+        Ok(Pickup { row, code: Some(code.to_string()) })
+    }
+
+    fn pickup_row(&self, record: PickupRecord) -> Result<PickupRow, Error> {
+        let collected = record.collected;
+        let issued = collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
+        let standing = issued.map(|issued| self.row(issued)).transpose()?.map(|row| row.standing);
+        Ok(PickupRow {
+            number: record.number,
+            state: match record.stage {
+                // A restored home reads revocations from its published lists.
+                _ if standing == Some(Standing::Revoked) => PickupState::Revoked,
+                Stage::Waiting if record.expires <= now() => PickupState::Expired,
+                Stage::Waiting => PickupState::Waiting,
+                Stage::Restored => PickupState::Restored,
+                Stage::Collected => PickupState::Collected,
+                Stage::Revoked => PickupState::Revoked,
+            },
+            name: record.name,
+            email: record.email,
+            achievement: record.achievement,
+            batch: record.batch,
+            skills: record.labels,
+            level: record.level,
+            issuer_name: record.issuer_name,
+            awarded: record.awarded,
+            valid_until: record.valid_until,
+            code_expires: record.expires,
+            collected: collected.as_ref().map(|one| one.at),
+            holder: collected.as_ref().map(|one| one.holder.to_string()),
+            credential: collected.map(|one| one.credential),
+            standing,
+        })
+    }
+}
+
+/// The name and the address go into the register alone.
+fn order(record: &PickupRecord, holder: Did) -> IssueOrder {
+    IssueOrder {
+        achievement: Some(record.achievement.clone()),
+        description: record.description.clone(),
+        criteria: record.criteria.clone(),
+        issuer_name: Some(record.issuer_name.clone()),
+        awarded: Some(record.awarded),
+        valid_for_ms: record.valid_until.map(|until| until.since_ms(now())),
+        format: record.preferred.0,
+        algorithm: record.preferred.1,
+        status: record.status,
+        // The register keeps the text of a named issuance.
+        once: Some(format!("pickup {}", record.secret.id())),
+        registered: Registered {
+            batch: Some(record.batch.clone()).filter(|batch| !batch.is_empty()),
+            name: Some(record.name.clone()),
+            email: Some(record.email.clone()),
+        },
+        ..IssueOrder::new(holder, record.skills.clone(), record.level)
+    }
+}
+
+/// A code does not outlast its credential.
+fn code_expiry(valid_for_ms: Option<u64>, valid_until: Option<Timestamp>) -> Result<Timestamp, Error> {
+    let valid_for_ms = valid_for_ms.unwrap_or(PICKUP_CODE_TTL_MS);
+    if valid_for_ms > PICKUP_CODE_TTL_MAX_MS {
+        let message = format!("a code is valid for at most {} days", PICKUP_CODE_TTL_MAX_MS / DAY_MS);
+        return Err(Error::new(Exit::Usage, message, "choose a shorter time, and resend the code if needed"));
+    }
+    let end = now().plus_ms(valid_for_ms);
+    Ok(valid_until.map_or(end, |until| until.min(end)))
+}
+
+/// A text on one line, without control characters.
+fn line(what: &str, text: &str) -> Result<String, Error> {
+    let fault = match flaw(text) {
+        _ if text.len() > SHOWN_TEXT_BYTES_MAX => format!("{what} is over {SHOWN_TEXT_BYTES_MAX} bytes"),
+        _ if shown(text).is_empty() => format!("{what} is empty"),
+        Some(flaw) => flaw,
+        None => return Ok(shown(text)),
+    };
+    Err(Error::new(Exit::Usage, fault, "correct it"))
+}
+
+fn email(text: &str) -> Result<String, Error> {
+    is_email(text.trim()).then(|| text.trim().to_lowercase()).ok_or_else(|| {
+        let message = format!("`{}` is not an e-mail address", shown(text));
+        Error::new(Exit::Usage, message, "write one address in ASCII, such as ada@example.org")
+            .with_code(Code::PICKUP_EMAIL)
+    })
+}
+
+fn check_count(certificates: &[Certificate]) -> Result<(), Error> {
+    if certificates.len() > ISSUE_AT_ONCE_MAX {
+        let message = format!("more than {ISSUE_AT_ONCE_MAX} certificates at once");
+        return Err(Error::new(Exit::Usage, message, "ask for them in several commands"));
+    }
+    Ok(())
+}

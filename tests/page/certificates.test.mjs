@@ -1,0 +1,150 @@
+// A school with a class list of names and e-mail addresses, and six students who collect their certificates.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { Home } from "./home.mjs";
+import { Actions, accessible, browser, enter, shot, until } from "./visit.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const TITLE = "Wound care course";
+const MARKUP = '<b>Ida</b> <img src=x> "Q"';
+const NAMES = ["Maren Okafor", "Jörg Tiedemann", "Ayşe Demirel", "Sean O'Dwyer", MARKUP, "Lena Voigt"];
+
+const school = new Home();
+const students = NAMES.map(() => new Home());
+/** @type {import("playwright-core").Browser} */
+let chromium;
+/** @type {Page} */
+let office;
+
+before(async () => {
+  await Promise.all([school, ...students].map((home) => home.up()));
+  chromium = await browser();
+  office = await enter(chromium, school);
+});
+
+after(async () => {
+  await chromium?.close();
+  await Promise.all([school, ...students].map((home) => home.end()));
+});
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+async function look(page, name) {
+  await accessible(page);
+  await shot(page, name);
+}
+
+/**
+ * The text of a file that a link downloads.
+ * @param {string} link
+ */
+async function download(link) {
+  const saving = office.waitForEvent("download");
+  await office.getByRole("link", { name: link }).click();
+  return readFileSync(await (await saving).path(), "latin1");
+}
+
+/**
+ * Pastes a whole e-mail.
+ * @param {Page} page
+ * @param {string} email
+ */
+async function collect(page, email) {
+  await page.goto(new URL("/collect", page.url()).href);
+  await page.getByLabel("Collection code").fill(email);
+  await page.getByRole("button", { name: "Collect my certificate" }).click();
+}
+
+test("a class of six collects its certificates with the codes in their e-mails", async () => {
+  const actions = new Actions();
+  await actions.do(office.getByRole("button", { name: /^Issue certificates/ }).click());
+  await actions.do(office.getByLabel("School name").fill("Weser Nursing School"));
+  await actions.do(office.getByLabel("School e-mail").fill("office@school.example"));
+  const buffer = await office.locator(".brand svg").screenshot();
+  await actions.do(office.getByLabel("Logo").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer }));
+  await actions.do(office.getByLabel("Title", { exact: true }).fill(TITLE));
+  await actions.do(office.getByRole("combobox", { name: "Skills" }).fill("wound care; first aid"));
+  await actions.do(office.getByLabel("Upload your class list").setInputFiles(join(import.meta.dirname, "cases/class-list.xlsx")));
+  await office.getByLabel("Title", { exact: true }).focus();
+  await look(office, "certificates-new");
+  await actions.do(office.getByRole("button", { name: "Preview" }).click());
+  await office.locator(".certificate").getByText("Maren Okafor").waitFor();
+  await office.locator(".certificate").getByText("30 November 2026").waitFor();
+  await look(office, "certificates-preview");
+  await actions.do(office.getByRole("button", { name: "Issue 6 certificates" }).click());
+  await office.getByText("6 issued, 0 collected").waitFor();
+  await actions.do(download("Download all (zip)"));
+  assert.ok(actions.count <= 10, `${actions.count} actions`);
+  await look(office, "recipients-class");
+
+  const emails = [];
+  for (const name of NAMES) emails.push(await download(`E-mail: ${name}`));
+  await office.getByRole("link", { name: `Print certificate: ${MARKUP}` }).click();
+  await office.getByText(MARKUP, { exact: true }).waitFor();
+  assert.equal(await office.locator(".certificate b, img[src=x]").count(), 0);
+  await look(office, "certificate-print");
+  await office.goBack();
+
+  const pages = [];
+  for (const [at, student] of students.entries()) {
+    const page = await enter(chromium, student);
+    pages.push(page);
+    await collect(page, emails[at]);
+    await page.getByRole("heading", { name: "You have collected your certificate" }).waitFor();
+  }
+  const [maren, joerg] = pages;
+  await collect(joerg, emails[0].slice(0, 1800));
+  await joerg.getByRole("link", { name: "This code has already been used" }).waitFor();
+  await look(joerg, "collect-refused");
+
+  await look(maren, "collect-done");
+  await maren.getByRole("link", { name: "Go to my profile" }).click();
+  await maren.getByText(TITLE).first().waitFor();
+  await until(maren, maren.getByText("Connected", { exact: true }));
+  await shot(maren, "collect-profile");
+
+  await office.getByRole("navigation").getByRole("link", { name: "Certificates" }).click();
+  await office.getByText("6 issued, 6 collected").waitFor();
+  await look(office, "certificates");
+});
+
+test("the school corrects a row, resends and revokes, and a student waits while it is offline", async () => {
+  const list = join(school.folder, "late.csv");
+  writeFileSync(list, "Name;Vorname;Mail\nOkafor;Maren;maren.okafor@example.org\nBrandt;Nils;nils.example.org\nRoth;Eva;eva@example.org\n");
+  await office.getByRole("link", { name: TITLE }).click();
+  await office.getByRole("link", { name: "Add people" }).click();
+  await office.getByLabel("Upload your class list").setInputFiles(list);
+  await office.getByRole("button", { name: "Preview" }).click();
+  await office.getByRole("heading", { name: "Fix 1 problem in your list" }).waitFor();
+  await office.getByText("Already has this certificate").waitFor();
+  await look(office, "certificates-problem");
+  await office.getByLabel("E-mail, Row 3").fill("nils@example.org");
+  await office.getByRole("button", { name: "Save and check again" }).click();
+  await office.getByRole("button", { name: "Issue 2 certificates" }).click();
+
+  const [first, evas] = [await download("E-mail: Nils Brandt"), await download("E-mail: Eva Roth")];
+  await office.getByRole("link", { name: "Nils Brandt", exact: true }).click();
+  await office.getByRole("button", { name: "Create a new code" }).click();
+  const second = await download("Download e-mail");
+  await look(office, "recipient");
+  const student = await enter(chromium, students[5]);
+  await collect(student, first);
+  await student.getByRole("link", { name: "This code was replaced" }).waitFor();
+  await office.getByText("Revoke", { exact: true }).click();
+  await office.getByRole("button", { name: "Revoke permanently" }).click();
+  await office.getByText("The code no longer works").waitFor();
+  await collect(student, second);
+  await student.getByRole("link", { name: "The school has revoked this certificate" }).waitFor();
+  await office.getByRole("navigation").getByRole("link", { name: "Recipients" }).click();
+  await look(office, "recipients");
+
+  await school.down();
+  await collect(student, evas);
+  await student.getByRole("heading", { name: "Your school cannot be reached right now" }).waitFor();
+  await look(student, "collect-waiting");
+});
