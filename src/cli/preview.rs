@@ -13,7 +13,7 @@ use super::{
     screen::{STRONG, WEAK},
 };
 use crate::{
-    api::{PreviewReport, ProofsOrder},
+    api::{PreviewReport, ProofsOrder, place},
     client::publication::Publish,
     home::Home,
     taxonomies,
@@ -64,6 +64,12 @@ fn print(p: &PreviewReport, vocabulary: &Vocabulary) {
     let terms = p.content.terms();
     let list = |items: Vec<String>| if items.is_empty() { "not stated".to_owned() } else { items.join(", ") };
     data!("  region      {}", list(terms.region.iter().map(ToString::to_string).collect()));
+    if let Some(area) = p.content.area() {
+        data!("  area        {}, at least 20 km across", place::described(area));
+    }
+    if let Some(hours) = p.content.hours() {
+        data!("  hours       {hours}");
+    }
     data!("  languages   {}", list(terms.languages.iter().map(ToString::to_string).collect()));
     data!("  modes       {}", list(terms.modes.iter().map(ToString::to_string).collect()));
     data!("  available   {}", list(terms.available.iter().map(ToString::to_string).collect()));

@@ -3,15 +3,20 @@
 use std::process::ExitCode;
 
 use knackmesh_protocol::{
+    place::Lookup,
     skill::Level,
-    terms::{Availability, Language, Region, WorkMode},
+    terms::{Availability, Region, WorkMode},
     text::shown,
     vocabulary::Vocabulary,
 };
+use serde::Serialize;
 
-use super::{Outcome, Screen, client, level};
+use super::{Outcome, Screen, client, level, query::km};
 use crate::{
-    api::{Error, Exit},
+    api::{
+        Error, Exit, ProfileReport,
+        place::{self, Place, PlaceReport},
+    },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
     service::names,
@@ -19,22 +24,40 @@ use crate::{
 
 /// Show or change your profile: working conditions and self-asserted skills
 ///
-/// The profile holds your working conditions (region, languages, mode, availability) and the occupations, licences
-/// and skills that you claim without proof. Changing it publishes nothing; see `knack preview`.
+/// The profile holds your working conditions (town, region, languages, hours, mode, availability) and the
+/// occupations, licences and skills that you claim without proof. Changing it publishes nothing; see
+/// `knack preview`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
+  knack profile --town Delmenhorst --travel 30 --hours part-time --language German
   knack profile --region DE-BE --language de --language en --mode remote
   knack profile --claim haskell=3 --drop cobol
   knack profile --claim electrician --claim 'driving licence'")]
 pub struct Args {
-    /// Country, or subdivision (ISO 3166): DE, DE-BE; `none` removes it
+    /// Your town; only an area of at least 20 km across is published; `none` removes it
+    #[arg(long, value_name = "TOWN")]
+    town: Option<String>,
+
+    /// Whether to publish that area; with `no`, the town only filters your job list
+    #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
+    publish_area: Option<bool>,
+
+    /// How far you would travel, which is not published; `none` removes it
+    #[arg(long, value_name = "KM")]
+    travel: Option<String>,
+
+    /// full-time, part-time or either; `none` removes it
+    #[arg(long, value_name = "HOURS")]
+    hours: Option<String>,
+
+    /// Country or subdivision, by name or ISO 3166 code: Germany, DE-BE; `none` removes it [default: the town's country]
     #[arg(long, value_name = "REGION")]
     region: Option<String>,
 
-    /// Language of work (BCP 47), replacing those set before; may be repeated
-    #[arg(long, value_name = "TAG")]
-    language: Vec<Language>,
+    /// Language of work, by name or BCP 47 code, replacing those set before; may be repeated
+    #[arg(long, value_name = "LANGUAGE")]
+    language: Vec<String>,
 
     /// remote, hybrid or onsite, replacing those set before; may be repeated
     #[arg(long, value_name = "MODE")]
@@ -72,11 +95,39 @@ fn optional_level(text: &str) -> Result<(String, Option<Level>), String> {
     }
 }
 
+#[derive(Serialize)]
+struct Report<'a> {
+    #[serde(flatten)]
+    profile: &'a ProfileReport,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    place: Option<PlaceReport>,
+}
+
 impl Args {
+    /// The place with the changes that the options ask for.
+    fn place(&self, before: &Place) -> Result<Place, Error> {
+        let invalid = |message: String| Error::new(Exit::Usage, message, "see `knack profile --help`");
+        let hours = |text: &str| text.parse().map_err(|e| invalid(format!("{e}")));
+        Ok(Place {
+            town: change(self.town.as_deref(), place::town)?.unwrap_or(before.town),
+            travel_km: change(self.travel.as_deref(), |text| km(text).map_err(invalid))?.unwrap_or(before.travel_km),
+            hours: change(self.hours.as_deref(), hours)?.unwrap_or(before.hours),
+            hide_area: self.publish_area.map_or(before.hide_area, |is_published| !is_published),
+        })
+    }
+
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let region = change(self.region.as_deref(), place::region)?;
+        let languages = self.language.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?;
+        let session = client(home);
+        let before = session.wallet().place().await?;
+        let place = self.place(&before)?;
+        if let Some(region) = region.iter().flatten().find(|region| !is_known(region)) {
+            screen.say(&format!("{region} is no known ISO 3166 code; searches for your region may miss you"));
+        }
         let edit = ProfileEdit {
-            region: self.region.as_deref().map(region).transpose()?,
-            languages: self.language,
+            region,
+            languages,
             modes: self.mode,
             available: self.available,
             claim: self.claim,
@@ -90,10 +141,18 @@ impl Args {
                 screen.say(&format!("if you hold the credential, too: `knack profile --claim \"{label}\"`"));
             }
         };
-        let profile = client(home).wallet().edit_profile(edit, &on_reading).await?;
-        screen.show(&profile, || {
+        let profile = session.wallet().edit_profile(edit, &on_reading).await?;
+        let place = if place == before { place } else { session.wallet().set_place(place).await? };
+        let report = Report { profile: &profile, place: (place != Place::default()).then(|| (&place).into()) };
+        screen.show(&report, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
             let terms = &profile.terms;
+            if let Some(town) = place.town {
+                let area = place.area().map_or_else(|| "nothing".to_owned(), place::described);
+                data!("town       {town}; others see: {area}");
+            }
+            place.travel_km.iter().for_each(|km| data!("travel     {km} km"));
+            place.hours.iter().for_each(|hours| data!("hours      {hours}"));
             data!("region     {}", list(terms.region.iter().map(ToString::to_string).collect()));
             data!("languages  {}", list(terms.languages.iter().map(ToString::to_string).collect()));
             data!("modes      {}", list(terms.modes.iter().map(ToString::to_string).collect()));
@@ -101,7 +160,6 @@ impl Args {
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
         });
-        let session = client(home);
         let publication = session.publication().state().await?;
         if let Some(notice) = super::lease::draft_notice(&session, &publication).await {
             screen.say(notice);
@@ -110,10 +168,11 @@ impl Args {
     }
 }
 
-/// A region, or `none`.
-fn region(text: &str) -> Result<Option<Region>, Error> {
-    (text != "none").then(|| text.parse::<Region>()).transpose().map_err(|e| {
-        let hint = "write a country code such as DE, or a subdivision such as DE-BE";
-        Error::new(Exit::Usage, e.to_string(), hint)
-    })
+/// The change that an option asks for: a new value, or its removal for `none`.
+fn change<T>(text: Option<&str>, read: impl Fn(&str) -> Result<T, Error>) -> Result<Option<Option<T>>, Error> {
+    text.map(|text| (text != "none").then(|| read(text)).transpose()).transpose()
+}
+
+fn is_known(region: &Region) -> bool {
+    matches!(knackmesh_protocol::place::country(region.as_str()), Lookup::Found(_))
 }

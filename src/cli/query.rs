@@ -2,16 +2,18 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_protocol::place::{Hours, Within};
+
 use super::{Outcome, Screen, announced::input, client, duration_ms, screen::print_query};
 use crate::{
-    api::{Error, Exit},
+    api::{Error, Exit, place},
     client::{jobs::adverts::JobQuery, search::Query},
     home::Home,
     taxonomies,
 };
 
 // The help states the client's default as text.
-const _: () = assert!(Query::DEADLINE_MS == 5_000);
+const _: () = assert!(Query::DEADLINE_MS == 5_000 && Within::KM_DEFAULT == 30);
 
 /// Search for people by job title, advert or skill
 ///
@@ -25,19 +27,32 @@ Examples:
   knack query 'rust>=3 AND (kubernetes OR nomad) \"distributed systems\" region:DE tier:issuer -java'
   knack query '\"machine learning\">=2 lang:de mode:remote' --top 20 --json
   knack query 'Senior Financial Analyst region:DE' --explain
+  knack query nurse --near Bremen --within 30
   knack query --role job.txt region:DE
   knack query 'rust tier:issuer' --fetch --deadline 15s
 
-A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones, weld* matches a prefix; AND (or nothing), OR, NOT (or -), parentheses; region:DE lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; any other word is searched for in the text.")]
+A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones, weld* matches a prefix; AND (or nothing), OR, NOT (or -), parentheses; region:DE within:\"Bremen + 30 km\" hours:part-time lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; a town at the end, as in nurse Bremen + 30 km; any other word is searched for in the text.")]
 pub struct Args {
     /// The query; quote it for the shell
-    #[arg(value_name = "QUERY", required_unless_present = "role")]
+    #[arg(value_name = "QUERY", required_unless_present_any = ["role", "near"])]
     query: Option<String>,
 
     /// Search with a job advert (text, PDF, Word, HTML, a job board's JSON) or a file from `knack job new`; - reads standard
     /// input
     #[arg(long, value_name = "FILE")]
     role: Option<PathBuf>,
+
+    /// Only people who published an area near this town
+    #[arg(long, value_name = "TOWN")]
+    near: Option<String>,
+
+    /// The distance from that town, at most 200 km [default: 30]
+    #[arg(long, value_name = "KM", requires = "near", value_parser = km)]
+    within: Option<u32>,
+
+    /// full-time or part-time: leave out people who want only the other
+    #[arg(long, value_name = "HOURS")]
+    hours: Option<Hours>,
 
     /// Exclude related skills and similar occupations. With --role: only people who meet every requirement, with its level and
     /// tier, and the job's region, languages and modes
@@ -78,10 +93,19 @@ pub struct Args {
     contact: String,
 }
 
+/// `30`, or `30km`.
+pub(super) fn km(text: &str) -> Result<u32, String> {
+    let km = text.trim_end_matches("km").trim().parse().ok().filter(|km| *km <= Within::KM_MAX);
+    km.ok_or_else(|| format!("a distance is a whole number of kilometres, at most {}", Within::KM_MAX))
+}
+
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let JobQuery { query: role, notes } = self.read_role(home)?;
+        let town = self.near.as_deref().map(place::town).transpose()?;
         let query = Query {
+            near: town.map(|town| Within::new(town, self.within.unwrap_or(Within::KM_DEFAULT))),
+            hours: self.hours,
             text: self.query.unwrap_or_default(),
             exact: self.exact,
             without: self.without,

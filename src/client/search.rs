@@ -1,11 +1,16 @@
 //! Searching for people, and the shortlist.
 
 pub(crate) mod export;
+mod place;
 mod score;
 mod shortlist;
 
-use knackmesh_protocol::key::Did;
+use knackmesh_protocol::{
+    key::Did,
+    place::{Hours, Within},
+};
 
+pub use self::place::{Place, Whereabouts};
 use super::Client;
 pub use crate::api::search::explanation::{Explanation, ScoreReport, WhyReport};
 use crate::{
@@ -41,6 +46,10 @@ pub struct Query {
     pub exact: bool,
     /// Occupations and skills to strike out of how a job title is read.
     pub without: Vec<String>,
+    /// Only people whose published area is near a town.
+    pub near: Option<Within>,
+    /// Leave out people who want only the other kind of hours.
+    pub hours: Option<Hours>,
     /// At most so many results.
     pub top: usize,
     /// The longest the query may take.
@@ -71,6 +80,8 @@ impl Query {
             text: text.into(),
             exact: false,
             without: Vec::new(),
+            near: None,
+            hours: None,
             top: Query::TOP,
             deadline_ms: Query::DEADLINE_MS,
             purpose: Query::PURPOSE.to_owned(),
@@ -85,11 +96,12 @@ impl Query {
     /// The role, the text and the options, as one query.
     fn full_text(&self) -> String {
         let Query { text, role, .. } = self;
-        let narrowing =
-            if !role.is_empty() && text.contains(" OR ") { format!("({text})") } else { text.clone() };
+        let is_combined = !role.is_empty() || self.near.is_some() || self.hours.is_some();
+        let narrowing = if is_combined && text.contains(" OR ") { format!("({text})") } else { text.clone() };
         let mut parts = vec![role.clone(), narrowing];
         parts.extend((self.exact && !text.is_empty()).then(|| "match:exact".to_owned()));
         parts.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
+        parts.extend(self.near.map(Within::term).into_iter().chain(self.hours.map(Hours::term)));
         parts.retain(|part| !part.is_empty());
         parts.join(" ")
     }

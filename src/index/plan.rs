@@ -79,6 +79,10 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
             parts.iter().map(|part| (Occur::Should, translate(part, scope, fields))).collect(),
         )),
         Expr::Not(part) => {
+            if let Some(any) = all_excluded(part) {
+                let search = |part| (Occur::Should, translate(part, &Scope::default(), fields));
+                return Box::new(BooleanQuery::new(any.into_iter().map(search).collect()));
+            }
             let of = translate(part, &Scope::default(), fields);
             Box::new(DocPredicateQuery::from(Complement { of, fields: fields.clone() }))
         }
@@ -92,6 +96,12 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
             Box::new(RangeQuery::new(Bound::Unbounded, Bound::Included(fields.available(day.days()))))
         }
     }
+}
+
+/// `a` and `b` of `NOT a AND NOT b`. A filter by area negates this, and as `a OR b` it needs no scan of every summary.
+fn all_excluded(expr: &Expr) -> Option<Vec<&Expr>> {
+    let Expr::And(parts) = expr else { return None };
+    parts.iter().map(|part| if let Expr::Not(inner) = part { Some(&**inner) } else { None }).collect()
 }
 
 fn all_of<'q>(expr: &'q Expr, parts: &'q [Expr], scope: &Scope<'q>, fields: &Fields) -> Box<dyn Search> {

@@ -121,6 +121,10 @@ impl Fields {
             }
             best = best.max(claim.tier());
         }
+        // Terms without columns: queries filter by the area and the hours, and no score sees them.
+        for claim in content.place_claims() {
+            document.add_text(self.grade, grade(claim.skill(), claim.level().get()));
+        }
         for tier in Tier::ALL.into_iter().filter(|tier| *tier <= best) {
             document.add_text(self.tier, tier.name());
         }

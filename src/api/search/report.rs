@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     credential::Shown,
     message::Replica,
     peer::{CellCoverage, Coverage, Found, Outcome, Proof, Withheld},
+    place::Town,
     ranking::Term,
     skill::{Level, SkillId, Tier},
     summary::{Summary, Terms},
@@ -16,7 +17,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, ClockRow, FetchedRow, rfc3339, schemas};
+use crate::api::{ChecksRow, ClockRow, FetchedRow, place::Whereabouts, rfc3339, schemas};
 
 /// The outcome of a query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -81,7 +82,7 @@ pub struct ResultRow {
     pub claims: Vec<ClaimRow>,
     /// The six checks of each credential presented.
     pub checks: Vec<ChecksRow>,
-    /// Terms that sum to the score.
+    /// Terms that sum to the score. The last ones, without points, state the area, the distance and the hours.
     #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
     /// On which terms the holder can be engaged.
@@ -204,6 +205,7 @@ impl QueryReport {
     /// Reports an outcome.
     pub fn new(query: &str, understood: Vec<String>, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
         let results = outcome.results.iter().enumerate();
+        let from = outcome.query.within().map(|within| within.town);
         // Those who can be asked are numbered after the results.
         let mut last = outcome.results.len();
         let withheld = |w: &Withheld| WithheldRow {
@@ -217,7 +219,7 @@ impl QueryReport {
         QueryReport {
             query: query.to_owned(),
             understood,
-            results: results.map(|(at, found)| ResultRow::new(at + 1, found, vocabulary)).collect(),
+            results: results.map(|(at, found)| ResultRow::new(at + 1, found, from, vocabulary)).collect(),
             withheld: outcome.withheld.iter().map(withheld).collect(),
             coverage: CoverageRow::new(&outcome.coverage),
             elapsed_ms: outcome.elapsed_ms,
@@ -229,7 +231,7 @@ impl QueryReport {
 }
 
 impl ResultRow {
-    fn new(rank: usize, found: &Found, vocabulary: &Vocabulary) -> Self {
+    fn new(rank: usize, found: &Found, from: Option<Town>, vocabulary: &Vocabulary) -> Self {
         let summary = found.summary.body();
         let view = summary.view().to_string();
         let (presentation, checks) = match &found.proof {
@@ -257,7 +259,7 @@ impl ResultRow {
             can_be_asked: !found.verified && can_be_asked(found, summary),
             claims: claims(found, summary, vocabulary),
             checks,
-            explanation: found.score.terms.clone(),
+            explanation: found.score.terms.iter().cloned().chain(Whereabouts::of(summary.content()).lines(from)).collect(),
             terms: summary.content().terms().clone(),
             expires: summary.expires(),
             statement: wire::hex(&found.statement.encode()),

@@ -1,11 +1,15 @@
-//! Searching, and the shortlist.
+//! Searching, the shortlist, and the place by which searches find the owner.
 
+use knackmesh_protocol::place::{Hours, Within};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::input::Body;
 use crate::{
-    api::{Error, ListedRow, QueryReport},
+    api::{
+        Error, Exit, ListedRow, QueryReport,
+        place::{self, Place, PlaceReport},
+    },
     client::{Client, search::Query},
 };
 
@@ -14,6 +18,13 @@ use crate::{
 #[serde(deny_unknown_fields)]
 pub(super) struct Search {
     query: String,
+    /// A town: only people who published an area near it.
+    near: Option<String>,
+    /// The distance from that town: 30 unless given, at most 200.
+    within_km: Option<u32>,
+    /// `full-time` or `part-time`: leaves out people who want only the other.
+    #[schemars(with = "Option<String>")]
+    hours: Option<Hours>,
     top: Option<usize>,
     deadline_ms: Option<u64>,
     purpose: Option<String>,
@@ -22,8 +33,14 @@ pub(super) struct Search {
 }
 
 pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<QueryReport, Error> {
+    let town = search.near.as_deref().map(place::town).transpose()?;
+    if town.is_none() && search.within_km.is_some() {
+        return Err(Error::new(Exit::Usage, "`within_km` needs a town", "add `near`"));
+    }
     let default = Query::new(search.query);
     let query = Query {
+        near: town.map(|town| Within::new(town, search.within_km.unwrap_or(Within::KM_DEFAULT))),
+        hours: search.hours,
         top: search.top.unwrap_or(default.top),
         deadline_ms: search.deadline_ms.unwrap_or(default.deadline_ms),
         purpose: search.purpose.unwrap_or(default.purpose),
@@ -32,6 +49,30 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         ..default
     };
     client.search().query(query).await
+}
+
+/// A new town, travel distance and hours. What is left out is removed.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewPlace {
+    town: Option<String>,
+    /// At most 200.
+    travel_km: Option<u32>,
+    /// `full-time`, `part-time` or `either`.
+    #[schemars(with = "Option<String>")]
+    hours: Option<Hours>,
+    /// Use the town only to filter jobs, and publish no area.
+    hide_area: Option<bool>,
+}
+
+pub(super) async fn place(client: Client) -> Result<PlaceReport, Error> {
+    Ok((&client.wallet().place().await?).into())
+}
+
+pub(super) async fn set_place(client: Client, Body(new): Body<NewPlace>) -> Result<PlaceReport, Error> {
+    let town = new.town.as_deref().map(place::town).transpose()?;
+    let place = Place { town, travel_km: new.travel_km, hours: new.hours, hide_area: new.hide_area == Some(true) };
+    Ok((&client.wallet().set_place(place).await?).into())
 }
 
 pub(super) async fn shortlist(client: Client) -> Result<Vec<ListedRow>, Error> {

@@ -1,0 +1,34 @@
+# Towns, distances, countries, languages and hours.
+
+places-town = Town
+places-travel = How far would you travel?
+places-distance = Distance
+places-languages = Languages
+places-hours = Hours
+places-country = Country
+places-languages-hint = For example: German, English
+places-any-distance = Any distance
+places-choose = Which town do you mean?
+places-town-ambiguous = Several towns are called “{ $name }”. Choose one, or add the state or country.
+places-town-unknown = We could not find “{ $name }”. Check the spelling, or enter the nearest larger town.
+places-country-ambiguous = Several regions are called “{ $name }”.
+places-country-unknown = We could not find the country or state “{ $name }”.
+places-language-unknown = We could not find the language “{ $name }”.
+places-did-you-mean = Did you mean { $names }?
+places-not-offered = Choose an option from the list.
+places-option-unspecified = Not specified
+places-option-full-time = Full time
+places-option-part-time = Part time
+places-option-either = Full or part time
+places-hours-full-time = full time
+places-hours-part-time = part time
+places-hours-either = full or part time
+places-near = near { $town }
+places-remote-area = far from any town
+places-about-km = about { $km } km away
+places-km-away = { $km ->
+    [0] in your town
+   *[other] { $km } km away
+}
+error-place-unknown = We could not find this name. Check the spelling.
+error-place-ambiguous = Several places have this name. Add the state or country.
