@@ -25,6 +25,18 @@ impl Code {
     pub const INVALID_INVITATION: Code = Code::new("invalid_invitation");
     /// The settings would be invalid after a change.
     pub const INVALID_SETTINGS: Code = Code::new("invalid_settings");
+    /// No node answered at the addresses of an invitation.
+    pub const INVITATION_UNANSWERED: Code = Code::new("invitation_unanswered");
+    /// The passphrase for a backup has too few characters.
+    pub const PASSPHRASE_TOO_SHORT: Code = Code::new("passphrase_too_short");
+    /// A file is not ESCO's German pack, or is damaged.
+    pub(crate) const INVALID_GERMAN_PACK: Code = Code::new("invalid_german_pack");
+    /// A scenario of the web UI's simulations, or a change to it, cannot be read.
+    pub(crate) const INVALID_SCENARIO: Code = Code::new("invalid_scenario");
+    /// A request of the web UI is larger than it accepts.
+    pub(crate) const FORM_TOO_LARGE: Code = Code::new("form_too_large");
+    /// A request of the web UI took too long, and goes on in the background.
+    pub(crate) const TOO_SLOW: Code = Code::new("too_slow");
 }
 
 /// Asks a running node to shut down. Its loop answers, and then ends.

@@ -18,9 +18,11 @@ use crate::{
         method::not_understood,
         publication::state::PublicationState,
     },
+    clock::now,
     home::Home,
     node::Node,
     store::{Store, StoreError},
+    taxonomies::german_pack,
 };
 
 /// Between two checks of whether another process still holds the home.
@@ -119,6 +121,26 @@ impl Admin<'_> {
             tokio::time::sleep(LOCK_POLL).await;
         }
         Ok(true)
+    }
+
+    /// Asks the node to stop, and does not wait for it: for a caller that ends with the node.
+    pub(crate) async fn request_stop(&self) -> Result<(), Error> {
+        self.node()?.call(&Stop).await
+    }
+
+    /// Imports German skill names from ESCO's pack, or from its file of skills. Returns what was skipped or assumed.
+    pub(crate) async fn import_german_pack(
+        &self,
+        name: String,
+        bytes: impl AsRef<[u8]> + Send + 'static,
+    ) -> Result<Vec<String>, Error> {
+        self.blocking(move |home| {
+            let mut notes = Vec::new();
+            german_pack::import(home, &name, bytes.as_ref(), now(), &mut notes)
+                .map_err(|e| Error::new(Exit::Usage, e.message, e.hint).with_code(Code::INVALID_GERMAN_PACK))?;
+            Ok(notes)
+        })
+        .await
     }
 
     /// Sets the home up, unless it is.

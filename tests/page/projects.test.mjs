@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
+import { tool } from "./tools.mjs";
 import { accessible, browser, enter, shot, until } from "./visit.mjs";
 
 const CONTRACT = `
@@ -48,29 +49,32 @@ test("a seat goes to who proves what it needs, and gives what it says", async ()
   const { invitation } = mill.run("contract", "new", file);
 
   const [sponsor, member] = [await enter(chromium, mill), await enter(chromium, ada)];
-  await member.getByRole("navigation").getByRole("link", { name: "Projects" }).click();
+  await tool(member, "Projects");
   await accessible(member);
-  await member.getByLabel("The line that you were sent").fill(`knack contract join ${invitation}`);
-  await member.getByRole("button", { name: "Read it" }).click();
+  await member.getByLabel("Project invitation").fill("see you on Monday");
+  await member.getByRole("button", { name: "Open project" }).click();
+  await member.locator("#line-fault").getByText("This is not a project invitation").waitFor();
+  await member.getByLabel("Project invitation").fill(`knack contract join ${invitation}`);
+  await member.getByRole("button", { name: "Open project" }).click();
   await until(member, member.getByText("You have: Kubernetes"));
   await member.getByRole("heading", { name: "Move the <b>payroll</b>" }).waitFor();
   await accessible(member);
   await shot(member, "project");
-  await member.getByRole("button", { name: "Ask for this seat" }).click();
+  await member.getByRole("button", { name: "Apply for this position" }).click();
 
-  await sponsor.getByRole("navigation").getByRole("link", { name: "Projects" }).click();
+  await tool(sponsor, "Projects");
   await sponsor.getByRole("link", { name: "Move the <b>payroll</b>" }).click();
-  const give = sponsor.getByRole("button", { name: "Give the seat" });
+  const give = sponsor.getByRole("button", { name: "Assign position" });
   await until(sponsor, give);
   await accessible(sponsor);
   await give.click();
-  await sponsor.getByText("Complete and proven").waitFor();
-  await sponsor.getByRole("button", { name: "It is done" }).click();
-  const agree = member.getByRole("button", { name: "I agree: it is done" });
+  await sponsor.getByText("Fully staffed").waitFor();
+  await sponsor.getByRole("button", { name: "Mark as completed" }).click();
+  const agree = member.getByRole("button", { name: "Confirm completion" });
   await until(member, agree);
   await agree.click();
-  await until(member, member.getByText("You earned a badge with it"));
-  await member.getByText("Succeeded").waitFor();
+  await until(member, member.getByText("You earned a certificate"));
+  await member.getByText("Completed", { exact: true }).waitFor();
 });
 
 test("two organisations are compared, and nobody is named", async () => {
@@ -88,17 +92,18 @@ test("two organisations are compared, and nobody is named", async () => {
   mill.run("map", "export", "--out", map);
 
   const page = await enter(chromium, ada);
-  await page.getByRole("navigation").getByRole("link", { name: "Organisations in numbers" }).click();
+  await tool(page, "Workforce maps");
   await accessible(page);
-  await page.getByLabel(/^One map, or two/).setInputFiles(map);
-  await page.getByRole("button", { name: "Look" }).click();
+  await page.getByLabel(/^One map file/).setInputFiles(map);
+  await page.getByRole("button", { name: "Show" }).click();
   await page.getByRole("cell", { name: /first aid/ }).first().waitFor();
   await accessible(page);
-  await page.getByLabel(/^One map, or two/).setInputFiles([map, map]);
-  await page.getByLabel("Work that is planned: an occupation").fill("specialist nurse");
-  await page.getByRole("button", { name: "Look" }).click();
-  await page.getByRole("heading", { name: "100 % of what both can do is the same" }).waitFor();
-  await page.getByRole("heading", { name: "What would be lacking" }).waitFor();
+  await page.getByLabel(/^One map file/).setInputFiles([map, map]);
+  await page.getByRole("combobox", { name: "Planned job title" }).fill("specialist nurse");
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Show" }).click();
+  await page.getByRole("heading", { name: "100 % of the skills overlap" }).waitFor();
+  await page.getByRole("heading", { name: "Missing skills" }).waitFor();
   await accessible(page);
   await shot(page, "organisations");
 });

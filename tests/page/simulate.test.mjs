@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
+import { tool } from "./tools.mjs";
 import { accessible, browser, enter, shot } from "./visit.mjs";
 
 /** @type {Home} */
@@ -21,22 +22,22 @@ after(async () => {
 
 test("a researcher runs a scenario, leaves, comes back to its plots, and removes them", async () => {
   const page = await enter(chromium, desk);
-  await page.getByRole("navigation").getByRole("link", { name: "Simulated networks" }).click();
+  await tool(page, "Simulations");
   await accessible(page);
   await shot(page, "simulations");
-  await page.getByLabel("What happens?").selectOption("first-steps");
-  await page.getByLabel("How many runs?").fill("2");
-  await page.getByText("Change something in it").click();
-  await page.getByLabel("What should be different?").fill("population.professionals = 12");
+  await page.getByLabel("Scenario", { exact: true }).selectOption("first-steps");
+  await page.getByLabel("Number of runs").fill("2");
+  await page.getByText("Change the scenario").click();
+  await page.getByLabel("Changed values").fill("population.professionals = 12");
   await page.getByRole("button", { name: "Start" }).click();
-  await page.getByRole("button", { name: "Stop it" }).waitFor();
+  await page.getByRole("button", { name: "Stop" }).waitFor();
   await accessible(page);
   await shot(page, "simulating");
   await page.goto(new URL("/", page.url()).href);
-  await page.getByRole("navigation").getByRole("link", { name: "Simulated networks" }).click();
+  await tool(page, "Simulations");
   await page.getByText("The newest results:").waitFor({ timeout: 120_000 });
   await page.getByRole("status").getByRole("link").click();
-  await page.getByText("People found, of those who fit").waitFor();
+  await page.getByText("Matching people found").waitFor();
   const plot = page.locator("figure img").first();
   await plot.scrollIntoViewIfNeeded();
   await page.waitForFunction("document.querySelector('figure img').naturalWidth > 0");
@@ -50,12 +51,15 @@ test("a researcher runs a scenario, leaves, comes back to its plots, and removes
   assert.equal(await page.getByRole("heading", { name: "Results" }).count(), 0);
 });
 
-test("a value that the scenario does not have is refused, and says what to write", async () => {
+test("a value that the scenario does not have is refused at its field", async () => {
   const page = await enter(chromium, desk);
   await page.goto(new URL("/simulations", page.url()).href);
-  await page.getByText("Change something in it").click();
-  await page.getByLabel("What should be different?").fill("network.colour = red");
+  await page.getByText("Change the scenario").click();
+  await page.getByLabel("Changed values").fill("network.colour = red");
   await page.getByRole("button", { name: "Start" }).click();
+  await page.locator("#settings-fault").waitFor();
+  assert.equal(await page.getByLabel("Changed values").inputValue(), "network.colour = red");
+  await page.getByRole("alert").getByText("Technical details", { exact: true }).click();
   await page.getByRole("alert").getByText("colour").first().waitFor();
   await accessible(page);
 });

@@ -72,7 +72,8 @@ impl Admin<'_> {
                 Exit::Usage,
                 message,
                 "take five or six words that do not belong together",
-            ));
+            )
+            .with_code(Code::PASSPHRASE_TOO_SHORT));
         }
         let Reply::Archived { path, credentials, issued } = self.client.request(Request::Archive).await?
         else {

@@ -55,7 +55,8 @@ impl Admin<'_> {
                 Exit::Network,
                 format!("nobody answers at {invitation}"),
                 "check that their node runs and this machine is online; the address is kept, and a running node tries it again",
-            ));
+            )
+            .with_code(Code::INVITATION_UNANSWERED));
         }
         Ok(JoinReport { joined: true, nodes, addresses, running })
     }

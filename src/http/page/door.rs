@@ -6,7 +6,7 @@
 use std::{
     collections::BTreeMap,
     fs, io,
-    net::SocketAddr,
+    net::{SocketAddr, TcpListener},
     path::PathBuf,
     sync::{Mutex, PoisonError},
 };
@@ -18,6 +18,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::preferences::Preferences;
 use crate::{
     clock::now,
     home::{Home, HomeError, write_new},
@@ -129,6 +130,23 @@ impl Used {
         used.retain(|_, until| *until > now);
         used.insert(secret.to_owned(), until).is_none()
     }
+}
+
+/// Listens at an address. Port 0 stands for the port of the last start while that is free, so that the address stays the same.
+pub(super) fn bind(listen: SocketAddr, home: &Home) -> io::Result<TcpListener> {
+    if listen.port() != 0 {
+        return TcpListener::bind(listen);
+    }
+    let last = Preferences::read(home).port;
+    if let Some(listener) = last.and_then(|port| TcpListener::bind((listen.ip(), port)).ok()) {
+        return Ok(listener);
+    }
+    let listener = TcpListener::bind(listen)?;
+    let port = listener.local_addr()?.port();
+    if let Err(error) = Preferences::change(home, |preferences| preferences.port = Some(port)) {
+        tracing::debug!(%error, "the port of the web UI was not saved");
+    }
+    Ok(listener)
 }
 
 fn file(home: &Home) -> PathBuf {

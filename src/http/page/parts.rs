@@ -1,10 +1,10 @@
 //! Parts of several screens: checks and verdicts in words, skills with their levels, who is behind a DID.
 
-use knackmesh_protocol::{credential::Check, peer::Objection, skill::Level, summary::Terms, time::Timestamp};
+use knackmesh_protocol::{credential::Check, peer::Objection, skill::Level, time::Timestamp};
 use maud::{Markup, html};
 
 pub(super) use super::inquiry::names::Names;
-use super::{dates, words::Language};
+use super::{dates, form::Form, words::Language};
 use crate::{api::ChecksRow, clock::now};
 
 /// Days before its end from which on a credential needs its holder.
@@ -18,6 +18,27 @@ pub(super) fn icon(name: &str) -> Markup {
 /// A word about a thing, with its picture.
 pub(super) fn tag(kind: &str, text: &str) -> Markup {
     html! { span class={ "tag " (kind) } { (icon(kind)) (text) } }
+}
+
+/// A text to pass on, with a button that copies it. `button` names a message.
+pub(super) fn copyable(language: Language, id: &str, text: &str, button: &str) -> Markup {
+    html! {
+        p.raw id=(id) { (text) }
+        button.slim type="button" data-copy=(id) data-done=(language.say("copied")) hidden { (language.say(button)) }
+    }
+}
+
+/// A field in which a file must be chosen. `label` names a message; an empty `accept` takes any file.
+pub(super) fn file_field(form: &Form, name: &str, label: &str, accept: &str, multiple: bool) -> Markup {
+    let fault = form.is_faulty(name).then(|| format!("{name}-fault"));
+    html! {
+        div.field {
+            label for=(name) { (form.language.say(label)) }
+            (form.at(name))
+            input id=(name) name=(name) type="file" accept=[Some(accept).filter(|accept| !accept.is_empty())] multiple[multiple]
+                required aria-invalid=[fault.as_ref().map(|_| "true")] aria-describedby=[fault.as_deref()];
+        }
+    }
 }
 
 /// A level in a word.
@@ -34,14 +55,6 @@ pub(super) fn levels(language: Language, chosen: u8) -> Markup {
     }
 }
 
-/// Where, in which languages and how, in one line.
-pub(super) fn place(language: Language, terms: &Terms) -> String {
-    let place = terms.region.iter().map(ToString::to_string);
-    let place = place.chain(terms.languages.iter().map(ToString::to_string));
-    let place = place.chain(terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))));
-    place.collect::<Vec<_>>().join(", ")
-}
-
 /// The name of a person's entry: five letters that nobody confuses when they are read out.
 pub(super) fn person(view: &str) -> String {
     const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -51,7 +64,7 @@ pub(super) fn person(view: &str) -> String {
     format!("{}-{}", &letters[..3], &letters[3..])
 }
 
-/// One check in words: how it stands, and the names of what is said and why.
+/// One check in words: how it stands, and the name of its message, which is empty if there is nothing to say.
 type Said = (&'static str, &'static str);
 
 fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
@@ -97,16 +110,16 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
             Check::Fail if because("fresh", Objection::REJECTION) => ("bad", "check-log-rejection"),
             Check::Stale | Check::Fail => ("care", "check-old-news"),
             Check::NotChecked => ("none", "check-no-news"),
-            Check::NotApplicable => ("none", "check-no-news-due"),
+            Check::NotApplicable => ("none", ""),
         },
     ]
 }
 
-/// The six checks. In one's own list a credential is one's own: others are not taken in.
+/// The checks that apply. In one's own list a credential is one's own: others are not taken in.
 pub(super) fn checks(language: Language, row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> Markup {
     html! {
         ul.checks.wide {
-            @for (kind, name) in said(row, is_own, until) {
+            @for (kind, name) in said(row, is_own, until).into_iter().filter(|(_, name)| !name.is_empty()) {
                 li class=(kind) { (icon(kind)) b { (language.say(name)) } span { (language.say(&format!("{name}-why"))) } }
             }
         }

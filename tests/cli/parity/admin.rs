@@ -143,7 +143,7 @@ fn command_and_web_ui_refuse_the_same_passphrases_and_files() {
 
     let (head, body) = post(&running("new"), "/restore", PHRASE, b"a letter");
     let body = String::from_utf8_lossy(&body);
-    assert!(head.starts_with("HTTP/1.1 422") && body.contains("is not a backup of a home"), "{head} {body}");
+    assert!(head.starts_with("HTTP/1.1 422") && body.contains("is not a Knack backup"), "{head} {body}");
     assert!(!body.contains("`knack node backup`"), "the web UI gives its own advice: {body}");
 }
 

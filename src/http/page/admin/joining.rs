@@ -1,84 +1,60 @@
-//! Joining a network by an invitation, inviting others, and a backup of the home.
+//! Joining a network by an invitation, and inviting others.
 
 use maud::{Markup, html};
 
 use super::{
-    dates,
-    parts::tag,
-    sent::Sent,
+    form::Form,
+    parts::copyable,
+    settings,
     site::{Answer, Outcome, Site},
-    words::Language,
 };
-use crate::{
-    api::{ConditionReport, Error, Exit, StatusReport},
-    backup,
-    client::admin::InviteReport,
-};
+use crate::{api::ConditionReport, client::admin::InviteReport, network::Audience};
 
-/// How to get in, and how to let others in.
-pub(crate) fn show(language: Language, condition: &ConditionReport) -> Markup {
-    let invitation = condition.network.as_ref().and_then(InviteReport::of);
+pub(super) fn section(form: &Form, condition: &ConditionReport) -> Markup {
+    let language = form.language;
+    let is_alone = condition.network.as_ref().is_none_or(|network| network.peers.is_empty());
     html! {
         section #join {
-            h2 { (language.say("join")) }
+            h2 { (language.say("join-title")) }
+            form.panel.flow method="post" action="/join" {
+                (form.field("invitation", "join-by").hint("join-hint").required())
+                button.main-action[is_alone] { (language.say("join-now")) }
+            }
+        }
+        section #inviting {
+            h2 { (language.say("invite-title")) }
             div.panel {
-                form.line.two method="post" action="/join" {
-                    div.field {
-                        label for="invitation" { (language.say("join-by")) }
-                        input #invitation name="invitation" required autocomplete="off" aria-describedby="join-hint";
+                @match condition.network.as_ref().and_then(InviteReport::of) {
+                    Some(invitation) => {
+                        p { b { (language.say(audience(invitation.audience))) } }
+                        p { (language.say("invite")) }
+                        (copyable(language, "invite", &invitation.addresses.join(" "), "invite-copy"))
                     }
-                    button { (language.say("join-now")) }
-                }
-                p.hint #join-hint { (language.say("join-hint")) }
-                @if let Some(invitation) = invitation {
-                    p { (language.say("invite")) }
-                    p.raw #invite { (invitation.invite) }
-                    button.slim type="button" data-copy="invite" data-done=(language.say("copied")) hidden { (language.say("invite-copy")) }
+                    None => { p { (language.say("invite-none")) } }
                 }
             }
         }
+    }
+}
+
+/// The message that says for whom an invitation works.
+const fn audience(audience: Audience) -> &'static str {
+    match audience {
+        Audience::Machine => "invite-machine",
+        Audience::LocalNetwork => "invite-local",
+        Audience::Relayed => "invite-relayed",
+        Audience::Internet => "invite-internet",
     }
 }
 
 /// Joins by what somebody sent: addresses or a domain, with or without the command before them.
-pub(crate) async fn join(site: &Site, sent: &Sent) -> Outcome {
-    site.client().admin().join(sent.get("invitation")).await?;
-    Ok(Answer::Go("/settings#network".to_owned()))
-}
-
-/// When the last backup was made, and how to make one.
-pub(crate) fn offer(language: Language, status: &StatusReport) -> Markup {
-    html! {
-        section #backup {
-            h2 { (language.say("backup")) }
-            div.panel {
-                @match status.backed_up {
-                    Some(at) => { p { (tag("good", &language.with("backup-at", [("at", dates::day(language, at).into())]))) } }
-                    None => { p { (tag("care", &language.say("backup-none"))) } }
-                }
-                p { (language.say("backup-why")) }
-                form.line method="post" action="/backup" {
-                    div.field {
-                        label for="phrase" { (language.say("backup-phrase")) }
-                        input #phrase name="phrase" type="password" required minlength=(backup::PASSPHRASE_CHARACTERS_MIN) autocomplete="new-password";
-                    }
-                    div.field {
-                        label for="again" { (language.say("backup-again")) }
-                        input #again name="again" type="password" required autocomplete="new-password";
-                    }
-                    button { (language.say("backup-save")) }
-                }
-                p.hint { (language.say("backup-hint")) }
-            }
+pub(super) async fn join(site: &Site, mut form: Form) -> Outcome {
+    let invitation = form.required("invitation");
+    if !form.has_faults() {
+        match site.client().admin().join(&invitation).await {
+            Ok(_) => return Ok(Answer::Go("/settings#network".to_owned())),
+            Err(error) => form.error("invitation", &error),
         }
     }
-}
-
-/// The whole home in one encrypted file, for the browser to save.
-pub(crate) async fn backup(site: &Site, sent: &Sent) -> Outcome {
-    if sent.get("phrase") != sent.get("again") {
-        return Err(Error::new(Exit::Usage, "the two passphrases differ", "go back, and write it twice"));
-    }
-    let bytes = site.client().admin().backup_bytes(sent.verbatim("phrase")).await?;
-    Ok(Answer::File("application/octet-stream", "knack-backup.age".to_owned(), bytes))
+    settings::show(site, form).await
 }

@@ -1,17 +1,21 @@
-//! Settings: the network, the trust list and backups.
+//! Settings: the network, the trust list, backups, ESCO's German pack, and ending the node.
 
-pub(super) mod joining;
+mod backup;
+mod german;
+mod joining;
 pub(super) mod recognising;
-pub(super) mod restoring;
-pub(super) mod settings;
+mod restoring;
+mod settings;
 
-use super::{dates, inquiry::answering, parts, sent, site, words};
+use super::{dates, form, inquiry::answering, labels, parts, site, words};
 
 screens! { v:
-    post "/backup" => joining::backup(&v.site, &v.sent).await,
-    post "/join" => joining::join(&v.site, &v.sent).await,
-    post "/recognise" => recognising::change(&v.site, &v.sent).await,
-    get "/restore" => restoring::show(&v.site, v.language).await,
-    post "/restore" => restoring::restore(&v.site, v.language, v.sent).await,
-    get "/settings" => settings::show(&v.site, v.language).await,
+    post "/backup" => backup::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/join" => joining::join(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/quit" => Ok(settings::quit(&v.site, v.language)),
+    post "/recognise" => recognising::change(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/restore" => restoring::show(&v.site, form::Form::new(v.language)).await,
+    post "/restore" => restoring::restore(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/settings" => settings::show(&v.site, form::Form::new(v.language)).await,
+    post "/settings/german" => german::import(&v.site, form::Form::of(v.language, v.sent)).await,
 }

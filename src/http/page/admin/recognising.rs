@@ -4,13 +4,14 @@ use knackmesh_protocol::{credential::Check, did, key::Did};
 use maud::{Markup, html};
 
 use super::{
+    form::Form,
     parts::{Names, tag},
-    sent::Sent,
+    settings,
     site::{Answer, Outcome, Site},
     words::Language,
 };
 use crate::{
-    api::{ChecksRow, Error, Exit, TrustReport, TrustRow},
+    api::{ChecksRow, Error, TrustReport, TrustRow},
     client::trust::Entry,
 };
 
@@ -19,14 +20,14 @@ pub(crate) async fn list(site: &Site) -> Result<TrustReport, Error> {
     site.client().trust().list().await
 }
 
-pub(crate) fn show(language: Language, report: &TrustReport) -> Markup {
-    let names = Names::of_report(report);
+pub(super) fn section(form: &Form, report: &TrustReport) -> Markup {
+    let (language, names) = (form.language, Names::of_report(report));
     let one = |row: &TrustRow| {
         let (kind, said) = if row.distrusted { ("bad", "trust-not") } else { ("good", "trust-is") };
         html! {
             li {
                 div.row-head { h3 { (names.of(language, row.issuer.as_str())) } (tag(kind, &language.say(said))) }
-                p.hint { (row.issuer) }
+                (identifier(language, row.issuer.as_str()))
                 @if row.own {
                     form method="post" action="/recognise" {
                         button.as-link.slim name="remove" value=(row.issuer) {
@@ -42,9 +43,10 @@ pub(crate) fn show(language: Language, report: &TrustReport) -> Markup {
             h2 { (language.say("trust")) }
             div.panel {
                 @if !report.entries.is_empty() { ul.ruled-list { @for row in &report.entries { (one(row)) } } }
-                form.line.three method="post" action="/recognise" {
-                    div.field { label for="issuer" { (language.say("trust-issuer")) } input #issuer name="issuer" required autocomplete="off"; }
-                    div.field { label for="called" { (language.say("trust-name")) } input #called name="name" required autocomplete="off"; }
+                form.flow method="post" action="/recognise" {
+                    p { (language.say("trust-why")) }
+                    (form.field("issuer", "trust-issuer").required())
+                    (form.field("name", "trust-name").required())
                     button { (language.say("trust-add")) }
                 }
             }
@@ -68,7 +70,7 @@ pub(crate) fn question(language: Language, asked: &str, issuer: &str, of: &str) 
             summary { (asked) span.quiet { ": " (of) } }
             form.flow method="post" action="/recognise" {
                 p.hint { (language.say("trust-offer-why")) }
-                p.raw { (issuer) }
+                (identifier(language, issuer))
                 div.field { label { (language.say("trust-name")) " " input name="name" required autocomplete="off"; } }
                 button.slim name="issuer" value=(issuer) { (language.say("trust-add")) }
             }
@@ -76,30 +78,34 @@ pub(crate) fn question(language: Language, asked: &str, issuer: &str, of: &str) 
     }
 }
 
-/// Adds an issuer to the owner's list, or forgets one.
-pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let trust = site.client().trust();
-    match sent.get("remove") {
-        "" => {
-            let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
-            trust.add(issuer(sent.get("issuer"))?, Entry { name, ..Entry::default() }).await?
-        }
-        one => trust.remove(issuer(one)?).await?,
-    };
-    Ok(Answer::Go("/settings#recognised".to_owned()))
+fn identifier(language: Language, issuer: &str) -> Markup {
+    html! { details { summary { (language.say("specialists")) } p.raw { (issuer) } } }
 }
 
-/// A DID, or the name of a website that stands for one.
-fn issuer(text: &str) -> Result<Did, Error> {
-    let text = match text.contains(':') {
-        true => text.to_owned(),
-        false => format!("did:web:{text}"),
+/// Adds an issuer to the owner's list, or removes one.
+pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
+    let (trust, sent) = (site.client().trust(), &form.sent);
+    let changed = match (issuer(sent.get("remove")), issuer(sent.get("issuer"))) {
+        (Some(issuer), _) => Some(trust.remove(issuer).await),
+        (None, Some(issuer)) => {
+            let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
+            Some(trust.add(issuer, Entry { name, ..Entry::default() }).await)
+        }
+        (None, None) => None,
     };
-    let wrong =
-        |e: String| Error::new(Exit::Usage, e, "ask the issuer for its badge address, or for its website");
-    let did: Did = text.parse().map_err(|_| wrong("this is no badge address and no website".to_owned()))?;
-    did::check(&did).map_err(|e| wrong(e.to_string()))?;
-    Ok(did)
+    match changed {
+        Some(Ok(_)) => return Ok(Answer::Go("/settings#recognised".to_owned())),
+        Some(Err(error)) => form.error("", &error),
+        None => form.fault("issuer", form.language.say("trust-invalid")),
+    }
+    settings::show(site, form).await
+}
+
+/// A DID, or the website that stands for one.
+fn issuer(text: &str) -> Option<Did> {
+    let site = text.strip_prefix("https://").unwrap_or(text).trim_end_matches('/');
+    let text = if site.contains(':') { site.to_owned() } else { format!("did:web:{site}") };
+    text.parse().ok().filter(|did| did::check(did).is_ok())
 }
 
 #[cfg(test)]
@@ -108,7 +114,8 @@ mod tests {
 
     #[test]
     fn an_issuer_is_named_by_its_address_or_its_website() {
-        let read = |text| issuer(text).map(|did| did.as_str().to_owned()).ok();
+        let read = |text| issuer(text).map(|did| did.as_str().to_owned());
+        assert_eq!(read("https://school.example/").as_deref(), Some("did:web:school.example"));
         assert_eq!(read("school.example").as_deref(), Some("did:web:school.example"));
         assert_eq!(read("did:web:school.example").as_deref(), Some("did:web:school.example"));
         assert_eq!((read(""), read("two words"), read("did:key:z6Mk")), (None, None, None));

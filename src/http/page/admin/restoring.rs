@@ -3,48 +3,53 @@
 use maud::html;
 
 use super::{
-    sent::Sent,
+    form::Form,
+    parts::file_field,
     site::{Outcome, Screen, Site},
-    words::Language,
 };
-use crate::api::{Code, Error, Exit};
+use crate::api::Code;
 
-pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
-    let is_blank = site.status().await?.blank;
+pub(super) async fn show(site: &Site, form: Form) -> Outcome {
+    let (language, is_blank) = (form.language, site.status().await?.blank);
     let title = language.say("restore");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("restore-how")) } }
+        (form.summary())
         @if is_blank {
-            form.panel method="post" action="/restore" enctype="multipart/form-data" {
-                div.field { label for="file" { (language.say("restore-file")) } input #file name="file" type="file" required; }
-                div.field {
-                    label for="phrase" { (language.say("restore-phrase")) }
-                    input #phrase name="phrase" type="password" required autocomplete="off";
-                }
+            form.panel.flow method="post" action="/restore" enctype="multipart/form-data" {
+                (file_field(&form, "file", "restore-file", "", false))
+                (form.field("phrase", "backup-phrase").kind("password").required())
                 p.actions { button.main-action { (language.say("restore-now")) } a href="/" { (language.say("not-now")) } }
             }
         } @else {
-            div.note { strong { (language.say("restore-taken")) } p { (language.say("restore-taken-why")) } }
+            div.note {
+                strong { (language.say("restore-taken")) }
+                p { (language.say("advice-home-not-blank")) }
+                details { summary { (language.say("specialists")) } p.raw { "knack --home DIR node restore FILE" } }
+            }
         }
     };
-    Screen::of(title, "/", body)
+    Screen::with_form(title, "/settings", &form, body)
 }
 
 /// Hands the backup to the program that runs the node, which begins anew with it.
-pub(crate) async fn restore(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let Some(file) = sent.files.first() else {
-        return Err(Error::new(Exit::Usage, "no file was chosen", "go back, and choose your backup"));
-    };
-    let staged = site.client().admin().stage(file.bytes.clone(), sent.verbatim("phrase")).await;
-    // A fault of the form, not of the server.
-    let plain = staged.map_err(|error| {
-        match [Code::WRONG_PASSPHRASE, Code::NOT_A_BACKUP, Code::BACKUP_UNREADABLE].contains(&error.code) {
-            true => Error { exit: Exit::Usage, ..error },
-            false => error,
+pub(super) async fn restore(site: &Site, mut form: Form) -> Outcome {
+    let language = form.language;
+    match form.sent.files.pop() {
+        None => form.fault("file", language.say("choose-file")),
+        Some(file) => {
+            let staged = site.client().admin().stage(file.bytes, form.sent.verbatim("phrase")).await;
+            match staged.map(|plain| site.restore(plain)) {
+                Ok(true) => {}
+                Ok(false) => form.fault("", language.say("restoring")),
+                Err(error) if error.code == Code::WRONG_PASSPHRASE => form.error("phrase", &error),
+                Err(error) if error.code == Code::HOME_NOT_BLANK => form.error("", &error),
+                Err(error) => form.error("file", &error),
+            }
         }
-    })?;
-    if !site.restore(plain) {
-        return Err(Error::new(Exit::Refused, "a backup is being restored", "wait for a moment"));
+    }
+    if form.has_faults() {
+        return show(site, form).await;
     }
     let title = language.say("restoring");
     let body = html! {
@@ -54,5 +59,5 @@ pub(crate) async fn restore(site: &Site, language: Language, sent: Sent) -> Outc
             a.button href="/" data-wait { (language.say("leading-on")) }
         }
     };
-    Screen::of(title, "/", body)
+    Screen::of(title, Screen::NO_MENU, body)
 }

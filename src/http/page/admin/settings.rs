@@ -1,38 +1,46 @@
-//! Whether the network works, the address to which credentials are made out, the backup, the language.
+//! The Settings screen, with the state of the network, and ending the node.
+
+use std::time::Duration;
 
 use maud::{Markup, html};
 
 use super::{
-    answering, joining,
-    parts::icon,
+    answering, backup,
+    form::Form,
+    german, joining,
+    parts::{copyable, icon},
     recognising,
-    site::{Outcome, Screen, Site},
+    site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::api::{CheckRow, ConditionReport, NetworkReport, State};
 
-pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
-    let status = site.status().await?;
+/// How long the node goes on after Quit, so that the browser gets the last screen and its styles.
+const FAREWELL: Duration = Duration::from_secs(1);
+
+/// All forms of the screen share `form`: their fields have different names.
+pub(super) async fn show(site: &Site, form: Form) -> Outcome {
+    let (language, status) = (form.language, site.status().await?);
     let condition = site.client().admin().condition().await?;
     let recognised = recognising::list(site).await?;
     let checks = site.client().admin().doctor().await?.checks;
     let rules = answering::rules(site, language).await?;
-    let title = language.say("menu-settings");
+    let title = language.say("nav-settings");
     let body = html! {
         div.head { h1 { (title) } }
+        (form.summary())
         (network(language, &condition, &checks))
+        (joining::section(&form, &condition))
+        (backup::section(&form, &status))
+        (rules)
+        (recognising::section(&form, &recognised))
         section #address {
             h2 { (language.say("address")) }
             div.panel {
                 p { (language.say("address-why")) }
-                p.raw #did { (status.did) }
-                button type="button" data-copy="did" data-done=(language.say("copied")) hidden { (language.say("address-copy")) }
+                (copyable(language, "did", &status.did, "address-copy"))
             }
         }
-        (joining::show(language, &condition))
-        (rules)
-        (recognising::show(language, &recognised))
-        (joining::offer(language, &status))
         section #language {
             h2 { (language.say("language")) }
             form.panel method="post" action="/language" {
@@ -43,28 +51,52 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
                 }
             }
         }
+        (german::section(site, &form))
+        section #quit {
+            h2 { (language.say("quit")) }
+            form.panel.flow method="post" action="/quit" {
+                p { (language.say("quit-why")) }
+                button.grave { (language.say("quit")) }
+            }
+        }
     };
-    Screen::of(title, "/settings", body)
+    Screen::with_form(title, "/settings", &form, body)
+}
+
+/// Stops the node, as `knack down` does.
+pub(super) fn quit(site: &Site, language: Language) -> Answer {
+    let client = site.client().clone();
+    tokio::spawn(async move {
+        tokio::time::sleep(FAREWELL).await;
+        if let Err(error) = client.admin().request_stop().await {
+            tracing::warn!(%error, "the node did not confirm that it stops");
+        }
+    });
+    let title = language.say("quit-done");
+    let body = html! { div.done role="status" { h1 { (title) } p { (language.say("quit-done-why")) } } };
+    Answer::Document(Screen { title, place: Screen::NO_MENU, body })
 }
 
 /// What matters of how the node stands: each with its picture, the name of its words and a number in them.
 fn lines(condition: &ConditionReport, network: &NetworkReport) -> Vec<(&'static str, &'static str, u64)> {
     let count = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let reach = &network.reachability;
-    let minutes = network.clock.map_or(0, |clock| clock.ahead_ms.unsigned_abs() / 60_000);
+    let minutes = network.clock.map(|clock| clock.ahead_ms.unsigned_abs() / 60_000);
     vec![
         match network.peers.len() {
             0 => ("bad", "net-alone", 0),
             peers => ("good", "net-connected", count(peers)),
         },
         match (reach.serves, reach.relays.len()) {
+            _ if network.peers.is_empty() => ("none", "net-reach-unchecked", 0),
             (true, _) => ("good", "net-reached", 0),
             (false, 0) => ("care", "net-unreached", 0),
             (false, relays) => ("good", "net-relayed", count(relays)),
         },
         match minutes {
-            0 | 1 => ("good", "net-clock", 0),
-            minutes => ("bad", "net-clock-wrong", minutes),
+            None => ("none", "net-clock-unchecked", 0),
+            Some(0 | 1) => ("good", "net-clock", 0),
+            Some(minutes) => ("bad", "net-clock-wrong", minutes),
         },
         match condition.refused {
             Some(_) => ("bad", "net-full", 0),
@@ -89,8 +121,11 @@ const fn kind(state: State) -> &'static str {
 fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow]) -> Markup {
     let lines = condition.network.as_ref().map(|network| lines(condition, network)).unwrap_or_default();
     let is_due = |check: &&CheckRow| matches!(check.state, State::Weak | State::Wrong);
+    // Without an invitation there is nobody who fails to answer.
+    let is_invited = condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
+    let checks: Vec<&CheckRow> = checks.iter().filter(|check| is_invited || check.check != "bootstrap").collect();
     let due: Vec<&CheckRow> =
-        checks.iter().filter(is_due).filter(|check| !TOLD.contains(&check.check.as_str())).collect();
+        checks.iter().copied().filter(is_due).filter(|check| !TOLD.contains(&check.check.as_str())).collect();
     let works = !lines.is_empty()
         && lines.iter().all(|(kind, ..)| *kind != "bad")
         && due.iter().all(|check| check.state != State::Wrong);
@@ -115,8 +150,8 @@ fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow])
                 details {
                     summary { (language.say("doctor")) }
                     ul.checks.wide {
-                        @for check in checks {
-                            @let ending = if is_due(&check) { "" } else { "-good" };
+                        @for check in &checks {
+                            @let ending = if is_due(check) { "" } else { "-good" };
                             li class=(kind(check.state)) {
                                 (icon(kind(check.state))) b { (language.say(&format!("doctor-{}{ending}", check.check))) }
                                 @if check.state == State::Skipped { span { (language.say("doctor-skipped")) } }
@@ -126,7 +161,7 @@ fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow])
                     details {
                         summary { (language.say("specialists")) }
                         p.raw lang="en" {
-                            @for check in checks {
+                            @for check in &checks {
                                 (check.check) ": " (check.found) "\n"
                                 @if !check.hint.is_empty() { "  try: " (check.hint) "\n" }
                             }

@@ -2,16 +2,16 @@
 //!
 //! No count and no level is taken from a form: signing counts again.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use knackmesh_protocol::{did, evidence::Policy, key::Did};
 use maud::{Markup, html};
 
 use super::{
-    frame, parts,
-    sent::Sent,
+    form::Form,
+    labels::Labels,
+    parts,
     site::{Answer, Outcome, Screen, Site},
-    words::Language,
 };
 use crate::{
     api::{Code, Error, Exit},
@@ -26,114 +26,115 @@ const PLACE: &str = "/evidence";
 
 /// What a form asked for, and what was found.
 struct Counted {
-    sent: Sent,
+    form: Form,
     policy: Policy,
     scan: Scan,
 }
 
-pub(crate) fn show(language: Language, sent: &Sent, found: &Markup) -> Outcome {
-    let title = language.say("evidence");
+pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
+    let language = form.language;
+    let title = language.say("tools-evidence");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("evidence-how")) } }
-        form.panel method="post" action={ (PLACE) "#found" } {
-            div.field {
-                label for="folder" { (language.say("evidence-folder")) }
-                input #folder name="folder" value=(sent.get("folder")) required aria-describedby="folder-hint";
-                span.hint #folder-hint { (language.say("evidence-folder-hint")) }
-            }
-            div.field {
-                label for="author" { (language.say("evidence-author")) }
-                input #author name="author" value=(sent.get("author")) aria-describedby="author-hint";
-                span.hint #author-hint { (language.say("evidence-author-hint")) }
-            }
-            details open[!sent.get("policy").is_empty()] {
+        (form.summary())
+        form.panel method="post" action=(PLACE) {
+            (form.field("folder", "evidence-folder").hint("evidence-folder-hint").required())
+            (form.field("author", "evidence-author").hint("evidence-author-hint"))
+            details open[!form.sent.get("policy").is_empty()] {
                 summary { (language.say("evidence-policy")) }
-                div.field {
-                    label for="policy" { (language.say("evidence-policy-text")) }
-                    textarea #policy name="policy" rows="8" { (sent.get("policy")) }
-                }
+                (form.field("policy", "evidence-policy-text").lines(8))
             }
             button { (language.say("evidence-count")) }
         }
         div.flow #found { (found) }
     };
-    Screen::of(title, PLACE, body)
+    Screen::with_form(title, PLACE, form, body)
 }
 
-pub(crate) async fn count(site: &Site, language: Language, sent: Sent) -> Outcome {
-    site.work(move |site| match read(site, &sent) {
-        Ok((policy, scan)) => Counted { sent, policy, scan }.show(language, None),
-        Err(refusal) => show(language, &sent, &frame::fault(language, &refusal)),
+pub(super) async fn count(site: &Site, mut form: Form) -> Outcome {
+    site.work(move |site| match read(site, &mut form) {
+        Some((policy, scan)) => Counted { form, policy, scan }.show(site),
+        None => show(&form, &Markup::default()),
     })
     .await?
 }
 
 /// The badges in one file.
-pub(crate) async fn sign(site: &Site, language: Language, sent: Sent) -> Outcome {
+pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
     let own = site.status().await?.did;
-    let work = site.work(move |site| {
-        let (policy, scan) = read(site, &sent)?;
-        let counted = Counted { sent, policy, scan };
-        Ok::<_, Error>((counted.minting(&own), counted))
-    });
-    let minted = match work.await?? {
-        (Ok(minting), _) => site.client().issuer().mint(&minting).await?,
-        (Err(refusal), counted) => return counted.show(language, Some(&refusal)),
-    };
-    let files: Vec<_> = minted.into_iter().map(|one| (one.file, one.text)).collect();
-    let packed = pack(&files).map_err(|e| Error::new(Exit::Failed, e.to_string(), "sign again"))?;
-    Ok(Answer::File("application/zip", "evidence.zip".to_owned(), packed))
+    let (found, form) = site.work(move |site| (read(site, &mut form), form)).await?;
+    let Some((policy, scan)) = found else { return show(&form, &Markup::default()) };
+    let (minting, mut counted) = site
+        .work(move |_| {
+            let mut counted = Counted { form, policy, scan };
+            (counted.minting(&own), counted)
+        })
+        .await?;
+    let Some(minting) = minting else { return counted.show(site) };
+    match site.client().issuer().mint(&minting).await {
+        Ok(minted) => {
+            let files: Vec<_> = minted.into_iter().map(|one| (one.file, one.text)).collect();
+            let packed = pack(&files).map_err(|e| Error::new(Exit::Failed, e.to_string(), "sign again"))?;
+            Ok(Answer::File("application/zip", "evidence.zip".to_owned(), packed))
+        }
+        Err(error) => {
+            counted.form.error("", &error);
+            counted.show(site)
+        }
+    }
 }
 
-fn read(site: &Site, sent: &Sent) -> Result<(Policy, Scan), Error> {
-    let folder = Path::new(sent.get("folder"));
+/// Counts, or marks the field that prevents it.
+fn read(site: &Site, form: &mut Form) -> Option<(Policy, Scan)> {
+    let folder = PathBuf::from(form.sent.get("folder"));
     // Where the node was started means nothing to whoever is at the browser.
-    if !folder.is_absolute() {
-        return Err(Error::new(Exit::Usage, "this is not the whole path of a folder", "begin it with /"));
+    if !folder.is_absolute() || !folder.exists() {
+        form.fault("folder", form.language.say("evidence-no-folder"));
+        return None;
     }
-    let policy = match sent.get("policy") {
-        "" => Policy::default(),
-        text => policy_in(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY))?,
+    let policy = match form.sent.get("policy") {
+        "" => Ok(Policy::default()),
+        text => policy_in(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
     };
-    let scan = Scan::of(folder, Some(sent.get("author")), &policy, site.vocabulary())?;
-    Ok((policy, scan))
+    let policy = policy.map_err(|error| form.error("policy", &error)).ok()?;
+    let scan = Scan::of(&folder, Some(form.sent.get("author")), &policy, site.vocabulary());
+    Some((policy, scan.map_err(|error| form.error("folder", &error.into())).ok()?))
 }
 
 impl Counted {
-    fn minting(&self, own: &str) -> Result<Minting, Error> {
-        let refuse = |message, hint| Err(Error::new(Exit::Usage, message, hint));
-        let sent = &self.sent;
+    /// What is to be signed; else the form is marked.
+    fn minting(&mut self, own: &str) -> Option<Minting> {
+        let sent = &self.form.sent;
         let skills: Vec<String> = sent.all("skill").map(str::to_owned).collect();
-        let Some(to) = sent.get("to").parse::<Did>().ok().filter(|to| did::check(to).is_ok()) else {
-            return refuse("this is no badge address", "ask the person for it: it begins with did:");
+        let (field, message) = match sent.get("to").parse::<Did>().ok().filter(|to| did::check(to).is_ok()) {
+            None => ("to", "evidence-no-id"),
+            Some(to) if to.as_str() == own => ("to", "evidence-own-id"),
+            Some(_) if skills.is_empty() => ("", "evidence-none-ticked"),
+            Some(_) if sent.get("seen") != self.digest() => ("", "evidence-changed"),
+            Some(to) => {
+                let minting = Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills);
+                return minting.map_err(|error| self.form.error("", &error)).ok();
+            }
         };
-        if to.as_str() == own {
-            return refuse("what you sign of yourself counts as your own word", "ask somebody who knows you");
-        }
-        if skills.is_empty() {
-            return refuse("no skill is ticked", "tick what you want to sign");
-        }
-        if sent.get("seen") != self.digest() {
-            return refuse("the folder changed since you looked", "read the counts once more");
-        }
-        Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills)
+        self.form.fault(field, self.form.language.say(message));
+        None
     }
 
     fn digest(&self) -> String {
         blake3::hash(&serde_json::to_vec(&self.scan.report).unwrap_or_default()).to_string()
     }
 
-    fn show(&self, language: Language, fault: Option<&Error>) -> Outcome {
-        let rows = &self.scan.report.rows;
+    fn show(&self, site: &Site) -> Outcome {
+        let (language, rows) = (self.form.language, &self.scan.report.rows);
+        let labels = Labels::new(site, language);
         let found = html! {
-            @if let Some(refusal) = fault { (frame::fault(language, refusal)) }
             (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
             @if rows.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
-                    @for name in ["folder", "author", "policy"] { input type="hidden" name=(name) value=(self.sent.get(name)); }
+                    @for name in ["folder", "author", "policy"] { input type="hidden" name=(name) value=(self.form.sent.get(name)); }
                     input type="hidden" name="seen" value=(self.digest());
-                    div.choices { @for row in rows { (self.row(language, row)) } }
+                    div.choices { @for row in rows { (self.row(labels, row)) } }
                     ul.hint {
                         @for least in &self.policy.levels {
                             @let level = parts::level(language, least.level);
@@ -141,22 +142,23 @@ impl Counted {
                         }
                     }
                     p.note { (language.say("evidence-tier")) }
-                    @if rows.iter().any(|row| row.level.is_some()) { (self.signing(language)) }
+                    @if rows.iter().any(|row| row.level.is_some()) { (self.signing()) }
                 }
             }
         };
-        show(language, &self.sent, &found)
+        show(&self.form, &found)
     }
 
-    fn row(&self, language: Language, row: &EvidenceRow) -> Markup {
-        let is_ticked = self.sent.all("skill").any(|skill| skill == row.skill.as_str());
+    fn row(&self, labels: Labels<'_>, row: &EvidenceRow) -> Markup {
+        let language = self.form.language;
+        let is_ticked = self.form.sent.all("skill").any(|skill| skill == row.skill.as_str());
         let counts = if self.scan.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
         html! {
             label.choice {
                 input type="checkbox" name="skill" value=(row.skill) checked[is_ticked] disabled[row.level.is_none()];
                 span {
                     b {
-                        (row.label) ", "
+                        (labels.named(&row.label)) ", "
                         @match row.level {
                             Some(level) => { (parts::level(language, level)) " " small.soft { "(" (language.say("by-work")) ")" } }
                             None => { (language.say("evidence-not-yet")) }
@@ -168,16 +170,11 @@ impl Counted {
         }
     }
 
-    fn signing(&self, language: Language) -> Markup {
+    fn signing(&self) -> Markup {
+        let language = self.form.language;
         html! {
-            div.field {
-                label for="to" { (language.say("evidence-to")) }
-                input #to name="to" value=(self.sent.get("to")) required autocomplete="off" aria-describedby="to-hint";
-                span.hint #to-hint {
-                    @if self.scan.report.commit.is_some() { (language.with("evidence-named", [("file", NAMED_IN.into())])) " " }
-                    (language.say("evidence-to-hint"))
-                }
-            }
+            (self.form.field("to", "evidence-to").hint("evidence-to-hint").required())
+            @if self.scan.report.commit.is_some() { p.hint { (language.with("evidence-named", [("file", NAMED_IN.into())])) } }
             button.main-action { (language.say("evidence-sign")) }
             p.hint { (language.say("evidence-holds")) }
         }

@@ -5,19 +5,54 @@ pub(super) mod organisation;
 pub(super) mod projects;
 pub(super) mod simulating;
 
-use super::{dates, frame, jobs::growing, parts, sent, site, words};
+use maud::html;
+
+use super::{
+    dates,
+    form::{self, Form},
+    frame, labels, parts, sent,
+    site::{self, Outcome, Screen},
+    words::{self, Language},
+};
+
+/// Each tool's address, and the name of its message.
+const TOOLS: [(&str, &str); 8] = [
+    ("/courses", "tools-courses"),
+    ("/jobs#demand", "tools-demand"),
+    ("/shortlist", "tools-shortlist"),
+    ("/award", "tools-award"),
+    ("/evidence", "tools-evidence"),
+    ("/projects", "tools-projects"),
+    ("/organisation", "tools-maps"),
+    ("/simulations", "tools-simulations"),
+];
 
 screens! { v:
-    get "/evidence" => evidence::show(v.language, &sent::Sent::default(), &maud::Markup::default()),
-    post "/evidence" => evidence::count(&v.site, v.language, v.sent).await,
-    post "/evidence/sign" => evidence::sign(&v.site, v.language, v.sent).await,
+    get "/evidence" => evidence::show(&Form::new(v.language), &maud::Markup::default()),
+    post "/evidence" => evidence::count(&v.site, Form::of(v.language, v.sent)).await,
+    post "/evidence/sign" => evidence::sign(&v.site, Form::of(v.language, v.sent)).await,
     get "/organisation" => organisation::show(v.language),
-    post "/organisation" => organisation::look(&v.site, v.language, v.sent).await,
-    get "/projects" => projects::list(&v.site, v.language).await,
-    post "/projects" => projects::change(&v.site, &v.sent).await,
-    get "/projects/{contract}" => projects::show(&v.site, v.language, v.segment(1)).await,
-    get "/simulations" => simulating::show(&v.site, v.language, &v.sent).await,
-    post "/simulations" => simulating::act(&v.site, v.sent).await,
+    post "/organisation" => organisation::look(&v.site, Form::of(v.language, v.sent)).await,
+    get "/projects" => projects::list(&v.site, Form::new(v.language)).await,
+    post "/projects" => projects::change(&v.site, Form::of(v.language, v.sent)).await,
+    get "/projects/{contract}" => projects::show(&v.site, &Form::new(v.language), v.segment(1)).await,
+    get "/simulations" => simulating::show(&v.site, Form::of(v.language, v.sent)).await,
+    post "/simulations" => simulating::act(&v.site, Form::of(v.language, v.sent)).await,
     get "/simulations/{run}" => simulating::one(&v.site, v.language, v.number(1)).await,
     get "/simulations/{run}/{name}" => simulating::file(&v.site, v.number(1), v.segment(2)).await,
+    get "/tools" => list(v.language),
+}
+
+/// What is in no role's menu.
+fn list(language: Language) -> Outcome {
+    let title = language.say("nav-tools");
+    let body = html! {
+        div.head { h1 { (title) } }
+        ul.panel.ruled-list {
+            @for (address, name) in TOOLS {
+                li { h2 { a href=(address) { (language.say(name)) } } p { (language.say(&format!("{name}-what"))) } }
+            }
+        }
+    };
+    Screen::of(title, "/tools", body)
 }

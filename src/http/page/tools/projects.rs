@@ -5,22 +5,22 @@ use maud::{Markup, html};
 
 use super::{
     dates,
+    form::Form,
     parts::{self, Names},
-    sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{ContractReport, ContractRow, Error, Exit, NeedRow, Position, Seating},
+    api::{ContractReport, ContractRow, NeedRow, Position, Seating},
     client::team::invitation,
 };
 
 const PLACE: &str = "/projects";
 
 /// Every contract of the home, and a field for the line by which somebody is invited.
-pub(crate) async fn list(site: &Site, language: Language) -> Outcome {
-    let rows = site.client().team().list().await?;
-    let title = language.say("menu-projects");
+pub(super) async fn list(site: &Site, form: Form) -> Outcome {
+    let (language, rows) = (form.language, site.client().team().list().await?);
+    let title = language.say("tools-projects");
     let one = |row: &ContractRow| {
         html! {
             li {
@@ -34,6 +34,7 @@ pub(crate) async fn list(site: &Site, language: Language) -> Outcome {
     };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("projects-why")) } }
+        (form.summary())
         @if rows.is_empty() {
             div.empty { h2 { (language.say("projects-none")) } p { (language.say("projects-none-why")) } }
         } @else {
@@ -42,15 +43,12 @@ pub(crate) async fn list(site: &Site, language: Language) -> Outcome {
         section.panel {
             h2 { (language.say("project-read")) }
             form.flow method="post" action=(PLACE) {
-                div.field {
-                    label for="line" { (language.say("project-line")) }
-                    input #line name="line" required autocomplete="off" placeholder="knack contract join ...";
-                }
-                button name="what" value="read" { (language.say("project-read-now")) }
+                (form.field("line", "project-line").required())
+                button.main-action name="what" value="read" { (language.say("project-read-now")) }
             }
         }
     };
-    Screen::of(title, PLACE, body)
+    Screen::with_form(title, PLACE, &form, body)
 }
 
 fn state(language: Language, state: State) -> Markup {
@@ -82,7 +80,8 @@ fn because(language: Language, why: Option<Why>) -> Markup {
 }
 
 /// One of them, once it has come.
-pub(crate) async fn show(site: &Site, language: Language, id: &str) -> Outcome {
+pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
+    let language = form.language;
     let Some(report) = site.client().team().get(id).await? else {
         let title = language.say("project-awaited");
         let body = html! {
@@ -106,15 +105,16 @@ pub(crate) async fn show(site: &Site, language: Language, id: &str) -> Outcome {
             }
             (state(language, row.state))
         }
+        (form.summary())
         @if !report.awarded.is_empty() {
-            p.panel { (language.say("project-earned")) " " a href="/badges" { (language.say("menu-badges")) } }
+            p.panel { (language.say("project-earned")) " " a href="/profile" { (language.say("nav-profile")) } }
         }
         ul.list { @for (at, seat) in report.places.iter().enumerate() { (seating(language, &report, at, seat, &names)) } }
         (next(language, &report))
         section.panel {
             details {
                 summary { (language.say("project-invite")) }
-                p.raw { "knack contract join " (report.invitation) }
+                (parts::copyable(language, "invite", &report.invitation.to_string(), "invite-copy"))
             }
             details {
                 summary { (language.say("project-forget")) }
@@ -126,7 +126,7 @@ pub(crate) async fn show(site: &Site, language: Language, id: &str) -> Outcome {
             }
         }
     };
-    Screen::of(row.title.clone(), PLACE, body)
+    Screen::with_form(row.title.clone(), PLACE, form, body)
 }
 
 fn seating(language: Language, report: &ContractReport, at: usize, seat: &Seating, names: &Names) -> Markup {
@@ -211,30 +211,45 @@ fn next(language: Language, report: &ContractReport) -> Markup {
 }
 
 /// Does what the owner says about a contract.
-pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let (team, contract, seat) = (site.client().team(), sent.get("contract"), sent.get("seat"));
-    let report = match sent.get("what") {
-        "read" => {
-            let invitation = invitation(sent.get("line").rsplit(' ').next().unwrap_or_default())?;
-            let to = format!("{PLACE}/{}", invitation.contract);
-            team.follow(invitation).await?;
-            return Ok(Answer::Go(to));
-        }
-        "forget" => {
-            team.forget(contract).await?;
-            return Ok(Answer::Go(PLACE.to_owned()));
-        }
-        "join" => team.join(contract, seat).await?,
-        "assign" if seat.is_empty() => team.assign(contract, Vec::new()).await?,
+pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
+    let (team, sent) = (site.client().team(), &form.sent);
+    let (contract, seat) = (sent.get("contract").to_owned(), sent.get("seat"));
+    let address = |report: ContractReport| format!("{PLACE}/{}", report.row.id);
+    let changed = match sent.get("what") {
+        "read" => return follow(site, form).await,
+        "forget" => team.forget(&contract).await.map(|_| PLACE.to_owned()),
+        "join" => team.join(&contract, seat).await.map(address),
+        "assign" if seat.is_empty() => team.assign(&contract, Vec::new()).await.map(address),
         "assign" => {
-            let who = sent.get("who").parse().map_err(|_| {
-                Error::new(Exit::Usage, "nobody is named for the seat", "choose somebody of the list")
-            })?;
-            team.assign(contract, vec![(seat.to_owned(), Some(who))]).await?
+            let Ok(who) = sent.get("who").parse() else { return Ok(Answer::Nothing) };
+            team.assign(&contract, vec![(seat.to_owned(), Some(who))]).await.map(address)
         }
-        "finish" => team.finish(contract).await?,
-        "agree" => team.agree(contract).await?,
+        "finish" => team.finish(&contract).await.map(address),
+        "agree" => team.agree(&contract).await.map(address),
         _ => return Ok(Answer::Nothing),
     };
-    Ok(Answer::Go(format!("{PLACE}/{}", report.row.id)))
+    match changed {
+        Ok(to) => return Ok(Answer::Go(to)),
+        Err(error) => form.error("", &error),
+    }
+    match team.get(&contract).await {
+        Ok(Some(_)) => show(site, &form, &contract).await,
+        _ => list(site, form).await,
+    }
+}
+
+/// Follows an invitation, with or without the command before it.
+async fn follow(site: &Site, mut form: Form) -> Outcome {
+    let read = invitation(form.sent.get("line").rsplit(' ').next().unwrap_or_default());
+    match read {
+        Ok(invitation) => {
+            let to = format!("{PLACE}/{}", invitation.contract);
+            match site.client().team().follow(invitation).await {
+                Ok(_) => return Ok(Answer::Go(to)),
+                Err(error) => form.error("line", &error),
+            }
+        }
+        Err(_) => form.fault("line", form.language.say("project-line-invalid")),
+    }
+    list(site, form).await
 }

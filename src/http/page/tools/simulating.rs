@@ -19,13 +19,15 @@ use maud::{Markup, html};
 
 use super::{
     dates,
+    form::Form,
+    frame,
     parts::tag,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit},
+    api::{Code, Error, Exit},
     sim::{
         self, Assignment, Folder, METRICS, Named, Plan, Plot, SHIPPED, Seeds, Shipped, scenario,
         statistics::{Mean, mean},
@@ -121,7 +123,11 @@ fn row(site: &Site, number: u64) -> Option<Row> {
     Some(Row { number, title, at, runs, partial })
 }
 
-pub(crate) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
+    let language = form.language;
+    if form.sent.get("runs").is_empty() {
+        form.sent.set("runs", "1");
+    }
     let rows = site
         .work(|site| {
             let found = numbers(site).into_iter().filter_map(|number| row(site, number));
@@ -131,17 +137,18 @@ pub(crate) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let (is_going, state) = site
         .runs()
         .look(|going, trouble| (going.is_some(), going_on(language, going, trouble, rows.first())));
-    let title = language.say("sim");
+    let title = language.say("tools-simulations");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("sim-how")) } }
+        (form.summary())
         // The script looks again at all of it for as long as something goes on.
         div.flow #going data-live=[is_going.then_some("progress")] {
             (state)
-            @if !is_going { (form(language, asked.get("scenario"))) }
+            @if !is_going { (fields(&form)) }
             @if !rows.is_empty() { (earlier(language, &rows)) }
         }
     };
-    Screen::of(title, "/simulations", body)
+    Screen::with_form(title, "/simulations", &form, body)
 }
 
 /// What is going on, or has just ended.
@@ -161,14 +168,12 @@ fn going_on(
                     p { (language.with("sim-done", [("percent", (done * 100 / WHOLE).into())])) " " span.soft { (language.say("sim-leave")) } }
                     form.actions method="post" action="/simulations" {
                         button.slim name="do" value="stop" { (language.say("sim-stop")) }
-                        a href="/simulations" { (language.say("find-look")) }
+                        a href="/simulations" { (language.say("tools-refresh")) }
                     }
                 }
             }
         }
-        (None, Some(trouble)) => html! {
-            div.trouble role="alert" lang="en" { h2 { (trouble.message) } p { (trouble.hint) } }
-        },
+        (None, Some(trouble)) => frame::fault(language, trouble),
         (None, None) => html! {
             @if let Some(last) = last {
                 p role="status" { (language.say("sim-last")) " " a href={ "/simulations/" (last.number) } lang="en" { (last.title) } }
@@ -181,35 +186,22 @@ fn title_of(shipped: &Shipped) -> String {
     shipped.plan(&[]).map_or_else(|_| shipped.name.to_owned(), |plan| plan.file.title().to_owned())
 }
 
-fn form(language: Language, chosen: &str) -> Markup {
+fn fields(form: &Form) -> Markup {
+    let language = form.language;
+    let scenarios = SHIPPED.iter().map(|shipped| (shipped.name.to_owned(), title_of(shipped)));
     html! {
-        form.panel method="post" action="/simulations" enctype="multipart/form-data" {
+        form.panel.flow method="post" action="/simulations" enctype="multipart/form-data" {
             h2 { (language.say("sim-new")) }
-            div.line.three {
-                div.field {
-                    label for="scenario" { (language.say("sim-what")) }
-                    select #scenario name="scenario" lang="en" {
-                        @for shipped in SHIPPED { option value=(shipped.name) selected[shipped.name == chosen] { (title_of(shipped)) } }
-                    }
-                }
-                div.field {
-                    label for="runs" { (language.say("sim-runs")) }
-                    input #runs name="runs" type="number" min="1" max=(PAGE_SEEDS_MAX) value="1" required aria-describedby="runs-hint";
-                }
-                button.main-action name="do" value="start" { (language.say("sim-start")) }
-            }
-            p.hint #runs-hint { (language.say("sim-runs-hint")) }
-            details {
+            (form.field("scenario", "sim-what").options(scenarios))
+            (form.field("runs", "sim-runs").hint("sim-runs-hint").kind("number").required())
+            details open[form.is_faulty("file") || !form.sent.get("settings").is_empty()] {
                 summary { (language.say("sim-change")) }
                 div.flow {
-                    div.field {
-                        label for="settings" { (language.say("sim-settings")) }
-                        textarea #settings name="settings" rows="3" aria-describedby="settings-hint" {}
-                        span.hint #settings-hint { (language.say("sim-settings-hint")) " " code { "network.loss = 5 %" } }
-                    }
-                    div.field { label for="file" { (language.say("sim-file")) } input #file name="file" type="file" accept=".toml"; }
+                    (form.field("settings", "sim-settings").hint("sim-settings-hint").lines(3))
+                    (form.field("file", "sim-file").kind("file"))
                 }
             }
+            button.main-action name="do" value="start" { (language.say("sim-start")) }
         }
     }
 }
@@ -236,11 +228,11 @@ fn earlier(language: Language, rows: &[Row]) -> Markup {
     }
 }
 
-pub(crate) async fn act(site: &Site, sent: Sent) -> Outcome {
-    match sent.get("do") {
+pub(super) async fn act(site: &Site, form: Form) -> Outcome {
+    match form.sent.get("do") {
         "stop" => site.runs().stop(),
         "remove" => {
-            let number = sent.get("number").parse().unwrap_or(0);
+            let number = form.sent.get("number").parse().unwrap_or(0);
             let is_going = site.runs().look(|going, _| going.is_some_and(|going| going.number == number));
             if !is_going && numbers(site).contains(&number) {
                 let failed = |e: std::io::Error| {
@@ -249,33 +241,40 @@ pub(crate) async fn act(site: &Site, sent: Sent) -> Outcome {
                 fs::remove_dir_all(folder(site, number).path()).map_err(failed)?;
             }
         }
-        _ => start(site, sent).await?,
+        _ => return start(site, form).await,
     }
     Ok(Answer::Go("/simulations".to_owned()))
 }
 
-async fn start(site: &Site, sent: Sent) -> Result<()> {
-    if site.runs().look(|going, _| going.is_some()) {
-        return Err(Error::new(
-            Exit::Refused,
-            "a simulation is going on",
-            "wait until it has ended, or stop it",
-        ));
+async fn start(site: &Site, mut form: Form) -> Outcome {
+    let language = form.language;
+    match form.sent.get("runs").parse().ok().filter(|runs| (1..=PAGE_SEEDS_MAX).contains(runs)) {
+        _ if site.runs().look(|going, _| going.is_some()) => form.fault("", language.say("sim-busy")),
+        None => form.fault("runs", language.with("sim-runs-invalid", [("most", PAGE_SEEDS_MAX.into())])),
+        Some(runs) => {
+            let begun;
+            (begun, form) = site.work(move |site| (begin(site, &form.sent, runs), form)).await?;
+            match begun {
+                Ok(going) => {
+                    site.runs().begin(going);
+                    return Ok(Answer::Go("/simulations".to_owned()));
+                }
+                Err(error) if error.code != Code::INVALID_SCENARIO => form.error("", &error),
+                Err(error) if !form.sent.files.is_empty() => form.error("file", &error),
+                Err(error) if form.sent.get("settings").is_empty() => form.error("scenario", &error),
+                Err(error) => form.error("settings", &error),
+            }
+        }
     }
-    let going = site.work(move |site| begin(site, &sent)).await??;
-    site.runs().begin(going);
-    Ok(())
+    show(site, form).await
 }
 
 /// Reads the scenario, makes a folder for it, and starts its thread.
-fn begin(site: &Site, sent: &Sent) -> Result<Going> {
+fn begin(site: &Site, sent: &Sent, runs: u64) -> Result<Going> {
     let lines = sent.get("settings").lines().map(str::trim).filter(|line| !line.is_empty());
     let settings = lines.map(str::parse).collect::<std::result::Result<Vec<Assignment>, _>>();
     let wrong = |e: &dyn std::fmt::Display, hint: &str| Error::new(Exit::Usage, e.to_string(), hint);
-    let settings = settings.map_err(|e| wrong(&e, "go back, and write KEY = VALUE, one a line"))?;
-    let runs = sent.get("runs").parse().ok().filter(|runs| (1..=PAGE_SEEDS_MAX).contains(runs));
-    let runs =
-        runs.ok_or_else(|| wrong(&"that is no number of runs", "go back, and choose a smaller one"))?;
+    let settings = settings.map_err(|e| wrong(&e, "write KEY = VALUE, one a line").with_code(Code::INVALID_SCENARIO))?;
     // A file of one's own is read from a file, as on the command line.
     let file = sent.files.first().map(|file| {
         let mut kept = tempfile::Builder::new().suffix(".toml").tempfile()?;
@@ -288,7 +287,7 @@ fn begin(site: &Site, sent: &Sent) -> Result<Going> {
             Shipped::named(sent.get("scenario")).map(|shipped| shipped.name.to_owned()).unwrap_or_default()
         }
     };
-    let (named, plan, _) = scenario(&name, &settings)?;
+    let (named, plan, _) = scenario(&name, &settings).map_err(|e| Error::from(e).with_code(Code::INVALID_SCENARIO))?;
     // What a node that ended left half done has no manifest.
     let half_done = numbers(site).into_iter().map(|number| folder(site, number));
     for folder in half_done.filter(|folder| !folder.path().join("manifest.json").exists()) {

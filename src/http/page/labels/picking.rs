@@ -1,0 +1,346 @@
+//! A field for the name of a skill or an occupation: what a typed name means, and what is offered for a part of one.
+
+use knackmesh_protocol::{
+    skill::SkillId,
+    text::shown,
+    titles,
+    vocabulary::{Kind, Meaning, Names, Occupation, Skill},
+};
+
+use super::Labels;
+use crate::{
+    http::page::{
+        form::{Field, Form},
+        words::Language,
+    },
+    taxonomies::german,
+};
+
+/// Names that are offered at once.
+const OFFERS: usize = 8;
+/// Occupations among them, where skills are offered too.
+const JOB_OFFERS: usize = 3;
+/// Close names in the sentence about an unknown one.
+const CLOSE: usize = 3;
+/// Letters from which on there is something to offer.
+const LETTERS_MIN: usize = 2;
+/// No name has more characters.
+const LETTERS_MAX: usize = 200;
+/// Commas that one name may hold.
+const COMMAS_MAX: usize = 4;
+/// The overlap of a title that is known word for word.
+const KNOWN_TITLE: u32 = 1000;
+
+/// What a field takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Wanted {
+    Skill,
+    Occupation,
+    Either,
+}
+
+/// What a name means.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Picked {
+    pub id: SkillId,
+    /// In English.
+    pub label: String,
+    pub is_occupation: bool,
+}
+
+/// A field with suggestions. [`Labels::read`] reads it.
+pub(crate) fn picker<'f>(form: &'f Form, name: &'f str, label: &'f str, wanted: Wanted) -> Field<'f> {
+    form.field(name, label).suggest(match wanted {
+        Wanted::Skill => "/suggest",
+        Wanted::Occupation => "/suggest?jobs=1",
+        Wanted::Either => "/suggest?people=1",
+    })
+}
+
+impl Labels<'_> {
+    /// Reads a picker. An unknown name marks the field; an empty one does not.
+    pub(crate) fn read(&self, form: &mut Form, field: &str, wanted: Wanted) -> Option<Picked> {
+        let typed = Some(form.sent.get(field).to_owned()).filter(|typed| !typed.is_empty())?;
+        self.resolve(&typed, wanted).map_err(|sentence| form.fault(field, sentence)).ok()
+    }
+
+    /// Reads names that lines, semicolons or commas separate. The first unknown one marks the field.
+    pub(crate) fn read_all(&self, form: &mut Form, field: &str, wanted: Wanted) -> Vec<Picked> {
+        let (text, mut all) = (form.sent.get(field).to_owned(), Vec::new());
+        for line in text.split(['\n', ';']) {
+            let parts: Vec<&str> = line.split(',').filter(|part| !part.trim().is_empty()).collect();
+            let mut rest = parts.as_slice();
+            while let [first, ..] = rest {
+                let whole = (2..=rest.len().min(COMMAS_MAX + 1))
+                    .rev()
+                    .find_map(|count| Some((count, self.exact(rest[..count].join(",").trim(), wanted)?)));
+                let (count, found) = match whole {
+                    Some((count, id)) => (count, Ok(self.picked(id))),
+                    None => (1, self.resolve(first, wanted)),
+                };
+                match found {
+                    Ok(picked) if all.contains(&picked) => {}
+                    Ok(picked) => all.push(picked),
+                    Err(sentence) => {
+                        form.fault(field, sentence);
+                        return all;
+                    }
+                }
+                rest = &rest[count..];
+            }
+        }
+        all
+    }
+
+    /// What an English or German name or a URI means; else a sentence with close names.
+    pub(crate) fn resolve(&self, typed: &str, wanted: Wanted) -> Result<Picked, String> {
+        let typed = typed.trim();
+        if let Some(id) = typed.parse::<SkillId>().ok().or_else(|| self.exact(typed, wanted)) {
+            return Ok(self.picked(id));
+        }
+        let typed: String = typed.chars().take(LETTERS_MAX).collect();
+        let (language, name) = (self.language, shown(&typed));
+        let (message, close) = match (wanted, self.vocabulary.meaning(&typed)) {
+            (Wanted::Skill | Wanted::Either, Some(Meaning::OneOf(skills))) => {
+                ("pick-ambiguous", skills.iter().map(|skill| self.of(&skill.id)).collect())
+            }
+            (Wanted::Skill, _) if self.exact(&typed, Wanted::Occupation).is_some() => {
+                ("pick-is-occupation", self.close(&typed, wanted))
+            }
+            (Wanted::Skill, _) => ("pick-unknown-skill", self.close(&typed, wanted)),
+            (Wanted::Occupation | Wanted::Either, _) => {
+                let reading = titles::read(&typed, None);
+                match reading.occupations.first() {
+                    Some((id, _)) if reading.overlap >= KNOWN_TITLE => return Ok(self.picked(id.clone())),
+                    _ if wanted == Wanted::Either => ("pick-unknown", self.close(&typed, wanted)),
+                    _ => {
+                        let likely = reading.occupations.iter().map(|(id, _)| self.of(id));
+                        ("pick-unknown-occupation", likely.chain(self.close(&typed, wanted)).collect())
+                    }
+                }
+            }
+        };
+        let close: Vec<String> = distinct(close).into_iter().take(CLOSE).collect();
+        let advice = match close.is_empty() {
+            true => language.say("pick-other-words"),
+            false => language.with("pick-close", [("names", close.join("; ").into())]),
+        };
+        Err(format!("{} {advice}", language.with(message, [("name", name.into())])))
+    }
+
+    /// Names for what has been typed so far, each with what else it is called.
+    pub(crate) fn offers(&self, typed: &str, wanted: Wanted) -> Vec<(String, String)> {
+        if !(LETTERS_MIN..=LETTERS_MAX).contains(&typed.chars().count()) {
+            return Vec::new();
+        }
+        let meant = self.exact(typed, Wanted::Either).or_else(|| self.exact(typed, wanted));
+        let job = meant.as_ref().and_then(|id| self.vocabulary.occupation(id));
+        let is_wanted = |_: &SkillId| wanted == Wanted::Either || job.is_some() == (wanted == Wanted::Occupation);
+        let mut found: Vec<(SkillId, String)> =
+            meant.clone().filter(is_wanted).map(|id| (id, String::new())).into_iter().collect();
+        match (wanted, job) {
+            // A job title is no beginning of a skill's name: a nurse does not nurse trees.
+            (Wanted::Skill, Some(job)) => {
+                let mut skills: Vec<&Skill> = self.vocabulary.essential(job).collect();
+                skills.sort_by_key(|skill| (german::label(&skill.id).is_none(), std::cmp::Reverse(skill.idf)));
+                found.extend(skills.into_iter().take(OFFERS).map(|skill| (skill.id.clone(), String::new())));
+            }
+            (Wanted::Skill, None) => found.extend(self.skills_beginning(typed)),
+            (Wanted::Occupation, _) | (Wanted::Either, Some(_)) => found.extend(self.jobs_beginning(typed)),
+            (Wanted::Either, None) => {
+                found.extend(self.jobs_beginning(typed).into_iter().take(JOB_OFFERS));
+                found.extend(self.skills_beginning(typed));
+            }
+        }
+        let mut offers: Vec<(String, String)> = Vec::new();
+        for (id, matched) in found {
+            let name = self.of(&id);
+            if offers.len() < OFFERS && offers.iter().all(|(known, _)| *known != name) {
+                let also = if self.language == Language::English { self.synonyms(&id) } else { matched };
+                offers.push((name.clone(), if also == name { String::new() } else { also }));
+            }
+        }
+        offers
+    }
+
+    fn picked(&self, id: SkillId) -> Picked {
+        let label = self.vocabulary.display_name(&id).into_owned();
+        Picked { is_occupation: self.vocabulary.occupation(&id).is_some(), label, id }
+    }
+
+    /// The meaning of a whole name, first in the reader's language.
+    fn exact(&self, name: &str, wanted: Wanted) -> Option<SkillId> {
+        match self.language {
+            Language::English => self.in_english(name, wanted).or_else(|| self.in_german(name, wanted)),
+            Language::German => self.in_german(name, wanted).or_else(|| self.in_english(name, wanted)),
+        }
+    }
+
+    fn in_german(&self, name: &str, wanted: Wanted) -> Option<SkillId> {
+        let pack = self.pack.names();
+        let is_label = |id: &&SkillId| pack.label(id).is_some_and(|label| label.eq_ignore_ascii_case(name));
+        let own = pack.find(name).filter(is_label).or_else(|| german::skill(name));
+        let found = match wanted {
+            Wanted::Skill => own.or_else(|| pack.find(name)),
+            Wanted::Occupation => german::occupation(name),
+            Wanted::Either => own.or_else(|| german::occupation(name)).or_else(|| pack.find(name)),
+        };
+        found.cloned()
+    }
+
+    fn in_english(&self, name: &str, wanted: Wanted) -> Option<SkillId> {
+        let is_label = |label: &str| label.eq_ignore_ascii_case(name);
+        match (self.vocabulary.meaning(name)?, wanted) {
+            (Meaning::Skill(_) | Meaning::OneOf(_), Wanted::Occupation) => {
+                let all = self.vocabulary.occupations();
+                let listed = || all.iter().find(|one| one.alternatives.iter().any(is_label));
+                all.iter().find(|one| is_label(&one.label)).or_else(listed).map(|one| one.id.clone())
+            }
+            (Meaning::Skill(skill), _) => Some(skill.id.clone()),
+            (Meaning::OneOf(skills), _) => {
+                let own = skills.into_iter().filter(|skill| is_label(&skill.label));
+                own.min_by_key(|skill| skill.kind == Kind::Group).map(|skill| skill.id.clone())
+            }
+            (_, Wanted::Skill) => None,
+            (Meaning::Occupation(one), _) => Some(one.id.clone()),
+            (Meaning::Occupations(some), _) => {
+                let mut likely = titles::read(name, None).occupations.into_iter().map(|(id, _)| id);
+                let first = || some.first().map(|one| one.id.clone());
+                likely.find(|id| some.iter().any(|one| one.id == *id)).or_else(first)
+            }
+        }
+    }
+
+    /// Names that a mistyped or partial one may stand for.
+    fn close(&self, typed: &str, wanted: Wanted) -> Vec<String> {
+        let names = |text: &str| self.offers(text, wanted).into_iter().map(|(name, _)| name);
+        let mut close: Vec<String> = match self.vocabulary.misspelled(typed) {
+            Some(Meaning::Skill(skill)) if wanted != Wanted::Occupation => vec![self.of(&skill.id)],
+            Some(Meaning::Occupation(one)) if wanted != Wanted::Skill => vec![self.of(&one.id)],
+            _ => Vec::new(),
+        };
+        close.extend(names(typed));
+        if close.is_empty() && wanted != Wanted::Occupation {
+            close.extend(self.vocabulary.about(typed).iter().take(CLOSE).map(|skill| self.of(&skill.id)));
+        }
+        if close.is_empty() {
+            // German names are long compounds, whose first half is mostly right.
+            let half: String = typed.chars().take((typed.chars().count() / 2).max(4)).collect();
+            close.extend(names(&half));
+        }
+        close
+    }
+
+    /// Skills with the name that matched, where that is a German one.
+    fn skills_beginning(&self, typed: &str) -> Vec<(SkillId, String)> {
+        let pack = self.pack.names();
+        let mut found = Vec::new();
+        if self.language == Language::German {
+            let names = german::SKILLS.holding(typed, OFFERS).into_iter().chain(pack.holding(typed, OFFERS));
+            found.extend(names.map(|(name, id)| (id.clone(), name.to_owned())));
+        }
+        let meant = match self.vocabulary.meaning(typed) {
+            Some(Meaning::OneOf(skills)) => skills,
+            _ => Vec::new(),
+        };
+        let english = meant.into_iter().chain(self.vocabulary.beginning_with(typed)).take(2 * OFFERS);
+        found.extend(english.map(|skill| (skill.id.clone(), skill.label.clone())));
+        found
+    }
+
+    fn jobs_beginning(&self, typed: &str) -> Vec<(SkillId, String)> {
+        let mut found = Vec::new();
+        if self.language == Language::German {
+            let names = german::OCCUPATIONS.holding(typed, OFFERS).into_iter();
+            found.extend(names.map(|(name, id)| (id.clone(), name.to_owned())));
+        }
+        let typed = typed.to_lowercase();
+        let begins = |text: &str| text.to_lowercase().starts_with(&typed);
+        let is_begun = |one: &&Occupation| begins(&one.label) || one.alternatives.iter().any(begins);
+        let mut english: Vec<&Occupation> = self.vocabulary.occupations().iter().filter(is_begun).collect();
+        english.sort_by_key(|one| (!begins(&one.label), one.label.len()));
+        found.extend(english.into_iter().take(OFFERS).map(|one| (one.id.clone(), one.label.clone())));
+        found
+    }
+
+    fn synonyms(&self, id: &SkillId) -> String {
+        let of_occupation = || self.vocabulary.occupation(id).map(|one| &one.alternatives);
+        let names = self.vocabulary.get(id).map(|skill| &skill.alternatives).or_else(of_occupation);
+        names.into_iter().flat_map(Names::iter).take(2).collect::<Vec<_>>().join(", ")
+    }
+}
+
+fn distinct(mut names: Vec<String>) -> Vec<String> {
+    let mut seen = std::collections::BTreeSet::new();
+    names.retain(|name| seen.insert(name.clone()));
+    names
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use knackmesh_protocol::vocabulary::Vocabulary;
+
+    use super::{super::Pack, *};
+
+    const NURSE: &str = "nurse responsible for general care";
+
+    fn in_each_language(test: impl Fn(Labels<'_>)) {
+        let (vocabulary, pack) = (Vocabulary::standard(), Pack::default());
+        for language in Language::ALL {
+            test(Labels { vocabulary: &vocabulary, pack: &pack, language });
+        }
+    }
+
+    #[test]
+    fn a_name_means_the_same_in_each_language_and_its_label_means_it_again() {
+        in_each_language(|labels| {
+            for (typed, label) in [("nurse", NURSE), ("Krankenpflegerin", NURSE), ("Wundversorgung", "carry out wound care")] {
+                let picked = labels.resolve(typed, Wanted::Either).unwrap();
+                assert_eq!((picked.label.as_str(), picked.is_occupation), (label, label == NURSE));
+                assert_eq!(labels.named(label), labels.of(&picked.id));
+                assert_eq!(labels.resolve(&labels.of(&picked.id), Wanted::Either), Ok(picked));
+            }
+        });
+    }
+
+    #[test]
+    fn a_nurse_never_nurses_trees() {
+        in_each_language(|labels| {
+            let refused = labels.resolve("nurse", Wanted::Skill).unwrap_err();
+            assert!(refused.contains("nurse") && !refused.contains("trees"), "{refused}");
+            for wanted in [Wanted::Skill, Wanted::Occupation, Wanted::Either] {
+                let offers = labels.offers("nurse", wanted);
+                assert!((1..=OFFERS).contains(&offers.len()) && offers.iter().all(|(name, _)| name != "nurse trees"));
+            }
+        });
+    }
+
+    #[test]
+    fn a_part_of_a_name_brings_up_names_in_the_readers_language() {
+        in_each_language(|labels| {
+            let offers = |typed: &str, name: &str| {
+                labels.offers(typed, Wanted::Either).iter().any(|(offered, _)| offered == name)
+            };
+            match labels.language {
+                Language::English => assert!(offers("electrici", "electrician")),
+                Language::German => assert!(offers("wundv", "Wundversorgung") && offers("Krankenpf", "Pflegefachkraft")),
+            }
+            assert!(offers("cscs", "CSCS card"));
+            assert!(labels.offers("w", Wanted::Either).is_empty() && labels.offers("zzzzqq", Wanted::Either).is_empty());
+        });
+    }
+
+    #[test]
+    fn a_list_keeps_names_with_commas_whole_and_marks_an_unknown_one() {
+        in_each_language(|labels| {
+            let mut form = Form::new(labels.language);
+            form.sent.set("skills", "Erste Hilfe, data extraction, transformation and loading tools;first aid\r\nSQL,");
+            assert_eq!(labels.read_all(&mut form, "skills", Wanted::Skill).len(), 3);
+            assert!(labels.read(&mut form, "empty", Wanted::Skill).is_none() && !form.has_faults());
+            form.sent.set("skill", "zzzzqq");
+            assert!(labels.read(&mut form, "skill", Wanted::Skill).is_none() && form.is_faulty("skill"));
+        });
+    }
+}
