@@ -114,7 +114,7 @@ fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
     hospital.json(&["inquiry", "message", "1", "Can you come on Monday?"]);
     sees(&nurse, &["inquiry", "show", "1"], "/letters/1/text", "Can you come on Monday?");
 
-    nurse.run(&["withdraw"]).ok();
+    nurse.json(&["withdraw", "--from", &hospital.did()]);
     until("the application is erased", || run(client(&hospital).jobs().applicants(None)).is_empty().then_some(()));
     for trace in [CV.as_bytes(), b"Maren Okafor", applicant.summary.bytes()] {
         assert_eq!(holding(hospital.home(), trace), Vec::<String>::new());

@@ -54,7 +54,7 @@ const press = (page, name) => page.getByRole("button", { name }).click();
 async function look(page, name) {
   await page.waitForLoadState();
   await accessible(page);
-  assert.equal(await page.locator("main a:not([href^='/'])").count(), 0);
+  assert.equal(await page.locator("main a:not([href^='/'], [href^='#'])").count(), 0);
   await shot(page, name);
 }
 
@@ -79,7 +79,7 @@ test("an employer drafts a job, is warned of its title, and announces what it ma
   await page.getByLabel("Importance: manage budgets").selectOption("Remove");
   await page.getByLabel("with certificate: carry out wound care").check();
   await page.getByRole("combobox", { name: "Add a requirement" }).fill("first aid");
-  await page.getByLabel("Town", { exact: true }).fill("Hamburg");
+  await page.getByRole("combobox", { name: "Town" }).fill("Hamburg");
   await page.keyboard.press("Escape");
   await press(page, "Update the draft");
   await page.getByLabel("Importance: first aid").selectOption("Preferred");
@@ -142,8 +142,7 @@ test("somebody sees why a job fits, the way there, and what an application shows
 
   await go(page, "/jobs");
   await until(page, page.getByRole("link", { name: JOB }));
-  await page.getByLabel("Country", { exact: true }).fill("France");
-  await page.keyboard.press("Escape");
+  await page.getByLabel("Country").fill("France");
   await press(page, "Search");
   await page.getByText("No jobs found").waitFor();
   await go(page, "/jobs");
@@ -260,8 +259,8 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
   await own.getByText(/^SQL.*\(Work evidence\)$/).waitFor();
   nurse.run("publish", "--present", "anyone");
   await go(page, "/find");
-  await page.getByRole("combobox", { name: "Skill or occupation" }).fill("SQL");
+  await page.getByRole("combobox", { name: "Job title or skills" }).fill("SQL");
   await page.keyboard.press("Escape");
-  await press(page, "Search");
+  await page.getByRole("button", { name: "Search", exact: true }).click();
   await page.locator("dt:text-is('Evidence') + dd", { hasText: "SQL" }).waitFor();
 });

@@ -15,7 +15,7 @@ use super::{
     form::Form,
     labels::{self, Labels, Wanted},
     list::PLACE,
-    parts::{level, tag},
+    parts::{level, levels, tag},
     sent::{Sent, Upload},
     site::{Outcome, Screen, Site},
     words::Language,
@@ -23,7 +23,7 @@ use super::{
 use crate::{
     api::Error,
     client::jobs::{
-        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
+        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport, roles::usual_level,
     },
 };
 
@@ -190,15 +190,21 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> 
     Some(Found { gaps, demand, path, left_out, notes })
 }
 
-/// The requirements that are met, and those that are not. The occupation is counted only if there is nothing else.
+/// The requirements that are met, and those that are not. The occupation stands apart, and is not counted.
 pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap: &GapReport) -> Markup {
-    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.state == State::Met);
+    let (occupations, skills): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.skill.is_occupation());
+    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) = skills.into_iter().partition(|row| row.state == State::Met);
     lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
-    let count = |rows: &[&GapRow]| rows.iter().filter(|row| !row.skill.is_occupation()).count();
-    let (met, all) = (count(&have), count(&have) + count(&lack));
+    let (met, all) = (have.len(), have.len() + lack.len());
     html! {
         section.panel {
             div.row-head { h2 { (heading) } @if all > 0 { (cards::requirements(language, met, all)) } }
+            @for row in occupations {
+                p {
+                    (language.with("grow-occupation", [("name", labels.of(&row.skill).into())])) " "
+                    @if row.state == State::Met { (tag("good", &language.say("grow-own-occupation"))) }
+                }
+            }
             @if !have.is_empty() {
                 h3 { (language.say("grow-have")) }
                 ul.skills { @for row in &have { li { (levelled(language, labels, row)) } } }
@@ -258,9 +264,11 @@ fn need(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
         }
         @if row.is_indirect() { (through(language, labels, row)) }
         @if row.state == State::Ask {
-            form method="post" action="/badges/claim" {
+            form.job-claim method="post" action="/badges/claim" {
                 input type="hidden" name="skill" value=(row.skill);
-                input type="hidden" name="level" value=(row.level.max(Level::MIN).get());
+                select name="level" aria-label={ (language.say("announce-level")) ": " (labels.of(&row.skill)) } {
+                    (levels(language, row.level.max(usual_level()).get()))
+                }
                 button.slim { (language.say("grow-claim")) span.quiet { ": " (labels.of(&row.skill)) } }
             }
         }
@@ -320,7 +328,7 @@ pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, cho
                     }
                 }
             }
-            @if !path.unoffered.is_empty() {
+            @if !path.unoffered.is_empty() && !path.steps.is_empty() {
                 p.note {
                     (language.say("grow-unoffered")) " "
                     (named(path.unoffered.iter().map(|row| &row.label).collect()))
