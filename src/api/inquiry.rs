@@ -1,6 +1,7 @@
 //! What an employer and a holder ask of their nodes about inquiries, and what they are told.
 
 pub(crate) mod delivery;
+pub(crate) mod details;
 
 use std::fmt;
 
@@ -220,7 +221,7 @@ pub struct InquiryReport {
     /// The inquiry.
     #[serde(flatten)]
     pub row: InquiryRow,
-    /// What else the seeker wrote.
+    /// What else the seeker wrote. It may begin with header lines that state the job's details.
     pub text: String,
     /// For how many days the seeker keeps what is presented.
     pub retention_days: u32,

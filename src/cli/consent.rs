@@ -9,7 +9,8 @@ use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
     Outcome, Screen, client,
-    screen::{instant, short, table},
+    inquiries::names::Names,
+    screen::{instant, table},
     writing::{Written, write_new},
 };
 use crate::{
@@ -89,8 +90,8 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
     Ok(rows)
 }
 
-fn recipient(row: &ConsentRow) -> String {
-    if row.to == NETWORK { "everybody".to_owned() } else { short(&row.to) }
+fn recipient(row: &ConsentRow, names: &Names) -> String {
+    if row.to == NETWORK { "everybody".to_owned() } else { names.of(&row.to) }
 }
 
 /// What may be kept, until when, and whether it was deleted.
@@ -102,13 +103,13 @@ fn standing(row: &ConsentRow) -> String {
     }
 }
 
-fn print(rows: &[ConsentRow]) {
+fn print(rows: &[ConsentRow], names: &Names) {
     let mut lines = table(["#", "when", "to", "what", "for", "consent"]);
     for row in rows {
         lines.add_row([
             row.number.to_string(),
             instant(row.at),
-            recipient(row),
+            recipient(row, names),
             row.shown.join(", "),
             row.purpose.clone(),
             standing(row),
@@ -121,10 +122,10 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         match self.action {
             Action::List { newest } => {
-                let rows = rows(home, newest, false, screen).await?;
+                let (rows, names) = (rows(home, newest, false, screen).await?, Names::read(home).await?);
                 screen.show(&rows, || match rows.is_empty() {
                     true => screen.say("you have consented to nothing yet"),
-                    false => print(&rows),
+                    false => print(&rows, &names),
                 });
             }
             Action::Show { number } => {
@@ -160,10 +161,10 @@ impl Args {
 
 impl SeenBy {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let rows = rows(home, self.newest, true, screen).await?;
+        let (rows, names) = (rows(home, self.newest, true, screen).await?, Names::read(home).await?);
         screen.show(&rows, || match rows.is_empty() {
             true => screen.say("nobody has seen a credential of yours"),
-            false => print(&rows),
+            false => print(&rows, &names),
         });
         Ok(ExitCode::SUCCESS)
     }

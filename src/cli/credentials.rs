@@ -6,7 +6,8 @@ use knackmesh_protocol::text::shown;
 
 use super::{
     Outcome, Screen, client,
-    screen::{STRONG, instant, print_checks, short, table, yes},
+    inquiries::names::Names,
+    screen::{STRONG, instant, print_checks, table, yes},
     source,
 };
 use crate::{
@@ -39,6 +40,7 @@ impl Args {
             self.ids.remove(0);
         }
         let credentials = load(self.ids, self.fetch, home, screen).await?;
+        let names = Names::read(home).await?;
         screen.show(&credentials, || {
             if credentials.is_empty() {
                 screen.say("no credential yet: `knack import FILE` imports one");
@@ -51,7 +53,7 @@ impl Args {
                     c.checks.id.chars().take(8).collect(),
                     c.checks.credential.clone(),
                     skills.join(", "),
-                    short(&c.checks.issuer),
+                    names.of(&c.checks.issuer),
                     yes(c.checks.verified).to_owned(),
                     c.valid_until.map_or("-".to_owned(), instant),
                 ]);

@@ -2,19 +2,24 @@
 
 mod accept;
 mod block;
+mod check_website;
+mod cv;
 mod decline;
 mod end;
 mod inbox;
 mod inquire;
 mod message;
+pub(super) mod names;
+mod organisation;
 mod rules;
 mod sent;
 
-use std::process::ExitCode;
+use std::{collections::BTreeMap, fs::File, io::Read, path::Path, process::ExitCode};
 
 use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 
 pub use self::{
+    check_website::Args as CheckWebsite, cv::Args as Cv, organisation::Args as Organisation,
     accept::Args as Accept, block::Args as Block, decline::Args as Decline, end::Args as End,
     inbox::Args as Inbox, inquire::Args as Inquire, message::Args as Message, rules::Args as Rules,
     sent::Args as Sent,
@@ -25,10 +30,10 @@ use super::{
 };
 use crate::{
     api::{
-        InquiryReport, InquiryRow, RulesReport,
+        Error, Exit, InquiryReport, InquiryRow, RulesReport,
         inquiry::delivery::{Delivery, Tracked, Tracking},
     },
-    client::inquiry::{Askers, Dispatch, Pending, normalised},
+    client::inquiry::{Askers, Attachment, Dispatch, WebsiteCheck, Pending, normalised},
     home::Home,
 };
 
@@ -68,6 +73,27 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
+/// The other party's name. An employer's is marked unless the trust list or a checked website backs it.
+fn name(row: &InquiryRow, tracking: &Tracking) -> Option<String> {
+    let domain = tracking.details.website_check.as_ref().and_then(WebsiteCheck::verified);
+    let stated = tracking.details.name.as_ref().map(|name| match row.sent {
+        true => name.clone(),
+        false => names::marked(name, domain),
+    });
+    row.known_as.clone().or(stated)
+}
+
+/// A file of at most `most` bytes.
+fn attachment(path: &Path, most: usize) -> Result<Attachment, Error> {
+    let refuse = |why: String| Error::new(Exit::Usage, format!("{}: {why}", path.display()), "name another file");
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(most as u64 + 1).read_to_end(&mut bytes));
+    if read.map_err(|e| refuse(e.to_string()))? > most {
+        return Err(refuse(format!("it is larger than {} MiB", most >> 20)));
+    }
+    Ok(Attachment::new(path.file_name().unwrap_or_default().to_string_lossy(), bytes))
+}
+
 /// Skills that a row names; the inquiry itself shows all.
 const SKILLS_LISTED: usize = 4;
 
@@ -78,7 +104,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
         let delivery = tracked.of(row.number).latest.as_ref().map(|delivery| format!("; {delivery}"));
         lines.add_row([
             row.number.to_string(),
-            row.known_as.clone().unwrap_or_else(|| short(&row.with)),
+            name(row, tracked.of(row.number)).unwrap_or_else(|| short(&row.with)),
             row.role.clone(),
             match row.skills.split_at_checked(SKILLS_LISTED) {
                 Some((first, more)) if more.len() > 1 => {
@@ -98,18 +124,20 @@ async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
     let report = client(home).inquiry().show(number, false).await?;
     let tracked = client(home).inquiry().track(vec![number]).await?;
     let tracking = tracked.of(number);
-    screen.show(&tracking.annotate(&report), || print_one(&report, tracking));
+    let issuers = client(home).inquiry().issuer_names(number).await?;
+    screen.show(&tracking.annotate(&report), || print_one(&report, tracking, &issuers));
     Ok(ExitCode::SUCCESS)
 }
 
-fn print_one(report: &InquiryReport, tracking: &Tracking) {
+fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<String, String>) {
     let row = &report.row;
     data!("inquiry    {}, {}", row.number, row.state);
-    data!(
-        "with       {}{}",
-        row.with,
-        row.known_as.as_ref().map(|name| format!(" ({name})")).unwrap_or_default()
-    );
+    match (&row.known_as, name(row, tracking)) {
+        (Some(name), _) => data!("with       {} ({name})", row.with),
+        (None, Some(name)) => data!("with       {name}, {}", row.with),
+        (None, None) => data!("with       {}", row.with),
+    }
+    tracking.details.website_check.iter().for_each(|check| data!("website    {check}"));
     data!("role       {}", row.role);
     data!("purpose    {}", row.purpose);
     data!("skills     {}", row.skills.join(", "));
@@ -140,6 +168,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
         letter.contact.iter().for_each(|contact| data!("  {reach} at {contact}"));
         lines(&letter.text).iter().for_each(|line| data!("  {line}"));
     }
+    print_cv(row, tracking);
     if let Some(presented) = &report.presented {
         let skills = presented.skills.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         data!("presented  by {}", presented.holder);
@@ -155,12 +184,25 @@ fn print_one(report: &InquiryReport, tracking: &Tracking) {
             data!("proven     {}", if skills.is_empty() { "nothing" } else { &skills });
         }
         for row in &presented.checks {
-            data!("{} (issuer {})", row.credential, short(&row.issuer));
+            let mark = if row.recognised { "" } else { " (not verified)" };
+            let issuer = issuers.get(&row.issuer).map(|name| format!("{name}{mark}, ")).unwrap_or_default();
+            data!("{} (issuer {issuer}{})", row.credential, short(&row.issuer));
             print_checks(row);
         }
         presented.failures.iter().for_each(|failure| data!("  {failure}"));
         data!("kept until {}, then deleted", instant(presented.kept_until));
     }
+}
+
+fn print_cv(row: &InquiryRow, tracking: &Tracking) {
+    let Some(cv) = &tracking.details.cv else { return };
+    let state = match (&cv.delivery, row.sent) {
+        (Delivery::Delivered { .. }, true) => format!("save it: `knack inquiry cv {}`", row.number),
+        (Delivery::Queued, true) => "still arriving".to_owned(),
+        (Delivery::Failed { reason }, _) => format!("it did not arrive: {reason}"),
+        (delivery, false) => delivery.to_string(),
+    };
+    data!("CV         {}, {} bytes; {state}", cv.name, cv.size);
 }
 
 fn print_rules(rules: &RulesReport) {
@@ -198,10 +240,17 @@ async fn answered(home: &Home, screen: &Screen, report: &InquiryReport) -> Outco
     };
     note_pending(&dispatch, screen);
     let tracked = dispatch.tracked;
+    if let [.., Some(Delivery::Failed { reason }), _] = tracked.of(report.row.number).letters.as_slice() {
+        screen.say(&format!("your previous message was not delivered: {reason}"));
+    }
     screen.show(&tracked.of(report.row.number).annotate(report), || {
         let delivery = tracked.latest().next().unwrap_or(&Delivery::Queued);
         match report.letters.last().map(|letter| letter.kind.as_str()) {
             Some("wrote") => data!("message {delivery}"),
+            Some("accepted") => {
+                data!("{}; {delivery}", report.row.state);
+                print_cv(&report.row, tracked.of(report.row.number));
+            }
             _ => data!("{}; {delivery}", report.row.state),
         }
     });

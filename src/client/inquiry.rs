@@ -1,13 +1,27 @@
 //! Inquiries between a searcher and a candidate, and their messages.
 
 mod delivery;
+mod organisation;
+
+use knackmesh_protocol::{signed::Signed, summary::Summary};
 
 pub(crate) use self::delivery::{Dispatch, Pending};
 use super::{Client, search::Query};
-pub use crate::api::{InviteOrder, inquiry::Askers};
+pub(crate) use crate::api::inquiry::details::normalised;
+pub use crate::api::{
+    InviteOrder,
+    inquiry::{
+        Askers,
+        details::{
+            Attachment, JobDetails, OrganisationProfile, Reply, Standing, VerificationFile, WebsiteCheck,
+            WebsiteState,
+        },
+    },
+};
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply, Request, RulesReport,
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply as Response, Request, RulesReport,
+        inquiry::details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
         trust::witnesses::GetPresented,
     },
     fetch::{FetchConfig, Fetcher},
@@ -91,6 +105,82 @@ impl Inquiries<'_> {
     /// When a recipient is not among the results, or a field is out of bounds.
     pub async fn send(&self, invite: InviteOrder) -> Result<Vec<InquiryRow>, Error> {
         self.rows(InquiryOrder::Inquire(InviteOrder { text: normalised(&invite.text), ..invite })).await
+    }
+
+    /// The same with the job's place, hours and pay. An empty employer, website or contact is the organisation's.
+    ///
+    /// # Errors
+    /// When a recipient is not among the results, or a field is out of bounds.
+    pub async fn send_job(&self, invite: InviteOrder, job: JobDetails) -> Result<Vec<InquiryRow>, Error> {
+        if job == JobDetails::default() {
+            // A node that was started before an upgrade understands this.
+            return self.send(invite).await;
+        }
+        self.client.call(&SendRequests { order: invite, job, summaries: Vec::new() }).await
+    }
+
+    /// Sends an inquiry to the holder of each summary, or to none, and returns the numbers in the same order.
+    ///
+    /// # Errors
+    /// When a summary has expired, or a field is out of bounds.
+    pub async fn send_to(
+        &self,
+        summaries: &[Signed<Summary>],
+        invite: InviteOrder,
+        job: JobDetails,
+    ) -> Result<Vec<u64>, Error> {
+        let order = InviteOrder { ranks: Vec::new(), people: Vec::new(), ..invite };
+        let rows = self.client.call(&SendRequests { order, job, summaries: summaries.to_vec() }).await?;
+        Ok(rows.iter().map(|row| row.number).collect())
+    }
+
+    /// The states of inquiries, without verifying anything or marking it as read. Unknown numbers are left out.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn standings(&self, numbers: &[u64]) -> Result<Vec<Standing>, Error> {
+        self.client.call(&GetStandings { numbers: numbers.to_vec() }).await
+    }
+
+    /// Ends sent inquiries with a last message, unanswered ones too. Returns those that were still open.
+    ///
+    /// # Errors
+    /// When the message is too long.
+    pub async fn close(&self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
+        self.client.call(&CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() }).await
+    }
+
+    /// Ends one conversation, with a last message if there is one.
+    pub(crate) async fn end_with(&self, number: u64, last_message: Option<&str>) -> Result<InquiryReport, Error> {
+        let Some(last_message) = last_message else { return self.end(number).await };
+        if !self.close(&[number], last_message).await?.is_empty() {
+            return self.show(number, false).await;
+        }
+        self.write(number, last_message).await?;
+        self.end(number).await
+    }
+
+    /// Accepts a received inquiry with a name and a CV. The CV follows the acceptance through the outbox.
+    ///
+    /// # Errors
+    /// When the inquiry is not open, a field is out of bounds, or no published credential proves the skills.
+    pub async fn reply(&self, number: u64, reply: Reply) -> Result<InquiryReport, Error> {
+        reply.check()?;
+        match reply {
+            // A node that was started before an upgrade understands this.
+            Reply { name, contact, text, cv: None, share, bare } if name.is_empty() => {
+                self.accept(number, Accept { share, bare, contact, text }).await
+            }
+            reply => self.client.call(&SendReply { number, reply }).await,
+        }
+    }
+
+    /// The CV that came with an acceptance, under a name that is safe to save.
+    ///
+    /// # Errors
+    /// When none has arrived, or it was deleted.
+    pub async fn cv(&self, number: u64) -> Result<Attachment, Error> {
+        self.client.call(&GetCv { number }).await
     }
 
     /// The inquiries that this home sent, or those that it received, oldest first.
@@ -180,19 +270,14 @@ impl Inquiries<'_> {
     }
 
     async fn rows(&self, order: InquiryOrder) -> Result<Vec<InquiryRow>, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rows(rows)) => rows)
+        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::Rows(rows)) => rows)
     }
 
     async fn one(&self, order: InquiryOrder) -> Result<InquiryReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::One(one)) => *one)
+        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::One(one)) => *one)
     }
 
     async fn rules_after(&self, order: InquiryOrder) -> Result<RulesReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rules(rules)) => rules)
+        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::Rules(rules)) => rules)
     }
-}
-
-/// A message without the control characters that forms and editors add.
-pub(crate) fn normalised(text: &str) -> String {
-    text.replace("\r\n", "\n").replace('\t', " ")
 }

@@ -9,11 +9,13 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    extension::{self, Envelope},
+    follow_up::Part,
     id::NodeId,
     inquiry::Disclosure,
-    letter::Tidings,
+    letter::{Letter, Tidings},
     message::{Acknowledgement, Refusal as Refused, Request, Response},
-    peer::{Change, Output},
+    peer::{Change, Contact, Output},
     signed::Signed,
 };
 use tokio::time::Instant;
@@ -139,7 +141,12 @@ impl Node {
         if matches!(result, Err(RequestFailure::TooLong)) {
             return self.settle_parcel(number, Some("it is too large"));
         }
-        let response = result.ok().and_then(|bytes| Response::decode(&bytes).ok());
+        let bytes = result.unwrap_or_default();
+        // The responses to a part and to a last message are the same.
+        if extension::read_response::<Signed<Part>>(&bytes).is_ok() && self.take_receipt(number) {
+            return;
+        }
+        let response = Response::decode(&bytes).ok();
         let request = self.request_in(number);
         let is_inquiry = matches!(request, Some(Request::Inquire(_)));
         let needs_signature = matches!(request, Some(Request::Recall(_) | Request::Withdraw(_)));
@@ -162,6 +169,7 @@ impl Node {
             Some(Response::Refused(Refused::NotKept)) => {
                 let reason = match request {
                     Some(Request::Letter { .. }) => "the conversation is closed or unknown on their node",
+                    None => "the conversation is closed on their node, or it has no room for files",
                     Some(Request::Recall(recall))
                         if self
                             .post
@@ -183,6 +191,58 @@ impl Node {
                 debug!(number, pause = pause.as_secs(), "a message is not delivered yet");
             }
         }
+    }
+
+    /// Goes on after an extension in a parcel was taken. False when the parcel holds none, or is to be tried again.
+    fn take_receipt(&mut self, number: u64) -> bool {
+        if self.request_in(number).is_some() {
+            return false;
+        }
+        match self.own.advance_parcel(number) {
+            Ok(true) => {
+                if let Some(waiting) = self.post.waiting.get_mut(&number) {
+                    (waiting.at, waiting.tries, waiting.is_on_its_way) = (Instant::now(), 0, false);
+                }
+            }
+            Ok(false) => self.settle_parcel(number, None),
+            Err(error) => {
+                warn!(%error, "the next part of a file was not queued");
+                self.own.store.undo();
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Answers a part of a candidate's file.
+    pub(super) fn take_part(&mut self, envelope: &Envelope) -> Option<Vec<u8>> {
+        let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal())?;
+        let part = part.body();
+        let taken = self.own.store.inquiries.take_part(part);
+        let result = self.commit_incoming(taken).and_then(|is_taken| is_taken.then_some(()).ok_or(Refused::NotKept));
+        if result.is_ok() && part.offset + part.bytes.len() == part.file.size {
+            self.tell_change();
+        }
+        Some(extension::response::<Signed<Part>>(result))
+    }
+
+    /// Answers an employer's last message alike whether or not its inquiry was kept.
+    pub(super) fn take_last_message(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
+        if let Err(refusal) = self.peer.take_turn(now(), from) {
+            return Some(Response::Refused(refusal).encode());
+        }
+        let taken = self.own.store.inquiries.take_last_message(&envelope.open()?, now());
+        let result = self.commit_incoming(taken);
+        self.tell_change();
+        Some(extension::response::<Signed<Letter>>(result))
+    }
+
+    /// Makes durable what another node sent. If the disk refuses, that node tries again later.
+    fn commit_incoming<T>(&mut self, taken: Result<T, StoreError>) -> Result<T, Refused> {
+        self.own.commit(taken.map_err(Into::into)).map_err(|error| {
+            warn!(%error, "a message was not saved");
+            Refused::Busy
+        })
     }
 
     fn request_in(&self, parcel: u64) -> Option<Request> {

@@ -3,4 +3,7 @@
 pub(crate) mod conversation;
 pub(crate) mod delivery;
 pub(crate) mod erasure;
+mod organisation;
 pub(crate) mod presented;
+mod reply;
+mod request;

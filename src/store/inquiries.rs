@@ -4,6 +4,9 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use knackmesh_protocol::{
+    extension::{Envelope, Extension},
+    follow_up::Part,
+    headers::Headers,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry},
     key::PublicKey,
@@ -18,7 +21,7 @@ use knackmesh_protocol::{
 use rusqlite::{Connection, OptionalExtension, params};
 use serde::{Deserialize, Serialize};
 
-use super::{StoreError, database::Database, decode, integer, natural};
+use super::{StoreError, attachments::attachment_item, database::Database, decode, integer, natural};
 
 pub(super) const TABLES: &str = "
     create table inquiries (
@@ -62,6 +65,44 @@ pub struct Thread {
     pub recalled: Option<Timestamp>,
 }
 
+impl Thread {
+    /// A request that has just arrived.
+    pub(crate) fn received(inquiry: &Signed<Inquiry>, openings: Vec<Opening>, at: Timestamp) -> Thread {
+        Thread {
+            inquiry: inquiry.clone(),
+            sent: false,
+            at,
+            state: Progress::Delivered,
+            summary: None,
+            openings,
+            letters: Vec::new(),
+            has_news: true,
+            undeliverable: None,
+            recalled: None,
+        }
+    }
+
+    /// The other party's key.
+    pub(crate) fn other(&self) -> PublicKey {
+        if self.sent { self.inquiry.body().view() } else { self.inquiry.body().seeker() }
+    }
+
+    /// The last letter that accepts.
+    pub(crate) fn acceptance(&self) -> Option<&Signed<Letter>> {
+        self.letters.iter().rfind(|letter| matches!(letter.body().tidings(), Tidings::Accepted { .. }))
+    }
+
+    /// The name that the other party states.
+    pub(crate) fn stated_name(&self) -> Option<String> {
+        let name = match self.acceptance().map(|letter| letter.body().tidings()) {
+            _ if !self.sent => Headers::read(&self.inquiry.body().invitation()?.text).0.employer,
+            Some(Tidings::Accepted { text, .. }) => Headers::read(text).0.name,
+            _ => return None,
+        };
+        Some(name).filter(|name| !name.is_empty())
+    }
+}
+
 /// How an inquiry stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -93,8 +134,13 @@ pub struct Parcel {
 }
 
 impl Parcel {
-    /// The id of the signed statement in it.
+    /// The id of the signed statement in it; all parts of a file have one.
     pub(crate) fn item(&self) -> Id {
+        match Envelope::decode(&self.request) {
+            Ok(envelope) if envelope.name() == Signed::<Part>::NAME => return attachment_item(self.inquiry),
+            Ok(envelope) => return envelope.open::<Signed<Letter>>().map_or(self.inquiry, |letter| letter.id()),
+            Err(_) => {}
+        }
         match Request::decode(&self.request) {
             Ok(Request::Letter { letter, .. }) => letter.id(),
             _ => self.inquiry,
@@ -155,8 +201,7 @@ impl Inquiries {
         }
         // A number that no party has twice, whatever its highest bit.
         let party = i64::from_ne_bytes(party.to_ne_bytes());
-        let (at, value) = (integer(thread.at.unix_ms()), wire::encode(thread));
-        self.0.write(|c| {
+        let is_admitted = self.0.write(|c| {
             let known = "select exists (select 1 from inquiries where id = ?1)";
             let own = "select count(*) from inquiries where seeker = ?1 and waits = 1";
             let is_known: bool = c.query_row(known, [&id.0[..]], |row| row.get(0))?;
@@ -166,13 +211,29 @@ impl Inquiries {
             }
             let day = integer(thread.at.minus_ms(DAY_MS).unix_ms());
             let today = rules.a_day.map_or(usize::MAX, |most| most as usize);
-            if !has_room(c, party, 0, INBOX_MAX)? || !has_room(c, party, day, today)? {
-                return Ok(false);
-            }
-            let sql = "insert into inquiries (id, sent, seeker, party, waits, news, at, value) values (?1, 0, ?2, ?3, 1, 1, ?4, ?5)";
-            c.prepare_cached(sql)?.execute(params![&id.0[..], &seeker.as_bytes()[..], party, at, value])?;
-            Ok(true)
-        })
+            Ok(has_room(c, party, 0, INBOX_MAX)? && has_room(c, party, day, today)?)
+        })?;
+        if is_admitted {
+            self.insert(thread, party)?;
+        }
+        Ok(is_admitted)
+    }
+
+    /// Keeps a received inquiry that the owner asked for, and returns its number.
+    pub(crate) fn adopt(&self, thread: &Thread) -> Result<u64, StoreError> {
+        self.insert(thread, 0)
+    }
+
+    fn insert(&self, thread: &Thread, party: i64) -> Result<u64, StoreError> {
+        let (id, seeker) = (thread.inquiry.id(), thread.inquiry.body().seeker());
+        let (at, value) = (integer(thread.at.unix_ms()), wire::encode(thread));
+        let sql = "insert into inquiries (id, sent, seeker, party, waits, news, at, value)
+            values (?1, ?2, ?3, ?4, not ?2, not ?2, ?5, ?6)";
+        let number = self.0.write(|c| {
+            let row = params![&id.0[..], thread.sent, &seeker.as_bytes()[..], party, at, value];
+            c.prepare_cached(sql)?.execute(row).map(|_| natural(c.last_insert_rowid()))
+        })?;
+        self.index_name(number, thread).map(|()| number)
     }
 
     /// Keeps an inquiry that this home sends, and returns its number.
@@ -184,13 +245,7 @@ impl Inquiries {
         if sent >= INQUIRIES_MAX {
             return Err(StoreError::InquiriesFull);
         }
-        let (id, seeker) = (thread.inquiry.id(), thread.inquiry.body().seeker());
-        let (at, value) = (integer(thread.at.unix_ms()), wire::encode(thread));
-        self.0.write(|c| {
-            let sql = "insert into inquiries (id, sent, seeker, party, waits, news, at, value) values (?1, 1, ?2, 0, 0, 0, ?3, ?4)";
-            c.prepare_cached(sql)?.execute(params![&id.0[..], &seeker.as_bytes()[..], at, value])?;
-            Ok(natural(c.last_insert_rowid()))
-        })
+        self.insert(thread, 0)
     }
 
     /// Those sent or those received, oldest first, with their numbers.
@@ -240,7 +295,8 @@ impl Inquiries {
             c.prepare_cached(sql)?
                 .execute(params![integer(number), wire::encode(thread), waits, thread.has_news])
                 .map(drop)
-        })
+        })?;
+        self.index_name(number, thread)
     }
 
     /// Takes in a letter from the other party, once.
@@ -274,6 +330,20 @@ impl Inquiries {
         disclosure.map_or(Ok(()), |disclosure| self.present(number, disclosure, at))?;
         self.sweep_by(thread.retained_until(at))?;
         Ok(true)
+    }
+
+    /// Takes in an employer's last message, which ends an open inquiry. Anything else is dropped, and nobody is told.
+    pub(crate) fn take_last_message(&self, letter: &Signed<Letter>, at: Timestamp) -> Result<(), StoreError> {
+        let Some((number, mut thread)) = self.of_inquiry(letter.body().inquiry())? else { return Ok(()) };
+        let (body, asked) = (letter.body(), thread.inquiry.body());
+        let is_open = !thread.sent && matches!(thread.state, Progress::Delivered | Progress::Accepted);
+        if !(is_open && matches!(body.tidings(), Tidings::Wrote { .. }) && body.is_for(asked.view(), asked)) {
+            return Ok(());
+        }
+        (thread.state, thread.has_news) = (Progress::Ended, true);
+        thread.letters.push(letter.clone());
+        self.put(number, &thread)?;
+        self.record(number, |journal| journal.heard = Some(at))
     }
 
     /// Whether the sender must be told that a letter is not stored. An ending is always acknowledged: it is legal before
@@ -354,7 +424,8 @@ impl Inquiries {
     /// When the disk refuses.
     pub fn forget_seeker(&self, seeker: &PublicKey) -> Result<usize, StoreError> {
         let sql = "delete from inquiries where seeker = ?1 and sent = 0";
-        self.0.write(|c| c.prepare_cached(sql)?.execute([&seeker.as_bytes()[..]]))
+        let deleted = self.0.write(|c| c.prepare_cached(sql)?.execute([&seeker.as_bytes()[..]]))?;
+        self.delete_orphans().map(|()| deleted)
     }
 
     /// How many have news for the owner.
@@ -398,6 +469,12 @@ impl Inquiries {
         self.0.write(|c| c.prepare_cached(sql)?.execute(row).map(drop))
     }
 
+    /// Changes a parcel, which keeps its place in the order.
+    pub(crate) fn replace_parcel(&self, number: u64, parcel: &Parcel) -> Result<(), StoreError> {
+        let sql = "update parcels set value = ?2 where number = ?1";
+        self.0.write(|c| c.prepare_cached(sql)?.execute(params![integer(number), wire::encode(parcel)]).map(drop))
+    }
+
     /// What is to be delivered, oldest first: numbers and receivers.
     ///
     /// # Errors
@@ -436,15 +513,18 @@ impl Inquiries {
     ) -> Result<(), StoreError> {
         self.drop_parcel(queued)?;
         let Some((number, mut thread)) = self.of_inquiry(parcel.inquiry)? else { return Ok(()) };
+        let item = parcel.item();
         match outcome {
+            // The conversation goes on without its file.
+            _ if item == attachment_item(parcel.inquiry) => self.release_attachment(number)?,
             Ok(_) if thread.state == Progress::Underway => thread.state = Progress::Delivered,
             Ok(_) => {}
             Err(reason) => thread.undeliverable = Some(reason.to_owned()),
         }
         self.put(number, &thread)?;
         self.record(number, |journal| match outcome {
-            Ok(at) => journal.arrived.extend([(parcel.item(), at)]),
-            Err(reason) => journal.failed.extend([(parcel.item(), reason.to_owned())]),
+            Ok(at) => journal.arrived.extend([(item, at)]),
+            Err(reason) => journal.failed.extend([(item, reason.to_owned())]),
         })
     }
 
@@ -476,6 +556,7 @@ fn has_room(c: &Connection, party: i64, since: i64, most: usize) -> rusqlite::Re
             let newest = "delete from inquiries where number = (
                 select max(number) from inquiries where waits = 1 and at >= ?1 and party = ?2)";
             c.prepare_cached(newest)?.execute([since, other])?;
+            c.execute_batch("delete from inquiry_names where number not in (select number from inquiries)")?;
             Ok(true)
         }
         _ => Ok(false),
@@ -488,120 +569,4 @@ fn count(c: &Connection, sql: &str, key: impl rusqlite::Params) -> rusqlite::Res
 }
 
 #[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use knackmesh_protocol::{
-        consent::{Consent, Present},
-        inquiry::{Nonce, Undertaking},
-        key::SecretKey,
-        letter::Invitation,
-        skill::Level,
-        summary::{Content, Reach, Terms},
-        vocabulary::Vocabulary,
-    };
-
-    use super::*;
-    use crate::store::tests::open;
-
-    const NOW: Timestamp = Timestamp::from_unix_ms(1_800_000_000_000);
-
-    /// What a holder has published, to be asked about.
-    fn summary() -> Signed<Summary> {
-        let view = SecretKey::from_seed([1; 32]);
-        let bare = [("urn:skill:a".parse().unwrap(), Level::MIN)];
-        let (content, _) =
-            Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
-        let consent = Consent::give(view.public(), content, Present::Ask, NOW, DAY_MS).unwrap();
-        let consent = Signed::sign(consent, &view);
-        let node = NodeId::of(&SecretKey::from_seed([3; 32]).public());
-        Signed::sign(Summary::new(&consent, 1, Reach::Direct(node), NOW).unwrap(), &view)
-    }
-
-    fn thread(summary: &Signed<Summary>, seeker: &SecretKey, nonce: u8) -> Thread {
-        let undertaking =
-            Undertaking { purpose: "hiring".into(), retention_days: 30, contact: "jobs@example.org".into() };
-        let skills = vec!["urn:skill:a".parse().unwrap()];
-        let nonce = Nonce([nonce; 32]);
-        let asked =
-            Inquiry::new(seeker.public(), summary, skills, undertaking, nonce, NOW, NOW.plus_ms(1000));
-        let node = NodeId::of(&seeker.public());
-        let invitation =
-            Invitation { node, role: "Engineer".into(), text: String::new(), organisation: None };
-        let asked = asked.unwrap().inviting(invitation, NOW.plus_ms(DAY_MS)).unwrap();
-        Thread {
-            inquiry: Signed::sign(asked, seeker),
-            sent: false,
-            at: NOW,
-            state: Progress::Delivered,
-            summary: None,
-            openings: Vec::new(),
-            letters: Vec::new(),
-            has_news: true,
-            undeliverable: None,
-            recalled: None,
-        }
-    }
-
-    fn seeker(number: u32) -> SecretKey {
-        let mut seed = [7; 32];
-        seed[..4].copy_from_slice(&number.to_be_bytes());
-        SecretKey::from_seed(seed)
-    }
-
-    #[test]
-    fn whoever_floods_an_inbox_keeps_nobody_else_out() {
-        let (_dir, store) = open();
-        let (summary, rules) = (summary(), Rules::default());
-        let earlier = thread(&summary, &seeker(0), 0);
-        assert!(store.inquiries.receive(&earlier, 1, &rules).unwrap());
-        assert!(!store.inquiries.receive(&earlier, 1, &rules).unwrap(), "it came before");
-        let flood = (1..=INBOX_MAX as u32 + 200).map(|number| thread(&summary, &seeker(number), 0));
-        let taken = flood.filter(|one| store.inquiries.receive(one, 2, &rules).unwrap()).count();
-        assert_eq!(taken, INBOX_MAX - 1);
-        let later = thread(&summary, &seeker(1_000_000), 0);
-        assert!(store.inquiries.receive(&later, 3, &rules).unwrap());
-        let kept = store.inquiries.all(false).unwrap();
-        let has = |one: &Thread| kept.iter().any(|(_, kept)| kept.inquiry == one.inquiry);
-        assert!(kept.len() == INBOX_MAX && has(&earlier) && has(&later));
-    }
-
-    #[test]
-    fn an_acceptance_that_overtakes_the_response_to_its_inquiry_stands() {
-        let (_dir, store) = open();
-        let (summary, view) = (summary(), SecretKey::from_seed([1; 32]));
-        let sent = Thread { sent: true, state: Progress::Underway, ..thread(&summary, &seeker(0), 0) };
-        let (number, inquiry) = (store.inquiries.send(&sent).unwrap(), sent.inquiry);
-        let shown = |at| Disclosure::answer(&inquiry, &seeker(1), &view, &[], Vec::new(), at).unwrap();
-        let (automatic, chosen) = (shown(NOW), shown(NOW.plus_ms(5000)));
-        let accepted = Tidings::Accepted { contact: String::new(), text: String::new() };
-        let letter = Signed::sign(Letter::write(&inquiry, view.public(), 1, NOW, accepted).unwrap(), &view);
-        assert!(store.inquiries.take_letter(&letter, Some(&chosen), NOW).unwrap());
-
-        store.inquiries.take_response(inquiry.id(), &automatic, NOW).unwrap();
-        let to = summary.body().reach().node().clone();
-        let parcel =
-            Parcel { to, inquiry: inquiry.id(), request: Request::Inquire(inquiry).encode(), until: NOW };
-        store.inquiries.settle(1, &parcel, Ok(NOW)).unwrap();
-        assert_eq!(store.inquiries.get(number).unwrap().unwrap().state, Progress::Accepted);
-        assert_eq!(store.inquiries.presented(number).unwrap().unwrap().0, chosen);
-    }
-
-    #[test]
-    fn the_owner_says_who_may_ask_and_how_often() {
-        let (_dir, store) = open();
-        let summary = summary();
-        let receive = |number, rules: &Rules| {
-            store.inquiries.receive(&thread(&summary, &seeker(number), 0), u64::from(number), rules).unwrap()
-        };
-        let few = Rules { a_day: Some(2), ..Rules::default() };
-        assert_eq!([1, 2, 3].map(|number| receive(number, &few)), [true, true, false]);
-        let blocked = Rules { blocked: [seeker(4).public()].into(), ..Rules::default() };
-        assert_eq!([4, 5].map(|number| receive(number, &blocked)), [false, true]);
-        assert!(!receive(6, &Rules { from: Askers::Nobody, ..Rules::default() }));
-        let one = seeker(7);
-        let many = (0..10).map(|nonce| thread(&summary, &one, nonce));
-        let taken = many.filter(|one| store.inquiries.receive(one, 7, &Rules::default()).unwrap()).count();
-        assert_eq!(taken, INBOX_PER_SEEKER_MAX);
-    }
-}
+mod tests;

@@ -36,7 +36,10 @@ impl Inquiries {
     pub(super) fn delete_orphans(&self) -> Result<(), StoreError> {
         let sql = "
             delete from settings where name glob 'journal/*' and name not in (select 'journal/' || number from inquiries);
-            delete from presented where number not in (select number from inquiries);";
+            delete from presented where number not in (select number from inquiries);
+            delete from inquiry_names where number not in (select number from inquiries);
+            delete from attachments where number not in (select number from inquiries);
+            delete from attachment_parts where number not in (select number from inquiries);";
         self.0.write(|c| c.execute_batch(sql))
     }
 }

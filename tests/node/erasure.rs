@@ -13,8 +13,16 @@ use crate::{
     webhook::take,
 };
 
-const TEXTS: [&str; 5] =
-    ["Harbour Diploma", CONTACT, "I am Marta Quillfeather", "Dear Ms Quillfeather", "Ring Marta"];
+const TEXTS: [&str; 8] = [
+    "Harbour Diploma",
+    CONTACT,
+    "I am Marta Quillfeather",
+    "Dear Ms Quillfeather",
+    "Ring Marta",
+    "Marta J. Quillfeather",
+    "quillfeather-cv.txt",
+    "Nine years at the harbour office",
+];
 
 struct Hiring {
     firm: Knack,
@@ -25,7 +33,7 @@ struct Hiring {
 impl Hiring {
     /// The candidate has accepted and is shortlisted, and both have written.
     fn new(present: &str, accept: &[&str]) -> Self {
-        let [title, contact, message, reply, note] = TEXTS;
+        let [title, contact, message, reply, note, name, cv_name, cv_text] = TEXTS;
         let [school, mut firm, mut candidate] = Knack::cast(["school", "firm", "candidate"]);
         let webhook = TcpListener::bind("127.0.0.1:0").expect("a port");
         let url = format!("http://{}/knack", webhook.local_addr().expect("an address"));
@@ -50,12 +58,19 @@ impl Hiring {
         sees(&candidate, &["inbox"], "/0/state", "waiting");
 
         let before = now();
-        candidate.json(&[&["accept", "1", "--contact", contact, "--message", message], accept].concat());
+        let cv = candidate.file(cv_name);
+        std::fs::write(&cv, cv_text.repeat(5000)).expect("written");
+        let given = ["accept", "1", "--contact", contact, "--message", message, "--name", name, "--cv", &cv];
+        candidate.json(&[&given, accept].concat());
         let answered = event(&webhook, |event| event["data"]["state"] == "accepted");
         assert!(time_of(&answered) >= before, "{answered}");
+        assert!(!answered.to_string().contains(name), "{answered}");
+        sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
         firm.json(&["shortlist", "add", "--inquiry", "1", "--note", note]);
         firm.json(&["message", "1", reply]);
-        assert!(!holding(firm.home(), contact.as_bytes()).is_empty());
+        for text in [contact, name, cv_name, cv_text] {
+            assert!(!holding(firm.home(), text.as_bytes()).is_empty(), "{text}");
+        }
         Hiring { firm, candidate, webhook }
     }
 

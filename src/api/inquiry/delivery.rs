@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 
+use super::details::{JobDetails, WebsiteCheck};
 use crate::api::{DeletionRow, InquiryRow, method::Method, rfc3339, schemas};
 
 /// The delivery state of an outgoing item.
@@ -54,9 +55,44 @@ pub(crate) struct Tracking {
     pub letters: Vec<Option<Delivery>>,
     /// When the candidate's data was erased.
     pub erased: Option<Timestamp>,
+    #[serde(default)]
+    pub details: Details,
+}
+
+/// What the parties state about themselves and the job.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct Details {
+    /// The name that the other party states; nobody has verified it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The header lines of the request's text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub job: Option<JobDetails>,
+    /// The last check of the employer's website.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub website_check: Option<WebsiteCheck>,
+    /// The CV that follows the acceptance.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cv: Option<Cv>,
+}
+
+/// A CV that was sent or received.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct Cv {
+    pub name: String,
+    /// In bytes.
+    pub size: usize,
+    /// At the receiver it is `queued` until all parts have arrived.
+    pub delivery: Delivery,
 }
 
 impl Tracking {
+    /// Whether anything waits in the outbox. A CV is outgoing where the first letter, the answer, is an own one.
+    pub fn is_queued(&self) -> bool {
+        let is_cv_queued = self.details.cv.as_ref().is_some_and(|cv| cv.delivery == Delivery::Queued);
+        self.latest == Some(Delivery::Queued) || (is_cv_queued && self.letter(0).is_some())
+    }
+
     pub fn letter(&self, index: usize) -> Option<&Delivery> {
         self.letters.get(index)?.as_ref()
     }
@@ -69,6 +105,9 @@ impl Tracking {
         }
         if let Some(at) = self.erased {
             value["erased"] = json!(at.to_string());
+        }
+        if let (Some(fields), Value::Object(details)) = (value.as_object_mut(), json!(self.details)) {
+            fields.extend(details);
         }
         let letters = value.get_mut("letters").and_then(Value::as_array_mut).into_iter().flatten();
         for (letter, delivery) in letters.zip(&self.letters).filter(|(_, delivery)| delivery.is_some()) {
@@ -104,7 +143,12 @@ pub(crate) struct Tracked(pub BTreeMap<u64, Tracking>);
 
 impl Tracked {
     pub fn of(&self, number: u64) -> &Tracking {
-        static NOTHING: Tracking = Tracking { latest: None, letters: Vec::new(), erased: None };
+        static NOTHING: Tracking = Tracking {
+            latest: None,
+            letters: Vec::new(),
+            erased: None,
+            details: Details { name: None, job: None, website_check: None, cv: None },
+        };
         self.0.get(&number).unwrap_or(&NOTHING)
     }
 

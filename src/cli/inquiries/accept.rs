@@ -1,23 +1,28 @@
 //! `knack inquiry accept`.
 
-use super::{answered, written};
+use std::path::PathBuf;
+
+use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
+
+use super::{answered, attachment, written};
 use crate::{
     api::{DisclosedRow, Occasion},
     cli::{Outcome, Screen, client},
-    client::inquiry::Accept,
+    client::inquiry::Reply,
     home::Home,
 };
 
 /// Accept an inquiry, and present credentials to its sender
 ///
-/// The sender sees your DID and the credentials behind the skills that you share, and nothing else. `knack
-/// credential disclosures` lists what was presented. If you published no credential, the sender gets only your
-/// answer and contact details, under your pseudonym.
+/// The sender sees your DID, the credentials behind the skills that you share, and the name, contact details and CV
+/// that you add. `knack credential disclosures` lists what was presented. If you published no credential, the sender
+/// gets your answer under your pseudonym.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack inquiry accept 3
   knack inquiry accept 3 --share rust,nomad --contact bea@example.org
+  knack inquiry accept 3 --name 'Bea Example' --cv cv.pdf
   knack inquiry accept 3 --bare --message 'What are the hours?'")]
 pub struct Args {
     /// The number in `knack inquiry inbox`
@@ -32,6 +37,14 @@ pub struct Args {
     #[arg(long, conflicts_with = "share")]
     bare: bool,
 
+    /// Your name
+    #[arg(long, value_name = "TEXT")]
+    name: Option<String>,
+
+    /// Your CV, at most 10 MiB; it is sent after the acceptance
+    #[arg(long, value_name = "FILE")]
+    cv: Option<PathBuf>,
+
     /// Your contact details
     #[arg(long, value_name = "TEXT", default_value = "")]
     contact: String,
@@ -43,10 +56,11 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Args { number, share, bare, contact, message } = self;
-        let accept = Accept { share, bare, contact, text: message.unwrap_or_default() };
+        let Args { number, share, bare, name, cv, contact, message } = self;
+        let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
+        let reply = Reply { name: name.unwrap_or_default(), contact, text: message.unwrap_or_default(), cv, share, bare };
         let before = client(home).wallet().disclosures(RECENT).await?;
-        let report = client(home).inquiry().accept(number, accept).await?;
+        let report = client(home).inquiry().reply(number, reply).await?;
         let after = client(home).wallet().disclosures(RECENT).await?;
         let code = answered(home, screen, &report).await?;
         if !screen.json {

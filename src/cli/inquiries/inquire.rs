@@ -8,7 +8,7 @@ use super::{exit_code, note_pending, print_rows, written};
 use crate::{
     api::{Error, Exit, InviteOrder},
     cli::{Outcome, Screen, client, lasting_ms},
-    client::jobs::inputs::Input,
+    client::{inquiry::JobDetails, jobs::inputs::Input},
     home::Home,
 };
 
@@ -33,9 +33,21 @@ pub struct Args {
     #[arg(long, value_name = "TEXT|FILE")]
     role: String,
 
-    /// Your contact for questions about personal data
+    /// Your contact for questions about personal data [default: that of `knack inquiry organisation`]
     #[arg(long, value_name = "TEXT")]
-    contact: String,
+    contact: Option<String>,
+
+    /// Where the job is
+    #[arg(long, value_name = "TEXT")]
+    place: Option<String>,
+
+    /// Its working hours
+    #[arg(long, value_name = "TEXT")]
+    hours: Option<String>,
+
+    /// Its pay
+    #[arg(long, value_name = "TEXT")]
+    pay: Option<String>,
 
     /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
@@ -70,11 +82,13 @@ impl Args {
             role,
             text,
             retention_days: self.retention,
-            contact: self.contact,
+            contact: self.contact.unwrap_or_default(),
             reply_by_ms: self.reply_by,
             organisation,
         };
-        let mut rows = client(home).inquiry().send(invite).await?;
+        let [place, hours, pay] = [self.place, self.hours, self.pay].map(Option::unwrap_or_default);
+        let job = JobDetails { place, hours, pay, ..JobDetails::default() };
+        let mut rows = client(home).inquiry().send_job(invite, job).await?;
         let dispatch = client(home).inquiry().await_sent(&mut rows).await?;
         note_pending(&dispatch, screen);
         let tracked = dispatch.tracked;

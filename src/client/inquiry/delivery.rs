@@ -7,7 +7,7 @@ use knackmesh_protocol::id::Id;
 use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
-    inquiry::delivery::{AcknowledgeEvent, Delivery, Event, ListEvents, Track, Tracked},
+    inquiry::delivery::{AcknowledgeEvent, Delivery, Event, ListEvents, Track, Tracked, Tracking},
 };
 
 /// How long the other node is waited for before an item is reported as queued.
@@ -60,7 +60,7 @@ impl Inquiries<'_> {
         let end = Instant::now() + DELIVERY_WAIT;
         loop {
             let tracked = self.track(numbers.clone()).await?;
-            if tracked.latest().all(|delivery| *delivery != Delivery::Queued) {
+            if !tracked.0.values().any(Tracking::is_queued) {
                 return Ok(Dispatch { tracked, pending: None });
             }
             if !is_running || Instant::now() >= end {

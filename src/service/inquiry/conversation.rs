@@ -5,43 +5,39 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
+    inquiry::Inquiry,
     key::{Did, PublicKey, SecretKey},
-    letter::{Invitation, Letter, LetterError, Tidings},
-    limits::{CLAIMS_MAX, INVITATION_AGE_MAX_MS, LETTER_DELIVERY_MS, LETTERS_MAX, LOG_PROOFS_MAX},
-    message::{Envelope, Request as PeerRequest},
-    peer::{Answering, Outcome, Wallet},
+    letter::{Letter, LetterError, Tidings},
+    limits::{LETTER_DELIVERY_MS, LETTERS_MAX},
+    message::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
-    summary::{Opening, Summary},
     text::shown,
 };
 
 use crate::{
     api::{
-        Code, Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder,
-        LetterRow, Promises, Reply, RulesReport, ShowableRow, inquiry::delivery::Delivery,
+        Code, Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, LetterRow,
+        Promises, Reply, RulesReport,
+        inquiry::{delivery::Delivery, details},
     },
     clock::now,
-    service::{
-        Answer, OpenHome,
-        publication::consent::{Given, NO_CREDENTIAL, kept_until},
-    },
-    store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
+    service::{Answer, OpenHome},
+    store::{Parcel, Progress, StoreError, Thread},
 };
 
 impl OpenHome {
     /// Carries out an order about inquiries.
     pub(crate) fn inquiries(&mut self, order: InquiryOrder) -> Answer {
         let reply = match order {
-            InquiryOrder::Inquire(order) => self.inquire(&order)?,
+            InquiryOrder::Inquire(order) => InquiryReply::Rows(self.inquire(&order, &details::JobDetails::default(), &[])?),
             InquiryOrder::List { sent } => InquiryReply::Rows(self.rows(sent)?),
             InquiryOrder::Show { number, quietly } => {
                 InquiryReply::One(Box::new(self.show_inquiry(number, quietly)?))
             }
             InquiryOrder::Accept { number, share, bare, contact, text } => {
-                let share = Some(share).filter(|_| !bare);
-                self.accept(number, share.as_deref(), Tidings::Accepted { contact, text })?
+                let reply = details::Reply { share, bare, contact, text, ..details::Reply::default() };
+                InquiryReply::One(Box::new(self.accept(number, &reply)?))
             }
             InquiryOrder::Decline { number, reason } => self.decline(number, reason)?,
             InquiryOrder::Write { number, text } => self.write(number, Tidings::Wrote { text })?,
@@ -64,96 +60,6 @@ impl OpenHome {
             }
         };
         Ok(Reply::Inquiries(reply))
-    }
-
-    /// Keeps whom a query found, for [`OpenHome::inquire`].
-    pub(crate) fn remember_found(&mut self, outcome: &Outcome) {
-        let results = outcome.results.iter().map(|found| &found.summary);
-        let others = outcome.withheld.iter().filter_map(|withheld| withheld.can_be_asked.as_deref());
-        let found = results.chain(others);
-        let found: Vec<Envelope> = found.map(|summary| Envelope(summary.encode())).collect();
-        if let Err(error) = self.store.set("last_found", &found) {
-            tracing::debug!(%error, "the last query's results were not saved");
-        }
-    }
-
-    fn inquire(&mut self, order: &InviteOrder) -> Result<InquiryReply, Error> {
-        let people = order.people.iter().map(|person| self.rank_of(person)).collect::<Result<Vec<_>, _>>()?;
-        let mut rows = Vec::new();
-        for rank in order.ranks.iter().chain(&people) {
-            let (_, summary) = self.found_at(*rank)?;
-            if summary.body().expires() <= now() {
-                let message = format!("the publication of rank {rank} has ended");
-                return Err(Error::new(Exit::Refused, message, "repeat the query"));
-            }
-            let claims = summary.body().content().claims().iter();
-            let skills = claims.map(|claim| claim.skill().clone()).take(CLAIMS_MAX).collect();
-            rows.push(self.invite(order, &summary, skills)?);
-        }
-        Ok(InquiryReply::Rows(rows))
-    }
-
-    /// The number of somebody whom the last query found.
-    fn rank_of(&self, person: &str) -> Result<usize, Error> {
-        let found: Vec<Envelope> = self.store.setting("last_found")?.unwrap_or_default();
-        let is_it = |envelope: &Envelope| {
-            Signed::<Summary>::decode(&envelope.0).is_ok_and(|s| s.body().view().to_string() == person)
-        };
-        found.iter().position(is_it).map(|at| at + 1).ok_or_else(|| {
-            let message = "a recipient is not among the results of the last query";
-            Error::new(Exit::Refused, message, "repeat the query, and choose from its results")
-        })
-    }
-
-    fn invite(
-        &mut self,
-        order: &InviteOrder,
-        summary: &Signed<Summary>,
-        skills: Vec<SkillId>,
-    ) -> Result<InquiryRow, Error> {
-        let refuse = |e: knackmesh_protocol::inquiry::InquiryError| {
-            Error::new(Exit::Usage, e.to_string(), "see `knack inquiry send --help`")
-                .with_code(Code::INQUIRY_INVALID)
-        };
-        let undertaking = Undertaking {
-            purpose: order.purpose.clone(),
-            retention_days: order.retention_days,
-            contact: order.contact.clone(),
-        };
-        let mut nonce = [0; 32];
-        getrandom::fill(&mut nonce).map_err(crate::home::HomeError::Random)?;
-        let (seeker, now) = (self.identity.root.public(), now());
-        // Earlier releases acknowledge an inquiry from the future, but drop it.
-        let issued = now.minus_ms(self.clock_ahead_ms);
-        let asked =
-            Inquiry::new(seeker, summary, skills, undertaking, Nonce(nonce), issued, issued.plus_ms(1000));
-        let invitation = Invitation {
-            node: self.identity.node_id.clone(),
-            role: order.role.clone(),
-            text: order.text.clone(),
-            organisation: order.organisation.clone(),
-        };
-        let reply_by =
-            now.plus_ms(order.reply_by_ms).min(issued.plus_ms(INVITATION_AGE_MAX_MS.max(order.reply_by_ms)));
-        let inquiry = asked.and_then(|asked| asked.inviting(invitation, reply_by)).map_err(refuse)?;
-        let inquiry = Signed::sign(inquiry, &self.identity.root);
-        let thread = Thread {
-            inquiry: inquiry.clone(),
-            sent: true,
-            at: now,
-            state: Progress::Underway,
-            summary: Some(Box::new(summary.clone())),
-            openings: Vec::new(),
-            letters: Vec::new(),
-            has_news: false,
-            undeliverable: None,
-            recalled: None,
-        };
-        let number = self.store.inquiries.send(&thread)?;
-        let to = summary.body().reach().node().clone();
-        let request = PeerRequest::Inquire(inquiry.clone()).encode();
-        self.post(&Parcel { to, request, inquiry: inquiry.id(), until: reply_by })?;
-        self.inquiry_row(number, &thread)
     }
 
     pub(crate) fn post(&mut self, parcel: &Parcel) -> Result<(), StoreError> {
@@ -201,30 +107,18 @@ impl OpenHome {
         Ok((self.inquiry_report(number, &thread)?, thread))
     }
 
-    fn inquiry_row(&self, number: u64, thread: &Thread) -> Result<InquiryRow, Error> {
+    pub(super) fn inquiry_row(&self, number: u64, thread: &Thread) -> Result<InquiryRow, Error> {
         let asked = thread.inquiry.body();
-        let other = if thread.sent { asked.view() } else { asked.seeker() }.did();
+        let other = thread.other().did();
         let listed = self.trust.list.get(&other).and_then(|entry| entry.name.clone());
         let organisation = || asked.organisation(&self.verifier()).map(|organisation| organisation.name);
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
-        let is_late = now() >= asked.reply_by();
-        let state = match thread.state {
-            Progress::Underway | Progress::Delivered if thread.undeliverable.is_some() => {
-                InquiryState::Undeliverable
-            }
-            Progress::Underway | Progress::Delivered if is_late => InquiryState::Unanswered,
-            Progress::Underway => InquiryState::Underway,
-            Progress::Delivered => InquiryState::Waiting,
-            Progress::Accepted => InquiryState::Accepted,
-            Progress::Declined => InquiryState::Declined,
-            Progress::Ended => InquiryState::Ended,
-        };
         Ok(InquiryRow {
             number,
             sent: thread.sent,
             with: other.to_string(),
             known_as: listed.or_else(organisation).map(|name| shown(&name)),
-            state,
+            state: state_of(thread),
             role: shown(role),
             purpose: shown(&asked.undertaking().purpose),
             skills: asked.skills().iter().map(|skill| self.label(skill, thread)).collect(),
@@ -265,7 +159,12 @@ impl OpenHome {
         Ok(report)
     }
 
-    fn inquiry_report(&self, number: u64, thread: &Thread) -> Result<InquiryReport, Error> {
+    /// A disk that cannot be written to delays an erasure, but nothing overdue is shown.
+    pub(super) fn is_retained(&self, number: u64, thread: &Thread) -> Result<bool, StoreError> {
+        Ok(self.store.inquiries.retention_end(number, thread)?.is_none_or(|end| now() < end))
+    }
+
+    pub(super) fn inquiry_report(&self, number: u64, thread: &Thread) -> Result<InquiryReport, Error> {
         let asked = thread.inquiry.body();
         let own = if thread.sent { asked.seeker() } else { asked.view() };
         let letter = |letter: &Signed<Letter>| {
@@ -285,8 +184,7 @@ impl OpenHome {
                 contact,
             }
         };
-        // A disk that cannot be written to delays the erasure, but nothing overdue is shown.
-        let is_retained = self.store.inquiries.retention_end(number, thread)?.is_none_or(|end| now() < end);
+        let is_retained = self.is_retained(number, thread)?;
         Ok(InquiryReport {
             row: self.inquiry_row(number, thread)?,
             text: asked.invitation().map(|invitation| invitation.text.clone()).unwrap_or_default(),
@@ -300,114 +198,16 @@ impl OpenHome {
         })
     }
 
-    /// What the owner could show a seeker who waits for an answer.
-    fn showable(&self, thread: &Thread) -> Vec<ShowableRow> {
-        let waits = !thread.sent && thread.state == Progress::Delivered;
-        let asked = thread.inquiry.body().skills();
-        let row = |opening: &Opening| {
-            let credential = self.credential(&opening.credential)?;
-            Some(ShowableRow {
-                skill: opening.skill.clone(),
-                label: self.label(&opening.skill, thread),
-                credential: shown(&credential.title()),
-                issuer: credential.issuer().to_string(),
-                asked: asked.contains(&opening.skill),
-            })
-        };
-        thread.openings.iter().filter(|_| waits).filter_map(row).collect()
-    }
-
-    /// Agrees, and proves the skills named or, where none is, those asked for; without a list or a credential, nothing.
-    fn accept(
-        &mut self,
-        number: u64,
-        share: Option<&[String]>,
-        tidings: Tidings,
-    ) -> Result<InquiryReply, Error> {
-        let mut thread = self.received(number)?;
-        if matches!(thread.state, Progress::Accepted | Progress::Ended) {
-            return Err(Error::new(
-                Exit::Refused,
-                "it was already answered",
-                "write: `knack inquiry message N TEXT`",
-            )
-            .with_code(Code::INQUIRY_ANSWERED));
-        }
-        if now() >= thread.inquiry.body().reply_by() {
-            return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
-        }
-        let asked = thread.inquiry.body();
-        let has_proof = thread.openings.iter().any(|opening| asked.skills().contains(&opening.skill));
-        let (disclosure, shown) = match share.filter(|share| has_proof || !share.is_empty()) {
-            Some(share) => {
-                let (disclosure, credentials) = self.disclose(&thread, share)?;
-                (Some(Box::new(disclosure)), credentials)
-            }
-            None => (None, vec![NO_CREDENTIAL.to_owned()]),
-        };
-        let (seeker, undertaking) = (asked.seeker(), asked.undertaking());
-        self.note(Given {
-            act: Act::Accepted,
-            audience: seeker.did().to_string(),
-            purpose: undertaking.purpose.clone(),
-            contact: undertaking.contact.clone(),
-            shown,
-            until: Some(kept_until(now(), undertaking.retention_days)),
-            recipient: asked
-                .invitation()
-                .map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
-        })?;
-        thread.state = Progress::Accepted;
-        self.send(number, thread, tidings, disclosure)
-    }
-
-    /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
-    fn disclose(&mut self, thread: &Thread, share: &[String]) -> Result<(Disclosure, Vec<String>), Error> {
-        let asked = thread.inquiry.body();
-        let is_backed = |id: &SkillId| thread.openings.iter().any(|opening| opening.skill == *id);
-        let mut skills =
-            share.iter().map(|name| self.own_claim(name, is_backed)).collect::<Result<Vec<_>, _>>()?;
-        if skills.is_empty() {
-            skills = asked.skills().to_vec();
-        }
-        let answering = Answering {
-            identity: &self.identity,
-            wallet: &*self,
-            known: self.knowledge.own(),
-            vocabulary: &self.vocabulary,
-        };
-        let answer =
-            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, &thread.openings);
-        let (mut disclosure, credentials) = answer.ok_or_else(|| {
-            let message = "no credential that you published proves any of these skills";
-            let hint =
-                "name others with --share (`knack credential list` lists them), or show none with --bare";
-            Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)
-        })?;
-        let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
-        disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
-        let names = self.names_of(&credentials)?;
-        self.store.disclosed(&Disclosed {
-            seeker: Some(asked.seeker()),
-            verifier: None,
-            purpose: asked.undertaking().purpose.clone(),
-            contact: Some(asked.undertaking().contact.clone()),
-            credentials,
-            at: now(),
-        })?;
-        Ok((disclosure, names))
-    }
-
     fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReply, Error> {
         let mut thread = self.received(number)?;
         thread.state = Progress::Declined;
         match reason {
-            Some(text) => self.send(number, thread, Tidings::Declined { text }, None),
+            Some(text) => self.send(number, thread, Tidings::Declined { text }),
             None => self.keep_inquiry(number, thread),
         }
     }
 
-    fn received(&self, number: u64) -> Result<Thread, Error> {
+    pub(super) fn received(&self, number: u64) -> Result<Thread, Error> {
         let thread = self.thread(number)?;
         if thread.sent {
             let message = format!("inquiry {number} is your own");
@@ -444,17 +244,29 @@ impl OpenHome {
         if is_ending {
             thread.state = Progress::Ended;
         }
-        self.send(number, thread, tidings, None)
+        self.send(number, thread, tidings)
     }
 
-    /// Signs a letter to the other party, keeps it and has it delivered.
+    /// Sends a letter, and stores the conversation.
     fn send(
         &mut self,
         number: u64,
         mut thread: Thread,
         tidings: Tidings,
-        disclosure: Option<Box<Disclosure>>,
     ) -> Result<InquiryReply, Error> {
+        self.queue_letter(&mut thread, tidings, |letter| {
+            PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
+        })?;
+        self.keep_inquiry(number, thread)
+    }
+
+    /// Signs a letter to the other party, adds it to `thread`, and queues the request that carries it.
+    pub(super) fn queue_letter(
+        &mut self,
+        thread: &mut Thread,
+        tidings: Tidings,
+        request: impl FnOnce(Signed<Letter>) -> Vec<u8>,
+    ) -> Result<Signed<Letter>, Error> {
         let own: &SecretKey = if thread.sent { &self.identity.root } else { &self.identity.view };
         let written = thread.letters.iter().filter(|letter| letter.body().from() == own.public()).count();
         if written >= LETTERS_MAX {
@@ -466,17 +278,20 @@ impl OpenHome {
         let letter = Letter::write(&thread.inquiry, own.public(), next, now(), tidings)
             .map_err(|e: LetterError| Error::new(Exit::Usage, e.to_string(), "shorten the message"))?;
         let letter = Signed::sign(letter, own);
-        let asked = thread.inquiry.body();
-        let to = match (&thread.summary, asked.invitation()) {
+        self.queue(thread, request(letter.clone()))?;
+        thread.letters.push(letter.clone());
+        Ok(letter)
+    }
+
+    /// Queues a request to the other party's node.
+    pub(super) fn queue(&mut self, thread: &Thread, request: Vec<u8>) -> Result<(), Error> {
+        let to = match (&thread.summary, thread.inquiry.body().invitation()) {
             (Some(summary), _) if thread.sent => summary.body().reach().node().clone(),
             (_, Some(invitation)) if !thread.sent => invitation.node.clone(),
             _ => return Err(Error::new(Exit::Failed, "the inquiry names no node", "nothing was sent")),
         };
-        let request = PeerRequest::Letter { letter: Box::new(letter.clone()), disclosure }.encode();
         let until = now().plus_ms(LETTER_DELIVERY_MS);
-        self.post(&Parcel { to, request, inquiry: thread.inquiry.id(), until })?;
-        thread.letters.push(letter);
-        self.keep_inquiry(number, thread)
+        Ok(self.post(&Parcel { to, request, inquiry: thread.inquiry.id(), until })?)
     }
 
     fn keep_inquiry(&mut self, number: u64, mut thread: Thread) -> Result<InquiryReply, Error> {
@@ -497,6 +312,8 @@ impl OpenHome {
         let mut rules = self.store.rules()?;
         if blocked {
             rules.blocked.insert(seeker);
+            let name = self.store.inquiries.stated_names()?.remove(seeker.did().as_str());
+            self.store.inquiries.remember_name(seeker.did().as_str(), name)?;
             self.store.inquiries.forget_seeker(&seeker)?;
         } else {
             rules.blocked.remove(&seeker);
@@ -510,6 +327,19 @@ impl OpenHome {
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
         let hidden_from = rules.hidden_from.into_iter().collect();
         Ok(InquiryReply::Rules(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from }))
+    }
+}
+
+pub(super) fn state_of(thread: &Thread) -> InquiryState {
+    let is_late = now() >= thread.inquiry.body().reply_by();
+    match thread.state {
+        Progress::Underway | Progress::Delivered if thread.undeliverable.is_some() => InquiryState::Undeliverable,
+        Progress::Underway | Progress::Delivered if is_late => InquiryState::Unanswered,
+        Progress::Underway => InquiryState::Underway,
+        Progress::Delivered => InquiryState::Waiting,
+        Progress::Accepted => InquiryState::Accepted,
+        Progress::Declined => InquiryState::Declined,
+        Progress::Ended => InquiryState::Ended,
     }
 }
 

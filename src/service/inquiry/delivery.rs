@@ -2,17 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{id::Id, key::PublicKey, letter::Letter, signed::Signed, time::Timestamp};
+use knackmesh_protocol::{follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, signed::Signed, time::Timestamp};
 use serde_json::{Value, json};
 
 use crate::{
     api::{
         Error,
-        inquiry::delivery::{Delivery, Event, ListEvents, Track, Tracked, Tracking},
+        inquiry::{
+            delivery::{Cv, Delivery, Details, Event, ListEvents, Track, Tracked, Tracking},
+            details::JobDetails,
+        },
     },
     clock::now,
     service::OpenHome,
-    store::{Erasure, Progress, StoreError, Thread},
+    store::{Erasure, Progress, StoreError, Thread, attachment_item},
 };
 
 /// The deadline of each item in the outbox.
@@ -62,7 +65,25 @@ impl OpenHome {
         let letters: Vec<_> = thread.letters.iter().map(of_letter).collect();
         let last = letters.iter().flatten().next_back().cloned();
         let latest = last.or_else(|| thread.sent.then(|| state(thread.inquiry.id())));
-        Ok(Tracking { latest, letters, erased: journal.erased })
+        let is_retained = self.is_retained(number, thread)?;
+        let cv = self.store.inquiries.attachment(number)?.filter(|_| is_retained).map(|(file, held)| Cv {
+            name: safe_name(&file.name),
+            size: file.size,
+            delivery: match thread.sent {
+                false => state(attachment_item(file.inquiry)),
+                true if held == file.size => Delivery::Delivered { at: None },
+                true if thread.state == Progress::Accepted => Delivery::Queued,
+                true => Delivery::Failed { reason: "the conversation ended before it was complete".to_owned() },
+            },
+        });
+        let job = asked.invitation().map(|invitation| JobDetails::read(&invitation.text).0);
+        let details = Details {
+            name: thread.stated_name().filter(|_| is_retained),
+            job: job.filter(|job| *job != JobDetails::default()),
+            website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
+            cv,
+        };
+        Ok(Tracking { latest, letters, erased: journal.erased, details })
     }
 
     pub(crate) fn events(&self, _: ListEvents) -> Result<Vec<Event>, Error> {
@@ -74,7 +95,9 @@ impl OpenHome {
             let kind = if row.sent { "inquiry.answered" } else { "inquiry.received" };
             let id = Id::of(format!("{} {} {}", row.number, row.at, row.state).as_bytes());
             let at = self.store.inquiries.journal(row.number)?.heard.unwrap_or(row.at);
-            events.push(event(id, kind, at, &tracked.of(row.number).annotate(row)));
+            // An event names nobody: its receiver may keep it beyond an erasure.
+            let tracking = Tracking { details: Details::default(), ..tracked.of(row.number).clone() };
+            events.push(event(id, kind, at, &tracking.annotate(row)));
         }
         for (id, Erasure { at, signer_sha256, views, inquiries, shortlist }) in
             self.store.queued_erasures()?

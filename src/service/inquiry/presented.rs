@@ -1,9 +1,12 @@
 //! The verification of what a holder presented in answer to an inquiry.
 
+use std::collections::BTreeMap;
+
 use knackmesh_protocol::{
     credential::{Checks, Credential, Known, Need, Shown, Verifier, presentation},
     inquiry::Disclosure,
     skill::Tier,
+    text,
 };
 
 use crate::{
@@ -23,6 +26,13 @@ impl OpenHome {
     pub(crate) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Error> {
         let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
         Ok(shown.iter().flatten().map(|credential| credential.text().to_owned()).collect())
+    }
+
+    /// The names that the presented credentials state for their issuers.
+    pub(crate) fn presented_issuers(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
+        let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
+        let named = |one: &Credential| Some((one.issuer().to_owned(), text::shown(&one.issuer_name()?)));
+        Ok(shown.iter().flatten().filter_map(named).collect())
     }
 
     /// The cached status lists and keys of the credentials shown, which may be newer than those that the holder sent.

@@ -11,7 +11,9 @@ use crate::{
     },
     client::{
         Client,
-        inquiry::{Accept, Askers, Rules},
+        inquiry::{
+            Askers, Attachment, JobDetails, OrganisationProfile, Reply, Rules, VerificationFile, WebsiteCheck,
+        },
     },
 };
 
@@ -29,8 +31,11 @@ pub(super) struct Question {
     #[serde(default)]
     people: Vec<String>,
     role: String,
-    /// Where people reach you about their data.
+    /// Where people reach you about their data; the default is the organisation's contact.
+    #[serde(default)]
     contact: String,
+    #[serde(default)]
+    job: JobDetails,
     #[serde(default)]
     message: String,
     purpose: Option<String>,
@@ -70,6 +75,25 @@ pub(super) struct Yes {
     contact: String,
     #[serde(default)]
     message: String,
+    #[serde(default)]
+    name: String,
+    /// It is sent after the acceptance.
+    cv: Option<Attachment>,
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct End {
+    number: u64,
+    /// A last message. It also reaches a candidate who has not answered.
+    message: Option<String>,
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Website {
+    /// A received inquiry, whose sender's website is checked; without it, the own organisation's.
+    number: Option<u64>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -140,15 +164,42 @@ pub(super) async fn show(
 }
 
 pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> Result<Inquiries, Error> {
-    let mut rows = client.inquiry().send(question.into()).await?;
+    let job = question.job.clone();
+    let mut rows = client.inquiry().send_job(question.into(), job).await?;
     let dispatch = client.inquiry().await_sent(&mut rows).await?;
     Ok(rows.into_iter().map(|row| dispatch.tracked.attach(row.number, row)).collect())
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message } = yes;
-    let accept = Accept { share, bare, contact, text: message };
-    answered(&client, client.inquiry().accept(number, accept).await?).await
+    let Yes { number, share, bare, contact, message, name, cv } = yes;
+    let reply = Reply { name, contact, text: message, cv, share, bare };
+    answered(&client, client.inquiry().reply(number, reply).await?).await
+}
+
+pub(super) async fn cv(client: Client, Path(Number { number }): Path<Number>) -> Result<Attachment, Error> {
+    client.inquiry().cv(number).await
+}
+
+pub(super) async fn organisation(client: Client) -> Result<Option<OrganisationProfile>, Error> {
+    client.inquiry().organisation().await
+}
+
+pub(super) async fn set_organisation(
+    client: Client,
+    Body(profile): Body<OrganisationProfile>,
+) -> Result<OrganisationProfile, Error> {
+    client.inquiry().set_organisation(profile).await
+}
+
+pub(super) async fn verification_file(client: Client) -> Result<VerificationFile, Error> {
+    client.inquiry().verification_file().await
+}
+
+pub(super) async fn check_website(client: Client, Body(website): Body<Website>) -> Result<WebsiteCheck, Error> {
+    match website.number {
+        Some(number) => client.inquiry().check_sender(number).await,
+        None => client.inquiry().check_own_website().await,
+    }
 }
 
 pub(super) async fn decline(client: Client, Body(no): Body<No>) -> Result<Conversation, Error> {
@@ -159,11 +210,8 @@ pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Res
     answered(&client, client.inquiry().write(message.number, &message.text).await?).await
 }
 
-pub(super) async fn end(
-    client: Client,
-    Body(Number { number }): Body<Number>,
-) -> Result<Conversation, Error> {
-    answered(&client, client.inquiry().end(number).await?).await
+pub(super) async fn end(client: Client, Body(end): Body<End>) -> Result<Conversation, Error> {
+    answered(&client, client.inquiry().end_with(end.number, end.message.as_deref()).await?).await
 }
 
 async fn answered(client: &Client, report: InquiryReport) -> Result<Conversation, Error> {

@@ -1,0 +1,71 @@
+//! The home's own organisation, and the names of others.
+
+use knackmesh_protocol::{
+    credential::Credential,
+    limits::{CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LOGO_BYTES_MAX},
+    text::shown,
+};
+
+use crate::{
+    api::{
+        Code, Error, Exit,
+        inquiry::details::{Attachment, Directory, GetDirectory, OrganisationProfile, origin_of},
+    },
+    service::OpenHome,
+};
+
+const PROFILE: &str = "organisation";
+/// Apart from the profile, which every screen reads.
+const LOGO: &str = "organisation_logo";
+/// Set once the issuers of the credentials that an earlier release imported are named.
+const ISSUERS_NAMED: &str = "issuers_named";
+
+impl OpenHome {
+    pub(crate) fn organisation_profile(&self) -> Result<Option<OrganisationProfile>, Error> {
+        self.read_organisation(true)
+    }
+
+    pub(crate) fn read_organisation(&self, with_logo: bool) -> Result<Option<OrganisationProfile>, Error> {
+        let logo = if with_logo { self.store.setting::<Option<Attachment>>(LOGO)?.flatten() } else { None };
+        Ok(self.store.setting(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
+    }
+
+    pub(crate) fn set_organisation(&self, profile: OrganisationProfile) -> Result<OrganisationProfile, Error> {
+        let invalid = |message: String| {
+            Error::new(Exit::Usage, message, "see `knack inquiry organisation --help`")
+                .with_code(Code::ORGANISATION_INVALID)
+        };
+        let line = |field: &str, text: &str, most: usize| {
+            let line = Some(shown(text)).filter(|line| !line.is_empty() && text.trim().len() <= most);
+            line.ok_or_else(|| invalid(format!("the organisation's {field} must have 1 to {most} bytes")))
+        };
+        let OrganisationProfile { name, website, contact, logo } = profile;
+        if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX) {
+            return Err(invalid(format!("the logo must be a PNG or JPEG of at most {} MiB", LOGO_BYTES_MAX >> 20)));
+        }
+        let profile = OrganisationProfile {
+            name: line("name", &name, HEADER_VALUE_BYTES_MAX)?,
+            website: match website.trim() {
+                "" => String::new(),
+                typed => line("website", origin_of(typed)?.as_str(), HEADER_VALUE_BYTES_MAX)?,
+            },
+            contact: line("contact", &contact, CONTACT_BYTES_MAX)?,
+            logo: None,
+        };
+        self.store.set(PROFILE, &profile)?;
+        self.store.set(LOGO, &logo)?;
+        Ok(OrganisationProfile { logo, ..profile })
+    }
+
+    pub(crate) fn directory(&self, _: GetDirectory) -> Result<Directory, Error> {
+        let store = &self.store;
+        if !store.is_read_only() && store.setting::<bool>(ISSUERS_NAMED)?.is_none() && store.credential_count()? > 0 {
+            // A badge of Open Badges 2.0 does not parse, and states no name.
+            for credential in store.credentials()?.iter().filter_map(|(_, kept)| Credential::parse(&kept.text).ok()) {
+                store.inquiries.remember_issuer(&credential)?;
+            }
+            store.set(ISSUERS_NAMED, &true)?;
+        }
+        Ok(Directory { names: store.inquiries.stated_names()?, websites: store.inquiries.website_checks()? })
+    }
+}

@@ -1,0 +1,195 @@
+//! The candidate's side: accepting a request with credentials, a name and a CV; and the CV that an employer received.
+
+use knackmesh_protocol::{
+    extension::{self, Envelope},
+    follow_up::{File, Part, safe_name},
+    inquiry::{Disclosure, Inquiry},
+    letter::Tidings,
+    limits::LOG_PROOFS_MAX,
+    message::Request as PeerRequest,
+    peer::{Answering, Wallet},
+    signed::Signed,
+    skill::SkillId,
+    summary::Opening,
+    text::shown,
+};
+
+use crate::{
+    api::{
+        Code, Error, Exit, InquiryReport, ShowableRow,
+        inquiry::details::{Attachment, Reply, SHOWN_CV, SHOWN_NAME},
+    },
+    clock::now,
+    service::{
+        OpenHome,
+        publication::consent::{Given, NO_CREDENTIAL, kept_until},
+    },
+    store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
+};
+
+impl OpenHome {
+    /// What the owner could show an employer who waits for an answer.
+    pub(super) fn showable(&self, thread: &Thread) -> Vec<ShowableRow> {
+        let waits = !thread.sent && thread.state == Progress::Delivered;
+        let asked = thread.inquiry.body().skills();
+        let row = |opening: &Opening| {
+            let credential = self.credential(&opening.credential)?;
+            Some(ShowableRow {
+                skill: opening.skill.clone(),
+                label: self.label(&opening.skill, thread),
+                credential: shown(&credential.title()),
+                issuer: credential.issuer().to_string(),
+                asked: asked.contains(&opening.skill),
+            })
+        };
+        thread.openings.iter().filter(|_| waits).filter_map(row).collect()
+    }
+
+    /// Stores the request that answers the owner's application, whatever the inbox's rules, and accepts it once.
+    pub(crate) fn accept_offered(
+        &mut self,
+        inquiry: &Signed<Inquiry>,
+        openings: Option<Vec<Opening>>,
+        reply: &Reply,
+    ) -> Result<u64, Error> {
+        if inquiry.body().view() != self.identity.view.public() || inquiry.body().invitation().is_none() {
+            return Err(Error::new(Exit::Refused, "the employer's request is not for you", "apply again")
+                .with_code(Code::INQUIRY_INVALID));
+        }
+        let number = match self.store.inquiries.of_inquiry(inquiry.id())? {
+            Some((number, thread)) if thread.state != Progress::Delivered => return Ok(number),
+            Some((number, _)) => number,
+            None => {
+                let published = self.store.published()?.publication.map(|publication| publication.openings);
+                let openings = openings.or(published).unwrap_or_default();
+                self.store.inquiries.adopt(&Thread::received(inquiry, openings, now()))?
+            }
+        };
+        self.accept(number, reply).map(|_| number)
+    }
+
+    /// Accepts, and proves the skills named or, where none is, those asked for.
+    pub(crate) fn accept(&mut self, number: u64, reply: &Reply) -> Result<InquiryReport, Error> {
+        let mut thread = self.received(number)?;
+        if matches!(thread.state, Progress::Accepted | Progress::Ended) {
+            let hint = "write: `knack inquiry message N TEXT`";
+            return Err(Error::new(Exit::Refused, "it was already answered", hint).with_code(Code::INQUIRY_ANSWERED));
+        }
+        if now() >= thread.inquiry.body().reply_by() {
+            return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
+        }
+        reply.check()?;
+        let asked = thread.inquiry.body();
+        let has_proof = thread.openings.iter().any(|opening| asked.skills().contains(&opening.skill));
+        let (disclosure, mut data) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
+            let (disclosure, credentials) = self.disclose(&thread, &reply.share)?;
+            (Some(Box::new(disclosure)), credentials)
+        } else {
+            (None, vec![NO_CREDENTIAL.to_owned()])
+        };
+        let cv = reply.cv.as_ref().map(|cv| (safe_name(&cv.name), cv.bytes.as_slice()));
+        let name = Some(shown(&reply.name)).filter(|name| !name.is_empty());
+        data.extend(name.map(|name| format!("{SHOWN_NAME}{name}")));
+        data.extend(cv.iter().map(|(name, _)| format!("{SHOWN_CV}{name}")));
+        let (seeker, undertaking) = (asked.seeker(), asked.undertaking());
+        self.note(Given {
+            act: Act::Accepted,
+            audience: seeker.did().to_string(),
+            purpose: undertaking.purpose.clone(),
+            contact: undertaking.contact.clone(),
+            shown: data,
+            until: Some(kept_until(now(), undertaking.retention_days)),
+            recipient: asked.invitation().map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
+        })?;
+        self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
+        let text = reply.letter_text().map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it"))?;
+        let tidings = Tidings::Accepted { contact: reply.contact.clone(), text };
+        let acceptance = self.queue_letter(&mut thread, tidings, |letter| {
+            PeerRequest::Letter { letter: Box::new(letter), disclosure }.encode()
+        })?;
+        if let Some((name, bytes)) = cv {
+            let file = File::after(&acceptance, name, bytes.len());
+            self.store.inquiries.attach(number, &file, bytes)?;
+            let request = self.part_request(number, &file, 0)?;
+            self.queue(&thread, request)?;
+        }
+        (thread.state, thread.has_news) = (Progress::Accepted, false);
+        self.store.inquiries.put(number, &thread)?;
+        self.inquiry_report(number, &thread)
+    }
+
+    /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
+    fn disclose(&mut self, thread: &Thread, share: &[String]) -> Result<(Disclosure, Vec<String>), Error> {
+        let asked = thread.inquiry.body();
+        let is_backed = |id: &SkillId| thread.openings.iter().any(|opening| opening.skill == *id);
+        let mut skills =
+            share.iter().map(|name| self.own_claim(name, is_backed)).collect::<Result<Vec<_>, _>>()?;
+        if skills.is_empty() {
+            skills = asked.skills().to_vec();
+        }
+        let answering = Answering {
+            identity: &self.identity,
+            wallet: &*self,
+            known: self.knowledge.own(),
+            vocabulary: &self.vocabulary,
+        };
+        let answer =
+            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, &thread.openings);
+        let (mut disclosure, credentials) = answer.ok_or_else(|| {
+            let message = "no credential that you published proves any of these skills";
+            let hint =
+                "name others with --share (`knack credential list` lists them), or show none with --bare";
+            Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)
+        })?;
+        let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
+        disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
+        let names = self.names_of(&credentials)?;
+        self.store.disclosed(&Disclosed {
+            seeker: Some(asked.seeker()),
+            verifier: None,
+            purpose: asked.undertaking().purpose.clone(),
+            contact: Some(asked.undertaking().contact.clone()),
+            credentials,
+            at: now(),
+        })?;
+        Ok((disclosure, names))
+    }
+
+    fn part_request(&self, number: u64, file: &File, offset: usize) -> Result<Vec<u8>, StoreError> {
+        let part = self.store.inquiries.attachment_part(number, offset)?.and_then(|bytes| file.part(offset, bytes));
+        let part = part.filter(|_| file.from == self.identity.view.public()).ok_or(StoreError::Entry("attachments"))?;
+        Ok(extension::request(&Signed::sign(part, &self.identity.view)))
+    }
+
+    /// Replaces the delivered part in a parcel by the next one. False when the parcel holds nothing more to send.
+    pub(crate) fn advance_parcel(&self, queued: u64) -> Result<bool, StoreError> {
+        let inquiries = &self.store.inquiries;
+        let Some(parcel) = inquiries.parcel(queued)? else { return Ok(false) };
+        let sent = Envelope::decode(&parcel.request).ok().and_then(|envelope| envelope.open::<Signed<Part>>());
+        let (Some(sent), Some((number, _))) = (sent, inquiries.of_inquiry(parcel.inquiry)?) else {
+            return Ok(false);
+        };
+        let (file, next) = (&sent.body().file, sent.body().offset + sent.body().bytes.len());
+        if next < file.size {
+            let request = self.part_request(number, file, next)?;
+            inquiries.replace_parcel(queued, &Parcel { request, ..parcel })?;
+            self.store.flush()?;
+        }
+        Ok(next < file.size)
+    }
+
+    /// The CV that came with an acceptance, under a name that is safe to save.
+    pub(crate) fn received_cv(&self, number: u64) -> Result<Attachment, Error> {
+        let thread = self.thread(number)?;
+        match self.store.inquiries.attachment(number)? {
+            Some((file, held)) if thread.sent && held == file.size && self.is_retained(number, &thread)? => {
+                Ok(Attachment::new(safe_name(&file.name), self.store.inquiries.attachment_bytes(number)?))
+            }
+            _ => {
+                let message = format!("inquiry {number} has no CV: none has arrived, or it was deleted");
+                let hint = format!("see `knack inquiry show {number}`");
+                Err(Error::new(Exit::Refused, message, hint).with_code(Code::CV_NOT_FOUND))
+            }
+        }
+    }
+}

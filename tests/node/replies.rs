@@ -1,0 +1,101 @@
+//! Requests that name their employer and job, and replies with a name and a CV.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use crate::{
+    harness::{Knack, site::Site, visitor::Visitor},
+    pair::{join, publish, sees},
+};
+
+const EMPLOYER: &str = "Roland Park <b>=1+1</b>";
+
+/// A firm with this website has sent a request to a candidate without credentials.
+fn asked(website: &str) -> [Knack; 2] {
+    let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
+    candidate.json(&["profile", "--claim", "rust=3"]);
+    firm.json(&["inquiry", "organisation", "--name", EMPLOYER, "--website", website, "--contact", "jobs@example.org"]);
+    publish(&mut firm, &mut candidate, &[]);
+    firm.json(&["inquiry", "send", "1", "--role", "Engineer", "--place", "Bremen", "--message", "Pay: a million"]);
+    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    [firm, candidate]
+}
+
+#[test]
+fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
+    let [firm, mut candidate] = asked("");
+    let request = candidate.json(&["inbox", "1"]);
+    assert_eq!(request["text"], format!("Employer: {EMPLOYER}\nPlace: Bremen\n\nPay: a million"));
+    assert_eq!((&request["job"]["pay"], &request["contact"]), (&json!(""), &json!("jobs@example.org")));
+
+    let (cv, bytes) = (candidate.file("My CV.pdf"), (0..3_000_001_u32).map(|n| (n % 251) as u8).collect::<Vec<_>>());
+    fs::write(&cv, []).expect("written");
+    assert_eq!(candidate.run(&["inquiry", "accept", "1", "--cv", &cv]).code, Some(2));
+    fs::write(&cv, &bytes).expect("written");
+    candidate.kill();
+    let queued = candidate.json(&["inquiry", "accept", "1", "--name", "Marta Q", "--cv", &cv]);
+    assert_eq!(queued["cv"]["delivery"]["state"], "queued");
+    candidate.json(&["message", "1", "It follows the CV."]);
+    join(&mut candidate, &firm);
+
+    sees(&firm, &["inquiries", "1"], "/letters/1/text", "It follows the CV.");
+    assert_eq!(firm.json(&["inquiries"])[0]["name"], "Marta Q");
+    assert_eq!(firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")])["name"], "My_CV.pdf");
+    assert!(fs::read(firm.file("saved")).expect("saved") == bytes);
+    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
+    let shared = &candidate.json(&["seen-by"])[0]["shown"];
+    assert_eq!((&shared[1], &shared[2]), (&json!("name: Marta Q"), &json!("CV: My_CV.pdf")));
+}
+
+#[test]
+fn the_sender_of_a_cv_that_is_refused_is_told() {
+    let [mut firm, mut candidate] = asked("");
+    fs::write(candidate.file("cv.txt"), "A CV").expect("written");
+    candidate.stop();
+    firm.stop();
+    firm.json(&["end", "1"]);
+    candidate.json(&["inquiry", "accept", "1", "--cv", &candidate.file("cv.txt")]);
+    firm.up(&[]);
+    join(&mut candidate, &firm);
+    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "failed");
+    assert!(Visitor::of(&candidate).get("/inbox/1").contains("The CV did not arrive"));
+    assert_eq!(firm.run(&["inquiry", "cv", "1", "--out", &firm.file("saved")]).code, Some(5));
+}
+
+#[test]
+fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
+    let [firm, candidate] = asked("");
+    firm.json(&["inquiry", "send", "1", "--role", "Tester"]);
+    sees(&candidate, &["inbox"], "/1/state", "waiting");
+    candidate.json(&["decline", "2"]);
+    for number in ["1", "2"] {
+        firm.json(&["end", number, "--message", "The position is filled."]);
+        sees(&firm, &["inquiries", number], "/letters/0/delivery/state", "delivered");
+    }
+    let ended = candidate.json(&["inbox", "1"]);
+    assert_eq!((&ended["state"], &ended["letters"][0]["text"]), (&json!("ended"), &json!("The position is filled.")));
+}
+
+#[test]
+fn a_name_is_not_verified_until_the_reader_has_checked_a_website_that_confirms_it() {
+    let site = Site::new();
+    let [firm, candidate] = asked(&site.server.url("/"));
+    site.trusted_by(&candidate);
+    let check = || -> Value { candidate.run(&["--json", "inquiry", "check-website", "1"]).json() };
+    let browser = Visitor::of(&candidate);
+    assert!(browser.get("/inbox/1").contains("=1+1&lt;/b&gt; (not verified)") && site.asked().is_empty());
+    assert_eq!(check()["state"], "not_checked");
+
+    site.link(&site.signer());
+    assert_eq!(check()["state"], "not_confirmed");
+    assert!(browser.get("/inbox").contains("(not verified)"));
+
+    let file = firm.file("did-configuration.json");
+    firm.json(&["inquiry", "organisation", "--verification-file", &file]);
+    site.put("/.well-known/did-configuration.json", &fs::read_to_string(file).expect("written"));
+    let verified = check();
+    assert_eq!(verified["state"], "verified", "{verified}");
+    let name = format!("=1+1&lt;/b&gt; ({})", verified["domain"].as_str().expect("a domain"));
+    assert!(browser.get("/inbox").contains(&name));
+}
