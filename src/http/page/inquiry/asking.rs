@@ -1,87 +1,123 @@
-//! What the owner asks people whom a search found, and what they answer.
+//! The employer's side: the request to people whom a search found, and their answer.
+
+use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     credential::{Check, Credential},
-    limits::{CONTACT_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX, PURPOSE_BYTES_MAX},
+    limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX, PURPOSE_BYTES_MAX},
 };
 use maud::{Markup, html};
 
 use super::{
-    badges::skills,
+    super::labels::Labels,
+    conversation::{self, Conversation},
     dates,
-    inbox::{self, who, written},
-    parts::{self, Names, person, tag},
+    form::Form,
+    frame, inbox,
+    names::Names,
+    parts::{self, tag},
     recognising,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{
-        Error, Exit, InquiryReport, InquiryState, InviteOrder, PresentedReport, ResultRow,
-        inquiry::delivery::Tracking,
-    },
+    api::{Error, Exit, InquiryState, InviteOrder, PresentedReport},
+    client::inquiry::JobDetails,
     clock::now,
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
-/// Days within which people answer, and for which what they show is kept; the second of each is offered first.
+/// Days within which people answer, and for which their data is kept; the second of each is preselected.
 const REPLY_DAYS: [u64; 4] = [3, 7, 14, 30];
 const KEEP_DAYS: [u32; 4] = [14, 30, 60, 180];
 /// Own credentials among which one may say for whom the owner acts.
 const OWN_MAX: usize = 100;
 
-/// What the people who were ticked will read, to be written and sent.
-pub(crate) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
-    let report = asked.get("search").parse().ok().and_then(|number| site.searches().report(number));
-    let gone = || {
-        let message = "what that search found is no longer known";
-        Error::new(Exit::Usage, message, "search again, and tick whom you want to ask")
-    };
-    let report = report.ok_or_else(gone)?;
-    let ticked: Vec<&str> = asked.all("person").collect();
-    let listed = |row: &ResultRow| {
-        (row.view.clone(), row.claims.iter().map(|claim| claim.label.as_str()).collect::<Vec<_>>().join(", "))
-    };
-    let others = report.withheld.iter().map(|row| (row.view.clone(), String::new()));
-    let people: Vec<(String, String)> = report.results.iter().map(listed).chain(others).collect();
-    let people: Vec<_> = people.iter().filter(|(view, _)| ticked.contains(&view.as_str())).collect();
-    if people.is_empty() {
-        return Err(Error::new(Exit::Usage, "nobody was ticked", "go back, and tick whom you want to ask"));
+/// The request to the people who were selected. The organisation is asked for first, once.
+pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    let mut form = Form::new(language);
+    asked.all("person").for_each(|view| form.sent.push("person", view));
+    form.sent.set("search", asked.get("search"));
+    if asked.get("person").is_empty() {
+        let title = language.say("ask-nobody");
+        let body = html! { div.head { h1 { (title) } p { a href=(back(asked)) { (language.say("ask-back")) } } } };
+        return Ok(Answer::Refused(Screen { title, place: "/find", body }));
     }
-    let acting = acting(site).await?;
-    let title = language.with("ask", [("people", people.len().into())]);
+    let Some(organisation) = site.client().inquiry().organisation().await? else {
+        let mut here = form_urlencoded::Serializer::new(String::new());
+        here.append_pair("search", asked.get("search")).extend_pairs(asked.all("person").map(|view| ("person", view)));
+        let here: String = form_urlencoded::byte_serialize(format!("/ask?{}", here.finish()).as_bytes()).collect();
+        return Ok(Answer::Go(format!("/our-organisation?next={here}")));
+    };
+    form.sent.set("contact", organisation.contact);
+    form.sent.set("purpose", language.say("ask-purpose-usual"));
+    form.sent.set("reply", REPLY_DAYS[1].to_string());
+    form.sent.set("keep", KEEP_DAYS[1].to_string());
+    screen(site, &form).await
+}
+
+/// The results from which the people were selected.
+fn back(sent: &Sent) -> String {
+    sent.get("search").parse::<u64>().map_or_else(|_| "/find".to_owned(), |search| format!("/find/{search}"))
+}
+
+async fn screen(site: &Site, form: &Form) -> Outcome {
+    let (language, acting, names) = (form.language, acting(site).await?, Names::read(site).await?);
+    let people: Vec<&str> = form.sent.all("person").collect();
+    let title = language.with("ask-title", [("people", people.len().into())]);
+    let reply = REPLY_DAYS.map(|days| (days.to_string(), dates::day(language, now().plus_ms(days * DAY_MS))));
+    let keep = KEEP_DAYS.map(|days| (days.to_string(), language.with("days", [("days", days.into())])));
+    let nobody = (String::new(), language.say("ask-acting-nobody"));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("ask-how")) } }
+        (form.summary())
         form.split method="post" action="/ask" {
+            input type="hidden" name="search" value=(form.sent.get("search"));
             div.flow {
                 section.shown aria-labelledby="read" {
                     h2 #read { (language.say("ask-read")) }
-                    (message(language, &acting))
+                    div.flow {
+                        (form.field("role", "ask-role").required())
+                        div.line {
+                            (form.field("place", "request-place"))
+                            (form.field("hours", "request-hours"))
+                            (form.field("pay", "request-pay"))
+                        }
+                        (form.field("text", "ask-text").lines(4))
+                        details open[form.has_faults()] {
+                            summary { (language.say("ask-more")) }
+                            div.flow {
+                                (form.field("reply", "ask-reply").options(reply))
+                                (form.field("purpose", "asks-purpose"))
+                                (form.field("keep", "ask-keep").options(keep))
+                                (form.field("contact", "ask-contact"))
+                                @if !acting.is_empty() {
+                                    (form.field("acting", "ask-acting").options([nobody].into_iter().chain(acting)))
+                                }
+                            }
+                        }
+                    }
                 }
                 p.actions {
                     button.main-action { (language.with("ask-send", [("people", people.len().into())])) }
-                    a href={ "/find/" (asked.get("search")) } { (language.say("not-now")) }
+                    a href=(back(&form.sent)) { (language.say("ask-back")) }
                 }
             }
             div.flow {
                 section.stays {
                     h2 { (language.say("ask-whom")) }
-                    ul.ruled-list {
-                        @for (view, skills) in &people {
-                            li {
-                                input type="hidden" name="person" value=(view);
-                                b { (language.with("person", [("code", person(view).into())])) }
-                                p.small { (skills) }
-                            }
+                    ul {
+                        @for view in &people {
+                            li { input type="hidden" name="person" value=(view); (names.person(language, view)) }
                         }
                     }
                 }
-                section.note { strong { (language.say("ask-silence")) } p { (language.say("ask-silence-why")) } }
+                p.note { (language.say("ask-silence")) }
             }
         }
     };
-    Screen::of(title, "/find", body)
+    Screen::with_form(title, "/find", form, body)
 }
 
 /// Credentials by which the owner may act for somebody: their ids and names.
@@ -89,58 +125,6 @@ async fn acting(site: &Site) -> Result<Vec<(String, String)>, Error> {
     let rows = site.client().wallet().credentials_page(Vec::new(), 0, Some(OWN_MAX)).await?;
     let verified = rows.into_iter().filter(|row| row.checks.verified);
     Ok(verified.map(|row| (row.checks.id, row.checks.credential)).collect())
-}
-
-fn message(language: Language, acting: &[(String, String)]) -> Markup {
-    html! {
-        div.flow {
-            div.field {
-                label for="role" { (language.say("ask-role")) }
-                input #role name="role" required maxlength=(PURPOSE_BYTES_MAX) aria-describedby="role-hint";
-                span.hint #role-hint { (language.say("ask-role-hint")) }
-            }
-            div.field {
-                label for="text" { (language.say("ask-text")) }
-                textarea #text name="text" rows="4" maxlength=(LETTER_TEXT_BYTES_MAX) aria-describedby="text-hint" {}
-                span.hint #text-hint { (language.say("ask-text-hint")) }
-            }
-            div.field {
-                label for="purpose" { (language.say("ask-purpose")) }
-                input #purpose name="purpose" required maxlength=(PURPOSE_BYTES_MAX) value=(language.say("ask-purpose-usual"));
-            }
-            div.field {
-                label for="contact" { (language.say("ask-contact")) }
-                input #contact name="contact" required autocomplete="email" maxlength=(CONTACT_BYTES_MAX);
-            }
-            div.line {
-                div.field {
-                    label for="reply" { (language.say("ask-reply")) }
-                    select #reply name="reply" {
-                        @for days in REPLY_DAYS {
-                            option value=(days) selected[days == REPLY_DAYS[1]] { (dates::day(language, now().plus_ms(days * DAY_MS))) }
-                        }
-                    }
-                }
-                div.field {
-                    label for="keep" { (language.say("ask-keep")) }
-                    select #keep name="keep" {
-                        @for days in KEEP_DAYS {
-                            option value=(days) selected[days == KEEP_DAYS[1]] { (language.with("days", [("days", days.into())])) }
-                        }
-                    }
-                }
-                @if !acting.is_empty() {
-                    div.field {
-                        label for="acting" { (language.say("ask-acting")) }
-                        select #acting name="acting" {
-                            option value="" { (language.say("ask-acting-nobody")) }
-                            @for (id, name) in acting { option value=(id) { (name) } }
-                        }
-                    }
-                }
-            }
-        }
-    }
 }
 
 /// The text of an own credential, to be sent along.
@@ -151,99 +135,99 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Error> {
     let texts = site.client().wallet().texts_page(0, None).await?;
     let is_it =
         |text: &String| Credential::parse(text).is_ok_and(|credential| credential.id().to_string() == id);
-    let wrong = |message| Error::new(Exit::Usage, message, "go back, and ask without it");
-    let text = texts.into_iter().find(is_it).ok_or_else(|| wrong("that badge is not here any more"))?;
+    let wrong = |message| Error::new(Exit::Usage, message, "send the request without it");
+    let text = texts.into_iter().find(is_it).ok_or_else(|| wrong("that certificate is not here any more"))?;
     match text.len() <= ORGANISATION_BYTES_MAX {
         true => Ok(Some(text)),
-        false => Err(wrong("that badge is too large to be sent along")),
+        false => Err(wrong("that certificate is too large to be sent along")),
     }
 }
 
-/// Asks them.
-pub(crate) async fn send(site: &Site, sent: &Sent) -> Outcome {
-    let wrong = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose from the lists");
-    let reply = sent.get("reply").parse().ok().filter(|days| REPLY_DAYS.contains(days)).ok_or_else(wrong)?;
-    let order = InviteOrder {
-        ranks: Vec::new(),
-        people: sent.all("person").map(str::to_owned).collect(),
-        purpose: sent.get("purpose").to_owned(),
-        role: sent.get("role").to_owned(),
-        text: sent.get("text").to_owned(),
-        retention_days: sent.get("keep").parse().map_err(|_| wrong())?,
-        contact: sent.get("contact").to_owned(),
-        // The bound is a month, and the way to the node takes a moment.
-        reply_by_ms: reply * DAY_MS - 60_000,
-        organisation: credential(site, sent.get("acting")).await?,
+/// Sends the request.
+pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let mut form = Form::of(language, sent);
+    let (role, purpose, contact) = (form.required("role"), form.required("purpose"), form.required("contact"));
+    let lines = ["place", "hours", "pay", "contact"].map(|field| (field, HEADER_VALUE_BYTES_MAX));
+    let texts = [("role", PURPOSE_BYTES_MAX), ("purpose", PURPOSE_BYTES_MAX), ("text", LETTER_TEXT_BYTES_MAX)];
+    for (field, most) in lines.into_iter().chain(texts) {
+        conversation::limit(&mut form, field, most);
+    }
+    let reply = form.sent.get("reply").parse().ok().filter(|days| REPLY_DAYS.contains(days));
+    let people: Vec<String> = form.sent.all("person").map(str::to_owned).collect();
+    let (Some(reply), Ok(retention_days), false) = (reply, form.sent.get("keep").parse(), people.is_empty()) else {
+        return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose from the lists"));
     };
-    if order.people.is_empty() {
-        return Err(wrong());
+    let organisation = credential(site, form.sent.get("acting")).await.unwrap_or_else(|error| {
+        form.error("acting", &error);
+        None
+    });
+    if !form.has_faults() {
+        let [text, place, hours, pay] = ["text", "place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
+        // The bound is a month, and the way to the node takes a moment.
+        let reply_by_ms = reply * DAY_MS - 60_000;
+        let order = InviteOrder {
+            ranks: Vec::new(),
+            people,
+            purpose,
+            role,
+            text,
+            retention_days,
+            contact,
+            reply_by_ms,
+            organisation,
+        };
+        match site.client().inquiry().send_job(order, JobDetails { place, hours, pay, ..JobDetails::default() }).await {
+            Ok(_) => return Ok(Answer::Go("/inbox".to_owned())),
+            Err(error) => form.error("", &error),
+        }
     }
-    site.client().inquiry().send(order).await?;
-    Ok(Answer::Go("/inbox".to_owned()))
+    screen(site, &form).await
 }
 
-/// A question that the owner asked: how it stands, what was shown, what was written.
-pub(crate) async fn answered(
-    site: &Site,
-    language: Language,
-    report: &InquiryReport,
-    tracking: &Tracking,
-) -> Result<Markup, Error> {
-    let (row, names) = (&report.row, Names::read(site).await?);
-    let days = language.with("days", [("days", report.retention_days.into())]);
+/// A request that the owner sent: its state, the candidate's answer, and the messages.
+pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Result<Markup, Error> {
+    let Conversation { report, tracking, names, form, other } = conversation;
+    let (row, language, labels) = (&report.row, form.language, Labels::new(site, form.language));
+    let issuers = site.client().inquiry().issuer_names(row.number).await?;
+    let is_waiting = matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
+    let holds = |shown: &PresentedReport| shown.checks.iter().any(|row| !row.has_failed());
+    let can_shortlist =
+        row.state == InquiryState::Accepted && report.presented.as_ref().map_or(tracking.erased.is_none(), holds);
     Ok(html! {
         div.flow #answer data-live="news" {
-            div.row-head {
-                div.head { h1 { (row.role) } p { (language.with("asked-whom", [("who", who(language, row).into())])) } }
-                (inbox::state(language, row))
-            }
-            @match row.state {
-                InquiryState::Underway | InquiryState::Waiting => {
-                    (inbox::delivery(language, tracking.latest.as_ref()))
-                    div.note {
-                        strong { (language.with("asked-until", [("until", dates::moment(language, row.reply_by).into())])) }
-                        p { (language.say("ask-silence-why")) }
-                    }
+            div.row-head { div.head { h1 { (other) } p { (row.role) } } (inbox::state(language, row, tracking)) }
+            @if is_waiting {
+                (inbox::delivery(language, tracking.latest.as_ref()))
+                div.note {
+                    strong { (language.with("asked-until", [("until", dates::moment(language, row.reply_by).into())])) }
+                    p { (language.say("ask-silence")) }
                 }
-                InquiryState::Undeliverable => {
-                    div.note.care {
-                        strong { (language.say("state-undeliverable")) }
-                        p lang="en" { (report.undeliverable.as_deref().unwrap_or_default()) }
-                    }
-                }
-                _ => {}
             }
-            @match &report.presented {
-                Some(presented) => { (shown(language, row.number, presented, &names)) }
-                None if report.recalled.is_some() => { p.note { (language.say("answer-recalled")) } }
-                None if tracking.erased.is_some() => { p.note { (language.say("answer-expired")) } }
-                None if row.state == InquiryState::Accepted => { p.note { (language.say("answer-bare")) } }
-                None => {}
+            @if row.state == InquiryState::Undeliverable { (frame::technical(language, report.undeliverable.as_deref())) }
+            @if report.recalled.is_some() { p.note { (language.say("answer-recalled")) } }
+            @else if tracking.erased.is_some() { p.note { (language.say("answer-expired")) } }
+        }
+        (conversation.messages())
+        div.flow #proof data-live="news" {
+            @if let Some(presented) = &report.presented { (shown(language, labels, row.number, presented, names, &issuers)) }
+            @else if can_shortlist { p.note { (language.say("answer-bare")) } }
+            @if can_shortlist {
+                form.line.two method="post" action="/shortlist" {
+                    div.field { label for="note" { (language.say("answer-notes")) } input #note name="note"; }
+                    button name="inquiry" value=(row.number) { (language.say("answer-shortlist")) }
+                }
             }
         }
-        @if row.state == InquiryState::Accepted && report.presented.as_ref().map_or(tracking.erased.is_none(), |shown| shown.checks.iter().any(|row| !row.has_failed())) {
-            form.line.two method="post" action="/shortlist" {
-                div.field { label for="note" { (language.say("shortlist-note")) } input #note name="note"; }
-                button name="inquiry" value=(row.number) { (language.say("shortlist-add")) }
-            }
-        }
-        @if !report.letters.is_empty() { (inbox::letters(language, report, tracking)) }
-        @else if matches!(row.state, InquiryState::Underway | InquiryState::Waiting) { (inbox::end(language, report)) }
         details {
             summary { (language.say("asked-text")) }
-            dl.facts.ruled {
-                @if !report.text.is_empty() { div { dt { (language.say("ask-text")) } dd { (written(&report.text)) } } }
-                div { dt { (language.say("asks-purpose")) } dd { (row.purpose) } }
-                div { dt { (language.say("asks-skills")) } dd { (row.skills.join(", ")) } }
-                div { dt { (language.say("asks-keep")) } dd { (days) } }
-                div { dt { (language.say("asks-contact")) } dd { (report.contact) } }
-            }
+            div.panel { (conversation.job()) (conversation.terms(labels)) }
         }
+        (conversation.ending())
     })
 }
 
 /// Asks the issuers of what was presented for its status today.
-pub(crate) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
     let Ok(inquiry) = sent.get("inquiry").parse() else { return Ok(Answer::Nothing) };
     match site.client().inquiry().recheck(inquiry, &|_| {}).await?.as_slice() {
         [] => Ok(Answer::Go(format!("/inbox/{inquiry}"))),
@@ -252,7 +236,7 @@ pub(crate) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
 }
 
 /// What they proved, as it verifies now.
-fn shown(language: Language, inquiry: u64, presented: &PresentedReport, names: &Names) -> Markup {
+fn shown(language: Language, labels: Labels<'_>, inquiry: u64, presented: &PresentedReport, names: &Names, issuers: &BTreeMap<String, String>) -> Markup {
     let verdict = match (presented.verified, presented.recognised) {
         (true, true) => tag("good", &language.say("verdict-recognised")),
         (true, false) => tag("good", &language.say("verdict-not-all")),
@@ -265,14 +249,21 @@ fn shown(language: Language, inquiry: u64, presented: &PresentedReport, names: &
     html! {
         section.panel aria-labelledby="proven" {
             div.row-head { h2 #proven { (language.say("answer-shown")) } (verdict) }
-            (skills(language, &presented.skills))
+            ul.skills {
+                @for skill in &presented.skills {
+                    li { (labels.named(&skill.label)) @if let Some(level) = skill.level { " " small { (parts::level(language, level)) } } }
+                }
+            }
             (parts::caveats(language, &presented.checks))
             @for checks in &presented.checks {
-                h3 { (checks.credential) ", " (names.of(language, &checks.issuer)) }
-                (parts::checks(language, checks, false, None))
+                h3 { (checks.credential) ", " (names.stated(language, &checks.issuer, issuers.get(&checks.issuer).map(String::as_str))) }
+                details open[checks.has_failed()] {
+                    summary { (language.say("answer-checks")) }
+                    (parts::checks(language, checks, false, None))
+                }
                 (recognising::offer(language, checks))
             }
-            @if !presented.failures.is_empty() { ul lang="en" { @for failure in &presented.failures { li { (failure) } } } }
+            @if presented.checks.is_empty() { p { (language.say("answer-invalid")) } }
             @if presented.checks.iter().any(|row| row.unrevoked != Check::NotApplicable || row.untampered == Check::NotChecked) {
                 form.actions method="post" action="/recheck" {
                     button name="inquiry" value=(inquiry) { (language.say("recheck")) }
@@ -280,7 +271,7 @@ fn shown(language: Language, inquiry: u64, presented: &PresentedReport, names: &
                 }
             }
             p.hint { (language.with("answer-until", [("day", until.into())])) }
-            details { summary { (language.say("specialists")) } p.raw { (presented.holder) } }
+            details { summary { (language.say("specialists")) } p.raw { (presented.holder) } @for failure in &presented.failures { p lang="en" { (failure) } } }
         }
     }
 }

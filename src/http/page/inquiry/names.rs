@@ -1,52 +1,142 @@
-//! The names under which issuers and employers appear.
+//! The names under which people, employers and schools appear, and the check of a website that backs one.
 
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::text::shown;
+use maud::{Markup, html};
 
-use super::{site::Site, words::Language};
-use crate::api::{Error, TrustReport};
+use super::{
+    dates, frame,
+    parts::{self, tag},
+    sent::Sent,
+    site::{Answer, Outcome, Site},
+    words::Language,
+};
+use crate::api::{
+    Error, TrustReport,
+    inquiry::details::{Directory, SHOWN_CV, SHOWN_NAME, WebsiteCheck, WebsiteState, domain_of, origin_of},
+};
 
-/// What the owner calls issuers.
+/// The names on the owner's trust list, and those that others state.
 #[derive(Debug, Default)]
-pub(crate) struct Names(BTreeMap<String, String>);
+pub(crate) struct Names {
+    listed: BTreeMap<String, String>,
+    directory: Directory,
+}
 
 impl Names {
     pub(crate) async fn read(site: &Site) -> Result<Self, Error> {
-        Ok(Names::of_report(&super::super::admin::recognising::list(site).await?))
+        let mut report = site.client().trust().list().await?;
+        let mut directory = site.client().inquiry().directory().await?;
+        // The trust list does not back the name of somebody whom it distrusts.
+        let distrusted = report.entries.extract_if(.., |row| row.distrusted);
+        directory.names.extend(distrusted.filter_map(|row| Some((row.issuer.to_string(), row.name?))));
+        Ok(Names { directory, ..Names::of_report(&report) })
     }
 
+    /// The trust list's names alone.
     pub(crate) fn of_report(report: &TrustReport) -> Self {
         let named = report.entries.iter().filter_map(|row| Some((row.issuer.to_string(), row.name.clone()?)));
-        Names(named.collect())
+        Names { listed: named.collect(), directory: Directory::default() }
     }
 
-    /// What an issuer is called: by the owner, else by its domain, else by the end of its key.
-    pub(crate) fn of(&self, language: Language, issuer: &str) -> String {
-        if let Some(name) = self.0.get(issuer) {
+    /// What an employer or a school is called.
+    pub(crate) fn of(&self, language: Language, did: &str) -> String {
+        self.stated(language, did, None)
+    }
+
+    /// The same, with the name that a posting, a request or a credential states. A domain proves no name, so it is shown too.
+    pub(crate) fn stated(&self, language: Language, did: &str, stated: Option<&str>) -> String {
+        if let Some(name) = self.listed.get(did) {
             return shown(name);
         }
-        match issuer.strip_prefix("did:web:") {
-            Some(domain) => shown(domain.split(':').next().unwrap_or(domain)),
-            None => {
-                let letters: Vec<char> = issuer.chars().collect();
-                let end: String = letters[letters.len().saturating_sub(6)..].iter().collect();
-                language.with("unnamed", [("end", shown(&end).into())])
+        let known = self.directory.names.get(did).map(String::as_str);
+        let name = stated.into_iter().chain(known).map(shown).find(|name| !name.is_empty());
+        match (name, self.directory.domain(did).map(shown)) {
+            (Some(name), Some(domain)) => format!("{name} ({domain})"),
+            (Some(name), None) => language.with("names-unverified", [("name", name.into())]),
+            (None, Some(domain)) => domain,
+            (None, None) => language.with("names-unnamed", [("code", parts::person(did).into())]),
+        }
+    }
+
+    /// A candidate's label, or their name once they have given it.
+    pub(crate) fn person(&self, language: Language, view: &str) -> String {
+        let label = || language.with("names-candidate", [("code", parts::person(view).into())]);
+        self.directory.names.get(view).map_or_else(label, |name| shown(name))
+    }
+
+    /// The last check of a DID's website, if it was of this domain.
+    pub(super) fn website(&self, did: &str, domain: &str) -> Option<&WebsiteCheck> {
+        self.directory.websites.get(did).filter(|check| check.domain == domain)
+    }
+
+    /// A stated website with its state, and the form that checks it and returns to `back`.
+    pub(crate) fn check_website(&self, language: Language, did: &str, website: &str, back: &str) -> Markup {
+        let Ok(origin) = origin_of(website) else { return html! { (shown(website)) } };
+        let domain = domain_of(&origin);
+        html! {
+            form.website method="post" action="/check-website" {
+                input type="hidden" name="did" value=(did);
+                input type="hidden" name="website" value=(origin);
+                input type="hidden" name="back" value=(back);
+                p { (domain) }
+                (website_state(language, self.website(did, domain)))
+                p.actions {
+                    button.slim { (language.say("website-check")) }
+                    span.hint { (language.say("website-check-hint")) }
+                }
             }
         }
     }
 }
 
+/// The result of a check in words.
+pub(super) fn website_state(language: Language, check: Option<&WebsiteCheck>) -> Markup {
+    let Some(check) = check else { return html! { p { (tag("none", &language.say("website-not-checked"))) } } };
+    let (kind, name) = match check.state {
+        WebsiteState::Verified => ("good", "website-verified"),
+        WebsiteState::NotConfirmed => ("care", "website-not-confirmed"),
+        WebsiteState::NotChecked => ("none", "website-not-checked"),
+    };
+    let why = language.with(&format!("{name}-why"), [("day", dates::day(language, check.at).into())]);
+    html! { p { (tag(kind, &language.say(name))) } p.hint { (why) } (frame::technical(language, check.reason.as_deref())) }
+}
+
+pub(super) async fn check(site: &Site, sent: &Sent) -> Outcome {
+    let Ok(did) = sent.get("did").parse() else { return Ok(Answer::Nothing) };
+    site.client().inquiry().check_website(&did, sent.get("website")).await?;
+    Ok(Answer::Go(sent.local_path("back").unwrap_or("/inbox").to_owned()))
+}
+
+/// An entry of a consent record's data, in the reader's language.
+pub(crate) fn shared(language: Language, item: &str) -> String {
+    match (item.strip_prefix(SHOWN_NAME), item.strip_prefix(SHOWN_CV)) {
+        (Some(name), _) => language.with("names-shared-name", [("name", name.into())]),
+        (_, Some(file)) => language.with("names-shared-cv", [("file", file.into())]),
+        _ => item.to_owned(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
+    use knackmesh_protocol::time::Timestamp;
+
     use super::*;
 
     #[test]
-    fn whom_nobody_named_is_called_by_a_domain_or_by_a_key() {
-        let names = Names(BTreeMap::from([("did:web:a.example".to_owned(), "A <b>School</b>".to_owned())]));
-        assert_eq!(names.of(Language::English, "did:web:a.example"), "A <b>School</b>");
+    fn a_stated_name_is_marked_until_the_trust_list_or_a_domain_backs_it() {
+        let mut names = Names::default();
+        names.listed.insert("did:key:listed".to_owned(), "A <b>School</b>".to_owned());
+        for (did, state) in [("did:key:yes", WebsiteState::Verified), ("did:key:no", WebsiteState::NotConfirmed)] {
+            let check = WebsiteCheck { domain: "park.example".to_owned(), state, at: Timestamp::EPOCH, reason: None };
+            names.directory.websites.insert(did.to_owned(), check);
+        }
+        let called = |did| names.stated(Language::English, did, Some("Park"));
+        assert_eq!(called("did:key:listed"), "A <b>School</b>");
+        assert_eq!(called("did:key:yes"), "Park (park.example)");
+        assert_eq!(called("did:key:no"), "Park (not verified)");
         assert_eq!(names.of(Language::English, "did:web:b.example:dean"), "b.example");
-        assert!(names.of(Language::English, "did:key:z6MkABCDEF").contains("ABCDEF"));
-        assert!(!names.of(Language::English, "").is_empty());
+        assert!(names.of(Language::English, "did:key:other").starts_with("Unnamed organisation "));
     }
 }

@@ -1,0 +1,231 @@
+//! One conversation: the parts that both sides see, and what they can do in it.
+
+use knackmesh_protocol::{headers::Headers, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
+use maud::{Markup, html};
+
+use super::{
+    super::{labels::Labels, places},
+    answering, asking, dates,
+    form::Form,
+    frame, inbox,
+    names::Names,
+    parts::tag,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{
+        Error, Exit, InquiryReport, InquiryState, LetterRow,
+        inquiry::delivery::{Delivery, Tracking},
+    },
+    client::inquiry::JobDetails,
+};
+
+/// What the screen of a conversation is made from.
+pub(super) struct Conversation<'c> {
+    pub report: &'c InquiryReport,
+    pub tracking: &'c Tracking,
+    pub names: &'c Names,
+    pub form: &'c Form,
+    /// What the other party is called.
+    pub other: String,
+}
+
+/// Shows a conversation, and marks it as read.
+pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
+    let (inquiries, language) = (site.client().inquiry(), form.language);
+    let report = inquiries.show(number, false).await?;
+    let (tracked, names) = (inquiries.track(vec![number]).await?, Names::read(site).await?);
+    let tracking = tracked.of(number);
+    let other = inbox::who(language, &report.row, &names, tracking.details.name.as_deref());
+    let conversation = Conversation { report: &report, tracking, names: &names, form, other };
+    let body = match report.row.sent {
+        true => asking::answered(site, &conversation).await?,
+        false => answering::asked(site, &conversation),
+    };
+    let body = html! { p { a href="/inbox" { (language.say("inbox-back")) } } (form.summary()) (body) };
+    Screen::with_form(report.row.role.clone(), "/inbox", form, body)
+}
+
+impl Conversation<'_> {
+    /// Employer, job, place, hours and pay, then the request's message.
+    pub(super) fn job(&self) -> Markup {
+        let (language, row) = (self.form.language, &self.report.row);
+        let (JobDetails { employer, place, hours, pay, .. }, message) = JobDetails::read(&self.report.text);
+        let employer = if row.sent { employer } else { self.other.clone() };
+        let hours = hours.parse().map_or(hours, |hours| frame::sentence(&places::hours(language, hours)));
+        let facts =
+            [("request-employer", employer), ("request-place", place), ("request-hours", hours), ("request-pay", pay)];
+        html! {
+            dl.facts {
+                @for (name, value) in facts {
+                    div {
+                        dt { (language.say(name)) }
+                        @if value.is_empty() { dd.soft { (language.say("request-not-stated")) } } @else { dd { (value) } }
+                    }
+                }
+            }
+            @if !message.is_empty() { hr; (written(message)) }
+        }
+    }
+
+    /// What the employer asks for and undertakes.
+    pub(super) fn terms(&self, labels: Labels<'_>) -> Markup {
+        let (language, report) = (self.form.language, self.report);
+        let skills: Vec<String> = report.row.skills.iter().map(|skill| labels.named(skill)).collect();
+        let facts = [
+            ("asks-purpose", report.row.purpose.clone()),
+            ("asks-skills", skills.join(", ")),
+            ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
+            ("ask-contact", report.contact.clone()),
+        ];
+        html! { dl.facts.stacked { @for (name, value) in facts { div { dt { (language.say(name)) } dd { (value) } } } } }
+    }
+
+    fn is_open(&self) -> bool {
+        self.report.row.state == InquiryState::Accepted && self.tracking.erased.is_none()
+    }
+
+    /// What both wrote, and the box for the next message. Both appear without a reload.
+    pub(super) fn messages(&self) -> Markup {
+        let (language, letters) = (self.form.language, &self.report.letters);
+        let acceptance = letters.iter().rposition(|letter| letter.kind == "accepted");
+        html! {
+            div.flow #letters data-live="news" data-closed[!self.is_open()] role="log" {
+                @if !letters.is_empty() {
+                    h2 { (language.say("letters")) }
+                    ul.messages {
+                        @for (index, letter) in letters.iter().enumerate() {
+                            li.own[letter.own] { (self.letter(letter, self.tracking.letter(index), acceptance == Some(index))) }
+                        }
+                    }
+                }
+            }
+            // A draft must survive an incoming message, so the box is live only while it is absent.
+            div #write data-live=[(!self.is_open()).then_some("news")] {
+                @if self.is_open() || self.form.is_faulty("text") {
+                    form.flow method="post" action="/inbox" {
+                        input type="hidden" name="number" value=(self.report.row.number);
+                        (self.form.field("text", "letter-text").lines(3).required())
+                        p.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } }
+                    }
+                }
+            }
+        }
+    }
+
+    fn letter(&self, letter: &LetterRow, delivery: Option<&Delivery>, has_cv: bool) -> Markup {
+        let language = self.form.language;
+        let (headers, text) = match letter.kind.as_str() {
+            "accepted" => Headers::read(&letter.text),
+            _ => (Headers::default(), letter.text.as_str()),
+        };
+        let cv = self.cv().filter(|_| has_cv);
+        html! {
+            div.row-head {
+                h3 { @if letter.own { (language.say("letter-you")) } @else { (self.other) } }
+                span.small.soft { (dates::moment(language, letter.at)) }
+            }
+            @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{}", letter.kind))) } }
+            (written(text))
+            @if !headers.name.is_empty() || letter.contact.is_some() || cv.is_some() {
+                dl.facts {
+                    @if !headers.name.is_empty() { div { dt { (language.say("letter-name")) } dd { (headers.name) } } }
+                    @if let Some(contact) = &letter.contact { div { dt { (language.say("reply-contact")) } dd { (contact) } } }
+                    @if let Some(cv) = cv { div { dt { (language.say("reply-cv")) } dd { (cv) } } }
+                }
+            }
+            (inbox::delivery(language, delivery))
+        }
+    }
+
+    fn cv(&self) -> Option<Markup> {
+        let (language, row, cv) = (self.form.language, &self.report.row, self.tracking.details.cv.as_ref()?);
+        Some(html! {
+            p { (cv.name) " " span.soft.nowrap { "(" (cv.size.div_ceil(1024)) " KB)" } }
+            @match (&cv.delivery, row.sent) {
+                (Delivery::Delivered { .. }, true) => {
+                    a.button.slim href={ "/inbox/" (row.number) "/cv" } { (language.say("letter-cv-download")) }
+                }
+                (Delivery::Delivered { .. }, false) => {}
+                (Delivery::Queued, true) => { p.hint data-queued { (language.say("letter-cv-arriving")) } }
+                (Delivery::Queued, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
+                (Delivery::Failed { reason }, is_employer) => {
+                    p { (tag("bad", &language.say("letter-cv-failed"))) }
+                    @if !is_employer { p { (language.say("letter-cv-failed-why")) } }
+                    (frame::technical(language, Some(reason)))
+                }
+            }
+        })
+    }
+
+    /// The button that ends an open conversation, or withdraws an unanswered request.
+    pub(super) fn ending(&self) -> Markup {
+        let (language, row) = (self.form.language, &self.report.row);
+        let is_waiting = row.sent && matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
+        html! {
+            div #ending data-live="news" { @if self.is_open() || is_waiting {
+                form method="post" action="/inbox" {
+                    input type="hidden" name="number" value=(row.number);
+                    p.actions {
+                        button.slim name="do" value="end" { (language.say("letter-end")) }
+                        span.hint { (language.say("letter-end-why")) }
+                    }
+                }
+            } }
+        }
+    }
+}
+
+/// A text of several lines that somebody else wrote.
+fn written(text: &str) -> Markup {
+    html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (line) } } } } }
+}
+
+/// Marks a field that is longer than `most` bytes.
+pub(super) fn limit(form: &mut Form, field: &str, most: usize) {
+    if form.sent.get(field).len() > most {
+        form.fault(field, form.language.with("reply-too-long", [("most", most.into())]));
+    }
+}
+
+/// The CV, as a download that no browser displays or runs.
+pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
+    let cv = site.client().inquiry().cv(number).await?;
+    Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
+}
+
+/// Answers a request, or goes on with a conversation.
+pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let incomplete = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
+    let number: u64 = sent.get("number").parse().map_err(|_| incomplete())?;
+    let (inquiries, action) = (site.client().inquiry(), sent.get("do").to_owned());
+    let (mut form, mut to) = (Form::of(language, sent), format!("/inbox/{number}"));
+    let (field, result) = match action.as_str() {
+        "accept" => return answering::send_reply(site, number, form).await,
+        "decline" => {
+            let reason = Some(form.sent.get("reason")).filter(|reason| !reason.is_empty());
+            (reason.map_or("", |_| "reason"), inquiries.decline(number, reason).await.map(drop))
+        }
+        "block" => {
+            // Their requests are deleted.
+            to = "/inbox".to_owned();
+            ("", inquiries.block(&number.to_string(), true).await.map(drop))
+        }
+        "write" => {
+            let text = form.required("text");
+            limit(&mut form, "text", LETTER_TEXT_BYTES_MAX);
+            if form.has_faults() {
+                return show(site, number, &form).await;
+            }
+            to.push_str("#letters");
+            ("text", inquiries.write(number, &text).await.map(drop))
+        }
+        "end" => ("", inquiries.end(number).await.map(drop)),
+        _ => return Err(incomplete()),
+    };
+    let Err(error) = result else { return Ok(Answer::Go(to)) };
+    form.error(field, &error);
+    show(site, number, &form).await
+}

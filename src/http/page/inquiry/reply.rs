@@ -1,0 +1,67 @@
+//! The fields of a reply to a request, and of an application.
+
+use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
+use maud::{Markup, html};
+
+use super::{form::Form, names::Names, words::Language};
+use crate::{
+    api::ShowableRow,
+    client::inquiry::{Attachment, Reply},
+};
+
+/// An empty reply, with the certificates that were asked for selected.
+pub(crate) fn blank(language: Language, showable: &[ShowableRow]) -> Form {
+    let mut form = Form::new(language);
+    showable.iter().filter(|row| row.asked).for_each(|row| form.sent.push("share", row.skill.to_string()));
+    form
+}
+
+/// The fields, for a multipart form.
+pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names) -> Markup {
+    let language = form.language;
+    // A browser does not fill in a file again.
+    let cv_hint = if form.has_faults() { "reply-cv-again" } else { "reply-cv-hint" };
+    html! {
+        div.flow {
+            (form.field("name", "reply-name"))
+            (form.field("contact", "reply-contact"))
+            (form.field("text", "reply-text").lines(3))
+            (form.field("cv", "reply-cv").kind("file").hint(cv_hint))
+            @if !showable.is_empty() {
+                fieldset.certificates #share {
+                    legend { (language.say("reply-certificates")) }
+                    p.hint { (language.say("reply-certificates-hint")) }
+                    (form.at("share"))
+                    ul.keep {
+                        @for row in showable {
+                            @let skill = row.skill.to_string();
+                            li {
+                                label {
+                                    input type="checkbox" name="share" value=(skill) checked[form.sent.all("share").any(|one| one == skill)];
+                                    span { b { (row.label) } small { (row.credential) " · " (names.of(language, &row.issuer)) } }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What was entered. A field that is out of bounds is marked.
+pub(crate) fn read(form: &mut Form) -> Reply {
+    let [name, contact, text] = ["name", "contact", "text"].map(|field| form.sent.get(field).to_owned());
+    let share: Vec<String> = form.sent.all("share").map(str::to_owned).collect();
+    let cv = form.sent.files.iter().find(|file| file.field == "cv");
+    let cv = cv.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
+    let reply = Reply { name, contact, text, cv, bare: share.is_empty(), share };
+    for (field, most) in reply.faults() {
+        let sentence = match field {
+            "cv" => form.language.with("reply-cv-size", [("most", (ATTACHMENT_BYTES_MAX >> 20).into())]),
+            _ => form.language.with("reply-too-long", [("most", most.into())]),
+        };
+        form.fault(field, sentence);
+    }
+    reply
+}
