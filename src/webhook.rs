@@ -1,7 +1,7 @@
-//! Tells a URL that the owner named of inquiries, answers and erasures, as [Standard Webhooks](https://www.standardwebhooks.com) has it.
+//! Tells a URL that the owner named of inquiries, answers, erasures and new matches, as [Standard Webhooks](https://www.standardwebhooks.com) has it.
 //!
 //! A message is sent again until the other side has taken it, a bounded number of times, each time with the same id. What was not
-//! looked at is told again when the node starts, and so is an erasure until the other side has taken it.
+//! looked at is told again when the node starts, and so are erasures and matches until the other side has taken them.
 
 use std::{collections::BTreeSet, path::PathBuf, time::Duration};
 
@@ -12,7 +12,7 @@ use sha2::Sha256;
 use tokio::{sync::watch, task::JoinSet};
 
 use crate::{
-    api::inquiry::delivery::Event,
+    api::{hiring::MATCHED_EVENT, inquiry::delivery::Event},
     client::{Client, Connection},
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
@@ -67,7 +67,11 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, cl
         ];
         let why = match fetcher.post(&url, headers, body.clone().into_bytes()).await {
             Ok((200..300, _)) => {
-                if let Err(error) = client.inquiry().acknowledge_event(event.id).await {
+                let acknowledged = match event.body["type"] == MATCHED_EVENT {
+                    true => client.hiring().acknowledge_event(event.id).await,
+                    false => client.inquiry().acknowledge_event(event.id).await,
+                };
+                if let Err(error) = acknowledged {
                     tracing::debug!(%error, "the event may be sent again");
                 }
                 return;
@@ -113,11 +117,11 @@ pub fn start(
         let (mut known, mut on_their_way) = (BTreeSet::new(), JoinSet::new());
         loop {
             news.mark_unchanged();
-            let events = client.inquiry().events().await.unwrap_or_else(|error| {
-                tracing::warn!(%error, "the webhook's events cannot be read");
-                Vec::new()
+            let lists = [client.inquiry().events().await, client.hiring().events().await];
+            let events = lists.into_iter().flat_map(|list| {
+                list.inspect_err(|error| tracing::warn!(%error, "the webhook's events cannot be read")).unwrap_or_default()
             });
-            for event in events.into_iter().filter(|event| known.insert(event.id)) {
+            for event in events.filter(|event| known.insert(event.id)) {
                 if on_their_way.len() >= WEBHOOK_PENDING_MAX {
                     on_their_way.join_next().await;
                 }

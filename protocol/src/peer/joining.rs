@@ -63,6 +63,8 @@ impl Peer {
             Some(SearchError::Busy)
         } else if !(1..=SEARCH_DEADLINE_MAX_MS).contains(&specification.deadline_ms) {
             Some(SearchError::Deadline)
+        } else if specification.is_leads_only() {
+            None
         } else {
             specification.undertaking.check().err().map(SearchError::Inquiry)
         };

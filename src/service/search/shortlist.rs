@@ -56,7 +56,7 @@ impl OpenHome {
             ShortlistOrder::Add { ranks, note } => {
                 ranks.into_iter().try_for_each(|rank| self.list_found(rank, &note))
             }
-            ShortlistOrder::AddAccepted { inquiry, note } => self.list_accepted(inquiry, note),
+            ShortlistOrder::AddAccepted { inquiry, note } => self.list_accepted(inquiry, given(&note)),
             ShortlistOrder::List => Ok(()),
             ShortlistOrder::Remove { number } => match self.store.shortlist.remove(number)? {
                 true => Ok(()),
@@ -101,11 +101,13 @@ impl OpenHome {
         };
         let found = found_of(&row);
         let contact = None;
-        self.list(row.holder, &summary, until, sought, contact, note.to_owned(), &found)
+        self.list(row.holder, &summary, until, sought, contact, given(note), &found)
     }
 
-    fn list_accepted(&self, number: u64, note: String) -> Result<(), Error> {
+    /// Also puts the person on the shortlist of the saved job that the inquiry belongs to. Without a note, an earlier one stays.
+    pub(crate) fn list_accepted(&self, number: u64, note: Option<String>) -> Result<(), Error> {
         let (report, thread) = self.inquiry(number)?;
+        let job = self.job_of_inquiry(number)?;
         let retention_end = self.store.inquiries.retention_end(number, &thread)?;
         let acceptance = report.letters.iter().find(|letter| !letter.own && letter.kind == "accepted");
         let (Some(acceptance), Some(summary), InquiryState::Accepted) =
@@ -128,7 +130,7 @@ impl OpenHome {
             {
                 (holder, kept_until, FoundRow { skills, recognised, checks, ..unproven })
             }
-            Some(_) => {
+            Some(_) if job.is_none() => {
                 let message = format!("what was presented for inquiry {number} does not verify");
                 return Err(Error::new(
                     Exit::NotVerified,
@@ -137,11 +139,14 @@ impl OpenHome {
                 )
                 .with_code(Code::CANDIDATE_UNVERIFIED));
             }
-            None => (report.row.with, retention_end.unwrap_or_default(), unproven),
+            _ => (report.row.with, retention_end.unwrap_or_default(), unproven),
         };
         if until <= now() {
             let message = format!("the retention period of inquiry {number} has ended");
             return Err(Error::new(Exit::NotVerified, message, "send a new inquiry"));
+        }
+        if let Some(job) = job {
+            self.store.saved_jobs().link(job, number, true)?;
         }
         self.list(holder, &summary, until, report.row.role, acceptance.contact.clone(), note, &found)
     }
@@ -154,16 +159,17 @@ impl OpenHome {
         until: Timestamp,
         sought: String,
         contact: Option<String>,
-        note: String,
+        note: Option<String>,
         found: &FoundRow,
     ) -> Result<(), Error> {
         let found = serde_json::to_string(found).unwrap_or_default();
         let (view, published_until) = (summary.body().view(), summary.body().expires());
+        let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());
         let mut listed =
             Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };
         let mut all = self.store.shortlist.all(now())?.into_iter();
         if let Some((_, earlier)) = all.find(|(_, earlier)| earlier.holder == listed.holder) {
-            if listed.note.is_empty() {
+            if keeps_note {
                 listed.note = earlier.note;
             }
             // Contact details were given for a role, and for no longer than its retention period.
@@ -184,6 +190,10 @@ impl OpenHome {
         })?;
         Ok(Reply::Score(ScoreFile { statement: row.statement, summary: wire::hex(&summary.encode()) }))
     }
+}
+
+fn given(note: &str) -> Option<String> {
+    (!note.is_empty()).then(|| note.to_owned())
 }
 
 /// Whether anything is proven, if only as of an old status list.

@@ -1,12 +1,11 @@
-//! People whom the owner considers for work: who they are, what they proved, until when they stay on the list.
+//! The shortlist of all jobs and searches, and its export.
 
 use maud::{Markup, html};
 
 use super::{
-    badges::skills,
     dates,
-    frame::sentence,
-    parts::{Names, tag},
+    labels::Labels,
+    parts::{self, Names, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
@@ -16,20 +15,21 @@ use crate::{
     client::search::export::{csv, html as to_print},
 };
 
-pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
+pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let rows = site.client().search().shortlist().await?;
-    let names = Names::read(site).await?;
-    let title = language.say("shortlist");
+    let (names, views) = (Names::read(site).await?, site.client().hiring().shortlist_views().await?);
+    let who = |row: &ListedRow| names.person(language, views.get(&row.number).unwrap_or(&row.holder));
+    let title = language.say("hire-stage-shortlist");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("shortlist-how")) } }
         @if rows.is_empty() {
             div.empty {
                 h2 { (language.say("shortlist-none")) }
                 p { (language.say("shortlist-none-why")) }
-                p.actions { a href="/find" { (language.say("menu-find")) } a href="/inbox" { (language.say("inbox")) } }
+                p.actions { a href="/hire" { (language.say("nav-jobs")) } a href="/inbox" { (language.say("nav-messages")) } }
             }
         } @else {
-            ul.panel.ruled-list { @for row in &rows { li { (line(language, row, &names)) } } }
+            ul.panel.ruled-list { @for row in &rows { li { (line(language, Labels::new(site, language), row, &who(row))) } } }
             p.actions {
                 a.button.slim href="/shortlist/shortlist.csv" download="shortlist.csv" { (language.say("shortlist-table")) }
                 a.button.slim href="/shortlist/shortlist.html" download="shortlist.html" { (language.say("shortlist-page")) }
@@ -37,27 +37,32 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
             p.hint { (language.say("shortlist-file")) }
         }
     };
-    Screen::of(title, "/shortlist", body)
+    Screen::of(title, super::JOBS, body)
 }
 
-fn line(language: Language, row: &ListedRow, names: &Names) -> Markup {
-    let who = names.of(language, &row.holder);
+fn line(language: Language, labels: Labels<'_>, row: &ListedRow, who: &str) -> Markup {
     let until = dates::day(language, row.kept_until);
     html! {
         div.row-head {
-            h2 { (sentence(&who)) }
+            h2 { (who) }
             @if row.found.skills.is_empty() {
-                (tag("none", &language.say("verdict-not-yet")))
+                (tag("none", &language.say("shortlist-no-certificate")))
             } @else if row.found.checks.iter().any(|checks| !checks.verified) {
-                (tag("none", &language.say("verdict-partly")))
+                (tag("none", &language.say("shortlist-partly")))
             } @else {
                 (tag("good", &language.say(if row.found.recognised { "verdict-recognised" } else { "verdict-not-all" })))
             }
         }
         p { (row.sought) }
-        (skills(language, &row.found.skills))
-        (super::parts::caveats(language, &row.found.checks))
-        @if let Some(contact) = &row.contact { p { b { (language.say("letter-contact")) } " " (contact) } }
+        @if !row.found.skills.is_empty() {
+            ul.skills {
+                @for skill in &row.found.skills {
+                    li { (labels.named(&skill.label)) @if let Some(level) = skill.level { " " small { "(" (parts::level(language, level)) ")" } } }
+                }
+            }
+        }
+        (parts::caveats(language, &row.found.checks))
+        @if let Some(contact) = &row.contact { p { b { (language.say("shortlist-contact")) } " " (contact) } }
         @if !row.note.is_empty() { p { (row.note) } }
         p.hint {
             (language.with("shortlist-until", [("day", until.into())]))
@@ -70,7 +75,7 @@ fn line(language: Language, row: &ListedRow, names: &Names) -> Markup {
 }
 
 /// The list as a file to be saved.
-pub(crate) async fn save(site: &Site, name: &str) -> Outcome {
+pub(super) async fn save(site: &Site, name: &str) -> Outcome {
     let rows = site.client().search().shortlist().await?;
     let (kind, text) = match name {
         "shortlist.csv" => ("text/csv; charset=utf-8", csv(&rows)?),
@@ -81,7 +86,7 @@ pub(crate) async fn save(site: &Site, name: &str) -> Outcome {
 }
 
 /// Puts whoever agreed on the list, with what was proven, or takes somebody off.
-pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let number = |name| sent.get(name).parse::<u64>().ok();
     let search = site.client().search();
     match (number("inquiry"), number("remove")) {
@@ -89,5 +94,9 @@ pub(crate) async fn change(site: &Site, sent: &Sent) -> Outcome {
         (None, Some(number)) => search.remove_from_shortlist(number).await?,
         _ => return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
     };
-    Ok(Answer::Go("/shortlist".to_owned()))
+    let job = match number("inquiry") {
+        Some(inquiry) => site.client().hiring().job_of_inquiry(inquiry).await?,
+        None => None,
+    };
+    Ok(Answer::Go(job.map_or_else(|| "/shortlist".to_owned(), |job| format!("/hire/{job}?tab=shortlist"))))
 }

@@ -1,28 +1,211 @@
-level-any = jede Stufe
-level-least = { $level } oder besser
-not-shown = Noch nicht gezeigt
-verdict-not-yet = Noch nicht belegt
-verdict-partly = Teilweise belegt
-find = Leute finden, die es können
-find-how = Nennen Sie einen Beruf, etwa Pflegefachkraft, oder Fähigkeiten auf Englisch, etwa wound care.
-find-must = Gesucht wird
-find-skill = Fähigkeit oder Beruf
-find-region = Wo
-find-asking = Ihr Computer fragt noch andere. Sie können diese Seite verlassen und wiederkommen.
+hire-new = Neue Stelle
+hire-all-shortlists = Engere Auswahl aller Stellen, mit Export
+hire-count-matches = { $n ->
+    [one] 1 Treffer
+   *[other] { $n } Treffer
+}
+hire-count-new = { $n ->
+    [one] 1 neuer Treffer
+   *[other] { $n } neue Treffer
+}
+hire-count-replies = { $n ->
+    [one] 1 Antwort
+   *[other] { $n } Antworten
+}
+hire-count-waiting = { $n } ausstehend
+hire-count-unread = { $n ->
+    [one] 1 ungelesene Nachricht
+   *[other] { $n } ungelesene Nachrichten
+}
+hire-any-distance = { $town }, jede Entfernung
+hire-anywhere = ortsunabhängig
+hire-paste = Stellenanzeige einfügen
+hire-paste-how = Knack liest Titel, Ort und Kenntnisse und sucht laufend nach passenden Personen. Veröffentlicht wird erst, wenn Sie die Stelle ausschreiben.
+hire-advert = Stellenanzeige
+hire-advert-hint = Noch keine Anzeige? Beruf und Ort genügen, etwa: Elektriker, Bremen
+hire-advert-file = Oder als Datei hochladen (PDF, Word oder Text)
+hire-advert-none = Fügen Sie die Anzeige ein oder wählen Sie eine Datei.
+hire-advert-both = Verwenden Sie entweder den eingefügten Text oder eine Datei.
+hire-organisation = Ihre Organisation
+hire-organisation-why = Diese Angaben machen Sie nur einmal. Wen Sie kontaktieren, sieht sie.
+hire-organisation-name = Name der Organisation
+hire-organisation-website = Website (optional)
+hire-organisation-contact = Kontakt (E-Mail oder Telefon)
+hire-find-matches = Speichern und Treffer suchen
+hire-edit = Bearbeiten
+hire-post = Stelle ausschreiben
+hire-posted-until = Ausgeschrieben bis { $day }
+hire-withdraw = Ausschreibung zurückziehen
+hire-required = Erforderlich
+hire-preferred = Wünschenswert
+hire-unread = Für die Suche nicht verwendet
+hire-stages = Phasen
+hire-stage-matches = Treffer
+hire-stage-contacted = Kontaktiert
+hire-stage-interested = Interessiert
+hire-stage-shortlist = Engere Auswahl
+hire-stage-closed = Abgeschlossen
+hire-tab-new = { $n } neu
+hire-new-mark = Neu
+hire-state-queued = Wartet auf Versand
+hire-state-waiting = Kontaktiert, noch keine Antwort
+hire-state-undeliverable = Nicht zugestellt
+hire-state-unanswered = Keine Antwort in der Frist
+hire-state-interested = Interessiert
+hire-state-applied = Hat sich beworben
+hire-state-shortlisted = In der engeren Auswahl
+hire-state-declined = Hat abgelehnt
+hire-state-ended = Gespräch beendet
+hire-state-erased = Daten gelöscht
+hire-conversation = Gespräch öffnen
+hire-read-reply = Neue Antwort lesen
+hire-profile-gone = Dieses Profil wurde zurückgezogen oder ist abgelaufen.
+hire-met = { $met } von { $all } Anforderungen
+hire-not-listed = Nicht im Profil
+hire-listed = Im Profil
+hire-similar = ähnlich: { $skill }
+hire-also-preferred = Außerdem
+hire-notes = Notizen
+hire-save-notes = Notizen speichern
+hire-add-to-shortlist = In die engere Auswahl
+hire-select = Auswählen
+hire-select-first = Erste { $people } auswählen
+hire-select-somebody = Wählen Sie mindestens eine Person aus.
+hire-compare = Vergleichen
+hire-comparison = Vergleich
+hire-compare-title = { $people ->
+    [one] 1 Person vergleichen
+   *[other] { $people } Personen vergleichen
+}
+hire-candidate = Person
+hire-contact = { $people ->
+    [0] Ausgewählte kontaktieren
+    [one] 1 Person kontaktieren
+   *[other] { $people } Personen kontaktieren
+}
+hire-pages = Ergebnisseiten
+hire-previous = Vorherige Seite
+hire-next = Nächste Seite
+hire-range = { $first } bis { $last } von { $all }
+hire-empty-matches = Noch keine Treffer
+hire-empty-nobody = Zurzeit hat niemand mit dieser Tätigkeit ein Profil veröffentlicht. Knack sucht weiter. Sie können die Stelle auch ausschreiben oder die Anforderungen ändern.
+hire-empty-filled = Die Stelle ist besetzt, deshalb sucht Knack nicht weiter.
+hire-empty-contacted = Sie warten auf keine Antwort.
+hire-empty-interested = Hier erscheint, wer Interesse hat oder sich bewirbt.
+hire-empty-shortlist = Nehmen Sie Interessierte hier auf, um Notizen zu ihnen zu führen.
+hire-empty-closed = Hier erscheint, wer ablehnt oder nicht rechtzeitig antwortet.
+hire-not-connected = Sie sind nicht verbunden, deshalb sieht Knack keine Profile anderer.
+hire-connect = Mit einer Einladung verbinden
+hire-farther = { $people ->
+    [one] 1 Person passt, wohnt aber weiter weg.
+   *[other] { $people } Personen passen, wohnen aber weiter weg.
+}
+hire-widen = Im Umkreis von { $km } km suchen
+hire-widen-any = Ohne Umkreis suchen
+hire-searched = Zuletzt gesucht: { $when }. Knack sucht weiter, solange es läuft.
+hire-not-searched = Für diese Stelle wurde noch nicht gesucht.
+hire-has-more = Es passen noch mehr Personen; dies sind die besten { $people }.
+hire-search-again = Jetzt suchen
+hire-contact-how = Jede Person erhält eine eigene Anfrage und erfährt nicht, wen Sie sonst kontaktieren.
+hire-greeting = Guten Tag, Ihr Profil passt zu unserer Stelle: { $title }. Möchten Sie mit uns sprechen?
+hire-they-read = Das lesen die Personen
+hire-employer = Arbeitgeber
+hire-title = Stellentitel
+hire-pay = Gehalt
+hire-message = Nachricht
+hire-reply-within = Antwortfrist
+hire-keep-for = Aufbewahrung der Antwort
+hire-days = { $n } Tage
+hire-send = { $people ->
+    [one] An 1 Person senden
+   *[other] An { $people } Personen senden
+}
+hire-cancel = Abbrechen
+hire-recipients = Empfänger
+hire-silence = Einen Namen erfahren Sie nur, wenn die Person ihn nennt. Wer ablehnt, muss es Ihnen nicht mitteilen.
+hire-left-out = { $people ->
+    [one] 1 ausgewählte Person entfällt: schon kontaktiert oder nicht mehr veröffentlicht.
+   *[other] { $people } ausgewählte Personen entfallen: schon kontaktiert oder nicht mehr veröffentlicht.
+}
+hire-edit-title = Stelle bearbeiten
+hire-occupation = Beruf
+hire-occupation-hint = Personen mit diesem oder einem ähnlichen Beruf sind Treffer.
+hire-required-skills = Erforderliche Kenntnisse
+hire-preferred-skills = Wünschenswerte Kenntnisse
+hire-skills-hint = Eine pro Zeile.
+hire-pay-hint = Zum Beispiel: 3.900 bis 4.600 EUR pro Monat
+hire-pay-wrong = Geben Sie das Gehalt mit Währung und Zeitraum an, etwa 3.900 bis 4.600 EUR pro Monat.
+hire-closes = Bewerbungsschluss
+hire-closes-hint = Ohne Datum endet die Ausschreibung in 30 Tagen.
+hire-closes-wrong = Geben Sie ein Datum an, etwa 2027-01-31.
+hire-text-hint = Diesen Text lesen Interessierte. Änderungen daran ändern die Felder oben nicht.
+hire-save = Speichern
+hire-post-how = Wer sich bewirbt, erscheint unter Interessiert. Solange Knack läuft, verlängert es die Ausschreibung bis zum Bewerbungsschluss.
+hire-public = Das können alle im Knack-Netzwerk lesen
+hire-filled = Stelle besetzt
+hire-filled-on = Stelle besetzt am { $day }
+hire-fill-how = { $people ->
+    [0] Niemand wartet. Knack zieht die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
+    [one] 1 Person wartet auf Ihre Nachricht. Knack zieht auch die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
+   *[other] { $people } Personen warten auf Ihre Nachricht. Knack informiert sie, zieht die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
+}
+hire-fill-who = Wer bekommt die Stelle?
+hire-fill-who-hint = Diese Personen erhalten die Nachricht nicht, und das Gespräch bleibt offen.
+hire-fill-to-others = Nachricht an alle anderen
+hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.
+hire-fill-confirm = Senden und Stelle schließen
+hire-delete = Stelle löschen
+hire-delete-how = Die Stelle und ihre Treffer werden gelöscht, die Ausschreibung wird zurückgezogen. Gespräche bleiben unter Nachrichten.
+hire-delete-waiting = { $people ->
+    [one] 1 Person wartet noch und wird nicht informiert. Um sie zu informieren, wählen Sie:
+   *[other] { $people } Personen warten noch und werden nicht informiert. Um sie zu informieren, wählen Sie:
+}
+error-saved-job-not-found = Diese Stelle gibt es nicht mehr.
+error-saved-job-invalid = Eine Stelle braucht einen kurzen Titel, einen Beruf oder mindestens eine Kenntnis und eine Anzeige üblicher Länge.
+error-saved-jobs-full = Sie haben zu viele Stellen gespeichert. Löschen Sie eine, die Sie nicht mehr brauchen.
+error-position-filled = Diese Stelle ist bereits besetzt.
+error-not-a-candidate = Eine ausgewählte Person hat ihr Profil zurückgezogen oder passt nicht mehr. Es wurde nichts geändert oder gesendet.
+error-already-contacted = Eine ausgewählte Person wurde zu dieser Stelle schon kontaktiert. Es wurde nichts erneut gesendet.
+find-what = Beruf oder Kenntnisse
+find-what-hint = Zum Beispiel: Krankenpflegerin, Wundversorgung
+find-what-missing = Geben Sie einen Beruf oder eine Kenntnis ein.
+find-names-count = Geben Sie 1 bis { $most } Begriffe ein, durch Kommas getrennt.
+find-one-title = Suchen Sie jeweils nach einem Beruf.
+find-more = Weitere Filter
+find-least-level = Mindestniveau der Kenntnisse
+find-any-level = jedes Niveau
+find-by-advert = Mit einer Stellenanzeige suchen
+find-search = Suchen
+find-asking = Knack sucht noch. Sie können diese Seite verlassen und wiederkommen.
+find-look-again = Aktualisieren
+find-save = Als Stelle speichern
+find-read-as = Beruf: { $title } oder ähnliche Tätigkeit
+find-as-text = Kein bekannter Beruf und keine bekannte Kenntnis, daher als Text gesucht: { $words }
+find-unknown = Knack kennt diesen Begriff nicht, und kein passendes Profil erwähnt ihn: { $words }
+find-has-more = Nur die besten { $most } Profile wurden geprüft. Grenzen Sie die Suche mit einem Ort oder einer Kenntnis ein.
+find-without-distance = Ohne Umkreis suchen
+find-without-country = In allen Ländern suchen
+find-without-languages = Ohne die Sprachen suchen
+find-without-level = Mit jedem Niveau suchen
+find-evidence = Arbeitsprobe
+find-why = Warum passt diese Person?
+find-back = Zurück zu den Ergebnissen
 found = { $people ->
     [one] 1 Person
    *[other] { $people } Personen
 }
-found-none = Auf niemanden passt das alles
-found-none-why = Lassen Sie eine Fähigkeit, eine Stufe oder die Region weg und suchen Sie noch einmal.
+found-none = Keine Treffer
+found-none-why = Kein veröffentlichtes Profil passt. Versuchen Sie es mit weniger Kenntnissen, oder speichern Sie die Suche als Stelle, dann sucht Knack weiter.
+found-unproven = Nachweis auf Anfrage
+found-unproven-why = Diese Personen passen nach eigener Angabe und zeigen ihre Nachweise erst mit ihrer Antwort.
 why-no-badge = Ihnen wurde kein Nachweis gezeigt.
-points = Punkte. Eine seltene Fähigkeit gibt mehr als eine häufige.
-points-all = Zusammen
+points = Punkte. Eine seltene Kenntnis zählt mehr als eine häufige.
+points-all = Summe
 complete = Wie vollständig ist das?
-complete-alone = Kein anderer Computer wurde erreicht. Das sind die { $entries } Einträge, die Ihr eigener kennt.
+complete-alone = Sie sind nicht verbunden. Nur die { $entries } Profile auf diesem Computer wurden durchsucht.
 complete-asked = { $asked ->
-    [one] Ihr Computer hat 1 anderen gefragt; Antworten: { $answered }.
-   *[other] Ihr Computer hat { $asked } andere gefragt; Antworten: { $answered }.
+    [one] Knack hat 1 anderen Computer gefragt; Antworten: { $answered }.
+   *[other] Knack hat { $asked } andere Computer gefragt; Antworten: { $answered }.
 }
 complete-missing = { $people ->
     [0] Vermutlich fehlt niemand.
@@ -30,36 +213,34 @@ complete-missing = { $people ->
    *[other] Vermutlich fehlen { $people } Personen.
 }
 complete-withheld = { $people ->
-    [one] 1 Person passte zuerst und ist weggelassen: Was sie zeigte, hielt nicht.
-   *[other] { $people } Personen passten zuerst und sind weggelassen: Was sie zeigten, hielt nicht.
+    [one] 1 Person fehlt, weil sich ein Nachweis nicht bestätigen ließ.
+   *[other] { $people } Personen fehlen, weil sich ein Nachweis nicht bestätigen ließ.
 }
-complete-fair = Die Reihenfolge folgt aus dem, was Menschen können, und aus nichts sonst. Nach Alter, Geschlecht und Herkunft kann niemand suchen.
+complete-fair = Die Reihenfolge hängt nur von Beruf, Kenntnissen und Nachweisen ab. Nach Alter, Geschlecht oder Herkunft kann niemand suchen.
 why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
-why-skills = Die Fähigkeiten passen zu { $percent } % zur Stelle
+why-skills = Die Kenntnisse passen zu { $percent } % zur Stelle
 why-proof = Nachweis für diese Tätigkeit
 why-typical = typisch für die Stelle
-why-proven = belegt
-why-covered = kann es
-why-word = eigene Angabe, nicht belegt
+why-proven = Nachweis
+why-covered = im Profil
+why-word = kein Nachweis gezeigt
 why-related = verwandt mit dem, was Sie suchen
-why-further = ein anderer Aussteller hat Ähnliches belegt
+why-further = ein anderer Aussteller hat Ähnliches bescheinigt
 why-age = { $months ->
     [one] vor 1 Monat ausgestellt
    *[other] vor { $months } Monaten ausgestellt
 }
 why-level = ist { $level }, gesucht war { $asked }
 why-level-any = ist { $level }
-ask-tick = Diese Person fragen
-ask-ticked = Angekreuzte fragen
-ask-ticked-why = Zuerst schreiben Sie, was zu lesen sein wird.
-found-unproven = Passen nach eigener Angabe und müssen gefragt werden
-found-unproven-why = Sie zeigen ihre Nachweise nur, wenn sie Ja sagen.
-shortlist-how = Menschen, die infrage kommen. Alle verlassen die Liste von selbst an dem Tag, bis zu dem Sie ihre Daten behalten dürfen.
-shortlist-none = Noch niemand
-shortlist-none-why = Fragen Sie jemanden. Nach einem Ja können Sie die Person hier aufnehmen.
-shortlist-until = Auf der Liste bis { $day }.
-shortlist-hidden = Nicht mehr zu finden.
-shortlist-remove = Von der Liste nehmen
-shortlist-table = Als Tabelle speichern
-shortlist-page = Als Seite zum Drucken speichern
-shortlist-file = Eine Datei vergisst nicht von selbst. Löschen Sie sie, sobald die erste Person diese Liste verlässt.
+shortlist-how = Jede Person wird automatisch entfernt, sobald Sie ihre Daten nicht mehr aufbewahren dürfen.
+shortlist-none = Ihre engere Auswahl ist leer
+shortlist-none-why = Sie können alle aufnehmen, die Interesse an einer Stelle haben.
+shortlist-no-certificate = Kein Nachweis gezeigt
+shortlist-partly = Nicht alle Nachweise bestätigt
+shortlist-contact = Kontakt:
+shortlist-until = Gespeichert bis { $day }.
+shortlist-hidden = Das Profil ist nicht veröffentlicht.
+shortlist-remove = Aus der Auswahl entfernen
+shortlist-table = Als Tabelle herunterladen
+shortlist-page = Zum Drucken herunterladen
+shortlist-file = Eine heruntergeladene Datei wird nicht automatisch gelöscht. Löschen Sie sie, sobald die erste Person diese Liste verlässt.

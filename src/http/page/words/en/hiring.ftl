@@ -1,28 +1,211 @@
-level-any = any level
-level-least = { $level }, or better
-not-shown = Not shown yet
-verdict-not-yet = Not proven yet
-verdict-partly = Partly proven
-find = Find people by what they can do
-find-how = Enter a job title or skills, such as ICU nurse or wound care.
-find-must = They must be able to
-find-skill = Skill or occupation
-find-region = Where
-find-asking = Your computer is still asking others. You can leave this page and come back.
+hire-new = New job
+hire-all-shortlists = Shortlist of all jobs, with export
+hire-count-matches = { $n ->
+    [one] 1 match
+   *[other] { $n } matches
+}
+hire-count-new = { $n ->
+    [one] 1 new match
+   *[other] { $n } new matches
+}
+hire-count-replies = { $n ->
+    [one] 1 reply
+   *[other] { $n } replies
+}
+hire-count-waiting = { $n } waiting
+hire-count-unread = { $n ->
+    [one] 1 unread message
+   *[other] { $n } unread messages
+}
+hire-any-distance = { $town }, any distance
+hire-anywhere = any location
+hire-paste = Paste your job advert
+hire-paste-how = Knack reads the title, town and skills, and keeps looking for people who match. Nothing is published until you post the job.
+hire-advert = Job advert
+hire-advert-hint = No advert yet? A job title and a town are enough, such as: Electrician, Bremen
+hire-advert-file = Or upload it as a file (PDF, Word or text)
+hire-advert-none = Paste the advert, or choose its file.
+hire-advert-both = Use either the pasted text or a file, not both.
+hire-organisation = Your organisation
+hire-organisation-why = You enter this once. People see it when you contact them.
+hire-organisation-name = Organisation name
+hire-organisation-website = Website (optional)
+hire-organisation-contact = Contact e-mail or phone
+hire-find-matches = Save and find matches
+hire-edit = Edit
+hire-post = Post this job
+hire-posted-until = Posted until { $day }
+hire-withdraw = Withdraw the posting
+hire-required = Required
+hire-preferred = Preferred
+hire-unread = Not used for matching
+hire-stages = Stages
+hire-stage-matches = Matches
+hire-stage-contacted = Contacted
+hire-stage-interested = Interested
+hire-stage-shortlist = Shortlist
+hire-stage-closed = Closed
+hire-tab-new = { $n } new
+hire-new-mark = New
+hire-state-queued = Waiting to send
+hire-state-waiting = Contacted, no reply yet
+hire-state-undeliverable = Not delivered
+hire-state-unanswered = No reply in time
+hire-state-interested = Interested
+hire-state-applied = Applied
+hire-state-shortlisted = Shortlisted
+hire-state-declined = Declined
+hire-state-ended = Conversation ended
+hire-state-erased = Data deleted
+hire-conversation = Open conversation
+hire-read-reply = Read new reply
+hire-profile-gone = This profile was withdrawn or has expired.
+hire-met = { $met } of { $all } required
+hire-not-listed = Not listed
+hire-listed = Listed
+hire-similar = similar: { $skill }
+hire-also-preferred = Also has
+hire-notes = Notes
+hire-save-notes = Save notes
+hire-add-to-shortlist = Add to shortlist
+hire-select = Select
+hire-select-first = Select first { $people }
+hire-select-somebody = Select at least one person.
+hire-compare = Compare
+hire-comparison = Comparison
+hire-compare-title = { $people ->
+    [one] Compare 1 person
+   *[other] Compare { $people } people
+}
+hire-candidate = Candidate
+hire-contact = { $people ->
+    [0] Contact selected people
+    [one] Contact 1 person
+   *[other] Contact { $people } people
+}
+hire-pages = Pages of results
+hire-previous = Previous page
+hire-next = Next page
+hire-range = { $first } to { $last } of { $all }
+hire-empty-matches = No matches yet
+hire-empty-nobody = Nobody with this kind of work has a published profile right now. Knack keeps looking. You can also post the job, or edit what it requires.
+hire-empty-filled = The position is filled, so Knack has stopped looking.
+hire-empty-contacted = You are not waiting for any reply.
+hire-empty-interested = People who say yes or apply appear here.
+hire-empty-shortlist = Add people from Interested to keep notes on them.
+hire-empty-closed = People who decline or do not reply in time appear here.
+hire-not-connected = You are not connected, so Knack cannot see other people's profiles.
+hire-connect = Connect with an invitation
+hire-farther = { $people ->
+    [one] 1 person fits but lives farther away.
+   *[other] { $people } people fit but live farther away.
+}
+hire-widen = Search within { $km } km
+hire-widen-any = Search at any distance
+hire-searched = Last searched: { $when }. Knack keeps looking while it runs.
+hire-not-searched = This job has not been searched yet.
+hire-has-more = More people match; these are the best { $people }.
+hire-search-again = Search now
+hire-contact-how = Each person gets their own request, and does not learn who else you contact.
+hire-greeting = Hello, your profile matches our job: { $title }. Would you like to talk?
+hire-they-read = What they will read
+hire-employer = Employer
+hire-title = Job title
+hire-pay = Pay
+hire-message = Message
+hire-reply-within = Reply within
+hire-keep-for = We delete their reply after
+hire-days = { $n } days
+hire-send = { $people ->
+    [one] Send to 1 person
+   *[other] Send to { $people } people
+}
+hire-cancel = Cancel
+hire-recipients = Recipients
+hire-silence = You learn a name only if the person gives it. Somebody who declines need not tell you.
+hire-left-out = { $people ->
+    [one] 1 selected person is left out: already contacted, or no longer published.
+   *[other] { $people } selected people are left out: already contacted, or no longer published.
+}
+hire-edit-title = Edit job
+hire-occupation = Occupation
+hire-occupation-hint = People in this or a similar occupation are matches.
+hire-required-skills = Required skills
+hire-preferred-skills = Preferred skills
+hire-skills-hint = One per line.
+hire-pay-hint = Such as: EUR 3,900 to 4,600 a month
+hire-pay-wrong = Enter the pay with currency and period, such as EUR 3,900 to 4,600 a month.
+hire-closes = Closing date
+hire-closes-hint = Without a date, the posting ends in 30 days.
+hire-closes-wrong = Enter a date, such as 2027-01-31.
+hire-text-hint = Candidates read this text. Changing it does not change the fields above.
+hire-save = Save
+hire-post-how = People can then apply, and appear under Interested. Knack renews the posting until its closing date while it runs.
+hire-public = Everybody in the Knack network can read this
+hire-filled = Position filled
+hire-filled-on = Position filled on { $day }
+hire-fill-how = { $people ->
+    [0] Nobody is waiting. Knack withdraws the posting and stops looking. This cannot be undone.
+    [one] 1 person is waiting to hear from you. Knack also withdraws the posting and stops looking. This cannot be undone.
+   *[other] { $people } people are waiting to hear from you. Knack tells them, withdraws the posting and stops looking. This cannot be undone.
+}
+hire-fill-who = Who got the job?
+hire-fill-who-hint = They do not get this message, and your conversation stays open.
+hire-fill-to-others = Message to everybody else
+hire-fill-message = The position has been filled. Thank you for your time.
+hire-fill-confirm = Send and close the job
+hire-delete = Delete job
+hire-delete-how = This deletes the job and its matches, and withdraws its posting. Conversations stay in Messages.
+hire-delete-waiting = { $people ->
+    [one] 1 person is still waiting and will not be told. To tell them, choose:
+   *[other] { $people } people are still waiting and will not be told. To tell them, choose:
+}
+error-saved-job-not-found = This job no longer exists.
+error-saved-job-invalid = A job needs a short title, an occupation or at least one skill, and an advert of ordinary length.
+error-saved-jobs-full = You have too many saved jobs. Delete one that you no longer need.
+error-position-filled = This position is already filled.
+error-not-a-candidate = A selected person has withdrawn their profile or no longer matches. Nothing was changed or sent.
+error-already-contacted = A selected person was already contacted about this job. Nothing was sent again.
+find-what = Job title or skills
+find-what-hint = Such as: nurse, wound care
+find-what-missing = Enter a job title or a skill.
+find-names-count = Enter 1 to { $most } names, separated by commas.
+find-one-title = Search for one job title at a time.
+find-more = More filters
+find-least-level = Minimum level of the skills
+find-any-level = any level
+find-by-advert = Search with a job advert
+find-search = Search
+find-asking = Knack is still searching. You can leave this page and come back.
+find-look-again = Refresh
+find-save = Save as a job
+find-read-as = Occupation: { $title }, or similar work
+find-as-text = Not a known job title or skill, so searched as text: { $words }
+find-unknown = Knack does not know this job title or skill, and no matching profile mentions it: { $words }
+find-has-more = Only the best { $most } profiles were looked at. Add a town or a skill to narrow the search.
+find-without-distance = Search at any distance
+find-without-country = Search in all countries
+find-without-languages = Search without the languages
+find-without-level = Search at any level
+find-evidence = Evidence
+find-why = Why this match?
+find-back = Back to the results
 found = { $people ->
     [one] 1 person
    *[other] { $people } people
 }
-found-none = Nobody fits all of that
-found-none-why = Leave out a skill, a level or the region, and search again.
-why-no-badge = No badge was shown to you.
+found-none = No matches
+found-none-why = No published profile fits. Try fewer skills, or save this search as a job and Knack keeps looking.
+found-unproven = Certificate on request
+found-unproven-why = These people say that they match, and show their certificates only when they reply.
+why-no-badge = No certificate was shown to you.
 points = Points. A rare skill gives more than a common one.
-points-all = Together
+points-all = Total
 complete = How complete is this?
-complete-alone = No other computer was reached. These are the { $entries } entries that your own computer knows.
+complete-alone = You are not connected. Only the { $entries } profiles on this computer were searched.
 complete-asked = { $asked ->
-    [one] Your computer asked 1 other, and { $answered } answered.
-   *[other] Your computer asked { $asked } others, and { $answered } answered.
+    [one] Knack asked 1 other computer, and { $answered } answered.
+   *[other] Knack asked { $asked } other computers, and { $answered } answered.
 }
 complete-missing = { $people ->
     [0] It probably missed nobody.
@@ -30,36 +213,34 @@ complete-missing = { $people ->
    *[other] It probably missed { $people } people.
 }
 complete-withheld = { $people ->
-    [one] 1 person fitted at first and is left out: what was shown did not hold.
-   *[other] { $people } people fitted at first and are left out: what was shown did not hold.
+    [one] 1 person is left out because a certificate could not be confirmed.
+   *[other] { $people } people are left out because a certificate could not be confirmed.
 }
-complete-fair = The order follows from what people can do, and from nothing else. Age, gender and origin cannot be searched for.
+complete-fair = The order depends on occupation, skills and certificates only. Nobody can search by age, gender or origin.
 why-occupation = their occupation, { $percent } % like the job
 why-skills = Their skills are { $percent } % like the job
-why-proof = proof of this kind of work
+why-proof = certificate for this kind of work
 why-typical = typical of the job
-why-proven = proven
-why-covered = can do it
-why-word = own word, not proven
+why-proven = certificate
+why-covered = listed
+why-word = no certificate shown
 why-related = related to what you asked for
-why-further = another issuer proved something like it
+why-further = another issuer certified a similar skill
 why-age = { $months ->
-    [one] awarded 1 month ago
-   *[other] awarded { $months } months ago
+    [one] issued 1 month ago
+   *[other] issued { $months } months ago
 }
 why-level = is { $level }, you asked for { $asked }
 why-level-any = is { $level }
-ask-tick = Ask this person
-ask-ticked = Ask those I ticked
-ask-ticked-why = You first write what they will read.
-found-unproven = Fit by their own word, and have to be asked
-found-unproven-why = They show their badges only to those whom they say yes to.
-shortlist-how = People you consider. Each leaves the list by themselves, on the day until which you may keep their data.
-shortlist-none = Nobody is on it yet
-shortlist-none-why = Ask somebody. When they have said yes, you can put them here.
-shortlist-until = On the list until { $day }.
-shortlist-hidden = They cannot be found any more.
-shortlist-remove = Take off the list
-shortlist-table = Save as a table
-shortlist-page = Save as a page to print
-shortlist-file = A file does not forget by itself. Delete it when the first person leaves this list.
+shortlist-how = Each person is removed automatically when the time for which you may keep their data ends.
+shortlist-none = Your shortlist is empty
+shortlist-none-why = You can shortlist anybody who is interested in a job.
+shortlist-no-certificate = No certificate shown
+shortlist-partly = Not all certificates verified
+shortlist-contact = Contact:
+shortlist-until = Kept until { $day }.
+shortlist-hidden = Their profile is not published.
+shortlist-remove = Remove from shortlist
+shortlist-table = Download as a spreadsheet
+shortlist-page = Download for printing
+shortlist-file = A downloaded file is not deleted automatically. Delete it when the first person leaves this list.

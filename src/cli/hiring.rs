@@ -1,0 +1,326 @@
+//! `knack job save`, `saved`, `candidates`, `contact` and `fill`.
+
+use std::{path::PathBuf, process::ExitCode};
+
+use clap::Subcommand;
+use serde_json::json;
+
+use super::{
+    Outcome, Screen,
+    announced::input,
+    client, duration_ms,
+    screen::{counted, instant, short, table},
+};
+use crate::{
+    api::{Error, InviteOrder, place},
+    client::{
+        Client,
+        hiring::{self, Candidate, SavedJob, Selection, Stage},
+    },
+    home::Home,
+};
+
+/// Save a job from its advert, and keep searching for matches
+///
+/// While the node runs, the job is searched again as profiles arrive. These searches ask nobody for a credential.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack job save advert.pdf
+  knack job save advert.txt --town Bremen --distance 50 --replace 1")]
+pub struct Save {
+    /// The advert (text, PDF, Word or HTML); - reads standard input
+    #[arg(value_name = "FILE")]
+    advert: PathBuf,
+
+    /// The job title [default: that of the advert]
+    #[arg(long, value_name = "TEXT")]
+    title: Option<String>,
+
+    /// Where the work is [default: the town in the advert]
+    #[arg(long, value_name = "NAME")]
+    town: Option<String>,
+
+    /// How far from there people may live [default: 30]
+    #[arg(long, value_name = "KM")]
+    distance: Option<u32>,
+
+    /// Match people wherever they live
+    #[arg(long, conflicts_with = "distance")]
+    anywhere: bool,
+
+    /// Replace this saved job and its posting, and keep its candidates
+    #[arg(long, value_name = "N")]
+    replace: Option<u64>,
+}
+
+/// List your saved jobs, or post or delete one
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack job saved
+  knack job saved post 1")]
+pub struct Saved {
+    #[command(subcommand)]
+    action: Option<Action>,
+}
+
+#[derive(Debug, Subcommand)]
+enum Action {
+    /// Post a saved job until its closing date
+    Post(Number),
+    /// Withdraw the posting of a saved job
+    Withdraw(Number),
+    /// Delete a saved job and withdraw its posting; conversations remain
+    Delete(Number),
+}
+
+#[derive(Debug, clap::Args)]
+struct Number {
+    /// The number of the saved job
+    #[arg(value_name = "N")]
+    job: u64,
+}
+
+/// List the candidates of a saved job
+///
+/// Listing the matches counts as a visit: they are no longer new afterwards. Shortlist somebody who said yes with
+/// `knack shortlist add --inquiry N`.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack job candidates 1 --search
+  knack job candidates 1 --stage interested")]
+pub struct Candidates {
+    #[command(flatten)]
+    number: Number,
+
+    /// matches, contacted, interested, shortlist or closed
+    #[arg(long, value_name = "STAGE", default_value = "matches")]
+    stage: Stage,
+
+    /// Search the network first
+    #[arg(long)]
+    search: bool,
+
+    /// Skip so many candidates
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    skip: usize,
+
+    /// Maximum number of candidates
+    #[arg(long, value_name = "N", default_value_t = 20)]
+    top: usize,
+}
+
+/// Contact matches of a saved job, in the name of your organisation
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack job contact 1 --first 10
+  knack job contact 1 z6MkhaXg..ta2doK --message 'Would you like to talk?'")]
+pub struct Contact {
+    #[command(flatten)]
+    number: Number,
+
+    /// Pseudonyms, as `knack job candidates` prints them
+    #[arg(value_name = "PERSON", required_unless_present = "first")]
+    people: Vec<String>,
+
+    /// The first so many matches who were not contacted yet
+    #[arg(long, value_name = "COUNT", conflicts_with = "people")]
+    first: Option<usize>,
+
+    /// The message [default: a greeting and the advert]
+    #[arg(long, value_name = "TEXT")]
+    message: Option<String>,
+
+    /// How long to wait for answers
+    #[arg(long, value_name = "DURATION", default_value = "7d", value_parser = duration_ms)]
+    reply_by: u64,
+
+    /// The retention period for answers, in days
+    #[arg(long, value_name = "DAYS", default_value_t = InviteOrder::RETENTION_DAYS)]
+    retention: u32,
+}
+
+/// Mark a position as filled: tell everybody who is waiting, and withdraw its posting
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack job fill 1 --hired z6MkhaXg..ta2doK")]
+pub struct Fill {
+    #[command(flatten)]
+    number: Number,
+
+    /// Who got the job; their conversation stays open. May be repeated
+    #[arg(long, value_name = "PERSON")]
+    hired: Vec<String>,
+
+    /// The last message [default: that the position has been filled]
+    #[arg(long, value_name = "TEXT")]
+    message: Option<String>,
+}
+
+impl Save {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let client = client(home);
+        let mut draft = client.hiring().read(&input(&self.advert)?)?;
+        draft.advert.title = self.title.unwrap_or(draft.advert.title);
+        draft.advert.town = self.town.as_deref().map(place::town).transpose()?.or(draft.advert.town);
+        draft.distance_km = self.distance.or(draft.distance_km).filter(|_| !self.anywhere);
+        let job = match self.replace {
+            Some(number) => client.hiring().edit(number, draft).await?,
+            None => client.hiring().save(draft).await?,
+        };
+        screen.show(&job, || print_jobs(std::slice::from_ref(&job)));
+        for (kind, names) in [("required", &job.required), ("preferred", &job.preferred)] {
+            if !names.is_empty() {
+                screen.say(&format!("{kind}: {}", names.join(", ")));
+            }
+        }
+        job.unread.iter().for_each(|line| screen.say(&format!("not understood, so not searched for: {line}")));
+        if job.town.is_none() && !self.anywhere {
+            screen.say("the advert names no town, so people match wherever they live; name one with --town");
+        }
+        screen.say(&format!("next: `knack job candidates {}`", job.number));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl Saved {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let client = client(home);
+        match self.action {
+            Some(Action::Post(Number { job })) => {
+                let posting = client.hiring().post(job).await?;
+                let until = posting.closes.map_or_else(|| instant(posting.expires), |day| day.to_string());
+                screen.say(&format!("posted until {until}"));
+            }
+            Some(Action::Withdraw(Number { job })) => client.hiring().withdraw_posting(job).await?,
+            Some(Action::Delete(Number { job })) => client.hiring().delete(job).await?,
+            None => {}
+        }
+        let jobs = client.hiring().list().await?;
+        screen.show(&jobs, || match jobs.is_empty() {
+            true => screen.say("there is no saved job: `knack job save FILE`"),
+            false => print_jobs(&jobs),
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl Candidates {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        if self.search {
+            client.hiring().search(number).await?;
+        }
+        let selection = Selection { skip: self.skip, most: self.top, ..Selection::of(self.stage) };
+        let page = client.hiring().candidates(number, &selection).await?;
+        if self.stage == Stage::Matches && page.job.counts.new > 0 {
+            client.hiring().mark_seen(number).await?;
+        }
+        screen.show(&page, || print_candidates(&page.candidates));
+        screen.say(&format!("{} of {}", page.candidates.len(), counted(page.total, "candidate")));
+        if page.job.has_more {
+            screen.say("more people match than a job keeps: these are the best");
+        }
+        if self.stage == Stage::Matches && page.job.farther_away > 0 {
+            screen.say(&format!("{} more live farther away", page.job.farther_away));
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl Contact {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        let people = match self.first {
+            Some(most) => {
+                let page = client.hiring().candidates(number, &Selection { most, ..Selection::of(Stage::Matches) }).await?;
+                page.candidates.into_iter().filter(|one| one.can_be_contacted).map(|one| one.view).collect()
+            }
+            None => pseudonyms(&client, number, &[Stage::Matches], self.people).await?,
+        };
+        let contact = hiring::Contact {
+            message: self.message,
+            reply_by_ms: self.reply_by,
+            retention_days: self.retention,
+            ..hiring::Contact::new(people)
+        };
+        let mut rows = client.hiring().contact(number, contact).await?;
+        let dispatch = client.inquiry().await_sent(&mut rows).await?;
+        screen.show(&dispatch.tracked.annotate(&rows), || {
+            let mut lines = table(["inquiry", "candidate", "state"]);
+            for row in &rows {
+                lines.add_row([row.number.to_string(), short(&row.with), row.state.to_string()]);
+            }
+            data!("{lines}");
+        });
+        if dispatch.pending.is_some() {
+            screen.say("requests that are on their way are delivered while your node runs: `knack up`");
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl Fill {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        let hired = pseudonyms(&client, number, &[Stage::Interested, Stage::Shortlist], self.hired).await?;
+        let ended = client.hiring().fill(number, self.message.as_deref(), hired).await?;
+        screen.show(&json!({ "ended": ended }), || data!("ended {}", counted(ended.len(), "conversation")));
+        screen.say("the last messages are delivered while your node runs");
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Expands the short pseudonyms that tables print. Anything else is passed on.
+async fn pseudonyms(client: &Client, job: u64, stages: &[Stage], mut people: Vec<String>) -> Result<Vec<String>, Error> {
+    for stage in stages {
+        if people.iter().all(|person| person.starts_with("did:")) {
+            break;
+        }
+        let all = Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) };
+        for candidate in client.hiring().candidates(job, &all).await?.candidates {
+            let printed = short(&candidate.view);
+            people.iter_mut().filter(|person| **person == printed).for_each(|person| person.clone_from(&candidate.view));
+        }
+    }
+    Ok(people)
+}
+
+fn print_jobs(jobs: &[SavedJob]) {
+    let mut lines = table(["#", "job", "place", "matches", "new", "contacted", "interested", "shortlist", "closed"]);
+    for job in jobs {
+        let title = if job.filled.is_some() { format!("{} (filled)", job.title) } else { job.title.clone() };
+        let place = match (&job.town, job.distance_km) {
+            (Some(town), Some(km)) => format!("{town} + {km} km"),
+            _ => "anywhere".to_owned(),
+        };
+        let c = job.counts;
+        let counts = [c.matches, c.new, c.contacted, c.interested, c.shortlist, c.closed].map(|count| count.to_string());
+        lines.add_row([job.number.to_string(), title, place].into_iter().chain(counts).collect::<Vec<_>>());
+    }
+    data!("{lines}");
+}
+
+fn print_candidates(candidates: &[Candidate]) {
+    if candidates.is_empty() {
+        return;
+    }
+    let mut lines = table(["candidate", "name", "state", "inquiry", "distance", "required", "not listed"]);
+    for one in candidates {
+        let profile = one.profile.as_ref();
+        let required = profile.iter().flat_map(|profile| &profile.required);
+        let missing: Vec<_> = required.filter(|fit| fit.met_by.is_none()).map(|fit| fit.label.as_str()).collect();
+        lines.add_row([
+            short(&one.view),
+            one.name.clone().unwrap_or_default(),
+            if one.is_new { "new".to_owned() } else { one.state.to_string() },
+            one.inquiry.map(|number| number.to_string()).unwrap_or_default(),
+            profile.and_then(|profile| profile.distance_km).map(|km| format!("about {km} km")).unwrap_or_default(),
+            profile.map(|profile| format!("{} of {}", profile.met(), profile.required.len())).unwrap_or_default(),
+            missing.join(", "),
+        ]);
+    }
+    data!("{lines}");
+}

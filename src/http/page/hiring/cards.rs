@@ -1,0 +1,224 @@
+//! Candidates on a screen: cards, the bar that acts on the selected ones, paging, and the comparison.
+
+use knackmesh_protocol::{growth::has_levels, place::Town};
+use maud::{Markup, html};
+
+use super::{
+    card::{Backing, Card},
+    labels::Labels,
+    parts,
+    sent::Sent,
+    site::Site,
+    words::Language,
+};
+use crate::{
+    api::place::Whereabouts,
+    client::hiring::{CandidateClaim, CandidateProfile, RequirementFit, Support},
+};
+
+/// People on one page.
+pub(super) const PAGE: usize = 20;
+/// How many "Select first" selects.
+const FIRST: usize = 10;
+
+/// Shows profiles to the reader of one screen.
+#[derive(Clone, Copy)]
+pub(super) struct Cards<'a> {
+    pub site: &'a Site,
+    pub language: Language,
+    /// From where distances are given.
+    pub town: Option<Town>,
+}
+
+/// A row of the comparison.
+pub(super) struct Compared<'a> {
+    pub view: &'a str,
+    pub label: String,
+    pub profile: &'a CandidateProfile,
+    pub can_be_contacted: bool,
+}
+
+impl Cards<'_> {
+    fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
+        let claim = |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), Some(one.level), backing(one));
+        Card::new(self.site, self.language, label.to_owned(), profile.terms.clone(), profile.claims.iter().map(claim))
+            .at(Whereabouts { area: profile.area, hours: profile.hours })
+            .seen_from(self.town)
+    }
+
+    /// The card, and which requirements it meets.
+    pub fn profile(&self, label: &str, profile: &CandidateProfile) -> Markup {
+        let (language, labels) = (self.language, Labels::new(self.site, self.language));
+        let name = |fit: &RequirementFit| {
+            let backed = fit.met_by.as_ref().map(backing).filter(|backing| *backing != Backing::SelfDeclared);
+            match backed.map(|backing| backing.say(language)).or_else(|| self.similar(fit)) {
+                Some(remark) => format!("{} ({remark})", labels.of(&fit.skill)),
+                None => labels.of(&fit.skill),
+            }
+        };
+        let names = |fits: &[RequirementFit], is_met: bool| {
+            fits.iter().filter(|fit| fit.met_by.is_some() == is_met).map(name).collect::<Vec<_>>().join(", ")
+        };
+        let (met, missing) = (names(&profile.required, true), names(&profile.required, false));
+        let preferred = names(&profile.preferred, true);
+        html! {
+            (self.card(label, profile).render(language))
+            @if !profile.required.is_empty() || !preferred.is_empty() {
+                div.fit {
+                    @if !profile.required.is_empty() {
+                        p { b { (self.met(profile)) @if !met.is_empty() { ":" } } " " (met) }
+                    }
+                    @if !missing.is_empty() { p.soft { (language.say("hire-not-listed")) ": " (missing) } }
+                    @if !preferred.is_empty() { p { (language.say("hire-also-preferred")) ": " (preferred) } }
+                }
+            }
+        }
+    }
+
+    fn similar(&self, fit: &RequirementFit) -> Option<String> {
+        let name = Labels::new(self.site, self.language).named(&fit.similar.as_ref()?.label);
+        Some(self.language.with("hire-similar", [("skill", name.into())]))
+    }
+
+    fn met(&self, profile: &CandidateProfile) -> String {
+        self.language.with("hire-met", [("met", profile.met().into()), ("all", profile.required.len().into())])
+    }
+
+    /// People by requirements. The ticks belong to the form of [`bar`].
+    pub fn comparison(&self, people: &[Compared<'_>]) -> Markup {
+        let (language, labels) = (self.language, Labels::new(self.site, self.language));
+        let first = people.first().map(|person| person.profile);
+        let has_preferred = first.is_some_and(|profile| !profile.preferred.is_empty());
+        let columns: Vec<String> = first.iter().flat_map(|profile| &profile.required).map(|fit| labels.of(&fit.skill)).collect();
+        html! {
+            div.panel role="region" tabindex="0" aria-label=(language.say("hire-comparison")) {
+                table.table.comparison {
+                    thead {
+                        tr {
+                            th scope="col" { (language.say("hire-candidate")) }
+                            @for name in &columns { th scope="col" { (name) } }
+                            @if has_preferred { th scope="col" { (language.say("hire-preferred")) } }
+                        }
+                    }
+                    tbody {
+                        @for Compared { view, label, profile, can_be_contacted } in people {
+                            tr {
+                                th scope="row" {
+                                    (label)
+                                    small { (self.card(label, profile).headline(language)) }
+                                    @if !columns.is_empty() { small { (self.met(profile)) } }
+                                    @if *can_be_contacted { (checkbox(language, view, label, true)) }
+                                }
+                                @for (fit, name) in profile.required.iter().zip(&columns) {
+                                    td data-name=(name) {
+                                        @match &fit.met_by {
+                                            Some(claim) => {
+                                                b { @if has_levels(&claim.skill) { (parts::level(language, claim.level)) } @else { (language.say("hire-listed")) } }
+                                                small { (backing(claim).say(language)) }
+                                            }
+                                            None => {
+                                                span.soft { (language.say("hire-not-listed")) }
+                                                @if let Some(similar) = self.similar(fit) { small { (similar) } }
+                                            }
+                                        }
+                                    }
+                                }
+                                @if has_preferred {
+                                    @let met = profile.preferred.iter().filter(|fit| fit.met_by.is_some());
+                                    @let names: Vec<String> = met.map(|fit| labels.of(&fit.skill)).collect();
+                                    td data-name=(language.say("hire-preferred")) {
+                                        @if names.is_empty() { span.soft { (language.say("hire-not-listed")) } } @else { (names.join(", ")) }
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn backing(claim: &CandidateClaim) -> Backing {
+    match claim.support {
+        Support::Certificate => Backing::Certificate,
+        Support::OnRequest => Backing::OnRequest,
+        Support::SelfDeclared => Backing::SelfDeclared,
+    }
+}
+
+/// A tick for the form of [`bar`]. Cards hold forms of their own, so they cannot be inside it.
+pub(super) fn checkbox(language: Language, view: &str, label: &str, is_checked: bool) -> Markup {
+    let select = language.say("hire-select");
+    html! {
+        label.pick {
+            input type="checkbox" name="person" value=(view) form="people" checked[is_checked] aria-label={ (select) " " (label) };
+            (select)
+        }
+    }
+}
+
+/// Those of a page's selectable people whom the address selects.
+pub(super) fn selected<'v>(sent: &Sent, selectable: &[&'v str]) -> Vec<&'v str> {
+    let first = sent.get("select").parse().unwrap_or(0);
+    let is_selected = |(at, view): &(usize, &&str)| *at < first || sent.all("person").any(|person| person == **view);
+    selectable.iter().enumerate().filter(is_selected).map(|(_, view)| *view).collect()
+}
+
+/// What can be done with the selected people. It stays in view.
+#[derive(Default)]
+pub(super) struct Bar<'a> {
+    /// The address of the page, ready for one more parameter, and how many people on it can be selected.
+    pub select: Option<(&'a str, usize)>,
+    pub compare: Option<&'a str>,
+    pub contact: Option<&'a str>,
+    /// A field that both actions get.
+    pub hidden: Option<(&'a str, String)>,
+    pub selected: usize,
+}
+
+pub(super) fn bar(language: Language, bar: &Bar<'_>) -> Markup {
+    let contact = |people: usize| language.with("hire-contact", [("people", people.into())]);
+    html! {
+        form.selection #people method="get" action=[bar.contact.or(bar.compare)] {
+            @if let Some((name, value)) = &bar.hidden { input type="hidden" name=(name) value=(value); }
+            @if let Some((here, people)) = bar.select.filter(|(_, people)| *people > 1) {
+                a.button href={ (here) "select=" (FIRST) } {
+                    (language.with("hire-select-first", [("people", people.min(FIRST).into())]))
+                }
+            }
+            @if let Some(compare) = bar.compare { button formaction=(compare) { (language.say("hire-compare")) } }
+            @if bar.contact.is_some() {
+                button.main-action data-none=(contact(0)) data-one=(contact(1)) data-many=(contact(2)) { (contact(bar.selected)) }
+            }
+        }
+    }
+}
+
+/// How many rows come before the page that the address asks for.
+pub(super) fn skipped(sent: &Sent) -> usize {
+    usize::from(sent.get("page").parse::<u16>().unwrap_or(1).saturating_sub(1)) * PAGE
+}
+
+/// Says how many there are, and leads to the pages beside this one. `here` is ready for one more parameter.
+pub(super) fn pager(language: Language, here: &str, skip: usize, total: usize) -> Markup {
+    let (page, last) = (skip / PAGE + 1, (skip + PAGE).min(total));
+    html! {
+        @if total > PAGE || skip > 0 {
+            nav.actions aria-label=(language.say("hire-pages")) {
+                @if skip > 0 {
+                    a href={ (here) "page=" ((page - 1).min(total.div_ceil(PAGE))) } rel="prev" { (language.say("hire-previous")) }
+                }
+                @if skip < total {
+                    span { (language.with("hire-range", [("first", (skip + 1).into()), ("last", last.into()), ("all", total.into())])) }
+                }
+                @if last < total { a href={ (here) "page=" (page + 1) } rel="next" { (language.say("hire-next")) } }
+            }
+        }
+    }
+}
+
+/// The cause and the fix when a search reaches nobody.
+pub(super) fn not_connected(language: Language) -> Markup {
+    html! { p { (language.say("hire-not-connected")) } p { a.button href="/settings#join" { (language.say("hire-connect")) } } }
+}

@@ -1,0 +1,98 @@
+//! The ends of a saved job: withdrawing its posting, filling its position, and deleting it.
+
+use maud::html;
+
+use super::{
+    JOBS,
+    form::Form,
+    parts::Names,
+    site::{Answer, Outcome, Screen, Site},
+    to_job,
+    words::Language,
+};
+use crate::client::hiring::{Selection, Stage};
+
+/// People of each stage who are offered as hired.
+const OFFERED_MAX: usize = 200;
+
+pub(super) async fn withdraw(site: &Site, number: u64) -> Outcome {
+    site.client().hiring().withdraw_posting(number).await?;
+    to_job(number)
+}
+
+pub(super) async fn show_fill(site: &Site, language: Language, number: u64) -> Outcome {
+    let mut form = Form::new(language);
+    form.sent.set("message", language.say("hire-fill-message"));
+    fill_screen(site, number, &form).await
+}
+
+async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
+    let (language, hiring, names) = (form.language, site.client().hiring(), Names::read(site).await?);
+    let mut offered = Vec::new();
+    for stage in [Stage::Shortlist, Stage::Interested] {
+        offered.extend(hiring.candidates(number, &Selection { most: OFFERED_MAX, ..Selection::of(stage) }).await?.candidates);
+    }
+    let job = hiring.job(number).await?;
+    let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
+    let title = language.say("hire-filled");
+    let body = html! {
+        div.head { h1 { (title) ": " (job.title) } p { (language.with("hire-fill-how", [("people", waiting.into())])) } }
+        (form.summary())
+        form.flow.job-form method="post" action={ "/hire/" (number) "/fill" } {
+            @if !offered.is_empty() {
+                fieldset {
+                    legend { (language.say("hire-fill-who")) }
+                    p.hint { (language.say("hire-fill-who-hint")) }
+                    @for one in &offered {
+                        label.pick {
+                            input type="checkbox" name="hired" value=(one.view) checked[form.sent.all("hired").any(|view| view == one.view)];
+                            (names.person(language, &one.view))
+                        }
+                    }
+                }
+            }
+            (form.field("message", "hire-fill-to-others").lines(4))
+            p.actions {
+                button.main-action { (language.say("hire-fill-confirm")) }
+                a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+            }
+        }
+    };
+    Screen::with_form(title, JOBS, form, body)
+}
+
+pub(super) async fn fill(site: &Site, number: u64, mut form: Form) -> Outcome {
+    let (message, hired) = (form.required("message"), form.sent.all("hired").map(str::to_owned).collect());
+    if !form.has_faults() {
+        match site.client().hiring().fill(number, Some(&message), hired).await {
+            Ok(_) => return Ok(Answer::Go(format!("/hire/{number}?tab=closed"))),
+            Err(error) => form.error("", &error),
+        }
+    }
+    fill_screen(site, number, &form).await
+}
+
+pub(super) async fn show_delete(site: &Site, language: Language, number: u64) -> Outcome {
+    let job = site.client().hiring().job(number).await?;
+    let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
+    let title = language.say("hire-delete");
+    let body = html! {
+        div.head { h1 { (title) ": " (job.title) } p { (language.say("hire-delete-how")) } }
+        @if waiting > 0 && job.filled.is_none() {
+            p.note.care {
+                (language.with("hire-delete-waiting", [("people", waiting.into())])) " "
+                a href={ "/hire/" (number) "/fill" } { (language.say("hire-filled")) }
+            }
+        }
+        form.actions method="post" action={ "/hire/" (number) "/delete" } {
+            button.main-action.grave { (title) }
+            a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+        }
+    };
+    Screen::of(title, JOBS, body)
+}
+
+pub(super) async fn delete(site: &Site, number: u64) -> Outcome {
+    site.client().hiring().delete(number).await?;
+    Ok(Answer::Go(JOBS.to_owned()))
+}

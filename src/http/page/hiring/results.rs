@@ -1,0 +1,221 @@
+//! What a search has found: who, why, what proves it, and how complete that is.
+
+use knackmesh_protocol::skill::Tier;
+use maud::{Markup, html};
+
+use super::{
+    cards::{self, Bar, Cards, Compared},
+    finding::{self, Search},
+    labels::Labels,
+    parts::{self, Names, person, tag},
+    points, recognising,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{CoverageRow, QueryReport, ResultRow},
+    client::hiring::{
+        CandidateProfile,
+        finding::{Filter, Findings, TOP},
+    },
+};
+
+pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Sent) -> Outcome {
+    let Some(search) = site.searches().get(number) else { return Ok(Answer::Go("/find".to_owned())) };
+    let mut form = search.form(language);
+    let outcome = search.outcome.borrow().clone();
+    let findings = match outcome {
+        Some(Ok(findings)) => findings,
+        Some(Err(error)) => {
+            match search.unknown.first() {
+                Some(sentence) => form.fault("skill", sentence.clone()),
+                None => form.error("skill", &error),
+            }
+            return finding::show(&form, None);
+        }
+        None => {
+            let waiting = html! {
+                div.panel #results role="status" data-live="progress" {
+                    p { (language.say("find-asking")) }
+                    a.button href={ "/find/" (number) } { (language.say("find-look-again")) }
+                }
+            };
+            return finding::show(&form, Some((waiting, false)));
+        }
+    };
+    let Findings { report, profiles, has_more, .. } = &*findings;
+    let (names, skip, total) = (Names::read(site).await?, cards::skipped(sent), profiles.len());
+    let rows: Vec<_> = report.results.iter().zip(profiles).skip(skip).take(cards::PAGE).collect();
+    let unproven = report.withheld.iter().filter(|row| row.rank.is_some() && skip + cards::PAGE >= total);
+    let unproven: Vec<&str> = unproven.map(|row| row.view.as_str()).collect();
+    let selectable: Vec<&str> = rows.iter().map(|(row, _)| row.view.as_str()).chain(unproven.iter().copied()).collect();
+    let selected = cards::selected(sent, &selectable);
+    if total == 0 {
+        search.unknown.iter().for_each(|sentence| form.fault("skill", sentence.clone()));
+    }
+    if sent.get("compare") == "nobody" {
+        form.fault("", language.say("hire-select-somebody"));
+    }
+    let (here, compare) = (format!("/find/{number}?page={}&", skip / cards::PAGE + 1), format!("/find/{number}/compare"));
+    let bar = Bar {
+        select: Some((&here, selectable.len())),
+        compare: (total > 1).then_some(compare.as_str()),
+        contact: Some("/ask"),
+        hidden: Some(("search", number.to_string())),
+        selected: selected.len(),
+    };
+    let (shown, advert) = (Cards { site, language, town: search.find.advert.town }, &search.find.advert);
+    let body = html! {
+        section #results aria-labelledby="found" {
+            div.row-head {
+                h2 #found { (language.with("found", [("people", total.into())])) }
+                @if advert.occupation.is_some() || !advert.required.is_empty() {
+                    form method="post" action={ "/find/" (number) "/save" } { button { (language.say("find-save")) } }
+                }
+            }
+            @if let Some(id) = &advert.occupation {
+                p.soft { (language.with("find-read-as", [("title", Labels::new(site, language).of(id).into())])) }
+            }
+            @if total > 0 && !search.find.words.is_empty() {
+                p.note { (language.with("find-as-text", [("words", search.find.words.join(", ").into())])) }
+            }
+            @if *has_more { p.note { (language.with("find-has-more", [("most", TOP.into())])) } }
+            @if total == 0 { div.empty { (nobody(language, &search, &findings)) } } @else {
+                ol.list {
+                    @for (row, profile) in &rows {
+                        li.panel.match { (result(shown, row, profile, &names, selected.contains(&row.view.as_str()))) }
+                    }
+                }
+            }
+            @if !unproven.is_empty() {
+                h3 { (language.say("found-unproven")) }
+                p.soft { (language.say("found-unproven-why")) }
+                ul.panel.ruled-list {
+                    @for view in &unproven {
+                        @let label = names.person(language, view);
+                        li.row-head { b { (label) } (cards::checkbox(language, view, &label, selected.contains(view))) }
+                    }
+                }
+            }
+            (cards::pager(language, &format!("/find/{number}?"), skip, total))
+            @if !selectable.is_empty() { (cards::bar(language, &bar)) }
+        }
+        (coverage(language, report))
+    };
+    finding::show(&form, Some((body, !selectable.is_empty())))
+}
+
+pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: &Sent) -> Outcome {
+    let search = site.searches().get(number);
+    let Some((findings, search)) = search.and_then(|search| Some((search.findings()?, search))) else {
+        return Ok(Answer::Go(format!("/find/{number}")));
+    };
+    let names = Names::read(site).await?;
+    let rows = findings.report.results.iter().zip(&findings.profiles);
+    let people: Vec<Compared<'_>> = rows
+        .filter(|(row, _)| sent.all("person").any(|view| view == row.view))
+        .map(|(row, profile)| Compared { view: &row.view, label: names.person(language, &row.view), profile, can_be_contacted: true })
+        .collect();
+    if people.is_empty() {
+        return Ok(Answer::Go(format!("/find/{number}?compare=nobody")));
+    }
+    let hidden = Some(("search", number.to_string()));
+    let title = language.with("hire-compare-title", [("people", people.len().into())]);
+    let body = html! {
+        div.head { h1 { (title) } p { a href={ "/find/" (number) } { (language.say("find-back")) } } }
+        section {
+            (Cards { site, language, town: search.find.advert.town }.comparison(&people))
+            (cards::bar(language, &Bar { contact: Some("/ask"), hidden, selected: people.len(), ..Bar::default() }))
+        }
+    };
+    Screen::of(title, "/find", body)
+}
+
+/// Why nobody was found, and a button for each filter that stands in the way.
+fn nobody(language: Language, search: &Search, findings: &Findings) -> Markup {
+    let is_alone = findings.report.coverage.asked == 0;
+    html! {
+        h3 { (language.say("found-none")) }
+        @if is_alone { (cards::not_connected(language)) }
+        @if !search.unknown.is_empty() {
+            p { (language.with("find-unknown", [("words", search.find.words.join(", ").into())])) }
+        } @else if findings.without.is_empty() && !is_alone {
+            p { (language.say("found-none-why")) }
+        }
+        @for (filter, people) in &findings.without {
+            @let (field, value, message) = match filter {
+                Filter::Distance => ("distance", "any", "find-without-distance"),
+                Filter::Country => ("region", "", "find-without-country"),
+                Filter::Languages => ("language", "", "find-without-languages"),
+                Filter::Level => ("level", "0", "find-without-level"),
+            };
+            form method="post" action="/find" {
+                @for (name, value) in search.values.iter().filter(|(name, _)| *name != field) {
+                    input type="hidden" name=(name) value=(value);
+                }
+                button name=(field) value=(value) {
+                    (language.say(message)) " (" (language.with("found", [("people", (*people).into())])) ")"
+                }
+            }
+        }
+    }
+}
+
+fn result(cards: Cards<'_>, row: &ResultRow, profile: &CandidateProfile, names: &Names, is_checked: bool) -> Markup {
+    let (language, labels) = (cards.language, Labels::new(cards.site, cards.language));
+    let label = names.person(language, &row.view);
+    let evidence: Vec<_> = row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
+    html! {
+        div.side {
+            (cards::checkbox(language, &row.view, &label, is_checked))
+            @if row.verified { (tag("good", &language.say(if row.recognised { "verdict-recognised" } else { "verdict-not-all" }))) }
+        }
+        div.about {
+            (cards.profile(&label, profile))
+            @if !evidence.is_empty() {
+                dl.skills { div { dt { (language.say("find-evidence")) } @for claim in evidence { dd { (labels.named(&claim.label)) } } } }
+            }
+            (parts::caveats(language, &row.checks))
+            details {
+                summary { (language.say("find-why")) }
+                div.flow {
+                    @for checks in &row.checks {
+                        h3 { (checks.credential) ", " (names.of(language, &checks.issuer)) }
+                        (parts::checks(language, checks, false, None))
+                        (recognising::offer(language, checks))
+                    }
+                    @if row.checks.is_empty() { p { (language.say("why-no-badge")) } }
+                    details { summary { (language.say("specialists")) } (points::table(language, &row.explanation)) }
+                }
+            }
+        }
+    }
+}
+
+fn coverage(language: Language, report: &QueryReport) -> Markup {
+    let CoverageRow { asked, answered, index_summaries, cells, .. } = &report.coverage;
+    let missing = cells.as_ref().and_then(|cells| cells.missing_estimate);
+    html! {
+        section.panel #complete {
+            h2 { (language.say("complete")) }
+            p {
+                @match asked {
+                    0 => { (language.with("complete-alone", [("entries", (*index_summaries).into())])) }
+                    asked => { (language.with("complete-asked", [("asked", (*asked).into()), ("answered", (*answered).into())])) }
+                }
+                @if let Some(missing) = missing { " " (language.with("complete-missing", [("people", missing.into())])) }
+            }
+            @if !report.withheld.is_empty() { p { (language.with("complete-withheld", [("people", report.withheld.len().into())])) } }
+            p.soft { (language.say("complete-fair")) }
+            details {
+                summary { (language.say("specialists")) }
+                p.raw lang="en" {
+                    @for note in &report.understood { (note) "\n" }
+                    @for row in &report.withheld { (person(&row.view)) ": " (row.reason) "\n" }
+                    (report.query) "\n" (report.elapsed_ms) " ms"
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! The saved jobs, and the form that makes one from an advert.
+
+use maud::{Markup, html};
+
+use super::{
+    JOBS,
+    form::Form,
+    parts::tag,
+    places,
+    site::{Outcome, Screen, Site},
+    to_job,
+    words::Language,
+};
+use crate::{
+    api::{Code, Error, place},
+    client::{
+        hiring::{JobDraft, SavedJob},
+        inquiry::OrganisationProfile,
+        jobs::Input,
+    },
+};
+
+pub(super) async fn list(site: &Site, language: Language) -> Outcome {
+    let jobs = site.client().hiring().list().await?;
+    if jobs.is_empty() {
+        return new_job(site, &Form::new(language)).await;
+    }
+    let title = language.say("nav-jobs");
+    let body = html! {
+        div.row-head { h1 { (title) } a.button.main-action href="/hire/new" { (language.say("hire-new")) } }
+        ul.panel.ruled-list #jobs data-live="news" { @for job in &jobs { li { (line(language, job)) } } }
+        p { a href="/shortlist" { (language.say("hire-all-shortlists")) } }
+    };
+    Screen::of(title, JOBS, body)
+}
+
+fn line(language: Language, job: &SavedJob) -> Markup {
+    let counts = job.counts;
+    let matches = match counts.new {
+        0 => language.with("hire-count-matches", [("n", counts.matches.into())]),
+        new => language.with("hire-count-new", [("n", new.into())]),
+    };
+    let replies = language.with("hire-count-replies", [("n", (counts.interested + counts.shortlist).into())]);
+    let waiting = language.with("hire-count-waiting", [("n", counts.contacted.into())]);
+    html! {
+        div.row-head {
+            h2 { a href={ "/hire/" (job.number) } { (job.title) } }
+            span.soft { (whereabouts(language, job)) }
+        }
+        @if job.filled.is_some() {
+            p { (tag("good", &language.say("hire-filled"))) }
+        } @else {
+            p { @if counts.new > 0 { b { (matches) } } @else { (matches) } ", " (replies) ", " (waiting) }
+        }
+        @if counts.unread > 0 {
+            p { a href="/inbox" { (language.with("hire-count-unread", [("n", counts.unread.into())])) } }
+        }
+    }
+}
+
+/// "Bremen + 30 km".
+pub(super) fn whereabouts(language: Language, job: &SavedJob) -> String {
+    match (job.town.as_deref().and_then(|label| place::town(label).ok()), job.distance_km) {
+        (Some(town), Some(km)) => places::within(language, knackmesh_protocol::place::Within::new(town, km)),
+        (Some(town), None) => language.with("hire-any-distance", [("town", places::town(language, town).into())]),
+        (None, _) => language.say("hire-anywhere"),
+    }
+}
+
+pub(super) async fn new_job(site: &Site, form: &Form) -> Outcome {
+    let language = form.language;
+    let needs_organisation = site.client().inquiry().organisation_name().await?.is_none();
+    let title = language.say("hire-paste");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("hire-paste-how")) } }
+        (form.summary())
+        form.flow.job-form method="post" action="/hire" enctype="multipart/form-data" {
+            (form.field("advert", "hire-advert").hint("hire-advert-hint").lines(10))
+            (form.field("file", "hire-advert-file").kind("file"))
+            @if needs_organisation {
+                fieldset.panel {
+                    legend.quiet { (language.say("hire-organisation")) }
+                    h2 aria-hidden="true" { (language.say("hire-organisation")) }
+                    p.soft { (language.say("hire-organisation-why")) }
+                    (form.field("name", "hire-organisation-name").required())
+                    (form.field("website", "hire-organisation-website"))
+                    (form.field("contact", "hire-organisation-contact").required())
+                }
+            }
+            p.actions { button.main-action { (language.say("hire-find-matches")) } }
+        }
+    };
+    Screen::with_form(title, JOBS, form, body)
+}
+
+pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
+    if site.client().inquiry().organisation_name().await?.is_none() {
+        let (name, contact) = (form.required("name"), form.required("contact"));
+        let profile = OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None };
+        if !form.has_faults()
+            && let Err(error) = site.client().inquiry().set_organisation(profile).await
+        {
+            form.error(if error.code == Code::WEBSITE_INVALID { "website" } else { "name" }, &error);
+        }
+    }
+    let (field, input) = match (form.sent.files.first(), form.sent.get("advert")) {
+        (Some(_), text) if !text.is_empty() => ("file", Err(form.language.say("hire-advert-both"))),
+        (Some(file), _) => ("file", Ok(Input::new(&file.name, &file.bytes[..]))),
+        (None, "") => ("advert", Err(form.language.say("hire-advert-none"))),
+        (None, text) => ("advert", Ok(Input::new("advert.txt", text.as_bytes()))),
+    };
+    match input {
+        Err(sentence) => form.fault(field, sentence),
+        Ok(_) if form.has_faults() => {}
+        Ok(input) => match async { site.client().hiring().save(read(site, input?).await?).await }.await {
+            Ok(job) => return to_job(job.number),
+            Err(error) => form.error(field, &error),
+        },
+    }
+    new_job(site, &form).await
+}
+
+pub(super) async fn read(site: &Site, advert: Input) -> Result<JobDraft, Error> {
+    site.work(move |site| site.client().jobs().read_advert(&advert, site.vocabulary())).await?.map(JobDraft::new)
+}

@@ -1,0 +1,93 @@
+//! Turning the summaries that a search found into a job's matches.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use knackmesh_protocol::{
+    key::PublicKey,
+    limits::SAVED_JOB_MATCHES_MAX,
+    peer::Wallet,
+    published::{Published, PublishedProof},
+    query::Query,
+    ranking::{self, Standing},
+    signed::Signed,
+    summary::Summary,
+};
+
+use super::fit::{Criteria, holdings};
+use crate::{
+    api::{Error, hiring::JobDraft},
+    clock::now,
+    service::OpenHome,
+    store::Match,
+};
+
+impl OpenHome {
+    /// What a job looks for, unless its position is filled.
+    pub(crate) fn open_job(&self, number: u64) -> Result<JobDraft, Error> {
+        Ok(self.open_record(number)?.draft)
+    }
+
+    pub(crate) fn matched_summaries(&self, number: u64) -> Result<Vec<Signed<Summary>>, Error> {
+        let (jobs, mut summaries) = (self.store.saved_jobs(), Vec::new());
+        for head in jobs.match_heads(number, now())? {
+            summaries.extend(jobs.matched(number, &head.view)?.map(|kept| kept.summary));
+        }
+        Ok(summaries)
+    }
+
+    /// Replaces a job's matches by those of `leads` that fit it, scored by `query`. Returns whether any is new.
+    pub(crate) fn record_matches(
+        &self,
+        number: u64,
+        query: &Query,
+        mut leads: Vec<Signed<Summary>>,
+    ) -> Result<bool, Error> {
+        let (mut record, at) = (self.open_record(number)?, now());
+        let pipeline = self.pipeline(number, &record, None)?;
+        leads.sort_by_key(|lead| lead.body().sequence());
+        let mut newest: BTreeMap<PublicKey, _> = leads.into_iter().map(|lead| (lead.body().view(), lead)).collect();
+        newest.remove(&self.identity.view.public());
+        newest.retain(|view, lead| lead.body().is_current(at) && !pipeline.is_erased(&view.to_string()));
+
+        let (criteria, within) = (Criteria::new(&record.draft.advert, &self.vocabulary), record.draft.within());
+        let (mut matches, mut farther_away) = (Vec::new(), 0);
+        for summary in newest.into_values() {
+            let Some(met) = criteria.judge(&holdings(summary.body())) else { continue };
+            let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
+            let is_reached = within.is_none_or(|within| match (area, region) {
+                (Some(area), _) => within.reaches(area),
+                (None, Some(region)) => within.town.region().contains(region),
+                (None, None) => true,
+            });
+            if !is_reached {
+                farther_away += 1;
+                continue;
+            }
+            let km = area.zip(record.draft.advert.town).map_or(u32::MAX, |(area, town)| area.km_from(town));
+            let standing = self.published_standing(summary.body());
+            let ranking::Score { points, terms } =
+                ranking::score(query, summary.body(), &standing, &self.vocabulary, at);
+            let is_nearby = within.is_none() || area.is_some();
+            matches.push(((Reverse((is_nearby, met, points)), km), Match { summary, points, terms, is_nearby }));
+        }
+        matches.sort_by_key(|(order, _)| *order);
+        (record.searched, record.farther_away) = (Some(at), farther_away);
+        record.has_more = matches.len() > SAVED_JOB_MATCHES_MAX;
+        self.put_record(number, &record)?;
+        let best: Vec<Match> = matches.into_iter().take(SAVED_JOB_MATCHES_MAX).map(|(_, one)| one).collect();
+        let has_webhook = self.home.config()?.page.webhook.is_some();
+        Ok(self.store.saved_jobs().set_matches(number, &best, at, has_webhook)?)
+    }
+
+    /// The claims as they count without a presentation. No published proof counts if the witness policy objects to one.
+    pub(super) fn published_standing(&self, summary: &Summary) -> Vec<Standing> {
+        let mut proofs = summary.content().proofs().iter().filter_map(|text| PublishedProof::parse(text).ok());
+        let published = match proofs.any(|proof| self.objection(&summary.view(), proof.credential(), &[]).is_some()) {
+            true => Published::default(),
+            false => Published::of(summary, &self.verifier()),
+        };
+        let mut standing = ranking::standing(summary, None, &published, &self.trust.list);
+        ranking::name_issuers(&mut standing, summary);
+        standing
+    }
+}
