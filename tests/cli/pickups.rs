@@ -94,6 +94,7 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
     let email = read("2-ayse@example.org.eml");
     assert!(email.is_ascii() && email.contains("X-Unsent: 1\r\n"), "{email}");
     assert!(!email.split("\r\n\r\n").next().expect("a head").lines().any(|line| line.starts_with("Bcc")), "{email}");
+    assert!(email.contains("To: =?utf-8?B?"), "an encoded name stands in no quotation marks: {email}");
     let merge = read("mail-merge.csv");
     let cells: Vec<csv::StringRecord> = csv::Reader::from_reader(merge.as_bytes()).records().flatten().collect();
     assert_eq!([&cells[0][0], &cells[0][2]], ["'=1+1 <b>Ida</b> \"Q\"", "'@Wound care"]);

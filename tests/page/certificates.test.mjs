@@ -83,8 +83,8 @@ test("a class of six collects its certificates with the codes in their e-mails",
   await look(office, "recipients-class");
 
   const emails = [];
-  for (const name of NAMES) emails.push(await download(`E-mail: ${name}`));
-  await office.getByRole("link", { name: `Print certificate: ${MARKUP}` }).click();
+  for (const name of NAMES) emails.push(await download(`E-mail : ${name}`));
+  await office.getByRole("link", { name: `Print certificate : ${MARKUP}` }).click();
   await office.getByText(MARKUP, { exact: true }).waitFor();
   assert.equal(await office.locator(".certificate b, img[src=x]").count(), 0);
   await look(office, "certificate-print");
@@ -127,7 +127,7 @@ test("the school corrects a row, resends and revokes, and a student waits while 
   await office.getByRole("button", { name: "Save and check again" }).click();
   await office.getByRole("button", { name: "Issue 2 certificates" }).click();
 
-  const [first, evas] = [await download("E-mail: Nils Brandt"), await download("E-mail: Eva Roth")];
+  const [first, evas] = [await download("E-mail : Nils Brandt"), await download("E-mail : Eva Roth")];
   await office.getByRole("link", { name: "Nils Brandt", exact: true }).click();
   await office.getByRole("button", { name: "Create a new code" }).click();
   const second = await download("Download e-mail");

@@ -282,6 +282,8 @@ pub struct Collection {
     pub state: CollectionState,
     /// The achievement's name, once it is collected.
     pub achievement: Option<String>,
+    /// The issuer's DID.
+    pub issuer: Option<String>,
     /// The name that the issuer states in the credential.
     pub issuer_name: Option<String>,
     /// The credential's id in the wallet.

@@ -48,6 +48,7 @@ impl Wallet<'_> {
             id: code.secret().id().short(),
             state: CollectionState::Waiting,
             achievement: None,
+            issuer: None,
             issuer_name: None,
             credential: None,
             error: None,
@@ -139,6 +140,7 @@ impl Wallet<'_> {
             Ok((credential, id)) => Collection {
                 state: CollectionState::Collected,
                 achievement: credential.name(),
+                issuer: Some(credential.issuer().to_owned()),
                 issuer_name: credential.issuer_name(),
                 credential: Some(id),
                 error: None,

@@ -132,10 +132,11 @@ impl Papers {
                  {code}\n\n{terms}\n\nMit freundlichen Grüßen\n{issuer_name}\n"
             ),
         };
+        let subject = format!("{}: {achievement}", self.say("Your certificate", "Ihr Zertifikat"));
         let mut message = MessageBuilder::new()
             .header("X-Unsent", Raw::new("1"))
-            .to((name.as_str(), email.as_str()))
-            .subject(format!("{}: {achievement}", self.say("Your certificate", "Ihr Zertifikat")))
+            .header("To", mailbox(name, email))
+            .header("Subject", Raw::new(encoded(&subject).unwrap_or(subject)))
             .text_body(text)
             .attachment(
                 "text/html; charset=utf-8",
@@ -143,7 +144,7 @@ impl Papers {
                 self.certificate(pickup).into_bytes(),
             );
         if is_email(&self.organisation.contact) {
-            message = message.from((issuer_name.as_str(), self.organisation.contact.as_str()));
+            message = message.header("From", mailbox(issuer_name, &self.organisation.contact));
         }
         message.write_to_string().map_err(failed)
     }
@@ -212,6 +213,32 @@ impl Papers {
     fn say(&self, english: &'static str, german: &'static str) -> &'static str {
         if self.language == PaperLanguage::German { german } else { english }
     }
+}
+
+/// `mail_builder` puts encoded words inside quotation marks, which RFC 2047 forbids, so names are encoded here.
+fn mailbox(name: &str, address: &str) -> Raw<'static> {
+    let quoted = || format!("\"{}\"", name.replace('\\', "\\\\").replace('"', "\\\""));
+    Raw::new(format!("{} <{address}>", encoded(name).unwrap_or_else(quoted)))
+}
+
+/// A header's text as encoded words (RFC 2047), unless it is short, printable ASCII that no reader would decode.
+fn encoded(text: &str) -> Option<String> {
+    // Its base64 and the delimiters stay within the 75 characters of a word.
+    const WORD_BYTES_MAX: usize = 45;
+    // Folding a longer text would put a tab into it.
+    const PLAIN_BYTES_MAX: usize = 60;
+    let is_printable = text.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic());
+    if is_printable && text.len() <= PLAIN_BYTES_MAX && !text.contains("=?") {
+        return None;
+    }
+    let mut parts: Vec<String> = Vec::new();
+    for letter in text.chars() {
+        match parts.last_mut().filter(|part| part.len() + letter.len_utf8() <= WORD_BYTES_MAX) {
+            Some(part) => part.push(letter),
+            None => parts.push(letter.to_string()),
+        }
+    }
+    Some(parts.iter().map(|part| format!("=?utf-8?B?{}?=", STANDARD.encode(part))).collect::<Vec<_>>().join(" "))
 }
 
 /// The name of a recipient's files without the extension, safe in any file system and header.

@@ -5,6 +5,7 @@ use maud::{Markup, html};
 use super::{
     super::frame,
     form::Form,
+    parts::Names,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
@@ -50,6 +51,8 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
         CollectionState::Waiting => "collect-waiting",
         CollectionState::Refused => "collect-refused",
     });
+    let names = Names::read(site).await?;
+    let issuer = collection.issuer.as_deref().map(|did| names.stated(language, did, collection.issuer_name.as_deref()));
     let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { button.as-link { (language.say(name)) } } };
     let body = html! {
         @match collection.state {
@@ -58,7 +61,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
                     h1 { (title) }
                     p {
                         b { (collection.achievement.as_deref().unwrap_or_default()) }
-                        @if let Some(name) = &collection.issuer_name { " " (language.with("collect-from", [("name", name.as_str().into())])) }
+                        @if let Some(name) = &issuer { " " (language.with("collect-from", [("name", name.as_str().into())])) }
                     }
                     p { (language.say("collect-done-next")) }
                 }

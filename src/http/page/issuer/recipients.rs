@@ -145,7 +145,7 @@ fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &S
     html! {
         div.panel {
             table.table role="table" {
-                caption { (language.with("certs-range", [("from", from.saturating_add(1).into()), ("to", end.into()), ("all", page.total.into())])) }
+                caption { (language.with("certs-range", [("from", from.saturating_add(1).into()), ("to", end.into()), ("all", page.total.into())])) ". " (language.say("certs-select-name")) }
                 thead role="rowgroup" {
                     tr role="row" {
                         @for name in heads.iter().filter(|name| !is_class || **name != "award-name") {

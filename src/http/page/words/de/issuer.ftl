@@ -240,3 +240,4 @@ lists-ending = Veröffentlicht, endet aber am { $day }: neu speichern und veröf
 lists-behind = Die veröffentlichte Liste ist älter als Ihre: neu speichern und veröffentlichen
 lists-missing = Unter dieser Adresse steht keine solche Liste
 lists-unknown = Ihre Website war nicht zu erreichen
+certs-select-name = Wählen Sie einen Namen, um erneut zu senden oder zu widerrufen.

@@ -243,3 +243,4 @@ lists-ending = Published, but ends on { $day }: save and publish it again
 lists-behind = The published list is older than yours: save and publish it again
 lists-missing = There is no such list at this address
 lists-unknown = Your website could not be asked
+certs-select-name = Select a name to resend or revoke.
