@@ -113,7 +113,6 @@ save = Speichern
 new = neu
 not-now = Nicht jetzt
 by-work = Arbeitsbeleg
-jobs = Passende Stellen
 choose-file = Wählen Sie eine Datei.
 pick-unknown = „{ $name }“ ist nicht als Beruf oder Kenntnis bekannt.
 pick-unknown-skill = „{ $name }“ ist nicht als Kenntnis bekannt.

@@ -113,7 +113,6 @@ save = Save
 new = new
 not-now = Not now
 by-work = Work evidence
-jobs = Jobs that fit
 choose-file = Choose a file.
 pick-unknown = “{ $name }” is not a known job title or skill.
 pick-unknown-skill = “{ $name }” is not a known skill.
