@@ -8,6 +8,7 @@ mod backdated;
 mod growing;
 mod hiring;
 mod inquiries;
+pub(crate) mod sample;
 pub mod team;
 
 use std::{
@@ -198,12 +199,20 @@ struct Actor {
 
 impl Actor {
     async fn start(dir: &Path, name: &str, bootstrap: &[String]) -> Result<Self, Refusal> {
-        let home = Home::find(Some(dir.join(name.to_lowercase().replace(' ', "-"))))?;
-        home.init()?;
         let listen = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"].map(str::to_owned).to_vec();
         let config = Config { listen, bootstrap: bootstrap.to_vec(), ..Config::default() };
-        let keys = home.keys()?;
+        let home = Actor::home_in(dir, name)?;
+        home.init()?;
         let node = Node::open(&home)?.start(&config).await?;
+        Actor::of(name, home, node)
+    }
+
+    fn home_in(dir: &Path, name: &str) -> Result<Home, Refusal> {
+        Ok(Home::find(Some(dir.join(name.to_lowercase().replace(' ', "-"))))?)
+    }
+
+    fn of(name: &str, home: Home, node: Running) -> Result<Self, Refusal> {
+        let keys = home.keys()?;
         Ok(Actor {
             name: name.to_owned(),
             client: Client::of_node(&home, &node),

@@ -1,14 +1,19 @@
 //! `knack demo`.
 
+mod sample;
+
 use std::process::ExitCode;
 
 use super::{
     Outcome, Screen,
     screen::{STRONG, print_query, print_why, short},
 };
-use crate::demo::{
-    self, Progress, WholeReport,
-    team::{self, TeamReport},
+use crate::{
+    api::{Error, Exit},
+    demo::{
+        self, Progress, WholeReport,
+        team::{self, TeamReport},
+    },
 };
 
 /// Run a sample network on this machine: issuers, professionals and an employer
@@ -16,8 +21,18 @@ use crate::demo::{
 /// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes,
 /// withdraws, searches, verifies and ranks. Leaves nothing behind.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack demo\n  knack demo --json\n  knack demo team")]
+#[command(
+    after_help = "Examples:\n  knack demo\n  knack demo --open\n  knack demo --json\n  knack demo team"
+)]
 pub struct Args {
+    /// Explore the web UI with 30 sample people who reply, as a recruiter, a nurse or a school, until Ctrl-C
+    #[arg(long)]
+    open: bool,
+
+    /// Print the URL instead of opening a browser
+    #[arg(long, requires = "open")]
+    print: bool,
+
     #[command(subcommand)]
     story: Option<Story>,
 }
@@ -32,6 +47,12 @@ enum Story {
 
 impl Args {
     pub async fn run(self, screen: &Screen) -> Outcome {
+        if self.open {
+            return match self.story {
+                None => sample::run(self.print, screen).await,
+                Some(_) => Err(Error::new(Exit::Usage, "--open has no team scenario", "leave out --open or `team`")),
+            };
+        }
         let bar = screen.progress("the demonstration begins");
         let say = |progress: Progress<'_>| match progress {
             // Without a terminal there is no bar, and a line must do.

@@ -116,7 +116,7 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
 }
 
 /// Asks the system to show an address; says whether there is a program for it.
-fn browse(url: &str) -> bool {
+pub(super) fn browse(url: &str) -> bool {
     let program = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
     let mut command = Command::new(program);
     command.arg(url).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());

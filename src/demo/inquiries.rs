@@ -83,7 +83,7 @@ pub(super) fn invitation(ranks: Vec<usize>, role: &str) -> InviteOrder {
 }
 
 /// The number of the inquiry once it is in somebody's inbox.
-async fn arrived(actor: &Actor) -> Result<u64, Refusal> {
+pub(super) async fn arrived(actor: &Actor) -> Result<u64, Refusal> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let rows = actor.named(actor.client.inquiry().list(false).await)?;

@@ -1,0 +1,15 @@
+sample-data = Beispieldaten
+sample-invented = Alle Personen sind erfunden.
+sample-view-as = Ansicht
+sample-as-work = Pflegekraft
+sample-as-hire = Arbeitgeber
+sample-as-issue = Schule
+sample-leave = Zurück zu meinen Daten
+sample-what = Dreißig erfundene Personen, drei Arbeitgeber und eine Schule laufen auf diesem Computer, getrennt von Ihren Daten. Sie antworten automatisch und werden gelöscht, wenn Sie Knack beenden.
+sample-open = Beispiel öffnen
+sample-step-nodes = Das Beispielnetzwerk startet …
+sample-step-certificates = Die Schule stellt Zertifikate aus …
+sample-step-profiles = Profile werden veröffentlicht …
+sample-step-jobs = Arbeitgeber schreiben Stellen aus und senden Anfragen …
+sample-unavailable = Mit Beispieldaten nicht verfügbar
+sample-unavailable-why = Das Beispiel bleibt auf diesem Computer und wird beim Beenden gelöscht. Verwenden Sie dafür Ihr eigenes Knack.

@@ -1,0 +1,15 @@
+sample-data = Sample data
+sample-invented = Everybody here is invented.
+sample-view-as = View as
+sample-as-work = Nurse
+sample-as-hire = Recruiter
+sample-as-issue = School
+sample-leave = Back to my own data
+sample-what = Thirty invented people, three employers and a school run on this computer, apart from your own data. They reply by themselves, and are deleted when you quit Knack.
+sample-open = Open the sample
+sample-step-nodes = Starting the sample network …
+sample-step-certificates = The school issues certificates …
+sample-step-profiles = People publish their profiles …
+sample-step-jobs = Employers post jobs and contact people …
+sample-unavailable = Not available with sample data
+sample-unavailable-why = The sample stays on this computer, and is deleted when you quit. Do this in your own Knack instead.

@@ -1,0 +1,152 @@
+//! The invented people and organisations of the sample network.
+
+use knackmesh_protocol::{
+    place::{self, Hours, Town},
+    skill::Level,
+};
+use serde::Deserialize;
+
+use crate::{api::Error, demo::broken};
+
+/// The level that every sample course certifies.
+pub(super) const COURSE_LEVEL: u8 = 4;
+
+/// A row of `people.tsv`.
+#[derive(Clone, Debug, Deserialize)]
+pub(super) struct Person {
+    pub name: String,
+    pub occupation: String,
+    pub level: u8,
+    pub town: String,
+    pub hours: Hours,
+    languages: String,
+    skills: String,
+    pub answer: Answer,
+    pub stage: Stage,
+}
+
+/// What a person says to a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Answer {
+    Yes,
+    No,
+    Silent,
+    /// The visitor answers for her.
+    Visitor,
+}
+
+/// How far a person is in the recruiter's first job at the start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Stage {
+    None,
+    /// Published after the recruiter last looked.
+    New,
+    Contacted,
+    Shortlisted,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Organisations {
+    pub employers: Vec<Employer>,
+    pub school: School,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Employer {
+    pub name: String,
+    pub contact: String,
+    pub adverts: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct School {
+    pub name: String,
+    pub contact: String,
+    pub town: String,
+    pub courses: Vec<Course>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Course {
+    pub title: String,
+    pub skill: String,
+    pub euros: u64,
+    pub days: u32,
+    #[serde(default)]
+    pub students: Vec<String>,
+}
+
+impl Person {
+    pub(super) fn is_contacted(&self) -> bool {
+        matches!(self.stage, Stage::Contacted | Stage::Shortlisted)
+    }
+
+    pub(super) fn languages(&self) -> impl Iterator<Item = &str> {
+        self.languages.split(';')
+    }
+
+    pub(super) fn skills(&self) -> impl Iterator<Item = &str> {
+        self.skills.split(';')
+    }
+
+    pub(super) fn cv(&self) -> String {
+        let Person { name, occupation, town, .. } = self;
+        let skills: Vec<&str> = self.skills().collect();
+        format!(
+            "SAMPLE CV: this person is invented.\n\n{name}\n{town}\n{}\n\nExperience\n{occupation}\n\nSkills\n- {}\n",
+            email(name),
+            skills.join("\n- ")
+        )
+    }
+}
+
+pub(super) fn people() -> Result<Vec<Person>, Error> {
+    let table = include_str!("people.tsv").as_bytes();
+    let mut reader = csv::ReaderBuilder::new().delimiter(b'\t').comment(Some(b'#')).from_reader(table);
+    reader.deserialize().collect::<Result<_, _>>().map_err(invalid)
+}
+
+pub(super) fn organisations() -> Result<Organisations, Error> {
+    toml::from_str(include_str!("organisations.toml")).map_err(invalid)
+}
+
+pub(super) fn email(name: &str) -> String {
+    format!("{}@example.org", name.to_lowercase().replace(' ', "."))
+}
+
+pub(super) fn town(name: &str) -> Result<Town, Error> {
+    place::find(name).found().ok_or_else(|| invalid(format!("{name} is not one town")))
+}
+
+pub(super) fn level(number: u8) -> Result<Level, Error> {
+    Level::try_from(number).map_err(invalid)
+}
+
+pub(super) fn invalid(reason: impl std::fmt::Display) -> Error {
+    broken("the sample data", &format!("is not valid: {reason}")).into()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    #[test]
+    fn the_sample_data_has_known_towns_one_visitor_and_reserved_domains() {
+        let (people, Organisations { employers, school }) = (people().unwrap(), organisations().unwrap());
+        for person in &people {
+            town(&person.town).unwrap();
+            level(person.level).unwrap();
+        }
+        assert_eq!(people.iter().filter(|person| person.answer == Answer::Visitor).count(), 1);
+        assert!(employers.iter().all(|employer| employer.contact.ends_with(".example")));
+        assert!(school.contact.ends_with(".example"));
+    }
+}

@@ -1,0 +1,130 @@
+//! "Explore with sample data": starting the sample network, and the banner and role switch inside it.
+
+mod launcher;
+mod serving;
+
+use std::sync::Arc;
+
+use axum::{
+    extract::{Request, State},
+    http::Method,
+    middleware::Next,
+    response::Response,
+};
+use knackmesh_protocol::pickup::CollectionCode;
+use maud::{Markup, html};
+
+use self::launcher::Launcher;
+pub(crate) use self::serving::{Entrances, Event, run};
+pub(crate) use super::navigation::Role;
+use super::{
+    issuer::collecting,
+    routes::{self, Visit},
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+
+/// How a web UI relates to the sample network.
+#[derive(Debug)]
+pub(crate) enum Sample {
+    /// It serves a real home, and can start the sample.
+    Outside(Launcher),
+    /// It serves the sample home of a role.
+    Inside(Role, Arc<Entrances>),
+}
+
+impl Default for Sample {
+    fn default() -> Sample {
+        Sample::Outside(Launcher::default())
+    }
+}
+
+screens! { v:
+    get "/sample" => v.site.0.sample.outside(|launcher| Ok(Answer::Screen(launcher.screen(v.language)))),
+    post "/sample" => v.site.0.sample.outside(|launcher| launcher.start(v.site.0.door.address())),
+    get "/sample/enter" => v.site.0.sample.outside(|launcher| launcher.enter(v.language)),
+}
+
+impl Sample {
+    fn outside(&self, screen: impl FnOnce(&Launcher) -> Outcome) -> Outcome {
+        match self {
+            Sample::Outside(launcher) => screen(launcher),
+            Sample::Inside(..) => Ok(Answer::Go("/".to_owned())),
+        }
+    }
+
+    /// Ends a sample that was started from here.
+    pub(super) async fn stop(&self) {
+        if let Sample::Outside(launcher) = self {
+            launcher.stop().await;
+        }
+    }
+
+    /// The first screen, where it is not the role's usual one.
+    pub(super) fn landing(&self) -> Option<Answer> {
+        match self {
+            Sample::Inside(Role::Hire, entrances) => Some(Answer::Go(entrances.landing.clone())),
+            _ => None,
+        }
+    }
+
+    /// In the sample each role has a home of its own, so choosing a role leads there.
+    pub(super) fn switch(&self, to: Role) -> Option<Outcome> {
+        match self {
+            Sample::Outside(_) => None,
+            Sample::Inside(role, _) if *role == to => Some(Ok(Answer::Go("/".to_owned()))),
+            Sample::Inside(_, entrances) => Some(entrances.link(to).map(Answer::Leave)),
+        }
+    }
+
+    pub(super) fn banner(&self, language: Language) -> Markup {
+        let Sample::Inside(current, entrances) = self else { return Markup::default() };
+        html! {
+            section.sample-banner aria-label=(language.say("sample-data")) {
+                p { b { (language.say("sample-data")) } " " (language.say("sample-invented")) }
+                form method="post" action="/role" {
+                    span { (language.say("sample-view-as")) }
+                    @for role in Role::ALL {
+                        button name="role" value=(role.name()) aria-current=[(role == *current).then_some("true")] {
+                            (language.say(&format!("sample-as-{}", role.name())))
+                        }
+                    }
+                }
+                @if let Some(origin) = entrances.origin {
+                    a href={ "http://" (origin) "/" } { (language.say("sample-leave")) }
+                }
+            }
+        }
+    }
+}
+
+/// Keeps a sample home apart from real networks.
+pub(super) async fn confined(State(site): State<Site>, request: Request, next: Next) -> Response {
+    if request.method() != Method::POST || matches!(site.0.sample, Sample::Outside(_)) {
+        return next.run(request).await;
+    }
+    match request.uri().path() {
+        "/join" | "/start" | "/restore" => {
+            routes::respond(site, request, |visit| Box::pin(async move { unavailable(visit.language) })).await
+        }
+        "/collect" => routes::respond(site, request, |visit| Box::pin(collect(visit))).await,
+        _ => next.run(request).await,
+    }
+}
+
+/// A real school's code would join its network, and be used up for a key that is about to be deleted.
+async fn collect(Visit { site, language, sent, .. }: Visit) -> Outcome {
+    let text = sent.get("code");
+    if let (Sample::Inside(_, entrances), Ok(code)) = (&site.0.sample, CollectionCode::find(text))
+        && !entrances.has_node(code.node())?
+    {
+        return unavailable(language);
+    }
+    collecting::collect(&site, language, text).await
+}
+
+fn unavailable(language: Language) -> Outcome {
+    let title = language.say("sample-unavailable");
+    let body = html! { div.head { h1 { (title) } p { (language.say("sample-unavailable-why")) } } };
+    Ok(Answer::Refused(Screen { title, place: "", body }))
+}

@@ -1,0 +1,165 @@
+// The sample network in a real browser: a visitor alone tries the recruiter's, the nurse's and the school's side.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { Home } from "./home.mjs";
+import { Actions, accessible, browser, enter, shot, until } from "./visit.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const CASES = fileURLToPath(new URL("cases", import.meta.url));
+/** How long the start may take on a busy machine. */
+const START_MS = 240_000;
+
+/** @type {import("playwright-core").Browser} */
+let chromium;
+
+before(async () => {
+  chromium = await browser();
+});
+
+after(async () => {
+  await chromium?.close();
+});
+
+/** @param {Page} page */
+const banner = (page) => page.getByRole("region", { name: "Sample data" });
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+const menu = (page, name) => page.locator("#menu").getByRole("link", { name }).click();
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+const arrived = (page, name) => banner(page).locator("[aria-current]", { hasText: name }).waitFor({ timeout: START_MS });
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+async function viewAs(page, name) {
+  await banner(page).getByRole("button", { name }).click();
+  await arrived(page, name);
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+async function look(page, name) {
+  await accessible(page);
+  await shot(page, `sample-${name}`);
+}
+
+test("a visitor contacts sample people, gets replies, and switches to the nurse and the school", async (t) => {
+  const demo = spawn(process.env.KNACK ?? "", ["--json", "demo", "--open", "--print"], { stdio: ["ignore", "pipe", "inherit"] });
+  const ended = once(demo, "exit");
+  t.after(() => demo.kill("SIGTERM"));
+  let said = "";
+  for await (const part of demo.stdout) {
+    said += part;
+    if (said.includes("\n}\n")) break;
+  }
+  const { url, homes } = JSON.parse(said);
+  const page = await (await chromium.newContext({ locale: "en-GB" })).newPage();
+  await page.goto(url);
+  await arrived(page, "Recruiter");
+  await page.getByRole("heading", { name: /^Registered Nurse/ }).waitFor();
+  for (const name of [/^Matches \d+ \(2 new\)/, "Contacted 2", "Interested 2", "Shortlist 1", "Closed 1"]) {
+    await page.getByRole("link", { name }).waitFor();
+  }
+  await look(page, "candidates");
+  const stranger = await fetch(url);
+  assert.equal(stranger.status, 401, "the link works once");
+  const forged = await fetch(new URL("/role", url), { method: "POST", headers: { origin: new URL(url).origin }, body: "role=work" });
+  assert.deepEqual([forged.status, forged.headers.get("refresh")], [401, null]);
+
+  const actions = new Actions();
+  for (const at of [0, 1]) await actions.do(page.getByRole("checkbox").nth(at).check());
+  await actions.do(page.getByRole("button", { name: /^Contact/ }).click());
+  await actions.do(page.locator("main .main-action").click());
+  await until(page, page.getByRole("link", { name: "Interested 4" }));
+  await actions.do(page.getByRole("link", { name: "Interested 4" }).click());
+  await look(page, "interested");
+  await actions.do(page.getByRole("link", { name: /Lucia Ferrante/ }).click());
+  await until(page, page.getByRole("link", { name: "Download CV" }));
+  await page.getByText("lucia.ferrante@example.org").first().waitFor();
+  t.diagnostic(`${actions.count} actions from the first screen to a reply`);
+  await page.getByLabel("Your message").fill("Could we talk this week?");
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await until(page, page.getByText("Afternoons suit me best"));
+  await look(page, "conversation");
+
+  await viewAs(page, "Nurse");
+  await look(page, "nurse");
+  await menu(page, "Jobs");
+  await look(page, "jobs");
+  await page.getByRole("link", { name: /^Registered Nurse, Home Care/ }).click();
+  await page.getByRole("link", { name: "I'm interested" }).click();
+  await page.getByLabel("Your name").fill("Maren Okafor");
+  await page.getByRole("button", { name: "Send my application" }).click();
+  await menu(page, "Messages");
+  await until(page, page.getByRole("link", { name: /Home Care/ }));
+  await page.getByRole("link", { name: /Home Care/ }).click();
+  await until(page, page.getByText("We would like to meet you"));
+  await menu(page, "Messages");
+  await page.getByRole("link", { name: /Surgical Ward/ }).click();
+  await page.getByRole("link", { name: "I'm interested" }).click();
+  await page.getByLabel("Your name").fill("Maren Okafor");
+  await page.getByRole("button", { name: "Send my reply" }).click();
+
+  await page.getByRole("banner").locator("summary", { hasText: "Switch role" }).click();
+  await page.getByRole("banner").getByRole("button", { name: "Issue certificates" }).click();
+  await arrived(page, "School");
+  await page.getByText("8 issued, 6 collected").waitFor();
+  await look(page, "school");
+  await page.getByRole("main").getByRole("link", { name: "Issue certificates" }).click();
+  await page.getByLabel("Title", { exact: true }).fill("Night Duty");
+  await page.getByLabel("Upload your class list").setInputFiles(join(CASES, "class-list.xlsx"));
+  await page.getByRole("button", { name: "Preview" }).click();
+  await page.getByRole("button", { name: "Issue 6 certificates" }).click();
+  await until(page, page.getByText(/6 issued, [45] collected/));
+
+  await page.goto(new URL("/settings#join", page.url()).href);
+  await page.getByLabel("Invitation", { exact: true }).fill("an invitation");
+  await page.getByRole("button", { name: "Connect" }).click();
+  await page.getByRole("heading", { name: "Not available with sample data" }).waitFor();
+  await look(page, "unavailable");
+
+  await viewAs(page, "Recruiter");
+  await until(page, page.getByRole("link", { name: "Interested 5" }));
+
+  demo.kill("SIGINT");
+  assert.deepEqual(await ended, [0, null]);
+  assert.equal(existsSync(dirname(homes.nurse)), false, "the homes are removed");
+});
+
+test("the welcome screen starts the sample beside a real home, and it ends with that node", async (t) => {
+  const home = new Home();
+  t.after(() => home.end());
+  await home.up();
+  const page = await enter(chromium, home);
+  await page.getByRole("button", { name: /^Explore with sample data/ }).click();
+  await page.getByRole("progressbar").waitFor();
+  await accessible(page);
+  await arrived(page, "Recruiter");
+  const sample = new URL(page.url()).origin;
+
+  await banner(page).getByRole("link", { name: "Back to my own data" }).click();
+  await page.getByRole("link", { name: "Restore a backup" }).waitFor();
+  assert.equal(home.run("status").peers, 0);
+  await page.getByRole("button", { name: /^Explore with sample data/ }).click();
+  await arrived(page, "Recruiter");
+  assert.equal(new URL(page.url()).origin, sample, "it starts once");
+
+  await home.down();
+  assert.equal(home.node?.exitCode, 0);
+});
