@@ -31,6 +31,8 @@ impl Code {
     pub const NOT_PERSONAL: Code = Code::new("not_personal");
     /// A text is no credential, and names no skill.
     pub const NO_SKILL_FOUND: Code = Code::new("no_skill_found");
+    /// A profile would hold more claims than can be published.
+    pub const PROFILE_FULL: Code = Code::new("profile_full");
     /// No stored credential has this id, or several begin with it.
     pub const CREDENTIAL_NOT_IN_WALLET: Code = Code::new("credential_not_in_wallet");
 }

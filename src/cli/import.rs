@@ -61,6 +61,9 @@ fn address(text: &str) -> Result<String, String> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if let Some(code) = super::collect::code_in(&self.files) {
+            return super::collect::run(&code, home, screen).await;
+        }
         let options = Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all };
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {

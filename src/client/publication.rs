@@ -1,6 +1,7 @@
 //! Publishing and withdrawing the holder's summary, and the records of consent.
 
 mod consent;
+pub(crate) mod review;
 
 use std::time::{Duration, Instant};
 

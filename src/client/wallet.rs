@@ -1,6 +1,8 @@
 //! The holder's credentials and profile.
 
+mod circumstances;
 mod claims;
+pub(crate) mod draft;
 mod import;
 pub(crate) mod profile;
 pub(crate) mod source;

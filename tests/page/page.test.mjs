@@ -33,81 +33,83 @@ after(async () => {
 
 test("a nurse adds a badge, sees what others see, is found by a clinic, and hides", async () => {
   const page = await enter(chromium, nurse);
+  await page.goto(new URL("/home", page.url()).href);
   await page.getByRole("heading", { name: "Nobody can find you" }).waitFor();
   await accessible(page);
   await shot(page, "first");
 
-  await page.getByRole("link", { name: "Add your badges" }).click();
-  const address = await page.locator("#did").textContent();
+  const menu = page.getByRole("navigation");
+  await menu.getByRole("link", { name: "My profile" }).click();
+  await page.getByRole("link", { name: "Upload your CV or certificates" }).click();
   const badge = join(school.folder, "badge.json");
   const made = ["--skill", "carry out wound care", "--level", "4", "--achievement", STRANGE, "--out", badge];
-  school.run("issue", "--to", String(address), ...made);
+  school.run("issue", "--to", nurse.run("status").did, ...made);
   const curriculum = join(school.folder, "cv.json");
   writeFileSync(curriculum, JSON.stringify({ basics: { name: "Ada" }, skills: [{ name: "first aid" }, { name: STRANGE }] }));
   const broken = join(school.folder, "broken.json");
   writeFileSync(broken, readFileSync(badge, "utf8").replace("z", "y"));
   await page.locator("input[type=file]").setInputFiles([badge, curriculum, broken]);
-  await page.getByRole("button", { name: "Add these files" }).click();
-  await page.getByRole("heading", { name: "What became of your 3 files" }).waitFor();
+  await page.getByRole("heading", { name: "Your files" }).waitFor();
   assert.equal(await page.getByText("Added", { exact: true }).count(), 1);
   assert.equal(await page.getByText("Not added").count(), 1);
   await accessible(page);
   await shot(page, "added");
-  await page.getByRole("checkbox", { name: "first aid" }).check();
-  await page.getByRole("button", { name: "Add those I ticked" }).click();
-  await page.getByRole("heading", { name: "Skills on your own word" }).waitFor();
-  await page.getByLabel("Region").fill("DE-HH");
-  await page.getByLabel("Languages of work").fill("de, en");
-  await page.getByRole("button", { name: "Save" }).click();
-  await page.getByText("The six checks").first().click();
-  await page.getByText("It is unchanged", { exact: true }).waitFor();
+  await page.getByRole("link", { name: "Check the skills found" }).click();
+  assert.ok(await page.getByRole("checkbox", { name: "first aid" }).isChecked());
+  await page.getByRole("radio").nth(2).check();
+  await page.getByRole("combobox", { name: "Town", exact: true }).fill("Hamburg");
+  await page.getByLabel("Languages").fill("German, en");
+  await page.getByRole("button", { name: "Save and continue" }).click();
+  await menu.getByRole("link", { name: "My profile" }).click();
+  await page.locator("summary", { hasText: "Checks" }).first().click();
+  await page.locator(".checks .good").first().waitFor();
   assert.ok((await page.getByRole("heading", { level: 3 }).allTextContents()).includes(STRANGE));
   assert.notEqual(await page.title(), "broken");
   await accessible(page);
   await shot(page, "badges");
 
-  await page.getByRole("navigation").getByRole("link", { name: "What others see" }).click();
+  await page.getByRole("link", { name: "See what employers see" }).click();
   await page.getByText("carry out wound care").first().waitFor();
+  await page.locator("summary", { hasText: "Who gets your certificates?" }).click();
+  await page.getByText("Anyone who asks").click();
   await accessible(page);
   await shot(page, "others-see");
-  await page.getByText("Anyone who asks").click();
-  await page.getByRole("button", { name: "Show exactly this" }).click();
+  await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByRole("heading", { name: "You can be found until" }).waitFor();
   await accessible(page);
   await shot(page, "visible");
 
   const search = await enter(chromium, clinic);
-  await search.getByRole("navigation").getByRole("link", { name: "Find people" }).click();
-  await search.getByRole("combobox", { name: "Skill or occupation" }).pressSequentially("wound car");
+  await search.goto(new URL("/find", search.url()).href);
+  await search.getByRole("combobox", { name: "Job title or skills" }).pressSequentially("wound car");
   await search.getByRole("option", { name: /carry out wound care/ }).first().click();
   await accessible(search);
-  await search.getByLabel("Where").fill("DE");
-  await search.getByLabel("Where").press("Enter");
-  await search.getByRole("heading", { name: "1 person" }).waitFor();
-  await search.getByText("Why place 1").click();
-  await search.getByText("It belongs to this person").waitFor();
+  const find = () => search.getByRole("button", { name: "Search", exact: true }).click();
+  await find();
+  await search.getByText("Why this match?").click();
+  await search.locator(".checks .good").first().waitFor();
   await accessible(search);
   await shot(search, "found");
-  await search.getByText("Do you recognise who awarded it?").click();
-  await search.getByLabel("What you call it").fill("School of Nursing");
-  await search.getByRole("button", { name: "Recognise it" }).click();
+  await search.getByText("Do you trust this issuer?").click();
+  await search.getByLabel("Issuer's name").fill("School of Nursing");
+  await search.getByRole("button", { name: "Trust this issuer" }).click();
   await search.getByRole("heading", { name: "School of Nursing" }).waitFor();
   await accessible(search);
-  await search.getByRole("navigation").getByRole("link", { name: "Find people" }).click();
-  await search.getByRole("combobox", { name: "Skill or occupation" }).fill("carry out wound care");
-  await search.getByRole("button", { name: "Search" }).click();
-  await search.getByText("Verified and recognised").waitFor();
+  await search.goto(new URL("/find", search.url()).href);
+  await search.getByRole("combobox", { name: "Job title or skills" }).fill("carry out wound care");
+  await find();
+  await search.getByText("Signature valid; issuer verified").waitFor();
 
-  await page.getByRole("button", { name: "Hide me now" }).click();
+  await page.getByRole("button", { name: "Hide my profile" }).click();
   await page.getByRole("heading", { name: "Nobody can find you" }).waitFor();
   assert.equal(nurse.run("status").published_until, null);
   await page.getByText("1 of 1 computers have confirmed").waitFor();
   await shot(page, "hidden");
-  await page.getByRole("navigation").getByRole("link", { name: "Seen by" }).click();
-  await page.getByText("They said it is for: recruitment").first().waitFor();
+  await menu.getByRole("link", { name: "Privacy" }).click();
+  await page.getByText("Stated purpose: recruitment").first().waitFor();
   await accessible(page);
   await shot(page, "seen-by");
-  await search.getByRole("button", { name: "Search" }).click();
+  await find();
   await search.getByRole("heading", { name: "0 people" }).waitFor();
   await shot(search, "nobody");
 });
@@ -117,14 +119,14 @@ test("what changed since it was looked at is not published", async () => {
   clinic.run("profile", "--claim", "first aid=2");
   await page.goto(new URL("/others-see", page.url()).href);
   clinic.run("profile", "--claim", "first aid=3");
-  await page.getByRole("button", { name: "Show exactly this" }).click();
-  await page.getByText("Something changed since you looked").waitFor();
+  await page.getByRole("button", { name: "Publish my profile" }).click();
+  await page.getByText("The card has changed since you looked").waitFor();
   assert.equal(clinic.run("status").published_until, null);
 });
 
 test("every screen is there in German, at once and for good", async () => {
   const page = await enter(chromium, nurse, { locale: "de-DE" });
-  const paths = ["/", "/inbox", "/badges", "/badges/add", "/others-see", "/seen-by", "/grow", "/settings", "/find"];
+  const paths = ["/home", "/start", "/start/title", "/inbox", "/badges", "/badges/add", "/others-see", "/seen-by", "/grow", "/settings", "/find"];
   for (const path of [...paths, "/shortlist", "/award", "/awarded", "/simulations", "/restore"]) {
     const answer = await page.goto(new URL(path, page.url()).href);
     assert.equal(answer?.status(), 200, path);
@@ -133,8 +135,8 @@ test("every screen is there in German, at once and for good", async () => {
   }
   await page.goto(new URL("/settings", page.url()).href);
   await shot(page, "settings-de");
-  await page.getByRole("button", { name: "English" }).click();
-  await page.getByRole("heading", { name: "Settings and network" }).waitFor();
+  await page.getByRole("banner").getByRole("button", { name: "English" }).click();
+  await page.getByRole("heading", { name: "Settings", exact: true }).waitFor();
 });
 
 test("somebody joins by an invitation, and saves a backup that can be restored", async () => {
@@ -144,16 +146,17 @@ test("somebody joins by an invitation, and saves a backup that can be restored",
   const late = new Home();
   try {
     const page = await enter(chromium, await late.up());
-    await page.getByRole("link", { name: "Knack is not connected" }).click();
-    await page.getByLabel("An invitation that you were sent").fill(String(invitation));
-    await page.getByRole("button", { name: "Join", exact: true }).click();
+    await page.goto(new URL("/home", page.url()).href);
+    await page.getByRole("link", { name: "Paste an invitation" }).click();
+    await page.getByRole("textbox", { name: "Invitation", exact: true }).fill(String(invitation));
+    await page.getByRole("button", { name: "Connect", exact: true }).click();
     await page.getByText("Connected to").waitFor();
     await accessible(page);
     await shot(page, "settings");
-    await page.getByLabel("A passphrase for it").fill("seven quiet rivers");
-    await page.getByLabel("Once more").fill("seven quiet rivers");
+    await page.getByLabel("Passphrase", { exact: true }).fill("seven quiet rivers");
+    await page.getByLabel("Repeat the passphrase").fill("seven quiet rivers");
     const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save a backup" }).click();
+    await page.getByRole("button", { name: "Download a backup" }).click();
     const saved = join(late.folder, "knack-backup.age");
     await (await saving).saveAs(saved);
     const phrase = join(late.folder, "phrase");
@@ -170,7 +173,7 @@ test("without the link nobody gets in, and a link works once", async () => {
   const context = await chromium.newContext({ locale: "en-GB" });
   const page = await context.newPage();
   assert.equal((await page.goto(new URL("/badges", link).href))?.status(), 401);
-  await page.getByRole("heading", { name: "This page is yours alone" }).waitFor();
+  await page.getByRole("heading", { name: "Open Knack from your applications menu" }).waitFor();
   await accessible(page);
   await page.goto(link);
   await page.waitForURL((/** @type {URL} */ url) => url.pathname === "/");

@@ -16,12 +16,27 @@ test("an unconnected profile is not called visible, and the draft stands apart f
 
   const page = await enter(chromium, nurse);
   await page.getByRole("heading", { name: "Not visible yet: you are not connected" }).waitFor();
+  await page.getByText("1 change is not published yet.").waitFor();
   await accessible(page);
   await shot(page, "unconnected");
 
-  await page.getByRole("navigation").getByRole("link", { name: "What others see" }).click();
+  await page.getByRole("link", { name: "Review and publish" }).click();
   assert.match(await page.getByRole("region", { name: "Published now" }).innerText(), /palliative care/);
   assert.doesNotMatch(await page.getByRole("region", { name: "Draft" }).innerText(), /palliative care/);
   await accessible(page);
   await shot(page, "draft");
+
+  // What is ticked is published only after the card has shown it.
+  nurse.run("profile", "--claim", "first aid=3");
+  nurse.run("publish", "--leave-out", "first aid");
+  const published = () => nurse.run("status").published.claims.length;
+  await page.reload();
+  await page.getByRole("checkbox", { name: "first aid" }).check();
+  await page.getByRole("button", { name: "Publish my profile" }).click();
+  await page.getByText("nothing was published").waitFor();
+  assert.equal(published(), 1);
+  assert.match(await page.locator("[aria-labelledby=shown]").innerText(), /first aid/);
+  await page.getByRole("button", { name: "Publish my profile" }).click();
+  await page.getByRole("heading", { name: "Not visible yet" }).waitFor();
+  assert.equal(published(), 2);
 });

@@ -1,6 +1,7 @@
 //! What this home has published, as opposed to its draft.
 
 use knackmesh_protocol::{
+    skill::SkillId,
     summary::{Claim, Content},
     time::Timestamp,
 };
@@ -35,16 +36,49 @@ pub(crate) struct PublicationState {
     pub lease_ended: Option<Timestamp>,
 }
 
+/// A difference between the draft and what is published.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Change {
+    Added(SkillId),
+    Removed(SkillId),
+    /// Its level, or the credential behind it.
+    Altered(SkillId),
+    /// The area or the region.
+    Place,
+    Hours,
+    Languages,
+    Modes,
+    Available,
+}
+
 impl PublicationState {
-    /// Whether something is published, and it is not this draft. Proofs are attached only when publishing.
+    /// Whether something is published, and it is not this draft.
     pub fn differs_from(&self, draft: &Content) -> bool {
-        let stated = |claim: &Claim| {
-            (claim.skill().clone(), claim.level(), claim.tier(), claim.backing().map(|b| b.issuer.clone()))
+        !self.changes(Some(draft)).is_empty()
+    }
+
+    /// How a draft differs from what is published; `None` is an empty draft. Proofs are attached only when publishing.
+    pub fn changes(&self, draft: Option<&Content>) -> Vec<Change> {
+        let Some(old) = &self.published else { return Vec::new() };
+        let stated = |claim: &Claim| (claim.level(), claim.tier(), claim.backing().map(|b| b.issuer.clone()));
+        let of_claim = |claim: &Claim| match draft.and_then(|new| new.claim(claim.skill())) {
+            None => Some(Change::Removed(claim.skill().clone())),
+            Some(new) => (stated(new) != stated(claim)).then(|| Change::Altered(claim.skill().clone())),
         };
-        self.published.as_ref().is_some_and(|published| {
-            published.terms() != draft.terms()
-                || published.claims().iter().map(stated).ne(draft.claims().iter().map(stated))
-        })
+        let mut changes: Vec<Change> = old.claims().iter().filter_map(of_claim).collect();
+        let Some(new) = draft else { return changes };
+        let added = new.claims().iter().filter(|claim| old.claim(claim.skill()).is_none());
+        changes.extend(added.map(|claim| Change::Added(claim.skill().clone())));
+        let (was, is) = (old.terms(), new.terms());
+        let terms = [
+            (Change::Place, old.area() != new.area() || was.region != is.region),
+            (Change::Hours, old.hours() != new.hours()),
+            (Change::Languages, was.languages != is.languages),
+            (Change::Modes, was.modes != is.modes),
+            (Change::Available, was.available != is.available),
+        ];
+        changes.extend(terms.into_iter().filter_map(|(change, differs)| differs.then_some(change)));
+        changes
     }
 }
 

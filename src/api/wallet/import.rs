@@ -1,7 +1,11 @@
 //! What became of the files of an import.
 
-use knackmesh_protocol::skill::{Level, SkillId};
-use serde::Serialize;
+use knackmesh_protocol::{
+    place::{Hours, Town},
+    skill::{Level, SkillId},
+    terms::Language,
+};
+use serde::{Serialize, Serializer};
 
 use crate::api::{Error, ImportedRow, Label};
 
@@ -87,6 +91,22 @@ pub struct Claims {
     pub unread: Vec<String>,
     /// The language of its text.
     pub language: &'static str,
+    /// The town of its address. Like the following, it is reported and not stored.
+    #[serde(serialize_with = "town_label", skip_serializing_if = "Option::is_none")]
+    pub town: Option<Town>,
+    /// How far its owner would travel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub travel_km: Option<u32>,
+    /// The hours that its owner is looking for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hours: Option<Hours>,
+    /// The languages that its owner can work in.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub languages: Vec<Language>,
+}
+
+fn town_label<S: Serializer>(town: &Option<Town>, serializer: S) -> Result<S::Ok, S::Error> {
+    town.map(|town| town.label(false)).serialize(serializer)
 }
 
 /// One of them.

@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     extraction::SHOWN,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
+    place,
     skill::{Level, SkillId},
     text::shown,
     vocabulary::licence,
@@ -23,7 +24,10 @@ impl Claims {
         } else {
             self.print_proposed(&known, all);
         }
-        if let Some(note) = language_note(self.language) {
+        self.print_circumstances();
+        if self.format == "text" && self.language == "de" {
+            data!("  {WEAK}the text is not in English (de): only job titles, licences, languages, technologies and common skills were looked for{WEAK:#}");
+        } else if let Some(note) = language_note(self.language) {
             data!("  {WEAK}{note}{WEAK:#}");
         }
         if !self.unread.is_empty() {
@@ -41,6 +45,20 @@ impl Claims {
                 "  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}",
                 self.dropped.join(", ")
             );
+        }
+    }
+
+    fn print_circumstances(&self) {
+        let languages: Vec<String> = self.languages.iter().map(|one| place::language_name(one, false)).collect();
+        let found = [
+            self.town.map(|town| format!("town {town}")),
+            self.travel_km.map(|km| format!("travel {km} km")),
+            self.hours.map(|hours| format!("hours {hours}")),
+            (!languages.is_empty()).then(|| format!("languages {}", languages.join(", "))),
+        ];
+        let found: Vec<String> = found.into_iter().flatten().collect();
+        if !found.is_empty() {
+            data!("  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}", found.join("; "));
         }
     }
 

@@ -3,14 +3,25 @@
 use knackmesh_protocol::{
     credential::cv::{self, ClaimedSkill, Curriculum, CvFormat, Review},
     extraction::Merged,
-    vocabulary::Vocabulary,
+    limits::{CV_SKILLS_MAX, EXTRACTION_BYTES_MAX, LANGUAGES_MAX},
+    place,
+    skill::Level,
+    terms::Language,
+    text::shown,
+    vocabulary::{Kind, Vocabulary},
 };
 
-use super::{Claim, ClaimOutcome, Claims};
+use super::{Claim, ClaimOutcome, Claims, circumstances::Circumstances};
 use crate::{
     api::{Code, Error, Exit, Label, ProfileOrder, ProfileReport, skills::language_note},
     service::names,
+    taxonomies::german,
 };
+
+/// German headings of sections that say nothing about work.
+const PRIVATE: [&str; 6] = ["hobby", "interessen", "freizeit", "hobbies", "referenzen", "persönlich"];
+/// German headings that end such a section.
+const WORK: [&str; 7] = ["erfahrung", "werdegang", "bildung", "kenntnisse", "fähigkeiten", "kompetenzen", "qualifikation"];
 
 impl Claims {
     /// Reads the text of a CV.
@@ -20,15 +31,25 @@ impl Claims {
         text: &str,
         vocabulary: &Vocabulary,
     ) -> Result<Self, Error> {
-        let review = cv::review(format, text, vocabulary)
+        let mut review = cv::review(format, text, vocabulary)
             .map_err(|e| Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again"))?;
+        if format == CvFormat::Text && review.language == "de" {
+            add_german(&mut review, text);
+        }
         if format == CvFormat::Text && review.curriculum.skills.is_empty() {
             let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();
             let message = format!("{file}: it is a text that names no skill, and no credential{note}");
             let hint = "claim skills with `knack profile --claim NAME=LEVEL`; a credential is JSON, a token, or in an image";
             return Err(Error::new(Exit::NotVerified, message, hint).with_code(Code::NO_SKILL_FOUND));
         }
-        Ok(Claims::new(file, review, vocabulary))
+        let Circumstances { town, travel_km, hours } = Circumstances::read(review.curriculum.format, text);
+        let mut claims = Claims { town, travel_km, hours, ..Claims::new(file, review, vocabulary) };
+        for language in claims.skills.iter().filter_map(|claim| claim.working_language(vocabulary)) {
+            if claims.languages.len() < LANGUAGES_MAX && !claims.languages.contains(&language) {
+                claims.languages.push(language);
+            }
+        }
+        Ok(claims)
     }
 
     fn new(file: &str, review: Review, vocabulary: &Vocabulary) -> Self {
@@ -66,6 +87,10 @@ impl Claims {
             claimed: false,
             unread: review.unread,
             language: review.language,
+            town: None,
+            travel_km: None,
+            hours: None,
+            languages: Vec::new(),
         }
     }
 
@@ -81,5 +106,50 @@ impl Claims {
             });
         }
         order
+    }
+}
+
+impl Claim {
+    /// The language that it names, unless the CV says that it is known only a little.
+    pub(super) fn working_language(&self, vocabulary: &Vocabulary) -> Option<Language> {
+        let skill = vocabulary.get(self.skill.as_ref()?).filter(|skill| skill.kind == Kind::Language)?;
+        place::language(&skill.label).found().filter(|_| self.level.is_none_or(|level| level >= Level::UNSTATED))
+    }
+}
+
+/// Adds the skills that a German CV names outside its private sections. The extractor knows only English names.
+fn add_german(review: &mut Review, text: &str) {
+    let (mut is_private, mut read) = (false, 0);
+    // They say more about the work than languages and programs do, so they follow the occupations.
+    let is_title = |claim: &&ClaimedSkill| claim.skill.as_ref().is_some_and(|id| id.is_occupation());
+    let mut at = review.curriculum.skills.iter().take_while(is_title).count();
+    for (line, number) in text.lines().zip(1..) {
+        read += line.len();
+        if read > EXTRACTION_BYTES_MAX {
+            break;
+        }
+        let label = line.split(':').next().unwrap_or(line).to_lowercase();
+        let is_heading = |words: &[&str]| {
+            label.split_whitespace().count() <= 3 && words.iter().any(|word| label.contains(word))
+        };
+        is_private = !is_heading(&WORK) && (is_private || is_heading(&PRIVATE));
+        if is_private {
+            continue;
+        }
+        for german::Mention { id, words } in german::skills_in(line) {
+            review.unread.retain(|unread| !unread.contains(&words));
+            let skills = &mut review.curriculum.skills;
+            if skills.iter().any(|known| known.skill.as_ref() == Some(&id)) {
+                continue;
+            }
+            if skills.len() == CV_SKILLS_MAX {
+                review.curriculum.is_cut = true;
+                return;
+            }
+            review.sentences.insert(id.clone(), shown(line.trim_start_matches(['-', '*', '•', ' '])));
+            let (name, place) = (shown(&words), format!("line {number}"));
+            skills.insert(at, ClaimedSkill { name, skill: Some(id), place, level: None, unclear_level: None });
+            at += 1;
+        }
     }
 }

@@ -75,8 +75,48 @@ fn a_badge_that_is_bound_to_an_address_is_imported_with_it() {
         );
     }
     assert_eq!(by_page.json(&["credentials"]), json!([]));
-    assert!(!add(ADA).contains(ADA));
+    // The file waits for the address, so it need not be chosen again.
+    assert!(!browser.post("/profile/upload", &format!("retry=yes&email={ADA}")).contains(ADA));
     assert_eq!(by_page.json(&["credentials"]), by_command.json(&["credentials"]));
+}
+
+#[test]
+fn a_cv_gives_the_same_town_and_languages_in_english_and_german() {
+    let mut home = Knack::new("home");
+    home.up(&[]);
+    let browser = Visitor::of(&home);
+    for (name, hours) in [("cv-nurse.txt", json!("part-time")), ("cv-nurse-de.txt", json!(null))] {
+        let path = format!("{}/tests/page/cases/{name}", env!("CARGO_MANIFEST_DIR"));
+        let found = &home.json(&["import", &path])[0]["claims"];
+        assert!(text(&found["town"]).starts_with("Delmenhorst"), "{found:#}");
+        assert_eq!((&found["hours"], &found["languages"]), (&hours, &json!(["de", "en"])));
+        assert_eq!(found["skills"][0]["label"], "nurse responsible for general care");
+        browser.upload("/start/cv", &[], ("files", &fs::read_to_string(path).expect("a sample")));
+        let page = browser.get("/start/check");
+        assert!(["Delmenhorst", "German, English", "wound care"].iter().all(|word| page.contains(word)), "{page}");
+    }
+    assert_eq!(home.json(&["profile"])["claims"], json!([]));
+}
+
+#[test]
+fn the_forms_of_earlier_releases_still_change_the_profile() {
+    let mut home = Knack::new("home");
+    home.up(&[]);
+    let browser = Visitor::of(&home);
+    for (path, form) in [
+        ("/badges/claim", "skill=nurse&level=4"),
+        ("/badges/claim", "skill=Wundversorgung&level=2"),
+        ("/badges/terms", "region=DE-HH&languages=de+en&mode=remote&available=2027-02-01"),
+    ] {
+        let response = browser.post(path, form);
+        assert!(response.starts_with("HTTP/1.1 303"), "{response}");
+    }
+    let profile = home.json(&["profile"]);
+    let terms = json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": "2027-02-01"});
+    assert_eq!(profile["terms"], terms);
+    let claims = [0, 1].map(|at| format!("{} {}", text(&profile["claims"][at]["label"]), profile["claims"][at]["level"]));
+    assert_eq!(claims, ["nurse responsible for general care 4", "carry out wound care 2"]);
+    assert!(browser.post("/badges/terms", "region=DE-BR").starts_with("HTTP/1.1 422"));
 }
 
 #[tokio::test]

@@ -1,27 +1,43 @@
 //! Find work: the profile, its publication, and who has seen it.
 
-pub(super) mod adding;
-pub(super) mod badges;
-pub(super) mod others_see;
-pub(super) mod seen_by;
+pub(super) mod card;
+pub(super) mod changes;
+mod editor;
+pub(super) mod memory;
+mod overview;
+mod review;
+mod seen_by;
+mod steps;
+mod upload;
 pub(super) mod visibility;
-pub(super) mod working;
 
-use super::{admin::recognising, dates, frame, inquiry::inbox, parts, sent, site, words};
+use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};
 
 screens! { v:
-    get "/badges" => badges::show(&v.site, v.language, &v.sent).await,
-    get "/badges/add" => adding::show(&v.site, v.language).await,
-    post "/badges/add" => adding::add(&v.site, v.language, v.sent).await,
-    post "/badges/claim" => badges::claim(&v.site, &v.sent).await,
-    post "/badges/confirm" => adding::confirm(&v.site, &v.sent).await,
-    post "/badges/remove" => badges::remove(&v.site, &v.sent).await,
-    post "/badges/terms" => working::save(&v.site, &v.sent).await,
+    get "/badges" => overview::show(&v.site, v.language, &v.sent).await,
+    get "/badges/add" => upload::show(v.language),
+    post "/badges/add" => upload::add(&v.site, v.language, v.sent).await,
+    post "/badges/claim" => overview::claim(&v.site, v.language, &v.sent).await,
+    post "/badges/confirm" => upload::confirm(&v.site, &v.sent).await,
+    post "/badges/remove" => overview::remove(&v.site, &v.sent).await,
+    post "/badges/terms" => overview::save_terms(&v.site, v.language, &v.sent).await,
     post "/hide" => visibility::hide(&v.site).await,
-    get "/others-see" => others_see::show(&v.site, v.language, &v.sent).await,
-    post "/others-see" => others_see::publish(&v.site, v.language, &v.sent).await,
-    get "/seen-by" => seen_by::show(&v.site, v.language).await,
+    get "/home" => visibility::show(&v.site, v.language).await,
+    get "/others-see" => review::show(&v.site, v.language, v.sent).await,
+    post "/others-see" => review::publish(&v.site, v.language, v.sent).await,
+    get "/profile" => overview::show(&v.site, v.language, &v.sent).await,
+    post "/profile" => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/profile/upload" => upload::show(v.language),
+    post "/profile/upload" => upload::add(&v.site, v.language, v.sent).await,
+    get "/seen-by" => seen_by::show(&v.site, v.language, &v.sent).await,
     post "/seen-by" => seen_by::recall(&v.site, v.language, &v.sent).await,
     get "/seen-by/{entry}/receipt.json" => seen_by::receipt(&v.site, v.number(1)).await,
-    get "/home" => visibility::show(&v.site, v.language).await,
+    get "/start" => steps::invitation(&v.site, &form::Form::new(v.language)).await,
+    post "/start" => steps::connect(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/start/check" => steps::check(&v.site, v.language).await,
+    post "/start/check" => steps::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/start/cv" => steps::cv(&v.site, &form::Form::new(v.language)).await,
+    post "/start/cv" => steps::read_cv(&v.site, v.language, v.sent).await,
+    get "/start/title" => steps::title(&form::Form::new(v.language)),
+    post "/start/title" => steps::read_title(&v.site, form::Form::of(v.language, v.sent)).await,
 }

@@ -1,34 +1,45 @@
-//! Who has which credentials, until when, and how to take them back; and who has confirmed to have deleted something.
+//! Privacy: who has which data until when, deletion requests, and their confirmations.
 
 use maud::{Markup, html};
 
 use super::{
     dates,
     frame::sentence,
-    inbox::delivery,
+    labels::Labels,
     parts::{Names, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::api::{ConsentRow, ConsentState, DeletionsReport};
+use crate::{
+    api::{ConsentRow, ConsentState, DeletionsReport},
+    http::page::inquiry::{inbox::delivery, names::shared},
+};
 
-/// The newest that are listed.
-const NEWEST: usize = 100;
+/// Entries on one screen.
+const AT_ONCE: usize = 50;
 
-pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
-    draw(site, language, &[]).await
+pub(crate) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    draw(site, language, asked.get("from").parse::<u32>().unwrap_or(0) as usize, &[]).await
 }
 
-async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Outcome {
+async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[ConsentRow]) -> Outcome {
     let publication = site.client().publication();
-    let rows = publication.consents(NEWEST, true).await?;
+    let all = publication.consents(skip.saturating_add(AT_ONCE + 1), true).await?;
+    let rows: Vec<&ConsentRow> = all.iter().skip(skip).take(AT_ONCE).collect();
+    let published_until = site.status().await?.published_until;
     let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
-    let (given, past): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.state == ConsentState::Given);
+    let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(|row| row.state == ConsentState::Given);
     let gap = publication.unrecorded_since().await?;
-    let title = language.say("menu-seen-by");
+    let title = language.say("seen-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
+        p.narrow {
+            @match published_until {
+                Some(until) => { (language.with("seen-public", [("until", dates::moment(language, until).into())])) " " a href="/others-see" { (language.say("profile-preview")) } }
+                None => { (language.say("seen-not-public")) }
+            }
+        }
         @if let Some(since) = gap {
             form.note.care method="post" action="/seen-by" {
                 p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) }
@@ -46,10 +57,12 @@ async fn draw(site: &Site, language: Language, not_reached: &[ConsentRow]) -> Ou
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
             @if !rows.is_empty() {
-                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(language, row, &names, &deletions)) } } } }
+                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(site, language, row, &names, &deletions)) } } } }
             }
         }
+        @if all.len() > skip + rows.len() { p { a.button href={ "/seen-by?from=" (skip + AT_ONCE) } { (language.say("seen-older")) } } }
         (confirmed(language, &deletions))
+        section { h2 { (language.say("seen-rules")) } p { a href="/settings#rules" { (language.say("seen-rules-change")) } } }
     };
     Screen::of(title, "/seen-by", body)
 }
@@ -58,7 +71,7 @@ fn called(language: Language, row: &ConsentRow, names: &Names) -> String {
     if row.to.starts_with("did:") { names.of(language, &row.to) } else { row.to.clone() }
 }
 
-fn line(language: Language, row: &ConsentRow, names: &Names, deletions: &DeletionsReport) -> Markup {
+fn line(site: &Site, language: Language, row: &ConsentRow, names: &Names, deletions: &DeletionsReport) -> Markup {
     let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
     let request =
         deletions.waiting.iter().rfind(|request| is_pending && request.to.as_ref() == Some(&row.to));
@@ -80,8 +93,8 @@ fn line(language: Language, row: &ConsentRow, names: &Names, deletions: &Deletio
             @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", row.purpose.clone().into())])) }
         }
         @if let Some(request) = request { (delivery(language, Some(&request.delivery()))) }
-        ul.skills { @for name in &row.shown { li { (name) } } }
-        @if !row.contact.is_empty() { p.hint { (language.say("asks-contact")) ": " (row.contact) } }
+        @if !row.shown.is_empty() { ul.skills { @for name in &row.shown { li { (Labels::new(site, language).named(&shared(language, name))) } } } }
+        @if !row.contact.is_empty() { p.hint { (language.say("seen-contact")) ": " (row.contact) } }
         form.actions method="post" action="/seen-by" {
             @if row.state == ConsentState::Given || request.is_some_and(|request| request.trouble.is_some()) {
                 button.slim name="recall" value=(row.number) { (language.with("seen-back", [("who", who.clone().into())])) }
@@ -99,11 +112,11 @@ fn confirmed(language: Language, deletions: &DeletionsReport) -> Markup {
     html! {
         @if all > 0 {
             section aria-labelledby="deleted" {
-                h2 #deleted { (language.say("deleted")) }
+                h2 #deleted { (language.say("seen-deletions")) }
                 div.panel {
-                    p { b { (language.with("deleted-of", [("done", done.into()), ("all", all.into())])) } }
+                    p { b { (language.with("seen-deletions-of", [("done", done.into()), ("all", all.into())])) } }
                     progress max=(all) value=(done) aria-labelledby="deleted" {}
-                    @if done < all { p { (language.say("deleted-rest")) } }
+                    @if done < all { p { (language.say("seen-deletions-rest")) } }
                     details {
                         summary { (language.say("specialists")) }
                         p.raw lang="en" {
@@ -119,7 +132,7 @@ fn confirmed(language: Language, deletions: &DeletionsReport) -> Markup {
                         }
                     }
                 }
-                div.note { strong { (language.say("deleted-worth")) } p { (language.say("deleted-worth-why")) } }
+                div.note { strong { (language.say("seen-deletions-worth")) } p { (language.say("seen-deletions-worth-why")) } }
             }
         }
     }
@@ -139,6 +152,6 @@ pub(crate) async fn recall(site: &Site, language: Language, sent: &Sent) -> Outc
     let not_reached = site.client().publication().request_erasure(from).await?.not_reached;
     match not_reached.is_empty() {
         true => Ok(Answer::Go("/seen-by".to_owned())),
-        false => draw(site, language, &not_reached).await,
+        false => draw(site, language, 0, &not_reached).await,
     }
 }

@@ -1,23 +1,28 @@
-//! The first screen: can I be found, until when, and one press that ends it.
+//! Home: am I visible, who is waiting for me, and which jobs are new.
 
-use std::sync::PoisonError;
+use std::cmp::Reverse;
 
 use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, html};
 
 use super::{
     dates,
+    parts::Names,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{DeletionRow, Error, StatusReport},
+    api::{DeletionRow, Error, InquiryState, ProfileOrder},
     client::publication::WithdrawReport,
     clock::now,
+    http::page::{issuer::collecting, jobs::cards::job_cards},
 };
 
 /// For how long the page looks again by itself who has confirmed.
 const FRESH_MS: u64 = 60_000;
+
+/// Requests, and jobs, that are listed.
+const LISTED: usize = 3;
 
 /// What became of a withdrawal.
 #[derive(Clone, Copy, Debug)]
@@ -36,36 +41,50 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         Some(_) => None,
         None => hidden_since(site).await?,
     };
+    let claims = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
+    let has_profile = status.credentials > 0 || !claims.is_empty();
+    let (waiting, jobs) = (waiting(site, language).await?, jobs(site, language, has_profile).await?);
+    let codes = collecting::waiting(site, language).await?;
     let (title, window) = match status.published_until {
         Some(until) if status.peers == 0 => unconnected(language, until, publication.shared),
         Some(until) => visible(language, until),
-        None => hidden(language, hiding),
+        None => hidden(language, hiding, has_profile),
     };
     let body = html! {
         (window)
-        @for (name, end) in [("lease-ending", publication.lease_ending), ("lease-ended", publication.lease_ended)] {
+        @for (name, end) in [("home-lease-ending", publication.lease_ending), ("home-lease-ended", publication.lease_ended)] {
             @if let Some(end) = end {
                 div.note.care {
                     strong { (language.with(name, [("at", dates::moment(language, end).into())])) }
-                    p { a href="/others-see" { (language.say("lease-renew")) } }
+                    p { a href="/others-see" { (language.say("home-lease-renew")) } }
                 }
             }
         }
         @if let (None, Some(until)) = (status.published_until, status.published_elsewhere_until) {
             div.note.care {
-                strong { (language.with("elsewhere", [("until", dates::moment(language, until).into())])) }
-                p { (language.say("elsewhere-why")) }
-                form method="post" action="/hide" { button { (language.say("elsewhere-hide")) } }
+                strong { (language.with("home-elsewhere", [("until", dates::moment(language, until).into())])) }
+                p { (language.say("home-elsewhere-why")) }
+                form method="post" action="/hide" { button { (language.say("home-elsewhere-hide")) } }
             }
         }
-        (next(language, &status))
+        @if status.peers == 0 && status.published_until.is_none() {
+            p.note.care { (language.say("home-alone")) " " a href="/settings#join" { (language.say("home-join")) } }
+        }
+        (codes)
+        @if let Some(until) = status.published_until { (next(language, until)) }
+        (waiting)
+        (jobs)
+        @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
+        @if status.credentials > 0 && status.backed_up.is_none() {
+            p.note { (language.say("home-backup-why")) " " a href="/settings#backup" { (language.say("home-backup")) } }
+        }
     };
     Screen::of(title, "/home", body)
 }
 
 /// What became of the last withdrawal: what this page did, and who has confirmed since.
 async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
-    let own = *site.hiding().lock().unwrap_or_else(PoisonError::into_inner);
+    let own = site.profile().hiding;
     let deletions = site.client().publication().deletions().await?;
     let of = |rows: &[DeletionRow]| {
         rows.iter().filter(|row| row.to.is_none()).map(|row| row.since).collect::<Vec<_>>()
@@ -77,17 +96,17 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
 }
 
 fn visible(language: Language, until: Timestamp) -> (String, Markup) {
-    let title = language.with("visible", [("until", dates::moment(language, until).into())]);
+    let title = language.with("home-visible", [("until", dates::moment(language, until).into())]);
     let window = html! {
         section.window aria-labelledby="state" {
             div.flow {
                 h1 #state { (title) }
-                p { strong { (language.say("visible-who")) } " " (language.say("visible-then")) }
+                p { strong { (language.say("home-visible-who")) } " " (language.say("home-visible-then")) }
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
-                button.switch { (language.say("hide")) }
-                a href="/others-see" { (language.say("visible-more")) }
+                button.switch { (language.say("home-hide")) }
+                a href="/others-see" { (language.say("home-visible-more")) }
             }
         }
     };
@@ -97,7 +116,7 @@ fn visible(language: Language, until: Timestamp) -> (String, Markup) {
 /// Published, with no other node to pass it on.
 fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String, Markup) {
     let (title, why) =
-        if is_shared { ("offline", "offline-why") } else { ("unconnected", "unconnected-why") };
+        if is_shared { ("home-offline", "home-offline-why") } else { ("home-unconnected", "home-unconnected-why") };
     let title = language.say(title);
     let window = html! {
         section.window aria-labelledby="state" {
@@ -107,16 +126,16 @@ fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
-                button.switch { (language.say("hide")) }
-                a href="/settings" { (language.say("unconnected-join")) }
+                button.switch { (language.say("home-hide")) }
+                a href="/settings#join" { (language.say("home-join")) }
             }
         }
     };
     (title, window)
 }
 
-fn hidden(language: Language, hiding: Option<Hiding>) -> (String, Markup) {
-    let title = language.say("hidden");
+fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool) -> (String, Markup) {
+    let title = language.say("home-hidden");
     // Confirmations come within seconds, or when a computer is switched on again.
     let is_fresh = hiding
         .is_some_and(|hiding| hiding.acknowledged < hiding.asked && now().since_ms(hiding.at) < FRESH_MS);
@@ -125,14 +144,16 @@ fn hidden(language: Language, hiding: Option<Hiding>) -> (String, Markup) {
             div.flow {
                 h1 #state { (title) }
                 @match hiding {
-                    None => { p { (language.say("hidden-why")) } }
-                    Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("hidden-who")) } } }
+                    None => { p { (language.say("home-hidden-why")) } }
+                    Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("home-hidden-who")) } } }
                 }
             }
             (panes(language, None))
             p.actions {
-                a.button.switch.off href="/others-see" { (language.say("show")) }
-                span { (language.say("show-first")) }
+                @match has_profile {
+                    true => { a.button.switch.off href="/others-see" { (language.say("changes-review")) } }
+                    false => { a.button.switch.off href="/start" { (language.say("home-create")) } }
+                }
             }
         }
     };
@@ -143,15 +164,15 @@ fn hidden(language: Language, hiding: Option<Hiding>) -> (String, Markup) {
 fn confirmed(language: Language, hiding: Hiding) -> String {
     let at = dates::moment(language, hiding.at);
     let said = match hiding.asked {
-        0 => language.with("hidden-alone", [("at", at.into())]),
+        0 => language.with("home-hidden-alone", [("at", at.into())]),
         asked => language.with(
-            "hidden-confirmed",
+            "home-hidden-confirmed",
             [("at", at.into()), ("asked", asked.into()), ("confirmed", hiding.acknowledged.into())],
         ),
     };
     match hiding.until.filter(|until| hiding.acknowledged < hiding.asked && *until > now()) {
         Some(until) => {
-            said + " " + &language.with("hidden-rest", [("until", dates::moment(language, until).into())])
+            said + " " + &language.with("home-hidden-rest", [("until", dates::moment(language, until).into())])
         }
         None => said,
     }
@@ -168,35 +189,68 @@ fn panes(language: Language, until: Option<Timestamp>) -> Markup {
     }
 }
 
-/// What the owner could do next.
-fn next(language: Language, status: &StatusReport) -> Markup {
-    let mut lines: Vec<(&str, &str)> = Vec::new();
-    if status.news > 0 {
-        lines.push(("/inbox", "next-inbox"));
-    }
-    if status.blank {
-        lines.push(("/restore", "next-restore"));
-    }
-    if status.credentials == 0 {
-        lines.push(("/badges/add", "next-badges"));
-    }
-    if status.peers == 0 {
-        lines.push(("/settings", "next-alone"));
-    }
-    if status.credentials > 0 && status.backed_up.is_none() {
-        lines.push(("/settings#backup", "next-backup"));
-    }
-    lines.push(("/find", "next-find"));
+/// What a published profile needs from its owner.
+fn next(language: Language, until: Timestamp) -> Markup {
     html! {
-        section {
-            h2 { (language.say("next")) }
-            ul.panel.ruled-list {
-                @for (address, name) in lines {
-                    li { h3 { a href=(address) { (language.say(name)) } } p { (language.say(&format!("{name}-why"))) } }
-                }
+        section.narrow {
+            h2 { (language.say("home-next")) }
+            ul {
+                li { (language.say("home-next-running")) }
+                li { (language.say("home-next-request")) }
+                li { (language.with("home-next-expires", [("until", dates::moment(language, until).into())])) }
             }
         }
     }
+}
+
+/// Requests without an answer, and conversations with something unread.
+async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
+    let mut rows = site.client().inquiry().list(false).await?;
+    rows.retain(|row| row.news || row.state == InquiryState::Waiting);
+    rows.sort_by_key(|row| Reverse(row.at));
+    let names = Names::read(site).await?;
+    Ok(html! {
+        section #waiting data-live="news" {
+            h2 { (language.say("home-waiting")) }
+            @if rows.is_empty() { p.soft { (language.say("home-waiting-none")) } } @else {
+                ul.panel.ruled-list {
+                    @for row in rows.iter().take(LISTED) {
+                        li {
+                            h3 { a href={ "/inbox/" (row.number) } { (row.role) } }
+                            p {
+                                (names.of(language, &row.with)) " · "
+                                @match row.state {
+                                    InquiryState::Waiting => { (language.with("home-reply-by", [("day", dates::day(language, row.reply_by).into())])) }
+                                    _ => { (language.say("home-new-message")) }
+                                }
+                            }
+                        }
+                    }
+                }
+                @if rows.len() > LISTED { p { a href="/inbox" { (language.with("home-waiting-all", [("n", rows.len().into())])) } } }
+            }
+        }
+    })
+}
+
+async fn jobs(site: &Site, language: Language, has_profile: bool) -> Result<Markup, Error> {
+    let mut rows = Vec::new();
+    if has_profile {
+        // Reading all names takes a while the first time.
+        site.work(|site| site.vocabulary().skills().len()).await?;
+        rows = site.client().jobs().newest_fitting(LISTED, site.vocabulary()).await?;
+    }
+    let cards = if rows.is_empty() { None } else { Some(job_cards(site, language, &rows).await) };
+    Ok(html! {
+        section {
+            h2 { (language.say("home-jobs")) }
+            @match cards {
+                Some(cards) => { (cards) }
+                None => { p.soft { (language.say("home-jobs-none")) } }
+            }
+            p { a href="/jobs" { (language.say("home-jobs-all")) } }
+        }
+    })
 }
 
 /// Ends the publication. The node goes on with it when the browser does not wait.
@@ -204,6 +258,6 @@ pub(crate) async fn hide(site: &Site) -> Outcome {
     let until = site.status().await?.published_until;
     let WithdrawReport { asked, acknowledged, .. } = site.client().publication().withdraw().await?;
     let hiding = Hiding { at: now(), asked, acknowledged, until };
-    *site.hiding().lock().unwrap_or_else(PoisonError::into_inner) = Some(hiding);
-    Ok(Answer::Go("/".to_owned()))
+    site.profile().hiding = Some(hiding);
+    Ok(Answer::Go("/home".to_owned()))
 }

@@ -1,0 +1,167 @@
+//! A candidate as employers see them. The owner's preview and the employer's screens both render this.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use knackmesh_protocol::{
+    place::Town,
+    skill::{Level, SkillId},
+    summary::{Content, Terms},
+    vocabulary::licence,
+};
+use maud::{Markup, html};
+
+use super::{frame::sentence, labels::Labels, parts, places, site::Site, words::Language};
+use crate::{api::place::Whereabouts, http::page::jobs::facts::day_text};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Card {
+    /// "Candidate 4CG-JJ", or the name once it is given.
+    pub label: String,
+    /// The highest level first.
+    pub occupations: Vec<CardSkill>,
+    pub skills: Vec<CardSkill>,
+    pub terms: Terms,
+    pub whereabouts: Whereabouts,
+    /// The town from which the distance is given.
+    pub from: Option<Town>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct CardSkill {
+    pub skill: SkillId,
+    pub name: String,
+    pub level: Option<Level>,
+    pub backing: Backing,
+}
+
+/// What stands behind a skill.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Backing {
+    Certificate,
+    OnRequest,
+    SelfDeclared,
+}
+
+impl Backing {
+    pub(crate) fn say(self, language: Language) -> String {
+        match self {
+            Backing::Certificate => language.say("card-certificate"),
+            Backing::OnRequest => language.say("card-on-request"),
+            Backing::SelfDeclared => language.say("card-self-declared"),
+        }
+    }
+}
+
+/// A claim's name in the reader's language, or `fallback` where the vocabulary lacks it.
+pub(super) fn name(site: &Site, language: Language, skill: &SkillId, fallback: String) -> String {
+    let vocabulary = site.vocabulary();
+    let is_known = vocabulary.get(skill).is_some() || vocabulary.occupation(skill).is_some();
+    if is_known { Labels::new(site, language).of(skill) } else { fallback }
+}
+
+impl Card {
+    pub(crate) fn new(
+        site: &Site,
+        language: Language,
+        label: String,
+        terms: Terms,
+        claims: impl IntoIterator<Item = (SkillId, String, Option<Level>, Backing)>,
+    ) -> Card {
+        let named = claims.into_iter().map(|(skill, fallback, level, backing)| CardSkill {
+            name: name(site, language, &skill, fallback),
+            level: level.filter(|_| !licence::is_exact(&skill)),
+            skill,
+            backing,
+        });
+        let (mut occupations, skills): (Vec<_>, Vec<_>) = named.partition(|one| one.skill.is_occupation());
+        occupations.sort_by_key(|one| Reverse(one.level));
+        Card { label, occupations, skills, terms, ..Card::default() }
+    }
+
+    /// The card of a summary, before any certificate is presented.
+    pub(crate) fn of(site: &Site, language: Language, label: String, content: &Content) -> Card {
+        let claims = content.claims().iter().map(|claim| {
+            let backing = if claim.backing().is_some() { Backing::OnRequest } else { Backing::SelfDeclared };
+            (claim.skill().clone(), content.label(claim.skill(), site.vocabulary()), Some(claim.level()), backing)
+        });
+        Card::new(site, language, label, content.terms().clone(), claims).at(Whereabouts::of(content))
+    }
+
+    pub(crate) fn at(self, whereabouts: Whereabouts) -> Card {
+        Card { whereabouts, ..self }
+    }
+
+    pub(crate) fn seen_from(self, from: Option<Town>) -> Card {
+        Card { from, ..self }
+    }
+
+    /// "Nurse, experienced · near Bremen · part time", without the parts that are not stated.
+    pub(crate) fn headline(&self, language: Language) -> String {
+        let area = self.whereabouts.area.map(|area| match self.from {
+            Some(from) => places::distance(language, area, from),
+            None => places::area(language, area),
+        });
+        let parts = [
+            self.occupations.first().map(|one| one.titled(language)),
+            area.or_else(|| self.region(language)),
+            self.whereabouts.hours.map(|hours| places::hours(language, hours)),
+        ];
+        sentence(&parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
+    }
+
+    fn region(&self, language: Language) -> Option<String> {
+        self.terms.region.as_ref().map(|region| places::region(language, region))
+    }
+
+    /// Everything on the card. It has no heading and no control, so that it fits into any list.
+    pub(crate) fn render(&self, language: Language) -> Markup {
+        let modes: Vec<String> =
+            self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
+        let facts = [
+            ("card-languages", places::languages(language, &self.terms.languages)),
+            ("card-country", self.whereabouts.area.and_then(|_| self.region(language)).unwrap_or_default()),
+            ("card-modes", modes.join(", ")),
+            ("card-available", self.terms.available.map(|day| day_text(day, language)).unwrap_or_default()),
+        ];
+        // The headline has the first occupation; it is listed again only for its certificate.
+        let is_said = self.occupations.first().is_some_and(|one| one.backing == Backing::SelfDeclared);
+        let mut groups: BTreeMap<Backing, BTreeMap<Reverse<Option<Level>>, Vec<&str>>> = BTreeMap::new();
+        for one in self.occupations.iter().skip(usize::from(is_said)).chain(&self.skills) {
+            groups.entry(one.backing).or_default().entry(Reverse(one.level)).or_default().push(&one.name);
+        }
+        let headline = self.headline(language);
+        html! {
+            div.candidate {
+                @if !headline.is_empty() { p.headline { (headline) } }
+                @if !self.label.is_empty() { p.soft { (self.label) } }
+                dl.facts {
+                    @for (name, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
+                        div { dt { (language.say(name)) } dd { (value) } }
+                    }
+                    @for (backing, levels) in &groups {
+                        div {
+                            dt { (backing.say(language)) }
+                            dd {
+                                @for (Reverse(level), names) in levels {
+                                    p {
+                                        @if let Some(level) = level { b { (sentence(&parts::level(language, *level))) ": " } }
+                                        (names.join(" · "))
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+impl CardSkill {
+    fn titled(&self, language: Language) -> String {
+        match self.level {
+            Some(level) => format!("{}, {}", self.name, parts::level(language, level)),
+            None => self.name.clone(),
+        }
+    }
+}

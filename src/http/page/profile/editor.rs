@@ -1,0 +1,274 @@
+//! The profile's form, for "Is this right?" and My profile.
+//!
+//! The form carries its own list of skills: `offer` for each line, with `from:ID`, `level:ID` and the tick `skill`. So an
+//! error returns it as it was sent, and a stale tab removes only what it listed.
+
+use std::cmp::Reverse;
+
+use knackmesh_protocol::{
+    limits::{CLAIMS_MAX, LANGUAGES_MAX, OCCUPATIONS_MAX, PAGE_FIELDS_MAX},
+    skill::{Level, SkillId},
+    summary::Terms,
+    terms::WorkMode,
+    vocabulary::licence,
+};
+use maud::{Markup, html};
+
+use super::{
+    form::Form,
+    labels::{self, Labels, Wanted},
+    parts, places,
+    site::Site,
+    words::Language,
+};
+use crate::{
+    api::{Code, Error, ProfileOrder, SkillRow, place::Place},
+    client::wallet::draft::{ConfirmedProfile, ProfileDraft},
+};
+
+/// Lines of one form. Each has up to four fields.
+const LINES_MAX: usize = PAGE_FIELDS_MAX / 5;
+/// The distances that the form offers.
+const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
+
+/// The form with the saved profile, and what a draft adds to it.
+pub(super) async fn filled(site: &Site, language: Language, draft: Option<&ProfileDraft>) -> Result<Form, Error> {
+    let wallet = site.client().wallet();
+    let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
+    let (mut form, empty) = (Form::new(language), ProfileDraft::default());
+    let draft = draft.unwrap_or(&empty);
+    fill_skills(site, &mut form, &profile.claims, draft);
+
+    let (terms, sent) = (&profile.terms, &mut form.sent);
+    if let Some(town) = draft.town.or(place.town) {
+        sent.set("town", places::town_value(language, town));
+    }
+    let wished = draft.travel_km.and_then(|km| DISTANCES.into_iter().find(|offered| *offered >= km));
+    if wished.is_some() || place.town.is_some() {
+        sent.set("travel", places::distance_value(wished.or(place.travel_km)));
+    }
+    if let Some(hours) = draft.hours.or(place.hours) {
+        sent.set("hours", hours.as_str());
+    }
+    if place.hide_area {
+        sent.set("hide-area", "yes");
+    }
+    let new = draft.languages.iter().filter(|one| !terms.languages.contains(one));
+    let spoken: Vec<_> = terms.languages.iter().chain(new).cloned().collect();
+    sent.set("languages", places::languages(language, &spoken));
+    sent.set("region", terms.region.as_ref().map(|region| places::region(language, region)).unwrap_or_default());
+    sent.set("available", terms.available.map(|day| day.to_string()).unwrap_or_default());
+    terms.modes.iter().for_each(|mode| sent.push("mode", mode.name()));
+    Ok(form)
+}
+
+fn fill_skills(site: &Site, form: &mut Form, held: &[SkillRow], draft: &ProfileDraft) {
+    let (labels, sent) = (Labels::new(site, form.language), &mut form.sent);
+    let main = held.iter().filter(|row| row.skill.is_occupation()).min_by_key(|row| Reverse(row.level));
+    let title = draft.title.as_ref().or(main.map(|row| &row.skill));
+    let levels = || held.iter().filter_map(SkillRow::shown_level);
+    let usual = || levels().max_by_key(|level| levels().filter(|other| other == level).count());
+    let general = held.iter().find(|row| Some(&row.skill) == title).and_then(|row| row.level).or_else(usual);
+    if let Some(title) = title {
+        sent.set("title", labels.of(title));
+        sent.set("was-title", title.as_str());
+    }
+    if let Some(level) = general {
+        sent.set("level", level.get().to_string());
+    }
+    let mut saved: Vec<&SkillRow> = held.iter().filter(|row| Some(&row.skill) != title).collect();
+    saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
+    let saved = saved.into_iter().map(|row| (&row.skill, row.level.filter(|_| row.level != general), "", true));
+    let proposed = draft.skills.iter().filter(|new| held.iter().all(|row| row.skill != new.skill));
+    let proposed = proposed.map(|new| (&new.skill, new.level, new.words.as_str(), new.is_stated));
+    let mut room = CLAIMS_MAX.saturating_sub(usize::from(title.is_some()));
+    for (at, (skill, level, words, is_stated)) in saved.chain(proposed).enumerate() {
+        if at == LINES_MAX {
+            sent.set("cut", "yes");
+            break;
+        }
+        sent.push("offer", skill.as_str());
+        if is_stated && (room > 0 || held.iter().any(|row| row.skill == *skill)) {
+            room = room.saturating_sub(1);
+            sent.push("skill", skill.as_str());
+        } else {
+            sent.push("optional", skill.as_str());
+        }
+        if let Some(level) = level {
+            sent.push(&format!("level:{skill}"), level.get().to_string());
+        }
+        sent.push(&format!("from:{skill}"), words);
+    }
+}
+
+/// The fields, without the form's element and its button.
+pub(super) fn fields(site: &Site, form: &Form) -> Markup {
+    let (language, sent) = (form.language, &form.sent);
+    let offered = ids(form, "offer");
+    let optional = ids(form, "optional");
+    let (more, own): (Vec<&SkillId>, Vec<&SkillId>) = offered.iter().partition(|id| optional.contains(id));
+    let labels = Labels::new(site, language);
+    let is_open = ["region", "available", "mode"].iter().any(|name| !sent.get(name).is_empty());
+    html! {
+        (form.summary())
+        input type="hidden" name="was-title" value=(sent.get("was-title"));
+        (labels::picker(form, "title", "profile-title", Wanted::Occupation).hint("profile-title-hint"))
+        fieldset #level {
+            legend.label { (language.say("profile-level")) }
+            p.hint { (language.say("profile-level-hint")) }
+            (form.at("level"))
+            div.levels {
+                @for number in 1..=5u8 {
+                    label.choice {
+                        input type="radio" name="level" value=(number) checked[sent.get("level") == number.to_string()];
+                        span { (language.say(&format!("level-{number}"))) }
+                    }
+                }
+            }
+        }
+        div.pair { (places::town_field(form, "town", "places-town")) (places::distance_field(form, "travel", "places-travel")) }
+        div {
+            label.pick {
+                input type="checkbox" name="hide-area" value="yes" checked[!sent.get("hide-area").is_empty()] aria-describedby="area-hint";
+                (language.say("profile-hide-area"))
+            }
+            p.hint #area-hint { (language.say("profile-area-hint")) }
+        }
+        div.pair { (places::hours_field(form, "hours", "places-hours")) (places::languages_field(form, "languages", "places-languages")) }
+        details open[is_open] {
+            summary { (language.say("profile-more")) }
+            div.flow {
+                div.pair { (places::country_field(form, "region", "places-country")) (form.field("available", "card-available").kind("date")) }
+                fieldset {
+                    legend.label { (language.say("card-modes")) }
+                    div.actions {
+                        @for mode in WorkMode::ALL {
+                            label.pick {
+                                input type="checkbox" name="mode" value=(mode.name()) checked[sent.all("mode").any(|one| one == mode.name())];
+                                (language.say(&format!("mode-{}", mode.name())))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+        div.flow #word {
+            (form.at("word"))
+            @for (name, skills) in [("profile-skills", &own), ("profile-optional", &more)] {
+                @if !skills.is_empty() {
+                    fieldset {
+                        legend { (language.say(name)) }
+                        p.hint { (language.say(&format!("{name}-hint"))) }
+                        ul.ticks { @for skill in skills { (line(form, labels, skill, optional.contains(skill))) } }
+                    }
+                }
+            }
+            @if !sent.get("cut").is_empty() { p.hint { (language.with("profile-cut", [("n", LINES_MAX.into())])) } }
+            (labels.pack_hint(&offered))
+            (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
+        }
+    }
+}
+
+fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> Markup {
+    let (language, name) = (form.language, labels.of(skill));
+    let (words, level) = (form.sent.get(&format!("from:{skill}")), format!("level:{skill}"));
+    html! {
+        li {
+            input type="hidden" name="offer" value=(skill);
+            @if is_optional { input type="hidden" name="optional" value=(skill); }
+            div {
+                label.pick {
+                    input type="checkbox" name="skill" value=(skill) checked[form.sent.all("skill").any(|one| one == skill.as_str())];
+                    b { (name) }
+                }
+                @if !words.is_empty() {
+                    input type="hidden" name={ "from:" (skill) } value=(words);
+                    p.hint { q { (words) } }
+                }
+            }
+            @if !licence::is_exact(skill) {
+                select name=(level) aria-label=(language.with("profile-level-of", [("skill", name.as_str().into())])) {
+                    option value="" { (language.say("profile-level-same")) }
+                    (parts::levels(language, form.sent.get(&level).parse().unwrap_or(0)))
+                }
+            }
+        }
+    }
+}
+
+fn ids(form: &Form, name: &str) -> Vec<SkillId> {
+    form.sent.all(name).filter_map(|id| id.parse().ok()).collect()
+}
+
+pub(super) fn level(text: &str) -> Option<Level> {
+    Level::try_from(text.parse::<u8>().ok()?).ok()
+}
+
+/// Saves the form, or marks its faults. With `needs_claim` an empty profile is a fault.
+pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
+    let language = form.language;
+    let claims = claims(site, form, needs_claim);
+    let mut shown = ids(form, "offer");
+    shown.extend(ids(form, "was-title"));
+    let place = Place {
+        town: places::read_town(form, "town"),
+        travel_km: places::read_distance(form, "travel"),
+        hours: places::read_hours(form, "hours"),
+        hide_area: !form.sent.get("hide-area").is_empty(),
+    };
+    let terms = terms(form);
+    if form.has_faults() {
+        return;
+    }
+    let count = claims.len();
+    match site.client().wallet().save_profile(ConfirmedProfile { claims, shown, terms, place }).await {
+        Err(error) if error.code == Code::PROFILE_FULL => {
+            let values = [("n", count.into()), ("most", CLAIMS_MAX.into()), ("titles", OCCUPATIONS_MAX.into())];
+            form.fault("word", language.with("profile-too-many", values));
+        }
+        Err(error) => form.error("", &error),
+        Ok(()) => {}
+    }
+}
+
+fn claims(site: &Site, form: &mut Form, needs_claim: bool) -> Vec<(SkillId, Level)> {
+    let (language, labels) = (form.language, Labels::new(site, form.language));
+    // A name may stand for several occupations, so one that was not edited keeps its own.
+    let unedited = ids(form, "was-title").pop().filter(|was| labels.of(was) == form.sent.get("title"));
+    let title = unedited.or_else(|| Some(labels.read(form, "title", Wanted::Occupation)?.id));
+    let added = labels.read_all(form, "add", Wanted::Either).into_iter().map(|picked| picked.id);
+    let general = level(form.sent.get("level"));
+    let mut wanted: Vec<(SkillId, Option<Level>)> = title.into_iter().map(|id| (id, general)).collect();
+    for id in ids(form, "skill").into_iter().chain(added) {
+        if wanted.iter().all(|(known, _)| *known != id) {
+            let own = if licence::is_exact(&id) { Some(Level::MIN) } else { level(form.sent.get(&format!("level:{id}"))) };
+            wanted.push((id, own.or(general)));
+        }
+    }
+    if wanted.iter().any(|(_, level)| level.is_none()) {
+        form.fault("level", language.say("profile-level-needed"));
+    }
+    if needs_claim && wanted.is_empty() && !form.has_faults() {
+        form.fault("title", language.say("profile-empty"));
+    }
+    wanted.into_iter().filter_map(|(id, level)| Some((id, level?))).collect()
+}
+
+fn terms(form: &mut Form) -> Terms {
+    let language = form.language;
+    let languages = places::read_languages(form, "languages");
+    if languages.len() > LANGUAGES_MAX && !form.is_faulty("languages") {
+        form.fault("languages", language.with("profile-languages-most", [("n", LANGUAGES_MAX.into())]));
+    }
+    let available = form.sent.parsed("available").unwrap_or_else(|_| {
+        form.fault("available", language.say("profile-date"));
+        None
+    });
+    let modes: Result<Vec<WorkMode>, _> = form.sent.all("mode").filter(|mode| !mode.is_empty()).map(str::parse).collect();
+    let modes = modes.unwrap_or_else(|_| {
+        form.fault("", language.say("profile-choose"));
+        Vec::new()
+    });
+    Terms { languages, region: places::read_country(form, "region"), modes, available }
+}

@@ -1,0 +1,16 @@
+//! What the Find work screens remember between requests. None of it is written to disk.
+
+use super::{sent::Upload, visibility::Hiding};
+use crate::{api::publication::state::Change, client::wallet::draft::ProfileDraft};
+
+#[derive(Debug, Default)]
+pub(crate) struct Memory {
+    /// The last withdrawal from the web UI.
+    pub(super) hiding: Option<Hiding>,
+    /// What a CV or a job title proposes, until it is saved.
+    pub(super) draft: Option<ProfileDraft>,
+    /// An upload with a certificate that needs an e-mail address.
+    pub(super) upload: Vec<Upload>,
+    /// The unpublished changes, with a hash of what they were computed from.
+    pub(super) changes: Option<(blake3::Hash, Vec<Change>)>,
+}

@@ -1,0 +1,194 @@
+//! My profile: the profile's form, and the owner's certificates with their checks in words.
+
+use knackmesh_protocol::{credential::Check, place};
+use maud::{Markup, html};
+
+use super::{
+    card, changes, dates, editor,
+    form::Form,
+    labels::{Labels, Wanted},
+    parts::{self, Names},
+    recognising,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{CredentialRow, Error, Exit, ProfileOrder, SkillRow},
+    http::page::issuer::collecting,
+};
+
+/// Certificates on one screen.
+const AT_ONCE: usize = 20;
+
+pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    draw(site, &editor::filled(site, language, None).await?, asked).await
+}
+
+pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
+    editor::save(site, &mut form, false).await;
+    match form.has_faults() {
+        true => draw(site, &form, &Sent::default()).await,
+        false => Ok(Answer::Go("/profile?saved=yes".to_owned())),
+    }
+}
+
+async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
+    let (language, status) = (form.language, site.status().await?);
+    let state = site.client().publication().state().await?;
+    let unpublished = changes::read(site, &status, &state).await?;
+    let certificates = certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
+    let title = language.say("nav-profile");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("profile-what")) } }
+        @if !asked.get("saved").is_empty() { p role="status" { (parts::tag("good", &language.say("profile-saved"))) } }
+        (changes::list(site, language, &state, &unpublished))
+        p.actions {
+            a.button href="/others-see" { (language.say("profile-preview")) }
+            a.button href="/profile/upload" { (language.say("upload-title")) }
+            a href="#certificates" { (language.with("profile-certificates-count", [("n", status.credentials.into())])) }
+        }
+        form.flow.narrow #terms method="post" action="/profile" {
+            (editor::fields(site, form))
+            p.actions.stays-in-view { button.main-action { (language.say("profile-save")) } }
+        }
+        (certificates)
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+async fn certificates(site: &Site, language: Language, skip: usize, total: usize) -> Result<Markup, Error> {
+    let rows = site.client().wallet().credentials_page(Vec::new(), skip, Some(AT_ONCE)).await?;
+    let names = Names::read(site).await?;
+    let mut judged: Vec<_> = rows.iter().map(|row| (row, verdict(language, row))).collect();
+    // Those that need their owner go first.
+    judged.sort_by_key(|(_, (_, is_due))| !*is_due);
+    let (waiting, end) = (collecting::waiting(site, language).await?, skip.saturating_add(rows.len()));
+    Ok(html! {
+        section #certificates {
+            h2 { (language.say("profile-certificates")) }
+            (waiting)
+            @if total == 0 { p.narrow { (language.say("profile-certificates-none")) } }
+            p.actions {
+                a href="/collect" { (language.say("collect-title")) }
+                a href="/evidence" { (language.say("profile-evidence")) }
+            }
+            @if !rows.is_empty() {
+                ul.list { @for (row, (verdict, _)) in &judged { (certificate(site, language, row, &names, verdict)) } }
+            }
+            @if skip > 0 || end < total {
+                p.actions {
+                    @if skip > 0 { a.button href={ "/profile?from=" (skip.min(total).saturating_sub(AT_ONCE)) "#certificates" } { (language.say("profile-previous")) } }
+                    @if !rows.is_empty() { span { (language.with("profile-range", [("from", (skip + 1).into()), ("to", end.into()), ("all", total.into())])) } }
+                    @if end < total { a.button href={ "/profile?from=" (end) "#certificates" } { (language.say("profile-next")) } }
+                }
+            }
+        }
+    })
+}
+
+/// A certificate's verdict, and whether it needs its owner. A valid signature does not say who the issuer is.
+pub(super) fn verdict(language: Language, row: &CredentialRow) -> (Markup, bool) {
+    match parts::verdict(language, &row.checks, row.valid_until) {
+        (_, false) if !matches!(row.checks.trusted_issuer, Check::Pass) => {
+            (parts::tag("good", &language.say("verdict-not-all")), false)
+        }
+        verdict => verdict,
+    }
+}
+
+/// "Issued by NAME", with the day if it is known.
+pub(super) fn issued_by(language: Language, row: &CredentialRow, names: &Names) -> String {
+    let who = ("who", names.of(language, &row.checks.issuer).into());
+    match row.valid_from {
+        Some(from) => language.with("profile-issued-on", [who, ("day", dates::day(language, from).into())]),
+        None => language.with("profile-issued-by", [who]),
+    }
+}
+
+fn certificate(site: &Site, language: Language, row: &CredentialRow, names: &Names, verdict: &Markup) -> Markup {
+    let title = &row.checks.credential;
+    html! {
+        li.panel {
+            div.row-head { h3 { (title) } (verdict) }
+            p { (issued_by(language, row, names)) }
+            (skills(site, language, &row.skills))
+            details {
+                summary { (language.say("profile-checks")) span.quiet { ": " (title) } }
+                (parts::checks(language, &row.checks, true, row.valid_until))
+                (recognising::offer(language, &row.checks))
+                details {
+                    summary { (language.say("specialists")) }
+                    p.raw {
+                        (row.checks.format) "\nid      " (row.checks.id) "\nissuer  " (row.checks.issuer)
+                        @for skill in &row.skills { "\nskill   " (skill.skill.as_str()) }
+                        @for reason in &row.checks.reasons { "\n" (reason.check) ": " (reason.reason) }
+                    }
+                }
+            }
+            details {
+                summary { (language.say("profile-remove")) span.quiet { ": " (title) } }
+                form.flow method="post" action="/badges/remove" {
+                    p { (language.say("profile-remove-why")) }
+                    button.slim.grave name="id" value=(row.checks.id) { (language.say("profile-remove-now")) }
+                }
+            }
+        }
+    }
+}
+
+/// A certificate's skills with their levels.
+pub(super) fn skills(site: &Site, language: Language, rows: &[SkillRow]) -> Markup {
+    html! {
+        @if !rows.is_empty() {
+            ul.skills {
+                @for row in rows {
+                    li {
+                        (card::name(site, language, &row.skill, row.label.clone()))
+                        @if let Some(level) = row.shown_level() { " " small { "(" (parts::level(language, level)) ")" } }
+                        @if row.evidence { " " small { "(" (language.say("profile-evidence")) ")" } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Adds or drops single skills, for other screens and the forms of earlier releases.
+pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let mut claim = Vec::new();
+    for skill in sent.all("skill").filter(|skill| !skill.is_empty()) {
+        let level = editor::level(sent.get(&format!("level:{skill}"))).or_else(|| editor::level(sent.get("level")));
+        let wrong = || Error::new(Exit::Usage, "a level is a number from 1 to 5", "choose one of the list");
+        let name = Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
+        claim.push((name.unwrap_or_else(|_| skill.to_owned()), level.ok_or_else(wrong)?));
+    }
+    let drop = sent.all("drop").map(str::to_owned).collect();
+    let Err(error) = site.client().wallet().profile(ProfileOrder { terms: None, claim, drop }).await else {
+        return Ok(Answer::Go("/profile#word".to_owned()));
+    };
+    let mut form = editor::filled(site, language, None).await?;
+    form.sent.set("add", sent.get("skill"));
+    form.error("add", &error);
+    draw(site, &form, &Sent::default()).await
+}
+
+/// The form of earlier releases, which has only the terms. Its region may be a town.
+pub(super) async fn save_terms(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let (mut form, region) = (editor::filled(site, language, None).await?, sent.get("region"));
+    let is_town = place::country(region).found().is_none() && place::find(region).found().is_some();
+    form.sent.set(if is_town { "town" } else { "region" }, region);
+    form.sent.set("available", sent.get("available"));
+    let is_codes = sent.get("languages").split([',', ' ']).all(|tag| tag.len() <= 3);
+    let codes = sent.get("languages").split([',', ' ']).filter(|tag| !tag.is_empty()).collect::<Vec<_>>().join(", ");
+    form.sent.set("languages", if is_codes { codes.as_str() } else { sent.get("languages") });
+    form.sent.set("mode", "");
+    sent.all("mode").for_each(|mode| form.sent.push("mode", mode));
+    save(site, form).await
+}
+
+pub(super) async fn remove(site: &Site, sent: &Sent) -> Outcome {
+    site.client().wallet().forget(vec![sent.get("id").to_owned()]).await?;
+    site.profile().changes = None;
+    Ok(Answer::Go("/profile#certificates".to_owned()))
+}

@@ -1,0 +1,250 @@
+//! "Check what employers will see", and publishing no more than that.
+
+use knackmesh_protocol::{
+    consent::Present,
+    limits::LEASE_MAX_MS,
+    skill::{SkillId, Tier},
+    summary::{Claim, Content},
+};
+use maud::{Markup, html};
+
+use super::{
+    card::{self, Card},
+    changes, dates,
+    form::Form,
+    parts::{self, Names},
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    steps,
+    words::Language,
+};
+use crate::{
+    api::{PreviewReport, ProfileOrder, StatusReport},
+    client::publication::review::{Approval, Approved, digest},
+    clock::now,
+};
+
+const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// The longest that the network allows.
+const DAYS_MAX: u64 = LEASE_MAX_MS / DAY_MS;
+/// For how many days somebody can be found.
+const DAYS: [u64; 3] = [1, 3, DAYS_MAX];
+
+pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
+    let mut form = Form::of(language, asked);
+    if !form.sent.get("seen").is_empty() && form.sent.all("show").next().is_none() {
+        form.fault("", language.say("review-nothing-ticked"));
+    }
+    draw(site, &form).await
+}
+
+async fn draw(site: &Site, form: &Form) -> Outcome {
+    let (language, sent, publication) = (form.language, &form.sent, site.client().publication());
+    let preview = publication.review(sent.parsed("present")?, sent.all("show").map(str::to_owned).collect()).await?;
+    let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
+    let label = language.with("person", [("code", parts::person(&status.view).into())]);
+    let card = |content: &Content| Card::of(site, language, label.clone(), content).render(language);
+    let unpublished = state.changes(preview.as_ref().map(|preview| &preview.content));
+    let (title, what) = (language.say("review-title"), language.say(if state.published.is_some() { "review-what" } else { "review-unpublished" }));
+    let head = html! {
+        @if sent.get("step").is_empty() { div.head { h1 { (title) } p { (what) } } } @else { (steps::head(language, 4, &title, &what)) }
+        (form.summary())
+        (changes::list(site, language, &state, &unpublished))
+    };
+    let live = html! {
+        @if let Some(content) = state.published.as_ref().filter(|_| !unpublished.is_empty()) {
+            section.shown aria-labelledby="published" {
+                h2 #published { (language.say("review-published")) }
+                div.flow {
+                    p { (language.say("review-published-why")) }
+                    (card(content))
+                    form method="post" action="/hide" { button { (language.say("home-hide")) } }
+                }
+            }
+        }
+    };
+    let Some(preview) = preview else {
+        let body = html! {
+            (head)
+            div.empty {
+                h2 { (language.say("review-empty")) }
+                p { (language.say("review-empty-why")) }
+                a.button.main-action href="/start/cv" { (language.say("home-create")) }
+            }
+            (live)
+        };
+        return Screen::with_form(title, "/profile", form, body);
+    };
+    let all = preview.all.as_ref().unwrap_or(&preview.content);
+    let held = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
+    let excess = held.iter().filter(|row| all.claim(&row.skill).is_none()).count();
+    let body = html! {
+        (head)
+        form.flow method="post" action="/others-see" {
+            input type="hidden" name="seen" value=(digest(all));
+            input type="hidden" name="step" value=(sent.get("step"));
+            div.split {
+                div.flow {
+                    section.shown aria-labelledby="shown" {
+                        h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
+                        div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names)) }
+                    }
+                    @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
+                    p { a href="/profile" { (language.say("review-edit")) } }
+                }
+                (stays(language))
+            }
+            (duration(form, &status))
+            p.actions {
+                button.main-action { (language.say("review-publish")) }
+                span.soft { (language.say("review-publish-why")) }
+            }
+            div { (selection(site, language, &preview)) (policy(language, preview.present)) (record(language, &preview)) }
+        }
+        (live)
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim) -> String {
+    card::name(site, language, claim.skill(), content.label(claim.skill(), site.vocabulary()))
+}
+
+/// The issuer and the month of each certificate, which are published too.
+fn issuers(site: &Site, language: Language, content: &Content, names: &Names) -> Markup {
+    html! {
+        @for (claim, backing) in content.claims().iter().filter_map(|claim| Some((claim, claim.backing()?))) {
+            p.hint {
+                (language.with("review-issuer", [
+                    ("name", claim_name(site, language, content, claim).into()),
+                    ("who", names.of(language, backing.issuer.as_str()).into()),
+                    ("month", backing.awarded.to_string().into()),
+                ]))
+                @if claim.tier() == Tier::Evidence { " (" (language.say("profile-evidence")) ")" }
+            }
+        }
+    }
+}
+
+fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> Markup {
+    html! {
+        label.choice {
+            input type="radio" name=(name) value=(value) checked[is_chosen];
+            span { b { (title) } (why) }
+        }
+    }
+}
+
+fn duration(form: &Form, status: &StatusReport) -> Markup {
+    let (language, longest) = (form.language, DAYS_MAX.to_string());
+    let chosen = Some(form.sent.get("for")).filter(|days| !days.is_empty()).unwrap_or(&longest);
+    html! {
+        fieldset id="for" {
+            legend.label { (language.say("review-duration")) }
+            (form.at("for"))
+            div.durations {
+                @for days in DAYS.into_iter().rev() {
+                    @let until = dates::moment(language, now().plus_ms(days * DAY_MS));
+                    (choice("for", &days.to_string(), chosen == days.to_string(), &language.with("days", [("days", days.into())]), &until))
+                }
+                @if let Some(until) = status.published_until {
+                    (choice("for", "same", chosen == "same", &language.say("review-same"), &dates::moment(language, until)))
+                }
+            }
+        }
+    }
+}
+
+/// Everything that could be published, with ticks at what is on the card.
+fn selection(site: &Site, language: Language, preview: &PreviewReport) -> Markup {
+    let all = preview.all.as_ref().unwrap_or(&preview.content);
+    html! {
+        details open[preview.all.is_some()] {
+            summary { (language.say("review-leave-out")) }
+            ul.keep.narrow {
+                @for claim in all.claims() {
+                    @let is_shown = preview.content.claim(claim.skill()).is_some();
+                    li {
+                        @if !is_shown { input type="hidden" name="unseen" value=(claim.skill()); }
+                        label {
+                            input type="checkbox" name="show" value=(claim.skill()) checked[is_shown];
+                            span { b { (claim_name(site, language, all, claim)) } }
+                        }
+                    }
+                }
+            }
+            p { button formmethod="get" formaction="/others-see" { (language.say("review-update")) } }
+        }
+    }
+}
+
+fn policy(language: Language, chosen: Present) -> Markup {
+    html! {
+        details open[chosen != Present::default()] {
+            summary { (language.say("review-policy")) }
+            fieldset.narrow {
+                legend.quiet { (language.say("review-policy")) }
+                div.choices {
+                    @for policy in Present::ALL {
+                        @let name = format!("review-policy-{}", policy.name().replace('_', "-"));
+                        (choice("present", policy.name(), policy == chosen, &language.say(&name), &language.say(&format!("{name}-why"))))
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn stays(language: Language) -> Markup {
+    html! {
+        div.flow {
+            section.stays {
+                h2 { (language.say("review-private")) }
+                ul { @for name in ["review-private-name", "review-private-cv", "review-private-rest"] { li { (language.say(name)) } } }
+            }
+            div.note.care { strong { (language.say("review-guess")) } p { (language.say("review-guess-why")) } }
+        }
+    }
+}
+
+fn record(language: Language, preview: &PreviewReport) -> Markup {
+    html! {
+        details {
+            summary { (language.say("specialists")) }
+            p.raw lang="en" {
+                (preview.bytes) " bytes and a signature\npseudonym  " (preview.view) "\nnode       " (preview.node)
+                "\nheadline   " (preview.content.headline())
+                @for claim in preview.content.claims() {
+                    "\nclaim      " (claim.skill().as_str()) "\n  level " (claim.level()) ", tier " (claim.tier())
+                    @if let Some(backing) = claim.backing() {
+                        "\n  issuer " (backing.issuer) ", awarded " (backing.awarded) "\n  commitment " (backing.commitment)
+                    }
+                }
+                @for line in &preview.left_out { "\nleft out   " (line) }
+            }
+        }
+    }
+}
+
+/// Publishes what the card showed. Anything else is shown first.
+pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let mut form = Form::of(language, sent);
+    let lease_ms = match form.sent.get("for") {
+        "same" => site.status().await?.published_until.map(|until| until.since_ms(now())),
+        days => days.parse::<u64>().ok().filter(|days| DAYS.contains(days)).map(|days| days * DAY_MS),
+    };
+    let (Some(lease_ms), Some(present)) = (lease_ms, form.sent.parsed::<Present>("present")?) else {
+        form.fault("for", language.say("review-incomplete"));
+        return draw(site, &form).await;
+    };
+    let ids = |name: &str| form.sent.all(name).filter_map(|id| id.parse().ok()).collect::<Vec<SkillId>>();
+    let seen = form.sent.get("seen").to_owned();
+    let approval = Approval { seen, unseen: ids("unseen"), claims: ids("show"), lease_ms, present };
+    match site.client().publication().publish_approved(approval).await {
+        Ok(Approved::Published) => return Ok(Answer::Go("/home".to_owned())),
+        Ok(Approved::Unseen) => form.fault("", language.say("review-changed")),
+        Ok(Approved::NothingChosen) => form.fault("", language.say("review-nothing-ticked")),
+        Err(error) => form.error("", &error),
+    }
+    draw(site, &form).await
+}

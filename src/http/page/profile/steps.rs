@@ -1,0 +1,173 @@
+//! The first three steps to a published profile: the invitation, the CV or a job title, and "Is this right?".
+
+use knackmesh_protocol::pickup;
+use maud::{Markup, html};
+
+use super::{
+    editor, upload,
+    form::Form,
+    labels::{self, Labels, Wanted},
+    parts::tag,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::Exit,
+    client::{
+        issuer::CollectionState,
+        wallet::{ImportOutcome, draft::ProfileDraft},
+    },
+    http::page::issuer::collecting,
+};
+
+/// A step's number, title and introduction.
+pub(super) fn head(language: Language, step: u8, title: &str, what: &str) -> Markup {
+    html! { div.head { span.step { (language.with("start-step", [("n", step.into())])) } h1 { (title) } p { (what) } } }
+}
+
+fn go(address: &str) -> Outcome {
+    Ok(Answer::Go(address.to_owned()))
+}
+
+pub(super) async fn invitation(site: &Site, form: &Form) -> Outcome {
+    let (language, is_connected) = (form.language, site.status().await?.peers > 0);
+    let title = language.say("start-invitation-title");
+    let body = html! {
+        (head(language, 1, &title, &language.say("start-invitation-what")))
+        @if is_connected {
+            p.actions { (tag("good", &language.say("start-connected"))) a.button.main-action href="/start/cv" { (language.say("start-continue")) } }
+        }
+        form.flow.narrow method="post" action="/start" {
+            (form.summary())
+            (form.field("invitation", "start-invitation").hint("start-invitation-hint").lines(4))
+            p.actions {
+                button.main-action[!is_connected] { (language.say("start-connect")) }
+                @if !is_connected { a href="/start/cv" { (language.say("start-skip")) } }
+            }
+        }
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+/// Joins by an invitation. A certificate's collection code joins too.
+pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
+    let text = form.required("invitation");
+    if form.has_faults() {
+        return invitation(site, &form).await;
+    }
+    let failure = if pickup::has_code(&text) {
+        match site.client().wallet().collect(&text).await {
+            Ok(collection) => collection.error.filter(|_| collection.state == CollectionState::Refused),
+            Err(error) => Some(error),
+        }
+    } else {
+        match site.client().admin().join(&text).await {
+            Err(error) if error.exit == Exit::Network => {
+                form.fault("invitation", form.language.say("start-no-answer"));
+                None
+            }
+            joined => joined.err(),
+        }
+    };
+    if let Some(error) = failure {
+        form.error("invitation", &error);
+    }
+    if form.has_faults() { invitation(site, &form).await } else { go("/start/cv") }
+}
+
+pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
+    let (language, is_connected) = (form.language, site.status().await?.peers > 0);
+    let mut collected = site.client().wallet().collections().await?;
+    collected.retain(|collection| collection.state == CollectionState::Collected);
+    let title = language.say("start-cv-title");
+    let body = html! {
+        (head(language, 2, &title, &language.say("start-cv-what")))
+        @if is_connected { p { (tag("good", &language.say("start-connected"))) } }
+        @for name in collected.iter().filter_map(|collection| collection.achievement.as_deref()) {
+            p { (tag("good", &language.with("start-collected", [("name", name.into())]))) }
+        }
+        (collecting::waiting(site, language).await?)
+        form.flow.narrow method="post" action="/start/cv" enctype="multipart/form-data" {
+            (form.summary())
+            (upload::drop_zone(form, "start-cv-title", "start-cv-kinds"))
+            p.actions {
+                button.main-action data-no-script { (language.say("start-cv-read")) }
+                a href="/start/title" { (language.say("start-cv-none")) }
+            }
+        }
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let mut form = Form::new(language);
+    let Some(received) = upload::receive(site, &mut form, sent).await? else { return cv(site, &form).await };
+    let is_refused = |row: &ImportOutcome| matches!(row, ImportOutcome::Refused { .. });
+    if received.needs_email() || !received.report.rows.iter().all(is_refused) {
+        return upload::answer(site, &form, &received).await;
+    }
+    for error in received.report.errors() {
+        form.error("files", error);
+    }
+    if !form.has_faults() {
+        form.fault("files", language.say("upload-nothing-read"));
+    }
+    cv(site, &form).await
+}
+
+pub(super) fn title(form: &Form) -> Outcome {
+    let (language, title) = (form.language, form.language.say("start-title-title"));
+    let body = html! {
+        (head(language, 2, &title, &language.say("start-title-what")))
+        form.flow.narrow method="post" action="/start/title" {
+            (form.summary())
+            (labels::picker(form, "title", "profile-title", Wanted::Occupation).hint("start-title-hint").required())
+            p.actions { button.main-action { (language.say("start-continue")) } a href="/start/cv" { (language.say("start-title-cv")) } }
+        }
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
+    form.required("title");
+    let picked = Labels::new(site, form.language).read(&mut form, "title", Wanted::Occupation);
+    let Some(picked) = picked else { return title(&form) };
+    let draft = site.work(move |site| ProfileDraft::of_title(picked.id, site.vocabulary())).await?;
+    site.profile().draft = Some(draft);
+    go("/start/check")
+}
+
+pub(super) async fn check(site: &Site, language: Language) -> Outcome {
+    let draft = site.profile().draft.clone();
+    draw_check(site, &editor::filled(site, language, draft.as_ref()).await?)
+}
+
+fn draw_check(site: &Site, form: &Form) -> Outcome {
+    let (language, draft) = (form.language, site.profile().draft.clone().unwrap_or_default());
+    let title = language.say("start-check-title");
+    let found = match draft.stated() {
+        0 => String::new(),
+        count => language.with("upload-found", [("n", count.into())]) + " ",
+    };
+    let body = html! {
+        (head(language, 3, &title, &(found + &language.say("start-check-what"))))
+        form.flow.narrow method="post" action="/start/check" {
+            (editor::fields(site, form))
+            @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
+            @if draft.is_cut { p.hint { (language.say("upload-cut")) } }
+            p.actions.stays-in-view { button.main-action { (language.say("start-save")) } }
+        }
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
+    let needs_claim = site.status().await?.credentials == 0;
+    editor::save(site, &mut form, needs_claim).await;
+    if form.has_faults() {
+        return draw_check(site, &form);
+    }
+    site.profile().draft = None;
+    go("/others-see?step=4")
+}

@@ -1,0 +1,221 @@
+//! Uploads: certificates are stored, and a CV becomes a draft for its owner to confirm.
+
+use knackmesh_protocol::limits::{CLAIMS_MAX, OCCUPATIONS_MAX};
+use maud::{Markup, html};
+
+use super::{
+    editor, overview,
+    form::Form,
+    frame,
+    labels::Labels,
+    parts::{Names, tag},
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::{
+    api::{Code, Error, Exit},
+    client::wallet::{File, Import, ImportOutcome, ImportReport, draft::ProfileDraft},
+};
+
+/// What became of an upload.
+pub(super) struct Received {
+    pub report: ImportReport,
+    draft: Option<ProfileDraft>,
+}
+
+impl Received {
+    /// The refusal of a certificate that was issued to an e-mail address.
+    fn email_error(&self) -> Option<&Error> {
+        self.report.errors().find(|error| is_about_email(error))
+    }
+
+    pub(super) fn needs_email(&self) -> bool {
+        self.email_error().is_some()
+    }
+}
+
+fn is_about_email(error: &Error) -> bool {
+    error.code == Code::EMAIL_NEEDED || error.code == Code::EMAIL_MISMATCH
+}
+
+/// The field `files`. Choosing a file sends its form.
+pub(super) fn drop_zone(form: &Form, label: &str, kinds: &str) -> Markup {
+    let language = form.language;
+    html! {
+        (form.at("files"))
+        div.drop {
+            strong { (language.say("upload-choose")) }
+            span { (language.say("upload-drop")) }
+            span.hint #kinds { (language.say(kinds)) }
+            input #files type="file" name="files" multiple required data-submit aria-label=(language.say(label)) aria-describedby="kinds";
+            span role="status" {}
+        }
+    }
+}
+
+pub(super) fn show(language: Language) -> Outcome {
+    draw(&Form::new(language), &Markup::default(), true)
+}
+
+fn draw(form: &Form, results: &Markup, is_main: bool) -> Outcome {
+    let (language, title) = (form.language, form.language.say("upload-title"));
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("upload-what")) } }
+        (form.summary())
+        (results)
+        form.flow.narrow method="post" action="/profile/upload" enctype="multipart/form-data" {
+            (drop_zone(form, "upload-title", "upload-kinds"))
+            p.actions {
+                button.main-action[is_main] data-no-script { (language.say("upload-now")) }
+                a href="/collect" { (language.say("collect-title")) }
+                a href="/profile" { (language.say("upload-back")) }
+            }
+        }
+    };
+    Screen::with_form(title, "/profile", form, body)
+}
+
+/// Imports the files that were sent, or else those that waited for an e-mail address. `None` comes with a fault.
+pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Result<Option<Received>, Error> {
+    let waiting = std::mem::take(&mut site.profile().upload);
+    let is_retry = sent.files.is_empty() && !sent.get("retry").is_empty();
+    let uploads = if is_retry { waiting } else { std::mem::take(&mut sent.files) };
+    if uploads.is_empty() {
+        form.fault("files", form.language.say("upload-none"));
+        return Ok(None);
+    }
+    let email = Some(sent.get("email")).filter(|email| !email.is_empty()).map(str::to_owned);
+    form.sent = sent;
+    let files = uploads.iter().map(|file| File::new(file.name.clone(), file.bytes.to_vec())).collect();
+    let report = match site.client().wallet().import(files, Import { email, ..Import::default() }).await {
+        Ok(report) => report,
+        Err(error) => {
+            form.error("files", &error);
+            return Ok(None);
+        }
+    };
+    let read = move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
+    let received = site.work(read).await?;
+    let mut memory = site.profile();
+    memory.draft.clone_from(&received.draft);
+    memory.changes = None;
+    if received.needs_email() {
+        memory.upload = uploads;
+    }
+    Ok(Some(received))
+}
+
+pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let mut form = Form::new(language);
+    match receive(site, &mut form, sent).await? {
+        Some(received) => answer(site, &form, &received).await,
+        None => draw(&form, &Markup::default(), true),
+    }
+}
+
+/// Goes on to the draft if there was nothing but CVs, and otherwise says what became of each file.
+pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Outcome {
+    let Received { report: ImportReport { rows, passed_over }, draft } = received;
+    let is_cv = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(_));
+    if draft.is_some() && passed_over.is_empty() && rows.iter().all(is_cv) {
+        return Ok(Answer::Go("/start/check".to_owned()));
+    }
+    let (language, names) = (form.language, Names::read(site).await?);
+    let mut asking = Form::new(language);
+    if let Some(error) = received.email_error() {
+        asking.sent.set("email", form.sent.get("email"));
+        if error.code == Code::EMAIL_MISMATCH {
+            asking.fault("email", language.say("upload-email-other"));
+        }
+    }
+    let has_new = rows.iter().any(|row| matches!(row, ImportOutcome::Imported(_)));
+    let results = html! {
+        section.narrow aria-labelledby="results" {
+            h2 #results { (language.say("upload-results")) }
+            @if rows.is_empty() { p { (language.say("upload-nothing-read")) } }
+            @if !rows.is_empty() || !passed_over.is_empty() {
+                ul.panel.ruled-list {
+                    @for outcome in rows { li { (row(site, language, outcome, &names)) } }
+                    @for left in passed_over {
+                        li {
+                            div.row-head { h3 { (left.file) } (tag("care", &language.say("upload-skipped"))) }
+                            p lang="en" { (left.parts.join(", ")) }
+                        }
+                    }
+                }
+            }
+            @if received.needs_email() {
+                form.flow method="post" action="/profile/upload" {
+                    input type="hidden" name="retry" value="yes";
+                    (asking.field("email", "upload-email").hint("upload-email-hint").kind("email").required())
+                    button.main-action { (language.say("upload-email-add")) }
+                }
+            } @else if draft.is_some() {
+                p { a.button.main-action href="/start/check" { (language.say("upload-check")) } }
+            } @else if has_new {
+                p { a.button.main-action href="/others-see" { (language.say("changes-review")) } }
+            }
+        }
+    };
+    draw(form, &results, !received.needs_email() && draft.is_none() && !has_new)
+}
+
+fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {
+    let labels = Labels::new(site, language);
+    match outcome {
+        ImportOutcome::Imported(imported) => {
+            let credential = &imported.row.credential;
+            let (verdict, _) = overview::verdict(language, credential);
+            let named: Vec<String> = imported.row.suggestions.iter().map(|one| labels.of(&one.skill)).collect();
+            html! {
+                div.row-head { h3 { (credential.checks.credential) } (tag("good", &language.say("upload-added"))) }
+                p { (overview::issued_by(language, credential, names)) }
+                (overview::skills(site, language, &credential.skills))
+                p { (verdict) }
+                @if !named.is_empty() { p { (language.with("upload-mentions", [("names", named.join(", ").into())])) } }
+            }
+        }
+        ImportOutcome::Claims(claims) => {
+            let found: Vec<String> = claims.skills.iter().filter_map(|one| Some(labels.of(one.skill.as_ref()?))).collect();
+            html! {
+                h3 { (claims.file) }
+                p { (language.with("upload-found", [("n", found.len().into())])) }
+                @if !found.is_empty() { ul.skills { @for name in &found { li { (name) } } } }
+            }
+        }
+        ImportOutcome::Refused { file, reason } => {
+            let message = reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ").to_owned();
+            let (sentence, detail) = match is_about_email(reason) {
+                true => (language.say("upload-email-needed"), None),
+                false => frame::explained(language, &Error { message, ..reason.clone() }),
+            };
+            html! {
+                div.row-head { h3 { (file) } (tag("bad", &language.say("upload-not-added"))) }
+                p { (sentence) }
+                (frame::technical(language, detail.as_deref()))
+            }
+        }
+    }
+}
+
+/// The form of earlier releases: takes the ticked skills by the rules of `knack import`, or none if they do not all fit.
+pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
+    let ticked = sent.all("skill").map(|skill| {
+        let level = match sent.get(&format!("level:{skill}")) {
+            "" => None,
+            level => Some(editor::level(level)?),
+        };
+        Some((skill.parse().ok()?, level))
+    });
+    let wrong = || Error::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
+    let ticked: Vec<_> = ticked.collect::<Option<_>>().ok_or_else(wrong)?;
+    let excess = site.client().wallet().claim_all_or_none(&ticked).await?;
+    if excess > 0 {
+        let message = format!(
+            "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
+        );
+        return Err(Error::new(Exit::Usage, message, format!("tick {excess} fewer")).with_code(Code::PROFILE_FULL));
+    }
+    Ok(Answer::Go("/profile#word".to_owned()))
+}
