@@ -119,7 +119,8 @@ pub fn start(
             news.mark_unchanged();
             let lists = [client.inquiry().events().await, client.hiring().events().await];
             let events = lists.into_iter().flat_map(|list| {
-                list.inspect_err(|error| tracing::warn!(%error, "the webhook's events cannot be read")).unwrap_or_default()
+                list.inspect_err(|error| tracing::warn!(%error, "the webhook's events cannot be read"))
+                    .unwrap_or_default()
             });
             for event in events.filter(|event| known.insert(event.id)) {
                 if on_their_way.len() >= WEBHOOK_PENDING_MAX {

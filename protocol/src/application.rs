@@ -76,7 +76,8 @@ pub fn private_summary(
     now: Timestamp,
 ) -> Result<Signed<Summary>, PublishError> {
     let issued = now.minus_ms(LEASE_MAX_MS);
-    let consent = Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, LEASE_MIN_MS)?, view);
+    let consent =
+        Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, LEASE_MIN_MS)?, view);
     Ok(Signed::sign(Summary::new(&consent, 0, Reach::Direct(node), issued)?, view))
 }
 
@@ -97,14 +98,16 @@ mod tests {
         let now = Timestamp::from_unix_ms(1_800_000_000_000);
         let [view, employer] = [1, 2].map(|seed| SecretKey::from_seed([seed; 32]));
         let (node, bare) = (NodeId::of(&employer.public()), [("urn:skill:a".parse().unwrap(), Level::MIN)]);
-        let (content, _) = Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
+        let (content, _) =
+            Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
         let summary = private_summary(content, &view, NodeId::of(&view.public()), now).unwrap();
         assert!(is_private(summary.body()) && !summary.body().is_current(now.minus_ms(LEASE_MAX_MS / 2)));
 
         let terms = |retention_days| Undertaking { purpose: "p".into(), retention_days, contact: "c".into() };
         let inquiry = |days, role: &str| {
             let (skills, until) = (vec![bare[0].0.clone()], now.plus_ms(1000));
-            let asked = Inquiry::new(employer.public(), &summary, skills, terms(days), Nonce([0; 32]), now, until);
+            let asked =
+                Inquiry::new(employer.public(), &summary, skills, terms(days), Nonce([0; 32]), now, until);
             let invitation =
                 Invitation { node: node.clone(), role: role.into(), text: String::new(), organisation: None };
             asked.unwrap().inviting(invitation, until).unwrap()

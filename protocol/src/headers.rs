@@ -70,7 +70,8 @@ fn parse(text: &str) -> Option<(Headers, &str)> {
     let mut values: [String; 6] = Default::default();
     let mut remaining = KEYS.into_iter().zip(&mut values);
     for line in block.split('\n') {
-        let (key, value) = line.split_once(": ").filter(|(_, value)| value.len() <= HEADER_VALUE_BYTES_MAX)?;
+        let (key, value) =
+            line.split_once(": ").filter(|(_, value)| value.len() <= HEADER_VALUE_BYTES_MAX)?;
         *remaining.find(|(known, _)| *known == key)?.1 = shown(value);
     }
     let [employer, website, place, hours, pay, name] = values;

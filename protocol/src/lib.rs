@@ -29,6 +29,7 @@ pub mod did;
 pub mod evidence;
 pub mod jose;
 pub mod log;
+pub mod place;
 pub mod rdf;
 
 pub mod credential;
@@ -43,12 +44,14 @@ pub mod summary;
 pub mod cell;
 pub mod published;
 
+pub mod headers;
 pub mod inquiry;
 pub mod letter;
 pub mod ranking;
 pub mod recall;
 
 pub mod growth;
+pub mod posting;
 
 pub mod promise;
 pub mod role;
@@ -58,6 +61,11 @@ pub mod workforce;
 pub mod message;
 
 pub mod extension;
+pub mod follow_up;
+
 pub mod notice;
+pub mod pickup;
 
 pub mod peer;
+
+pub mod application;

@@ -13,20 +13,28 @@ macro_rules! limits {
     };
 }
 
+mod applications;
 mod backups;
 mod catalogue;
 mod delivery;
+mod hiring;
 mod logs;
+mod pickups;
 mod readers;
+mod replies;
 mod tables;
 mod teams;
 mod titles;
 
+pub use applications::*;
 pub use backups::*;
 pub use catalogue::*;
 pub use delivery::*;
+pub use hiring::*;
 pub use logs::*;
+pub use pickups::*;
 pub use readers::*;
+pub use replies::*;
 pub use tables::*;
 pub use teams::*;
 pub use titles::*;

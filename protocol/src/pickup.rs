@@ -106,7 +106,8 @@ impl CollectionCode {
             return Err(CodeError::Several);
         }
         let mut codes = candidates.filter_map(Self::read);
-        let first = codes.next().ok_or(if has_code(text) { CodeError::Damaged } else { CodeError::Absent })?;
+        let first =
+            codes.next().ok_or(if has_code(text) { CodeError::Damaged } else { CodeError::Absent })?;
         if codes.any(|other| other.secret != first.secret) { Err(CodeError::Several) } else { Ok(first) }
     }
 

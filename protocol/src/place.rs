@@ -13,6 +13,7 @@ mod names;
 mod spelling;
 mod town;
 
+pub(crate) use self::{area::split_distance, lookup::by_own_name};
 pub use self::{
     area::{Area, NotAnArea, Within},
     hours::{Hours, NotHours},
@@ -21,7 +22,6 @@ pub use self::{
     names::{country, language, language_name, region_name},
     town::{Town, UnknownTown},
 };
-pub(crate) use self::{area::split_distance, lookup::by_own_name};
 
 /// What a name stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]

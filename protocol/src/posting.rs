@@ -56,7 +56,8 @@ impl Details {
                 "h" => details.hours = value.parse().ok(),
                 "p" => {
                     let seconds = value.parse::<u32>().ok();
-                    details.posted = seconds.map(|seconds| Timestamp::from_unix_ms(1000 * u64::from(seconds)));
+                    details.posted =
+                        seconds.map(|seconds| Timestamp::from_unix_ms(1000 * u64::from(seconds)));
                 }
                 "u" => details.closes = value.parse().ok(),
                 "n" => details.node = value.parse().ok(),
@@ -121,7 +122,9 @@ fn encode(text: &str) -> String {
     for byte in text.bytes() {
         match byte {
             b' ' => encoded.push('+'),
-            _ if byte.is_ascii_alphanumeric() || b"-._~@:/,()".contains(&byte) => encoded.push(char::from(byte)),
+            _ if byte.is_ascii_alphanumeric() || b"-._~@:/,()".contains(&byte) => {
+                encoded.push(char::from(byte))
+            }
             // Writing to a string cannot fail.
             _ => write!(encoded, "%{byte:02X}").unwrap_or_default(),
         }

@@ -319,7 +319,9 @@ impl TryFrom<ContentDraft> for Content {
 /// The number of claims before the optional area and hours. The first claim is always a skill.
 fn count_skills(claims: &[Claim]) -> usize {
     let without_last = |count: usize, is_meant: fn(&SkillId) -> bool| match &claims[..count] {
-        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => count - 1,
+        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => {
+            count - 1
+        }
         _ => count,
     };
     let before_hours = without_last(claims.len(), |id| Hours::of_id(id).is_some());
@@ -359,7 +361,8 @@ impl Content {
         keep: impl Fn(&SkillId) -> bool,
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
-        let mut claims: Vec<Claim> = self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
+        let mut claims: Vec<Claim> =
+            self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
         let headline = selection::headline(&claims, vocabulary);
         if !claims.is_empty() {
             claims.extend_from_slice(self.place_claims());

@@ -28,13 +28,13 @@ mod table;
 mod tsv;
 pub mod usual;
 
+pub(crate) use self::nearest::edit_distance;
 pub(crate) use self::standard::NAMES as ESCO_NAMES;
 use self::{
     import::{Entry, Taxonomy},
     names::{NameIndex, fold, unqualified},
     table::Table,
 };
-pub(crate) use self::nearest::edit_distance;
 pub use self::{names::Names, occupation::Occupation, related::Relation};
 
 /// The weight of a skill that a vocabulary does not hold, in thousandths of a nat: as rare as a

@@ -48,7 +48,10 @@ fn a_claim_names_its_holder_and_the_issuers_node() {
     let (code, holder) = (code(&USUAL, [1; 16]), SecretKey::from_seed([3; 32]));
     let sent = Envelope::decode(&extension::request(&code.claim(&holder))).unwrap();
     let claim = sent.open::<Collect>().unwrap().0.body().clone();
-    assert_eq!((claim.holder, NodeId::of(&claim.node), claim.secret), (holder.public(), code.node(), code.secret()));
+    assert_eq!(
+        (claim.holder, NodeId::of(&claim.node), claim.secret),
+        (holder.public(), code.node(), code.secret())
+    );
 }
 
 proptest! {

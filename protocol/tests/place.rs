@@ -85,7 +85,8 @@ fn towns_are_found_as_people_write_them() {
 /// This also shows that the asset is sorted by the keys that the program computes.
 #[test]
 fn a_label_names_its_own_town() {
-    let is_lost = |town: &&Town| [false, true].iter().any(|de| place::find(&town.label(*de)) != Lookup::Found(**town));
+    let is_lost =
+        |town: &&Town| [false, true].iter().any(|de| place::find(&town.label(*de)) != Lookup::Found(**town));
     assert_eq!(TOWNS.iter().step_by(16).filter(is_lost).collect::<Vec<_>>(), Vec::<&Town>::new());
 }
 
@@ -93,7 +94,10 @@ fn a_label_names_its_own_town() {
 fn the_town_of_a_cv_or_an_advert_is_that_of_its_address_or_title() {
     for (text, expected) in [
         ("Maren Okafor\nNurse\nLindenweg 4, 27749 Delmenhorst, Germany | m@example.org", Some("Delmenhorst")),
-        ("Maren Okafor\nPflegerin\nLindenweg 4, 27749 Delmenhorst | m@example.org\nKlinik, Bremen", Some("Delmenhorst")),
+        (
+            "Maren Okafor\nPflegerin\nLindenweg 4, 27749 Delmenhorst | m@example.org\nKlinik, Bremen",
+            Some("Delmenhorst"),
+        ),
         ("Registered Nurse (m/f/d), Surgical Ward, Bremen\n\nAbout us", Some("Bremen")),
         ("Koch (m/w/d) in Frankfurt (Oder)", Some("Frankfurt (Oder)")),
         ("Cook\nWe are from Hamburg.\nEinsatzort: Achim", Some("Achim")),
@@ -109,9 +113,13 @@ fn the_town_of_a_cv_or_an_advert_is_that_of_its_address_or_title() {
 
 #[test]
 fn countries_and_languages_have_names() {
-    for (name, code) in
-        [("Germany", "DE"), ("deutschland", "DE"), ("UK", "GB"), ("Georgia", "GE"), ("Niedersachsen", "DE-NI")]
-    {
+    for (name, code) in [
+        ("Germany", "DE"),
+        ("deutschland", "DE"),
+        ("UK", "GB"),
+        ("Georgia", "GE"),
+        ("Niedersachsen", "DE-NI"),
+    ] {
         let region = place::country(name).found().unwrap();
         assert_eq!(region.as_str(), code);
         assert_eq!(place::country(&place::region_name(&region, true)), Lookup::Found(region));
@@ -125,9 +133,14 @@ fn countries_and_languages_have_names() {
 
 #[test]
 fn an_area_filters_and_neither_ranks_nor_selects_shards() {
-    let (plain, near) = (query(&format!("<{SKILL}>")), query(&format!("<{SKILL}> tier:issuer Bremen + 30 km")));
+    let (plain, near) =
+        (query(&format!("<{SKILL}>")), query(&format!("<{SKILL}> tier:issuer Bremen + 30 km")));
     for name in ["Bremen", "Achim", "Stuhr", "Delmenhorst", "Lilienthal", "Oyten"] {
-        assert_eq!(points(&near, Some(town(name)), None), Some(points(&plain, None, None).unwrap()), "{name}");
+        assert_eq!(
+            points(&near, Some(town(name)), None),
+            Some(points(&plain, None, None).unwrap()),
+            "{name}"
+        );
     }
     for name in ["Hamburg", "Göttingen", "Bremerhaven"] {
         assert_eq!(points(&near, Some(town(name)), None), None, "{name}");
@@ -144,7 +157,9 @@ fn an_area_filters_and_neither_ranks_nor_selects_shards() {
 #[test]
 fn a_town_at_the_end_of_a_title_is_a_place_unless_it_is_part_of_the_work() {
     let expected = query("nurse within:\"Bremen, Germany + 30 km\"");
-    for text in ["nurse Bremen", "nurse bremen", "nurse in Bremen", "nurse, Bremen + 30 km", "nurse Bremen +30km"] {
+    for text in
+        ["nurse Bremen", "nurse bremen", "nurse in Bremen", "nurse, Bremen + 30 km", "nurse Bremen +30km"]
+    {
         assert_eq!(query(text), expected, "{text}");
     }
     for (text, name) in [
@@ -155,7 +170,9 @@ fn a_town_at_the_end_of_a_title_is_a_place_unless_it_is_part_of_the_work() {
     ] {
         assert_eq!(query(text).within().map(|within| within.town), Some(town(name)), "{text}");
     }
-    for text in ["Developer Mobile", "teacher Reading", "Sales Manager Enterprise", "Apache Cordova", "\"Bremen\""] {
+    for text in
+        ["Developer Mobile", "teacher Reading", "Sales Manager Enterprise", "Apache Cordova", "\"Bremen\""]
+    {
         assert_eq!(query(text).within(), None, "{text}");
     }
     for (text, said) in [
@@ -170,7 +187,8 @@ fn a_town_at_the_end_of_a_title_is_a_place_unless_it_is_part_of_the_work() {
 
 #[test]
 fn the_largest_radius_fits_beside_the_largest_advert() {
-    let mut skills = VOCABULARY.skills().iter().map(|skill| skill.id.clone()).filter(|id| id.as_str().len() > 60);
+    let mut skills =
+        VOCABULARY.skills().iter().map(|skill| skill.id.clone()).filter(|id| id.as_str().len() > 60);
     let requirements = (0..32).map(|_| (skills.by_ref().take(4).collect(), 1)).collect();
     let job = Job::of_parts(Vec::new(), requirements).unwrap();
     for name in ["Bremen", "Singapore", "Tromsø", "Suva"] {
@@ -197,7 +215,8 @@ fn the_area_and_the_hours_travel_as_claims_that_no_list_shows() {
 #[test]
 fn every_row_of_the_grid_has_cells_of_at_least_20_km() {
     for row in 1..899 {
-        let columns = (0..2000).collect::<Vec<u32>>().partition_point(|c| format!("{row}-{c}").parse::<Area>().is_ok());
+        let columns =
+            (0..2000).collect::<Vec<u32>>().partition_point(|c| format!("{row}-{c}").parse::<Area>().is_ok());
         let edge = (f64::from(row) * 0.2 - 89.9).abs() + 0.1;
         let width = 40_030.0 * edge.to_radians().cos() / columns as f64;
         assert!((20.0..25.0).contains(&width), "row {row}: {width}");

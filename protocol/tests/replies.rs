@@ -30,7 +30,8 @@ fn headers_are_readable_lines_and_plain_text_stays_as_it_is() {
 fn a_part_is_whole_and_inside_its_file() {
     let (id, from) = (Id([1; 32]), SecretKey::from_seed([1; 32]).public());
     let file = |size: usize| -> File {
-        let file = serde_json::json!({ "inquiry": id, "acceptance": id, "from": from, "name": "cv", "size": size });
+        let file =
+            serde_json::json!({ "inquiry": id, "acceptance": id, "from": from, "name": "cv", "size": size });
         serde_json::from_value(file).unwrap()
     };
     let is_legal = |size, offset, length| file(size).part(offset, vec![0; length]).is_some();

@@ -15,7 +15,9 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Advert, rfc3339, schemas};
+use crate::api::{
+    Code, Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Advert, rfc3339, schemas,
+};
 
 /// The type of the webhook's event for new matches.
 pub(crate) const MATCHED_EVENT: &str = "job.matched";
@@ -272,7 +274,9 @@ impl CandidateState {
             Self::Queued | Self::Waiting => Stage::Contacted,
             Self::Interested | Self::Applied => Stage::Interested,
             Self::Shortlisted => Stage::Shortlist,
-            Self::Undeliverable | Self::Unanswered | Self::Declined | Self::Ended | Self::Erased => Stage::Closed,
+            Self::Undeliverable | Self::Unanswered | Self::Declined | Self::Ended | Self::Erased => {
+                Stage::Closed
+            }
         }
     }
 }

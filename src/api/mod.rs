@@ -5,10 +5,12 @@
 pub(crate) mod admin;
 pub(crate) mod error;
 pub(crate) mod exports;
+pub(crate) mod hiring;
 pub(crate) mod inquiry;
 pub(crate) mod issuer;
 pub(crate) mod jobs;
 pub(crate) mod method;
+pub(crate) mod place;
 pub(crate) mod publication;
 pub(crate) mod request;
 pub(crate) mod rfc3339;

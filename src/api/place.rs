@@ -112,7 +112,8 @@ impl Whereabouts {
     }
 
     fn of_lines(explanation: &[Term]) -> Whereabouts {
-        let area = line(explanation, AREA).and_then(|text| text.trim_end_matches(')').rsplit(' ').next()?.parse().ok());
+        let area = line(explanation, AREA)
+            .and_then(|text| text.trim_end_matches(')').rsplit(' ').next()?.parse().ok());
         Whereabouts { area, hours: line(explanation, HOURS).and_then(|text| text.parse().ok()) }
     }
 }
@@ -182,19 +183,29 @@ pub(crate) fn region(name: &str) -> Result<Region, Error> {
 /// The language with this name or code. Any well-formed code counts.
 pub(crate) fn language(name: &str) -> Result<Language, Error> {
     let label = |language: &Language| place::language_name(language, false);
-    name.parse().or_else(|_| one(place::language(name), "language", name, label, "a name such as German, or a code such as de"))
+    name.parse().or_else(|_| {
+        one(place::language(name), "language", name, label, "a name such as German, or a code such as de")
+    })
 }
 
-fn one<T>(lookup: Lookup<T>, kind: &str, name: &str, label: impl Fn(&T) -> String, hint: &str) -> Result<T, Error> {
+fn one<T>(
+    lookup: Lookup<T>,
+    kind: &str,
+    name: &str,
+    label: impl Fn(&T) -> String,
+    hint: &str,
+) -> Result<T, Error> {
     let listed = |all: &[T]| all.iter().take(CHOICES).map(&label).collect::<Vec<_>>().join("; ");
     match lookup {
         Lookup::Found(one) => Ok(one),
         Lookup::Ambiguous(all) => {
             let message = format!("`{}` is the name of {} {kind}s", shown(name), all.len());
-            Err(Error::new(Exit::Usage, message, format!("one of: {}", listed(&all))).with_code(Code::PLACE_AMBIGUOUS))
+            Err(Error::new(Exit::Usage, message, format!("one of: {}", listed(&all)))
+                .with_code(Code::PLACE_AMBIGUOUS))
         }
         Lookup::Unknown(similar) => {
-            let hint = if similar.is_empty() { hint.to_owned() } else { format!("{}; or {hint}", listed(&similar)) };
+            let hint =
+                if similar.is_empty() { hint.to_owned() } else { format!("{}; or {hint}", listed(&similar)) };
             let message = format!("`{}` is no known {kind}", shown(name));
             Err(Error::new(Exit::Usage, message, hint).with_code(Code::PLACE_UNKNOWN))
         }

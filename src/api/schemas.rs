@@ -150,6 +150,8 @@ struct Annotated<T> {
     /// When the candidate's data was erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     erased: Option<DateTime>,
+    #[serde(flatten)]
+    details: super::inquiry::delivery::Details,
 }
 
 impl<T: JsonSchema> JsonSchema for TrackedInquiry<T> {

@@ -8,8 +8,17 @@ use super::{Fault, Table, cell, row::awarded_at, table::plain, template::EMAIL};
 const FULL_NAMES: &[&str] =
     &["fullname", "name", "student", "studentname", "participant", "learner", "teilnehmer", "teilnehmerin"];
 const FIRST_NAMES: &[&str] = &["firstname", "givenname", "forename", "first", "vorname", "prénom", "nombre"];
-const SURNAMES: &[&str] =
-    &["surname", "lastname", "familyname", "last", "nachname", "familienname", "nom", "apellido", "apellidos"];
+const SURNAMES: &[&str] = &[
+    "surname",
+    "lastname",
+    "familyname",
+    "last",
+    "nachname",
+    "familienname",
+    "nom",
+    "apellido",
+    "apellidos",
+];
 const DATES: &[&str] = &[
     "passedon",
     "passed",
@@ -22,6 +31,10 @@ const DATES: &[&str] = &[
     "abschlussdatum",
     "datum",
 ];
+/// Parts of headings of dates that are not the award's.
+const OTHER_DATES: &[&str] = &["birth", "geburt", "gebdat", "expir", "ablauf"];
+/// Parts of cells, in letters and digits alone, that say that somebody did not pass.
+const FAILURES: &[&str] = &["nichtbestanden", "durchgefallen", "failed", "notpassed"];
 
 /// Positions of columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -63,7 +76,8 @@ impl Columns {
             table.rows().take(20).any(|row| is_it(row, column))
         };
         let has_address = |column: &usize| any_row(*column, &|row, at| is_email(table.cell(row, at)));
-        let has_date = |column: &usize| any_row(*column, &|row, at| cell::instant(table.date(row, at), None).is_some());
+        let has_date =
+            |column: &usize| any_row(*column, &|row, at| cell::instant(table.date(row, at), None).is_some());
         let (name, surname) = match (find(FIRST_NAMES), find(SURNAMES), find(FULL_NAMES)) {
             (Some(first), Some(last), _) => (Some(first), Some(last)),
             // In German lists, `Name` beside `Vorname` is the surname.
@@ -71,7 +85,26 @@ impl Columns {
             (first, last, full) => (full.or(first).or(last), None),
         };
         let email = table.column(EMAIL).ok().or_else(|| (0..headings.len()).find(has_address));
-        Columns { name, surname, email, date: find(DATES).filter(has_date) }
+        let is_other_date = |column: &usize| {
+            let heading = &headings[*column];
+            (heading.ends_with("datum") || heading.ends_with("date"))
+                && !OTHER_DATES.iter().any(|part| heading.contains(*part))
+                && has_date(column)
+        };
+        let date = find(DATES).filter(has_date).or_else(|| (0..headings.len()).find(is_other_date));
+        Columns { name, surname, email, date }
+    }
+
+    /// For each of [`Columns::people`], whether a cell other than name and address says that they did not pass.
+    pub fn failures(&self, table: &Table) -> Vec<bool> {
+        let personal = [self.name, self.surname, self.email];
+        let has_failed = |row: usize| {
+            (0..table.columns().len()).filter(|column| !personal.contains(&Some(*column))).any(|column| {
+                let text = plain(table.cell(row, column));
+                FAILURES.iter().any(|part| text.contains(*part))
+            })
+        };
+        table.rows().filter(|row| !table.is_total(*row)).map(has_failed).collect()
     }
 
     pub(super) fn full_name(&self, table: &Table, row: usize) -> String {
@@ -126,6 +159,10 @@ mod tests {
     fn columns_are_guessed_from_headings_and_cells() {
         for (text, date) in [
             ("First name,Surname,E-mail,Passed on\nAda,Voigt,a@x.org,30.11.2026\n", "2026-11-30"),
+            (
+                "Name;Email;Geburtsdatum;Prüfungsdatum\nAda Voigt;a@x.org;21.03.2001;30.11.2026\n",
+                "2026-11-30",
+            ),
             ("Name;Vorname;Kontakt\nVoigt;Ada;a@x.org\n", ""),
             ("Class of 2026\n\nname,email,passed\nAda Voigt,a@x.org,yes\n", ""),
         ] {
@@ -134,6 +171,13 @@ mod tests {
             assert_eq!([person.name, person.email, person.date], ["Ada Voigt", "a@x.org", date], "{text}");
         }
         assert!(read_list(b"Ada,a@x.org\nBen,b@x.org\n").is_err());
+    }
+
+    #[test]
+    fn rows_of_people_who_did_not_pass_are_found() {
+        let table =
+            read_list(b"Name;Email;Ergebnis\nAda;a@x.org;bestanden\nBen;b@x.org;Nicht bestanden\n").unwrap();
+        assert_eq!(Columns::guess(&table).failures(&table), [false, true]);
     }
 
     proptest! {

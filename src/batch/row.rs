@@ -68,12 +68,21 @@ enum Person {
 impl Batch {
     /// A table and its template, with the rows that are good as far as can be told without the node, and the faults of the others, at
     /// most [`CSV_FAULTS_MAX`].
-    pub fn new(table: Table, template: Template, by_email: bool, now: Timestamp) -> (Self, Vec<Row>, Vec<Fault>) {
+    pub fn new(
+        table: Table,
+        template: Template,
+        by_email: bool,
+        now: Timestamp,
+    ) -> (Self, Vec<Row>, Vec<Fault>) {
         Self::of(table, template, by_email, None, now)
     }
 
     /// The same for pickups: everybody is known by name and address, and a column `did` is not read.
-    pub(crate) fn for_pickup(table: Table, template: Template, now: Timestamp) -> (Self, Vec<Row>, Vec<Fault>) {
+    pub(crate) fn for_pickup(
+        table: Table,
+        template: Template,
+        now: Timestamp,
+    ) -> (Self, Vec<Row>, Vec<Fault>) {
         let people = Columns::guess(&table);
         Self::of(table, template, true, Some(people), now)
     }
@@ -131,7 +140,11 @@ impl Batch {
             }
             (Err(why), email) => {
                 let ask = "ask everybody for theirs, which `knack init` prints";
-                let hint = if email.is_some() { "; or issue to their addresses with --by-email, or send them codes with --pickup" } else { "" };
+                let hint = if email.is_some() {
+                    "; or issue to their addresses with --by-email, or send them codes with --pickup"
+                } else {
+                    ""
+                };
                 faults.push(Fault::of_line(table.head(), format!("{}: {ask}{hint}", table.lacks(DID, why))));
             }
         }

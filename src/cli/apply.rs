@@ -105,7 +105,9 @@ impl Args {
         };
         if let Some((_, terms)) = board.details(job.notice).application_terms() {
             let (days, contact) = (terms.retention_days, shown(&terms.contact));
-            screen.say(&format!("the employer keeps an application made with --send for {days} days; contact: {contact}"));
+            screen.say(&format!(
+                "the employer keeps an application made with --send for {days} days; contact: {contact}"
+            ));
         }
         if self.send {
             let key = board.key(job.notice).ok_or_else(crate::client::mismatch)?;
@@ -136,9 +138,18 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn send(self, posting: PublicKey, home: &Home, vocabulary: &Vocabulary, screen: &Screen) -> Outcome {
+    async fn send(
+        self,
+        posting: PublicKey,
+        home: &Home,
+        vocabulary: &Vocabulary,
+        screen: &Screen,
+    ) -> Outcome {
         let cv = self.cv.as_deref().map(announced::input).transpose()?.map(|input| {
-            Attachment::new(input.name.file_name().unwrap_or_default().to_string_lossy().into_owned(), input.bytes)
+            Attachment::new(
+                input.name.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+                input.bytes,
+            )
         });
         let reply = Reply {
             name: self.name.unwrap_or_default(),
@@ -171,12 +182,16 @@ impl Args {
             [row] => Some(row.posting),
             _ => {
                 let board = client.jobs().board().await?;
-                board.job(&self.role)?.and_then(|job| board.key(job.notice)).or(rows.first().map(|row| row.posting))
+                board
+                    .job(&self.role)?
+                    .and_then(|job| board.key(job.notice))
+                    .or(rows.first().map(|row| row.posting))
             }
         };
         let posting = posting.ok_or_else(|| {
             let message = format!("no application to `{}` is waiting", shown(&self.role));
-            Error::new(Exit::Usage, message, "see `knack job applications`").with_code(Code::APPLICATION_NOT_WAITING)
+            Error::new(Exit::Usage, message, "see `knack job applications`")
+                .with_code(Code::APPLICATION_NOT_WAITING)
         })?;
         let row = client.jobs().cancel_application(posting).await?;
         screen.show(&row, || data!("cancelled the application to {}", shown(&row.title)));

@@ -23,7 +23,11 @@ pub(super) async fn run(code: &str, home: &Home, screen: &Screen) -> Outcome {
     screen.show(&collection, || {
         let text = |text: &Option<String>| shown(text.as_deref().unwrap_or("?"));
         if is_collected {
-            data!("{GOOD}collected{GOOD:#} {} by {}", text(&collection.achievement), text(&collection.issuer_name));
+            data!(
+                "{GOOD}collected{GOOD:#} {} by {}",
+                text(&collection.achievement),
+                text(&collection.issuer_name)
+            );
             screen.say("nothing is published until you run `knack publish`");
         } else {
             collection.error.iter().for_each(|error| screen.say(&format!("not collected yet: {error}")));

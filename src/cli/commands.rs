@@ -143,6 +143,9 @@ commands! {
                 "end" (inquiries::End, async home),
                 "block" (inquiries::Block, async home),
                 "rules" (inquiries::Rules, async home),
+                "cv" (inquiries::Cv, async home),
+                "organisation" (inquiries::Organisation, async home),
+                "check-website" (inquiries::CheckWebsite, async home),
             ],
         },
         "shortlist" (shortlist::Args, async home),
@@ -151,11 +154,17 @@ commands! {
     }
     "Jobs, courses and teams" {
         "job" {
-            about: "Draft and post jobs, find those that fit you, and see what you lack",
+            about: "Post and fill jobs, find those that fit you, and see what you lack",
             base: "role" (role::Args, async home),
             verbs: [
+                "save" = "save-job" (hiring::Save, async home),
+                "saved" = "saved-jobs" (hiring::Saved, async home),
+                "candidates" = "job-candidates" (hiring::Candidates, async home),
+                "contact" = "contact-candidates" (hiring::Contact, async home),
+                "fill" = "fill-job" (hiring::Fill, async home),
                 "matches" (matches::Args, async home),
                 "apply" (apply::Args, async home),
+                "applications" (applications::Args, async home),
                 "gap" (gap::Args, async home),
                 "path" (path::Args, async home),
                 "demand" (demand::Args, async home),
@@ -193,6 +202,7 @@ commands! {
             examples: ["list", "revoke ada@example.org"],
             verbs: [
                 "list" = "issued" (issued::Args, async home),
+                "pickup" (pickup::Args, async home),
                 "template" (template::Args, sync),
                 "revoke" (revoke::Args, async home),
                 "suspend" (suspend::Args, async home),

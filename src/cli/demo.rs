@@ -50,7 +50,9 @@ impl Args {
         if self.open {
             return match self.story {
                 None => sample::run(self.print, screen).await,
-                Some(_) => Err(Error::new(Exit::Usage, "--open has no team scenario", "leave out --open or `team`")),
+                Some(_) => {
+                    Err(Error::new(Exit::Usage, "--open has no team scenario", "leave out --open or `team`"))
+                }
             };
         }
         let bar = screen.progress("the demonstration begins");

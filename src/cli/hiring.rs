@@ -176,7 +176,9 @@ impl Save {
                 screen.say(&format!("{kind}: {}", names.join(", ")));
             }
         }
-        job.unread.iter().for_each(|line| screen.say(&format!("not understood, so not searched for: {line}")));
+        job.unread
+            .iter()
+            .for_each(|line| screen.say(&format!("not understood, so not searched for: {line}")));
         if job.town.is_none() && !self.anywhere {
             screen.say("the advert names no town, so people match wherever they live; name one with --town");
         }
@@ -235,7 +237,10 @@ impl Contact {
         let (client, number) = (client(home), self.number.job);
         let people = match self.first {
             Some(most) => {
-                let page = client.hiring().candidates(number, &Selection { most, ..Selection::of(Stage::Matches) }).await?;
+                let page = client
+                    .hiring()
+                    .candidates(number, &Selection { most, ..Selection::of(Stage::Matches) })
+                    .await?;
                 page.candidates.into_iter().filter(|one| one.can_be_contacted).map(|one| one.view).collect()
             }
             None => pseudonyms(&client, number, &[Stage::Matches], self.people).await?,
@@ -274,7 +279,12 @@ impl Fill {
 }
 
 /// Expands the short pseudonyms that tables print. Anything else is passed on.
-async fn pseudonyms(client: &Client, job: u64, stages: &[Stage], mut people: Vec<String>) -> Result<Vec<String>, Error> {
+async fn pseudonyms(
+    client: &Client,
+    job: u64,
+    stages: &[Stage],
+    mut people: Vec<String>,
+) -> Result<Vec<String>, Error> {
     for stage in stages {
         if people.iter().all(|person| person.starts_with("did:")) {
             break;
@@ -282,14 +292,18 @@ async fn pseudonyms(client: &Client, job: u64, stages: &[Stage], mut people: Vec
         let all = Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) };
         for candidate in client.hiring().candidates(job, &all).await?.candidates {
             let printed = short(&candidate.view);
-            people.iter_mut().filter(|person| **person == printed).for_each(|person| person.clone_from(&candidate.view));
+            people
+                .iter_mut()
+                .filter(|person| **person == printed)
+                .for_each(|person| person.clone_from(&candidate.view));
         }
     }
     Ok(people)
 }
 
 fn print_jobs(jobs: &[SavedJob]) {
-    let mut lines = table(["#", "job", "place", "matches", "new", "contacted", "interested", "shortlist", "closed"]);
+    let mut lines =
+        table(["#", "job", "place", "matches", "new", "contacted", "interested", "shortlist", "closed"]);
     for job in jobs {
         let title = if job.filled.is_some() { format!("{} (filled)", job.title) } else { job.title.clone() };
         let place = match (&job.town, job.distance_km) {
@@ -297,7 +311,8 @@ fn print_jobs(jobs: &[SavedJob]) {
             _ => "anywhere".to_owned(),
         };
         let c = job.counts;
-        let counts = [c.matches, c.new, c.contacted, c.interested, c.shortlist, c.closed].map(|count| count.to_string());
+        let counts = [c.matches, c.new, c.contacted, c.interested, c.shortlist, c.closed]
+            .map(|count| count.to_string());
         lines.add_row([job.number.to_string(), title, place].into_iter().chain(counts).collect::<Vec<_>>());
     }
     data!("{lines}");
@@ -311,14 +326,20 @@ fn print_candidates(candidates: &[Candidate]) {
     for one in candidates {
         let profile = one.profile.as_ref();
         let required = profile.iter().flat_map(|profile| &profile.required);
-        let missing: Vec<_> = required.filter(|fit| fit.met_by.is_none()).map(|fit| fit.label.as_str()).collect();
+        let missing: Vec<_> =
+            required.filter(|fit| fit.met_by.is_none()).map(|fit| fit.label.as_str()).collect();
         lines.add_row([
             short(&one.view),
             one.name.clone().unwrap_or_default(),
             if one.is_new { "new".to_owned() } else { one.state.to_string() },
             one.inquiry.map(|number| number.to_string()).unwrap_or_default(),
-            profile.and_then(|profile| profile.distance_km).map(|km| format!("about {km} km")).unwrap_or_default(),
-            profile.map(|profile| format!("{} of {}", profile.met(), profile.required.len())).unwrap_or_default(),
+            profile
+                .and_then(|profile| profile.distance_km)
+                .map(|km| format!("about {km} km"))
+                .unwrap_or_default(),
+            profile
+                .map(|profile| format!("{} of {}", profile.met(), profile.required.len()))
+                .unwrap_or_default(),
             missing.join(", "),
         ]);
     }

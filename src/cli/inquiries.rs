@@ -19,10 +19,9 @@ use std::{collections::BTreeMap, fs::File, io::Read, path::Path, process::ExitCo
 use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 
 pub use self::{
-    check_website::Args as CheckWebsite, cv::Args as Cv, organisation::Args as Organisation,
-    accept::Args as Accept, block::Args as Block, decline::Args as Decline, end::Args as End,
-    inbox::Args as Inbox, inquire::Args as Inquire, message::Args as Message, rules::Args as Rules,
-    sent::Args as Sent,
+    accept::Args as Accept, block::Args as Block, check_website::Args as CheckWebsite, cv::Args as Cv,
+    decline::Args as Decline, end::Args as End, inbox::Args as Inbox, inquire::Args as Inquire,
+    message::Args as Message, organisation::Args as Organisation, rules::Args as Rules, sent::Args as Sent,
 };
 use super::{
     Outcome, Screen, client,
@@ -33,7 +32,7 @@ use crate::{
         Error, Exit, InquiryReport, InquiryRow, RulesReport,
         inquiry::delivery::{Delivery, Tracked, Tracking},
     },
-    client::inquiry::{Askers, Attachment, Dispatch, WebsiteCheck, Pending, normalised},
+    client::inquiry::{Askers, Attachment, Dispatch, Pending, WebsiteCheck, normalised},
     home::Home,
 };
 
@@ -85,7 +84,8 @@ fn name(row: &InquiryRow, tracking: &Tracking) -> Option<String> {
 
 /// A file of at most `most` bytes.
 fn attachment(path: &Path, most: usize) -> Result<Attachment, Error> {
-    let refuse = |why: String| Error::new(Exit::Usage, format!("{}: {why}", path.display()), "name another file");
+    let refuse =
+        |why: String| Error::new(Exit::Usage, format!("{}: {why}", path.display()), "name another file");
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(most as u64 + 1).read_to_end(&mut bytes));
     if read.map_err(|e| refuse(e.to_string()))? > most {

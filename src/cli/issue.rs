@@ -262,7 +262,8 @@ impl One {
     }
 
     async fn create_pickup(self, home: &Home, screen: &Screen) -> Outcome {
-        let [name, email, achievement] = [self.name, self.email, self.achievement].map(Option::unwrap_or_default);
+        let [name, email, achievement] =
+            [self.name, self.email, self.achievement].map(Option::unwrap_or_default);
         let certificate = Certificate {
             batch: self.batch,
             skills: self.skill,
@@ -281,7 +282,8 @@ impl One {
             if prepared.verdict == Verdict::Existing {
                 screen.say("this person has a pickup for it already, and gets no second one");
             }
-            pickup::deliver(&client, prepared.granted()?, &out, self.language.unwrap_or_default(), screen).await?;
+            pickup::deliver(&client, prepared.granted()?, &out, self.language.unwrap_or_default(), screen)
+                .await?;
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -6,10 +6,12 @@ macro_rules! data {
 }
 
 mod announced;
+mod applications;
 mod apply;
 mod attest;
 mod backup;
 mod bench;
+mod collect;
 mod commands;
 mod completions;
 mod config;
@@ -32,6 +34,7 @@ mod gap;
 mod groups;
 mod having;
 mod help;
+mod hiring;
 mod import;
 mod index;
 mod init;
@@ -52,6 +55,7 @@ mod offer;
 mod open;
 mod path;
 mod peers;
+mod pickup;
 mod present;
 mod preview;
 mod profile;

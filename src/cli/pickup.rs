@@ -46,10 +46,14 @@ pub struct Args {
 #[derive(Debug, Subcommand)]
 enum Action {
     /// List pickups, oldest first, without their codes
-    #[command(after_help = "Examples:\n  knack issuer pickup list\n  knack issuer pickup list ada --batch 2026")]
+    #[command(
+        after_help = "Examples:\n  knack issuer pickup list\n  knack issuer pickup list ada --batch 2026"
+    )]
     List(Which),
     /// Write the certificates, the e-mails and the mail-merge table again; the codes stay valid
-    #[command(after_help = "Example:\n  knack issuer pickup export --batch 2026 --state waiting --out reminders")]
+    #[command(
+        after_help = "Example:\n  knack issuer pickup export --batch 2026 --state waiting --out reminders"
+    )]
     Export {
         #[command(flatten)]
         which: Which,
@@ -107,8 +111,9 @@ struct Files {
 }
 
 fn states() -> impl TypedValueParser<Value = PickupState> {
-    PossibleValuesParser::new(PickupState::ALL.map(PickupState::name))
-        .try_map(|name| PickupState::ALL.into_iter().find(|state| state.name() == name).ok_or("no such state"))
+    PossibleValuesParser::new(PickupState::ALL.map(PickupState::name)).try_map(|name| {
+        PickupState::ALL.into_iter().find(|state| state.name() == name).ok_or("no such state")
+    })
 }
 
 pub(super) fn languages() -> impl TypedValueParser<Value = PaperLanguage> {
@@ -219,7 +224,8 @@ pub(super) async fn deliver(
 pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen) -> Result<(), Error> {
     for Pickup { row, .. } in pickups.iter().filter(|one| one.row.state.is_open() && one.code.is_none()) {
         let PickupRow { name, number, .. } = row;
-        screen.say(&format!("{name} has no valid code: `knack issuer pickup resend {number}` makes a new one"));
+        screen
+            .say(&format!("{name} has no valid code: `knack issuer pickup resend {number}` makes a new one"));
     }
     if pickups.iter().any(|one| one.code.is_some()) {
         screen.say(match client.issuer().pickup_reach().await?.audience {

@@ -110,7 +110,8 @@ impl Args {
         let hours = |text: &str| text.parse().map_err(|e| invalid(format!("{e}")));
         Ok(Place {
             town: change(self.town.as_deref(), place::town)?.unwrap_or(before.town),
-            travel_km: change(self.travel.as_deref(), |text| km(text).map_err(invalid))?.unwrap_or(before.travel_km),
+            travel_km: change(self.travel.as_deref(), |text| km(text).map_err(invalid))?
+                .unwrap_or(before.travel_km),
             hours: change(self.hours.as_deref(), hours)?.unwrap_or(before.hours),
             hide_area: self.publish_area.map_or(before.hide_area, |is_published| !is_published),
         })
@@ -143,7 +144,8 @@ impl Args {
         };
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
         let place = if place == before { place } else { session.wallet().set_place(place).await? };
-        let report = Report { profile: &profile, place: (place != Place::default()).then(|| (&place).into()) };
+        let report =
+            Report { profile: &profile, place: (place != Place::default()).then(|| (&place).into()) };
         screen.show(&report, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
             let terms = &profile.terms;
@@ -169,7 +171,10 @@ impl Args {
 }
 
 /// The change that an option asks for: a new value, or its removal for `none`.
-fn change<T>(text: Option<&str>, read: impl Fn(&str) -> Result<T, Error>) -> Result<Option<Option<T>>, Error> {
+fn change<T>(
+    text: Option<&str>,
+    read: impl Fn(&str) -> Result<T, Error>,
+) -> Result<Option<Option<T>>, Error> {
     text.map(|text| (text != "none").then(|| read(text)).transpose()).transpose()
 }
 

@@ -20,10 +20,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit},
-    client::jobs::{
-        PostingOptions, RoleEdit, RoleFile,
-        roles::is_file_name,
-    },
+    client::jobs::{PostingOptions, RoleEdit, RoleFile, roles::is_file_name},
     home::Home,
     taxonomies,
 };
@@ -157,7 +154,9 @@ impl Args {
             Action::Publish { role, apply, lease, dated, hours } => {
                 let (mut role, mut options) = match dated.until.is_some() && is_file_name(&role) {
                     true => read_advert(&role, home, &vocabulary, screen)?,
-                    false => (announced::read_role(home, &role, &vocabulary, screen)?, PostingOptions::default()),
+                    false => {
+                        (announced::read_role(home, &role, &vocabulary, screen)?, PostingOptions::default())
+                    }
                 };
                 options.hours = hours.or(options.hours);
                 role.apply = apply.or(role.apply);
@@ -198,7 +197,8 @@ fn read_advert(
     vocabulary: &Vocabulary,
     screen: &Screen,
 ) -> Result<(RoleFile, PostingOptions), Error> {
-    let (noted, options) = client(home).jobs().draft_posting(&announced::input(file.as_ref())?, vocabulary)?;
+    let (noted, options) =
+        client(home).jobs().draft_posting(&announced::input(file.as_ref())?, vocabulary)?;
     noted.notes.iter().for_each(|line| screen.say(&format!("not understood: {line}")));
     Ok((noted.role, options))
 }

@@ -136,8 +136,9 @@ impl Admin<'_> {
     ) -> Result<Vec<String>, Error> {
         self.blocking(move |home| {
             let mut notes = Vec::new();
-            german_pack::import(home, &name, bytes.as_ref(), now(), &mut notes)
-                .map_err(|e| Error::new(Exit::Usage, e.message, e.hint).with_code(Code::INVALID_GERMAN_PACK))?;
+            german_pack::import(home, &name, bytes.as_ref(), now(), &mut notes).map_err(|e| {
+                Error::new(Exit::Usage, e.message, e.hint).with_code(Code::INVALID_GERMAN_PACK)
+            })?;
             Ok(notes)
         })
         .await

@@ -13,15 +13,16 @@ use super::{
     jobs::{Advert, Input, OwnPosting},
 };
 pub use crate::api::hiring::{
-    Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, JobDraft, RequirementFit,
-    SavedJob, Selection, Stage, StageCounts, Support,
+    Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, JobDraft,
+    RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
 };
 use crate::{
     api::{
         Error, InquiryRow, InviteOrder,
         hiring::methods::{
-            AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, GetJob, JobOfInquiry, LinkPosting,
-            ListCandidates, ListJobs, ListMatchEvents, MarkSeen, SaveJob, SearchJob, SetShortlisted, ShortlistViews,
+            AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, GetJob, JobOfInquiry,
+            LinkPosting, ListCandidates, ListJobs, ListMatchEvents, MarkSeen, SaveJob, SearchJob,
+            SetShortlisted, ShortlistViews,
         },
         inquiry::delivery::Event,
     },
@@ -74,7 +75,9 @@ impl Hiring<'_> {
     pub async fn save(&self, draft: JobDraft) -> Result<SavedJob, Error> {
         let job = self.client.call(&SaveJob { number: None, draft }).await?;
         let searched = self.search(job.number).await;
-        Ok(searched.inspect_err(|error| tracing::warn!(%error, "the saved job was not searched")).unwrap_or(job))
+        Ok(searched
+            .inspect_err(|error| tracing::warn!(%error, "the saved job was not searched"))
+            .unwrap_or(job))
     }
 
     /// Changes a job and its open posting, and searches again.
@@ -154,7 +157,8 @@ impl Hiring<'_> {
             pay: advert.pay.as_ref().map(pay_text).unwrap_or_default(),
             ..JobDetails::default()
         });
-        let invite = InviteOrder { people, text, reply_by_ms, retention_days, ..InviteOrder::new(advert.title, "") };
+        let invite =
+            InviteOrder { people, text, reply_by_ms, retention_days, ..InviteOrder::new(advert.title, "") };
         let sent = self.client.call(&ContactMatches { number, invite, details }).await?;
         let mut rows = self.client.inquiry().list(true).await?;
         rows.retain(|row| sent.contains(&row.number));
@@ -166,7 +170,9 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person has not said yes, or their retention period has ended.
     pub async fn shortlist(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
-        self.client.call(&SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) }).await
+        self.client
+            .call(&SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) })
+            .await
     }
 
     /// Takes somebody off a job's shortlist. The note is deleted unless another job shortlists them.
@@ -190,7 +196,12 @@ impl Hiring<'_> {
         self.post_as(number, &draft.advert, open.map(|posting| posting.key)).await
     }
 
-    async fn post_as(&self, number: u64, advert: &Advert, replaces: Option<PublicKey>) -> Result<OwnPosting, Error> {
+    async fn post_as(
+        &self,
+        number: u64,
+        advert: &Advert,
+        replaces: Option<PublicKey>,
+    ) -> Result<OwnPosting, Error> {
         let posting = self.client.jobs().post_advert(advert, replaces).await?;
         self.client.call(&LinkPosting { number, key: posting.key }).await?;
         Ok(posting)
@@ -202,7 +213,13 @@ impl Hiring<'_> {
     /// When the home cannot be read.
     pub async fn posting(&self, job: &SavedJob) -> Result<Option<OwnPosting>, Error> {
         let Some(key) = &job.posting else { return Ok(None) };
-        Ok(self.client.jobs().own_postings().await?.into_iter().find(|posting| posting.key.to_string() == *key))
+        Ok(self
+            .client
+            .jobs()
+            .own_postings()
+            .await?
+            .into_iter()
+            .find(|posting| posting.key.to_string() == *key))
     }
 
     /// Withdraws a job's posting, if it has an open one.
@@ -221,7 +238,12 @@ impl Hiring<'_> {
     ///
     /// # Errors
     /// When the position is filled already, or a person named is not its candidate.
-    pub async fn fill(&self, number: u64, message: Option<&str>, hired: Vec<String>) -> Result<Vec<u64>, Error> {
+    pub async fn fill(
+        &self,
+        number: u64,
+        message: Option<&str>,
+        hired: Vec<String>,
+    ) -> Result<Vec<u64>, Error> {
         let message = normalised(message.unwrap_or("The position has been filled. Thank you for your time."));
         let filled = self.client.call(&FillPosition { number, message, hired }).await;
         // Also when it was filled before: an interrupted call may have left the posting open.

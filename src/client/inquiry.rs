@@ -20,7 +20,8 @@ pub use crate::api::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply as Response, Request, RulesReport,
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply as Response, Request,
+        RulesReport,
         inquiry::details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
         trust::witnesses::GetPresented,
     },
@@ -147,11 +148,17 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the message is too long.
     pub async fn close(&self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
-        self.client.call(&CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() }).await
+        self.client
+            .call(&CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() })
+            .await
     }
 
     /// Ends one conversation, with a last message if there is one.
-    pub(crate) async fn end_with(&self, number: u64, last_message: Option<&str>) -> Result<InquiryReport, Error> {
+    pub(crate) async fn end_with(
+        &self,
+        number: u64,
+        last_message: Option<&str>,
+    ) -> Result<InquiryReport, Error> {
         let Some(last_message) = last_message else { return self.end(number).await };
         if !self.close(&[number], last_message).await?.is_empty() {
             return self.show(number, false).await;

@@ -37,8 +37,8 @@ pub use crate::{
     api::issuer::{
         batch::{BatchReport, BatchRow, SkipReason, Skipped},
         pickup::{
-            Certificate, Collection, CollectionState, Pickup, PickupFilter, PickupPage, PickupRow, PickupState,
-            Prepared, Verdict,
+            Certificate, Collection, CollectionState, Pickup, PickupFilter, PickupPage, PickupRow,
+            PickupState, Prepared, Verdict,
         },
         report::{ExportedList, IssuedRow, Standing, StatusChange},
     },

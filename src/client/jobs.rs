@@ -32,8 +32,8 @@ pub use self::{
 };
 use super::Client;
 pub use crate::api::jobs::{
-    Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting, Posted,
-    PostingOptions,
+    Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,
+    Posted, PostingOptions,
 };
 use crate::api::{Code, Error, Exit, Reply, Request, jobs::postings::ListPostings};
 

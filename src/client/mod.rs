@@ -14,6 +14,7 @@ macro_rules! reply {
 
 pub mod admin;
 mod connection;
+pub mod hiring;
 pub mod inquiry;
 pub mod issuer;
 pub mod jobs;
@@ -126,6 +127,11 @@ impl Client {
     /// Searching for people, and the shortlist.
     pub fn search(&self) -> search::Search<'_> {
         search::Search { client: self }
+    }
+
+    /// Saved jobs and their candidates.
+    pub fn hiring(&self) -> hiring::Hiring<'_> {
+        hiring::Hiring { client: self }
     }
 
     /// The trust list, and verifying credentials against it.

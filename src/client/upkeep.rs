@@ -5,6 +5,11 @@ use super::Client;
 impl Client {
     /// Does the work that `knack up` does beside its node, for as long as it is polled.
     pub async fn upkeep(&self) {
-        tokio::join!(std::future::pending::<()>(),);
+        tokio::join!(
+            self.jobs().renew_postings(),
+            self.jobs().deliver_applications(),
+            self.wallet().retry_collections(),
+            self.hiring().keep_searching()
+        );
     }
 }

@@ -174,7 +174,11 @@ impl SampleNetwork {
         let stopped = join_all(stopping).await;
         let path = folder.path().display().to_string();
         folder.close().map_err(|e| {
-            Error::new(Exit::Failed, format!("the sample homes were not removed: {e}"), format!("remove {path}"))
+            Error::new(
+                Exit::Failed,
+                format!("the sample homes were not removed: {e}"),
+                format!("remove {path}"),
+            )
         })?;
         Ok(stopped.into_iter().collect::<Result<(), _>>()?)
     }

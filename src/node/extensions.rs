@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
+    application::Apply,
     extension::Envelope,
     message::{Refusal, Response},
     peer::Contact,
+    pickup::Collect,
     wire,
 };
 use tracing::debug;
@@ -79,6 +81,14 @@ impl Node {
     /// The response of an extension's handler; `None` for an unknown name or an illegal body.
     async fn extension(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
         match envelope.name() {
+            "attachment" => self.take_part(envelope),
+            "last-message" => self.take_last_message(from, envelope),
+            <Collect as knackmesh_protocol::extension::Extension>::NAME => {
+                self.answer_pickup(&envelope.open()?)
+            }
+            <Apply as knackmesh_protocol::extension::Extension>::NAME => {
+                Some(self.application(from, envelope))
+            }
             _ => None,
         }
     }

@@ -47,7 +47,9 @@ impl Node {
     pub(super) fn finish_job_search(&mut self, number: u64, sender: Sender, reply: Reply) {
         let result = match reply {
             Reply::Found(Ok(outcome)) => self.update_matches(number, Some(*outcome)),
-            Reply::Found(Err(error)) => Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment")),
+            Reply::Found(Err(error)) => {
+                Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment"))
+            }
             _ => Err(Error::new(Exit::Failed, "unexpected response from the peer", "report this")),
         };
         respond(sender, result);
@@ -86,7 +88,9 @@ impl Node {
         let query = read_query(&query, &self.own.vocabulary)?.query;
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
-        leads.retain(|lead| criteria.as_ref().is_none_or(|criteria| criteria.judge(&holdings(lead.body())).is_some()));
+        leads.retain(|lead| {
+            criteria.as_ref().is_none_or(|criteria| criteria.judge(&holdings(lead.body())).is_some())
+        });
         Ok(leads.len())
     }
 
@@ -106,7 +110,11 @@ impl Node {
             Change::Keep(Item::Tombstone(tombstone)) => {
                 let store = &self.own.store;
                 let forget = || -> Result<(), StoreError> {
-                    if store.saved_jobs().forget(&tombstone.body().view())? { store.flush_erased() } else { Ok(()) }
+                    if store.saved_jobs().forget(&tombstone.body().view())? {
+                        store.flush_erased()
+                    } else {
+                        Ok(())
+                    }
                 };
                 if let Err(error) = forget() {
                     warn!(%error, "a withdrawn summary is not deleted from saved jobs yet");

@@ -7,6 +7,8 @@ use super::{Node, NodeError};
 use crate::api::{
     Error,
     admin::SendExtension,
+    hiring::methods as hiring,
+    jobs::postings,
     method::{Call, Method, decode, encode},
 };
 
@@ -27,6 +29,7 @@ macro_rules! dispatch {
         pub(super) async fn invoke($node: &mut Node, call: Call, $sender: Sender) -> Result<(), NodeError> {
             let result = match call.method.as_str() {
                 $(<$now>::NAME => match decode::<$now>(call.params) {
+                    #[allow(unused_variables, reason = "some methods have no parameters")]
                     Ok($params) => {
                         let output: Result<<$now as Method>::Output, Error> = $answer;
                         $node.own.commit(output).and_then(|output| encode(&output))
@@ -49,8 +52,16 @@ macro_rules! dispatch {
 
 dispatch! { node, params, sender:
     now {
+        hiring::CountLeads => node.count_leads(params),
+        hiring::ListCandidates => node.own.candidates(params, |view| node.peer.has_withdrawn(view)),
+        hiring::TendJobs => node.tend_jobs(params),
+        postings::ListPostings => node.listings(params.skip, params.most).map(Some),
+        postings::Post => node.post_with_details(params),
+        postings::RenewPostings => node.renew_postings(),
+        postings::WithdrawPosting => node.withdraw_posting(params.0),
     }
     later {
+        hiring::SearchJob => node.search_job(params, sender),
         SendExtension => node.send_extension(params, sender).await,
     }
 }

@@ -3,15 +3,18 @@
 //! The peer decides; this module acts, in the order in which the peer said. A reply leaves only after the store was
 //! flushed. When the disk refuses, the node stops with an error rather than confirm what it cannot keep.
 
+mod applications;
 mod calls;
 mod events;
 mod extensions;
+mod hiring;
 mod joining;
 mod keeping;
 mod methods;
 mod obtaining;
 mod opened;
 mod outbox;
+mod pickups;
 mod postings;
 mod publication;
 mod requests;
@@ -160,6 +163,8 @@ pub struct Node {
     commit_at: Option<Instant>,
     remember_at: Instant,
     searches: u64,
+    /// How many summaries were admitted, which tells saved jobs when to search again.
+    admitted: u64,
     /// What the holder did and is not durable yet: nothing that follows it may leave before.
     unkept: Vec<Change>,
     /// Why the disk refused it.
@@ -175,6 +180,8 @@ pub struct Node {
     news: watch::Sender<usize>,
     summaries: watch::Sender<usize>,
     trial: Trial,
+    /// Whether it looks for peers beyond its bootstrap nodes.
+    discovery: bool,
     witness: Option<Box<dyn Witness>>,
     /// Dropped last: whoever can open the home finds its other parts let go of.
     own: OpenHome,
@@ -274,6 +281,7 @@ impl Node {
             commit_at: None,
             remember_at: Instant::now() + joining::REMEMBER_SOON,
             searches: 0,
+            admitted: 0,
             unkept: Vec::new(),
             own_refused: None,
             post: Post::default(),
@@ -283,6 +291,7 @@ impl Node {
             news: watch::Sender::new(0),
             summaries: watch::Sender::new(0),
             trial: Trial::default(),
+            discovery: true,
             witness: None,
         };
         node.resume_notices()?;
@@ -297,6 +306,11 @@ impl Node {
     /// The same node, to be measured.
     pub fn measured(self, trial: Trial, witness: Box<dyn Witness>) -> Self {
         Node { trial, witness: Some(witness), ..self }
+    }
+
+    /// The same node, which dials only addresses that it is given.
+    pub(crate) fn without_discovery(self) -> Self {
+        Node { discovery: false, ..self }
     }
 
     /// Carries out one request without a network.
@@ -355,7 +369,7 @@ impl Node {
             remembered,
             topics: with_others(self.peer.topics()),
             protocols: Protocols::default(),
-            discovery: true,
+            discovery: self.discovery,
             reach: joining::reach(config.network.reachable),
             lan: config.network.lan,
             upnp: config.network.upnp,
@@ -565,6 +579,7 @@ impl Node {
                 Output::Persist(change) if !self.lets_in(&change) => {}
                 Output::Persist(change) => {
                     self.shelf.apply(&change);
+                    self.note_for_jobs(&change);
                     if let Some(witness) = &mut self.witness {
                         witness.changed(&change);
                     }

@@ -219,7 +219,8 @@ impl Node {
         let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal())?;
         let part = part.body();
         let taken = self.own.store.inquiries.take_part(part);
-        let result = self.commit_incoming(taken).and_then(|is_taken| is_taken.then_some(()).ok_or(Refused::NotKept));
+        let result =
+            self.commit_incoming(taken).and_then(|is_taken| is_taken.then_some(()).ok_or(Refused::NotKept));
         if result.is_ok() && part.offset + part.bytes.len() == part.file.size {
             self.tell_change();
         }

@@ -56,12 +56,19 @@ impl Node {
     }
 
     /// Posts jobs and courses with their details.
-    pub(super) fn post_with_details(&mut self, Post { contents, options }: Post) -> Result<(Vec<Listing>, bool), Error> {
+    pub(super) fn post_with_details(
+        &mut self,
+        Post { contents, options }: Post,
+    ) -> Result<(Vec<Listing>, bool), Error> {
         let at = now();
         let left_ms = options.closes.map_or(u64::MAX, |day| end_of(day).since_ms(at));
         if left_ms == 0 {
-            return Err(Error::new(Exit::Usage, "the closing date has passed", "choose today or a later day")
-                .with_code(Code::CLOSING_DATE_PASSED));
+            return Err(Error::new(
+                Exit::Usage,
+                "the closing date has passed",
+                "choose today or a later day",
+            )
+            .with_code(Code::CLOSING_DATE_PASSED));
         }
         let lease_ms = options.lease_ms.unwrap_or(LEASE_MAX_MS).min(left_ms);
         let (mut own, organisation) = (self.open_notices(at)?, self.own.organisation_profile()?);
@@ -70,7 +77,8 @@ impl Node {
             let is_same = |own: &OwnNotice| {
                 has_title_of(own, &content) && (options.town.is_none() || own.details().town == options.town)
             };
-            let edited = own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);
+            let edited =
+                own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);
             let earlier = edited.or_else(|| own.notices.iter().position(is_same));
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let content = self.own.with_details(content, &options, organisation.as_ref(), posted)?;

@@ -35,6 +35,11 @@ pub(super) enum Wait {
         left_out: Vec<String>,
     },
     Withdraw(Sender),
+    /// The search of a saved job.
+    Matches {
+        number: u64,
+        sender: super::methods::Sender,
+    },
     Query {
         sender: Sender,
         text: String,
@@ -53,9 +58,13 @@ pub(super) enum Wait {
 impl Wait {
     /// Ends it without what it waited for.
     pub fn refuse(self, refusal: Error) {
-        let (Wait::Publish { sender, .. } | Wait::Withdraw(sender) | Wait::Query { sender, .. }) = self;
         // An operator who hung up does not want the answer.
-        let _ = sender.send(Err(refusal));
+        match self {
+            Wait::Publish { sender, .. } | Wait::Withdraw(sender) | Wait::Query { sender, .. } => {
+                let _ = sender.send(Err(refusal));
+            }
+            Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
+        }
     }
 }
 
@@ -157,6 +166,10 @@ impl Node {
     /// Ends a request that waited for the peer.
     pub(super) fn finish(&mut self, wait: Wait, reply: PeerReply) -> Result<(), NodeError> {
         let (sender, answer) = match (wait, reply) {
+            (Wait::Matches { number, sender }, reply) => {
+                self.finish_job_search(number, sender, reply);
+                return Ok(());
+            }
             (Wait::Publish { sender, linked, left_out }, PeerReply::Published(result)) => {
                 let published = result.map_err(|e| {
                     Error::new(Exit::Refused, e.to_string(), "see `knack preview` and `knack publish --help`")

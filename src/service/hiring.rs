@@ -20,7 +20,10 @@ use serde_json::json;
 use crate::{
     api::{
         Code, Error, Exit,
-        hiring::{JobDraft, MATCHED_EVENT, SavedJob, StageCounts, methods::{ListJobs, ListMatchEvents, SaveJob, ShortlistViews}},
+        hiring::{
+            JobDraft, MATCHED_EVENT, SavedJob, StageCounts,
+            methods::{ListJobs, ListMatchEvents, SaveJob, ShortlistViews},
+        },
         inquiry::delivery::Event,
     },
     clock::now,
@@ -55,8 +58,14 @@ impl OpenHome {
             }
             None => {
                 let postings = Vec::new();
-                let record =
-                    Record { draft, postings, searched: None, filled: None, has_more: false, farther_away: 0 };
+                let record = Record {
+                    draft,
+                    postings,
+                    searched: None,
+                    filled: None,
+                    has_more: false,
+                    farther_away: 0,
+                };
                 self.store.saved_jobs().add(&encoded(&record)?)?
             }
         };
@@ -112,14 +121,21 @@ impl OpenHome {
     }
 
     pub(crate) fn shortlist_views(&self, _: ShortlistViews) -> Result<BTreeMap<u64, String>, StoreError> {
-        Ok(self.store.shortlist.all(now())?.into_iter().map(|(number, listed)| (number, listed.view.to_string())).collect())
+        Ok(self
+            .store
+            .shortlist
+            .all(now())?
+            .into_iter()
+            .map(|(number, listed)| (number, listed.view.to_string()))
+            .collect())
     }
 
     /// One event for the new matches of each search, until the webhook accepts it.
     pub(crate) fn match_events(&self, _: ListMatchEvents) -> Result<Vec<Event>, Error> {
         let mut events = Vec::new();
         for ((job, found), views) in self.unannounced_matches()? {
-            let data = json!({ "job": job, "title": self.job_record(job)?.draft.advert.title, "views": views });
+            let data =
+                json!({ "job": job, "title": self.job_record(job)?.draft.advert.title, "views": views });
             let body = json!({ "type": MATCHED_EVENT, "timestamp": found.to_string(), "data": data });
             events.push(Event { id: event_id(job, found), body });
         }
@@ -158,7 +174,8 @@ impl OpenHome {
 
     fn job_row(&self, number: u64, record: &Record, counts: StageCounts) -> SavedJob {
         let advert = &record.draft.advert;
-        let names = |needs: &[Need]| needs.iter().map(|need| self.vocabulary.need_name(need.skill())).collect();
+        let names =
+            |needs: &[Need]| needs.iter().map(|need| self.vocabulary.need_name(need.skill())).collect();
         SavedJob {
             number,
             title: advert.title.clone(),
@@ -179,24 +196,26 @@ impl OpenHome {
 
 pub(crate) fn filled(number: u64) -> Error {
     let message = format!("the position of saved job {number} is filled");
-    Error::new(Exit::Refused, message, "save a new job: `knack job save FILE`").with_code(Code::POSITION_FILLED)
+    Error::new(Exit::Refused, message, "save a new job: `knack job save FILE`")
+        .with_code(Code::POSITION_FILLED)
 }
 
 /// Whether a job can be saved.
 pub(crate) fn check(draft: &JobDraft) -> Result<(), Error> {
     let advert = &draft.advert;
     let title = advert.title.trim();
-    let message = if title.is_empty() || advert.title.len() > PURPOSE_BYTES_MAX || title.contains(char::is_control) {
-        format!("the job title must be one line of 1 to {PURPOSE_BYTES_MAX} bytes")
-    } else if advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty() {
-        "the job names no occupation and no skill".to_owned()
-    } else if draft.distance_km.is_some_and(|km| !(1..=Within::KM_MAX).contains(&km)) {
-        format!("the distance must be 1 to {} km", Within::KM_MAX)
-    } else if encoded(draft)?.len() > SAVED_JOB_BYTES_MAX {
-        format!("the job has more than {} KiB", SAVED_JOB_BYTES_MAX / 1024)
-    } else {
-        return Ok(());
-    };
+    let message =
+        if title.is_empty() || advert.title.len() > PURPOSE_BYTES_MAX || title.contains(char::is_control) {
+            format!("the job title must be one line of 1 to {PURPOSE_BYTES_MAX} bytes")
+        } else if advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty() {
+            "the job names no occupation and no skill".to_owned()
+        } else if draft.distance_km.is_some_and(|km| !(1..=Within::KM_MAX).contains(&km)) {
+            format!("the distance must be 1 to {} km", Within::KM_MAX)
+        } else if encoded(draft)?.len() > SAVED_JOB_BYTES_MAX {
+            format!("the job has more than {} KiB", SAVED_JOB_BYTES_MAX / 1024)
+        } else {
+            return Ok(());
+        };
     Err(Error::new(Exit::Usage, message, "see `knack job save --help`").with_code(Code::SAVED_JOB_INVALID))
 }
 

@@ -5,8 +5,12 @@ use serde_json::Value;
 use super::{OpenHome, wallet::export};
 use crate::api::{
     Error, exports,
-    inquiry::delivery,
+    hiring::methods as hiring,
+    inquiry::{delivery, details},
+    issuer::pickup,
+    jobs::{applications, postings},
     method::{Call, Method, decode, encode, not_understood},
+    place,
     publication::state,
     trust::witnesses,
 };
@@ -16,6 +20,7 @@ macro_rules! dispatch {
     ($call:ident, $params:ident: $($method:ty => $handler:expr,)*) => {
         match $call.method.as_str() {
             $(<$method>::NAME => {
+                #[allow(unused_variables, reason = "some methods have no parameters")]
                 let $params: $method = decode($call.params)?;
                 let output: <$method as Method>::Output = $handler?;
                 encode(&output)
@@ -34,6 +39,14 @@ impl OpenHome {
 
     async fn dispatch(&mut self, call: Call) -> Result<Value, Error> {
         dispatch! { call, params:
+            applications::CancelApplication => self.cancel_application(&params.0),
+            applications::GetApplication => self.application_to_send(&params.0),
+            applications::ListApplicants => self.applicants(params.posting),
+            applications::ListApplications => self.applications(params.only_waiting),
+            applications::PreviewApplication => self.preview_application(params.0).await,
+            applications::QueueApplication => self.queue_application(params).await,
+            applications::SettleApplication => self.settle_application(params),
+            postings::ListOwnPostings => self.own_postings(),
             export::GetCredentialText => self.credential_text(&params.id),
             exports::ConsentRecords => self.consent_records(params.skip),
             exports::ExportedLists => self.exported_lists(params.add),
@@ -41,6 +54,42 @@ impl OpenHome {
             delivery::GetRecordGap => self.record_gap(params),
             delivery::ListEvents => self.events(params),
             delivery::Track => self.track(params),
+            hiring::AcknowledgeMatchEvent => self.acknowledge_match_event(params.id),
+            hiring::ContactMatches => self.contact_matches(params),
+            hiring::DeleteJob => self.delete_job(params.number),
+            hiring::FillPosition => self.fill_position(params),
+            hiring::GetJob => self.saved_job(params.number),
+            hiring::JobOfInquiry => self.job_of_inquiry(params.inquiry),
+            hiring::LinkPosting => self.link_posting(params.number, params.key),
+            hiring::ListJobs => self.saved_jobs(params),
+            hiring::ListMatchEvents => self.match_events(params),
+            hiring::MarkSeen => self.mark_job_seen(params.number),
+            hiring::SaveJob => self.save_job(params),
+            hiring::SetShortlisted => self.set_shortlisted(params),
+            hiring::ShortlistViews => self.shortlist_views(params),
+            details::CloseInquiries => self.close_inquiries(&params.numbers, &params.last_message),
+            details::GetCv => self.received_cv(params.number),
+            details::GetDirectory => self.directory(params),
+            details::GetIssuerNames => self.presented_issuers(params.number),
+            details::GetOrganisation => self.read_organisation(params.with_logo),
+            details::GetStandings => self.standings(&params.numbers),
+            details::RecordWebsiteCheck => self.store.inquiries.put_website_check(&params.did, &params.check),
+            details::SendReply => self.accept(params.number, &params.reply),
+            details::SendRequests => self.inquire(&params.order, &params.job, &params.summaries),
+            details::SetOrganisation => self.set_organisation(params.profile),
+            pickup::CheckPickups => self.check_pickups(params),
+            pickup::CreatePickups => self.create_pickups(params),
+            pickup::GetPickups => self.get_pickups(params),
+            pickup::ListClasses => self.pickup_classes(params),
+            pickup::ListCollections => self.collections(params),
+            pickup::ListIssuedDirectly => self.issued_directly(params),
+            pickup::ListPickups => self.list_pickups(&params.filter),
+            pickup::ResendPickup => self.resend_pickup(params),
+            pickup::RevokePickup => self.revoke_pickup(params),
+            pickup::SetCollection => self.set_collection(params),
+            pickup::SignClaim => self.sign_pickup_claim(&params.code),
+            place::GetPlace => self.get_place(params),
+            place::SetPlace => self.set_place(params.0),
             state::GetPublication => self.publication_state(params),
             witnesses::GetPresented => self.presented_texts(params.inquiry),
             witnesses::Witnesses => self.witnesses(params),

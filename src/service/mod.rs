@@ -3,6 +3,7 @@
 //! Each feature has a module of its noun, with methods on [`OpenHome`].
 
 pub(crate) mod admin;
+pub(crate) mod hiring;
 pub(crate) mod inquiry;
 pub(crate) mod issuer;
 pub(crate) mod jobs;
@@ -10,6 +11,7 @@ pub(crate) mod knowledge;
 pub(crate) mod methods;
 pub(crate) mod names;
 pub(crate) mod open_home;
+pub(crate) mod place;
 pub(crate) mod publication;
 pub(crate) mod search;
 pub(crate) mod team;

@@ -48,6 +48,8 @@ pub(crate) struct OpenHome {
     pub trust: Recognised,
     /// What others publish about credentials.
     pub knowledge: Knowledge,
+    /// What is known of a large wallet's credentials.
+    pub digests: super::wallet::digests::Digests,
     /// What is still to be told of logs.
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
@@ -115,6 +117,7 @@ impl OpenHome {
             store,
             trust,
             knowledge: Knowledge::default(),
+            digests: Default::default(),
             rumours: Rumours::default(),
             has_posted: false,
             shared_until: None,

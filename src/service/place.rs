@@ -4,7 +4,10 @@ use knackmesh_protocol::place::Within;
 
 use super::OpenHome;
 use crate::{
-    api::{Error, Exit, place::{GetPlace, Place}},
+    api::{
+        Error, Exit,
+        place::{GetPlace, Place},
+    },
     store::StoreError,
 };
 

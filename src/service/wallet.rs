@@ -1,5 +1,6 @@
 //! The holder's credentials: import, storage and presentation.
 
+pub(crate) mod digests;
 pub(crate) mod export;
 pub(crate) mod import;
 pub(crate) mod presentation;

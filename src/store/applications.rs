@@ -33,9 +33,14 @@ impl Store {
     }
 
     /// Records how an application ended, and deletes its draft.
-    pub(crate) fn settle_application(&self, posting: &PublicKey, value: &impl Serialize) -> Result<(), StoreError> {
+    pub(crate) fn settle_application(
+        &self,
+        posting: &PublicKey,
+        value: &impl Serialize,
+    ) -> Result<(), StoreError> {
         let sql = "update applications set value = ?2, draft = null where posting = ?1";
-        self.database.write(|c| c.execute(sql, params![&posting.as_bytes()[..], wire::encode(value)]).map(drop))
+        self.database
+            .write(|c| c.execute(sql, params![&posting.as_bytes()[..], wire::encode(value)]).map(drop))
     }
 
     pub(crate) fn remove_application(&self, posting: &PublicKey) -> Result<(), StoreError> {
@@ -46,8 +51,9 @@ impl Store {
     /// Newest first.
     pub(crate) fn applications<T: DeserializeOwned>(&self, only_waiting: bool) -> Result<Vec<T>, StoreError> {
         let sql = "select value from applications where not ?1 or draft is not null order by number desc";
-        let values: Vec<Vec<u8>> =
-            self.database.read(|c| c.prepare_cached(sql)?.query_map([only_waiting], |row| row.get(0))?.collect())?;
+        let values: Vec<Vec<u8>> = self
+            .database
+            .read(|c| c.prepare_cached(sql)?.query_map([only_waiting], |row| row.get(0))?.collect())?;
         values.iter().map(|value| decode(value, "applications")).collect()
     }
 
@@ -57,16 +63,23 @@ impl Store {
         posting: &PublicKey,
     ) -> Result<Option<(T, Option<D>)>, StoreError> {
         let sql = "select value, draft from applications where posting = ?1";
-        let row = |row: &rusqlite::Row<'_>| Ok((row.get::<_, Vec<u8>>(0)?, row.get::<_, Option<Vec<u8>>>(1)?));
-        let found =
-            self.database.read(|c| c.prepare_cached(sql)?.query_row([&posting.as_bytes()[..]], row).optional())?;
+        let row =
+            |row: &rusqlite::Row<'_>| Ok((row.get::<_, Vec<u8>>(0)?, row.get::<_, Option<Vec<u8>>>(1)?));
+        let found = self
+            .database
+            .read(|c| c.prepare_cached(sql)?.query_row([&posting.as_bytes()[..]], row).optional())?;
         let Some((value, draft)) = found else { return Ok(None) };
         let draft = draft.map(|draft| decode(&draft, "applications")).transpose()?;
         Ok(Some((decode(&value, "applications")?, draft)))
     }
 
     /// Records which application an inquiry answers.
-    pub(crate) fn add_applicant(&self, inquiry: u64, posting: &PublicKey, summary: Id) -> Result<(), StoreError> {
+    pub(crate) fn add_applicant(
+        &self,
+        inquiry: u64,
+        posting: &PublicKey,
+        summary: Id,
+    ) -> Result<(), StoreError> {
         let tidy = "delete from applicants where inquiry not in (select number from inquiries)";
         let add = "insert into applicants (inquiry, posting, summary) values (?1, ?2, ?3)";
         self.database.write(|c| {

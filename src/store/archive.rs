@@ -108,6 +108,7 @@ pub fn unpack(path: &Path, now: Timestamp, series: u64) -> Result<BTreeMap<Strin
         }
     }
     store.issued.begin_anew(series)?;
+    store.pickups().restored()?;
     store.set("restored", &Restored { at: now, made })?;
     store.set("backed_up", &made)?;
     store.flush()?;

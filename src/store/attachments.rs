@@ -41,8 +41,9 @@ impl Inquiries {
     /// The bytes that are held.
     pub(crate) fn attachment_bytes(&self, number: u64) -> Result<Vec<u8>, StoreError> {
         let sql = "select bytes from attachment_parts where number = ?1 order by start";
-        let parts: Vec<Vec<u8>> =
-            self.0.read(|c| c.prepare_cached(sql)?.query_map([integer(number)], |row| row.get(0))?.collect())?;
+        let parts: Vec<Vec<u8>> = self
+            .0
+            .read(|c| c.prepare_cached(sql)?.query_map([integer(number)], |row| row.get(0))?.collect())?;
         Ok(parts.concat())
     }
 

@@ -155,6 +155,14 @@ impl Store {
         self.credentials_where("subject = ?1", [subject.as_str()])
     }
 
+    /// Their ids alone, in the same order.
+    pub(crate) fn credential_ids_about(&self, subject: &Did) -> Result<Vec<Id>, StoreError> {
+        let sql = "select id from credentials where subject = ?1 order by badge, id";
+        self.database.read(|c| {
+            c.prepare_cached(sql)?.query_map([subject.as_str()], |row| row.get(0).map(Id))?.collect()
+        })
+    }
+
     /// Copies bound to single-use keys: what is about a DID, and not about the home's own.
     ///
     /// # Errors

@@ -84,7 +84,7 @@ impl Inquiries {
             .map(|start| thread.recalled.filter(|at| *at >= start).unwrap_or(thread.retained_until(start))))
     }
 
-    /// Erases the presentation and the letters of both sides, queued ones included: a reply may quote the candidate.
+    /// Erases the presentation, the CV and the letters of both sides, queued ones included: a reply may quote the candidate.
     pub(crate) fn erase(&self, number: u64, mut thread: Thread, at: Timestamp) -> Result<(), StoreError> {
         let sql = "delete from presented where number = ?1";
         self.0.write(|c| c.prepare_cached(sql)?.execute([integer(number)]).map(drop))?;
@@ -93,9 +93,12 @@ impl Inquiries {
                 self.drop_parcel(queued)?;
             }
         }
+        self.delete_attachment(number)?;
         thread.letters.clear();
         // Published proofs are credentials too.
         thread.summary.take_if(|summary| !summary.body().content().proofs().is_empty());
+        // An applicant's summary was never public.
+        thread.summary.take_if(|summary| knackmesh_protocol::application::is_private(summary.body()));
         self.put(number, &thread)?;
         self.record(number, |journal| journal.erased = Some(at))
     }

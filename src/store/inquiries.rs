@@ -138,7 +138,9 @@ impl Parcel {
     pub(crate) fn item(&self) -> Id {
         match Envelope::decode(&self.request) {
             Ok(envelope) if envelope.name() == Signed::<Part>::NAME => return attachment_item(self.inquiry),
-            Ok(envelope) => return envelope.open::<Signed<Letter>>().map_or(self.inquiry, |letter| letter.id()),
+            Ok(envelope) => {
+                return envelope.open::<Signed<Letter>>().map_or(self.inquiry, |letter| letter.id());
+            }
             Err(_) => {}
         }
         match Request::decode(&self.request) {
@@ -472,7 +474,9 @@ impl Inquiries {
     /// Changes a parcel, which keeps its place in the order.
     pub(crate) fn replace_parcel(&self, number: u64, parcel: &Parcel) -> Result<(), StoreError> {
         let sql = "update parcels set value = ?2 where number = ?1";
-        self.0.write(|c| c.prepare_cached(sql)?.execute(params![integer(number), wire::encode(parcel)]).map(drop))
+        self.0.write(|c| {
+            c.prepare_cached(sql)?.execute(params![integer(number), wire::encode(parcel)]).map(drop)
+        })
     }
 
     /// What is to be delivered, oldest first: numbers and receivers.

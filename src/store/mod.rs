@@ -5,7 +5,9 @@
 //! sled, has what other nodes publish ([`Items`]); a damaged one is made anew. What is kept was checked before, so reading decodes
 //! without verifying again.
 
+mod applications;
 mod archive;
+mod attachments;
 mod consents;
 mod credentials;
 mod database;
@@ -17,6 +19,9 @@ mod issued;
 mod items;
 mod journal;
 mod log;
+mod names;
+pub(crate) mod pickups;
+mod saved_jobs;
 mod settings;
 mod shortlist;
 mod teams;
@@ -44,8 +49,10 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
+pub(crate) use self::attachments::attachment_item;
 use self::database::{Database, Form};
 pub(crate) use self::erasure::Erasure;
+pub(crate) use self::saved_jobs::Match;
 pub use self::{
     archive::{Restored, unpack},
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
@@ -84,6 +91,11 @@ const FORM: Form = Form {
         &[log::MORE_TABLES],
         &[
             // Format 8.
+            saved_jobs::TABLES,
+            attachments::TABLES,
+            names::TABLES,
+            applications::TABLES,
+            pickups::TABLES,
         ],
     ],
 };
@@ -254,7 +266,8 @@ impl Store {
     /// When the disk refuses.
     pub fn is_blank(&self) -> Result<bool, StoreError> {
         let sql = "select not exists (select 1 from settings) and not exists (select 1 from credentials)
-            and not exists (select 1 from disclosures) and not exists (select 1 from issued)";
+            and not exists (select 1 from saved_jobs) and not exists (select 1 from disclosures) and not exists (select 1 from issued)
+            and not exists (select 1 from pickups)";
         self.database.read(|c| c.query_row(sql, [], |row| row.get(0)))
     }
 
@@ -376,18 +389,7 @@ impl Store {
             None if matches!(self.item()?, Some(Item::Summary(_))) => Vec::new(),
             None => return Ok(()),
         };
-        let thread = Thread {
-            inquiry: inquiry.clone(),
-            sent: false,
-            at,
-            state: Progress::Delivered,
-            summary: None,
-            openings,
-            letters: Vec::new(),
-            has_news: true,
-            undeliverable: None,
-            recalled: None,
-        };
+        let thread = Thread::received(inquiry, openings, at);
         self.inquiries.receive(&thread, party, &self.rules()?).map(drop)
     }
 

@@ -105,19 +105,18 @@ impl Pickups<'_> {
         let credential = record.collected.as_ref().map(|one| Id::of(one.credential.as_bytes()).0);
         let search = format!("{}\n{}\n{}", record.name, record.email, record.achievement).to_lowercase();
         let number = self.0.write(|c| {
-            c.prepare_cached("insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)")?.execute(
-                params![
-                    number,
-                    record.batch,
-                    record.achievement,
-                    record.email,
-                    record.stage as i64,
-                    integer(record.expires.unix_ms()),
-                    credential,
-                    search,
-                    wire::encode(&*record)
-                ],
-            )?;
+            c.prepare_cached("insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)")?
+                .execute(params![
+                number,
+                record.batch,
+                record.achievement,
+                record.email,
+                record.stage as i64,
+                integer(record.expires.unix_ms()),
+                credential,
+                search,
+                wire::encode(&*record)
+            ])?;
             let number = c.last_insert_rowid();
             c.prepare_cached("insert or ignore into pickup_codes values (?1, ?2)")?
                 .execute(params![record.secret.id().0, number])?;
@@ -142,7 +141,12 @@ impl Pickups<'_> {
     }
 
     /// Some of those that match, newest first, and how many match.
-    pub fn list(&self, query: &PickupQuery<'_>, skip: u64, most: u64) -> Result<(Vec<PickupRecord>, u64), StoreError> {
+    pub fn list(
+        &self,
+        query: &PickupQuery<'_>,
+        skip: u64,
+        most: u64,
+    ) -> Result<(Vec<PickupRecord>, u64), StoreError> {
         const MATCHES: &str = "(?1 is null or batch = ?1) and (?2 is null or achievement = ?2)
             and (?3 is null or instr(search, ?3)) and (?4 is null or stage = ?4)
             and (?5 is null or (expires <= ?6) = ?5)";
@@ -195,11 +199,14 @@ impl Pickups<'_> {
     fn select(&self, condition: &str, bound: impl Params) -> Result<Vec<PickupRecord>, StoreError> {
         let sql = format!("select number, stage, value from pickups where {condition}");
         let rows: Vec<(i64, i64, Vec<u8>)> = self.0.read(|c| {
-            c.prepare_cached(&sql)?.query_map(bound, |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))?.collect()
+            c.prepare_cached(&sql)?
+                .query_map(bound, |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))?
+                .collect()
         })?;
         let read = |(number, stage, value): (i64, i64, Vec<u8>)| {
             let stages = [Stage::Waiting, Stage::Restored, Stage::Collected, Stage::Revoked];
-            let stage = stages.into_iter().find(|one| *one as i64 == stage).ok_or(StoreError::Entry("pickups"))?;
+            let stage =
+                stages.into_iter().find(|one| *one as i64 == stage).ok_or(StoreError::Entry("pickups"))?;
             Ok(PickupRecord { number: natural(number), stage, ..decode(&value, "pickups")? })
         };
         rows.into_iter().map(read).collect()

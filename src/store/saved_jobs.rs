@@ -93,7 +93,8 @@ impl SavedJobs<'_> {
         now: Timestamp,
         has_webhook: bool,
     ) -> Result<bool, StoreError> {
-        let known = self.rows("select view from job_matches where job = ?1", [integer(job)], |row| row.get(0))?;
+        let known =
+            self.rows("select view from job_matches where job = ?1", [integer(job)], |row| row.get(0))?;
         let (mut former, mut has_new): (BTreeSet<String>, _) = (known.into_iter().collect(), false);
         let sql = "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value)
             values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
@@ -101,8 +102,12 @@ impl SavedJobs<'_> {
         for (rank, one) in (0_i64..).zip(matches) {
             let (view, expires) = (one.summary.body().view().to_string(), one.summary.body().expires());
             has_new |= !former.remove(&view);
-            let (expires, found, value) = (integer(expires.unix_ms()), integer(now.unix_ms()), wire::encode(one));
-            self.change(sql, params![integer(job), view, rank, one.is_nearby, expires, found, !has_webhook, value])?;
+            let (expires, found, value) =
+                (integer(expires.unix_ms()), integer(now.unix_ms()), wire::encode(one));
+            self.change(
+                sql,
+                params![integer(job), view, rank, one.is_nearby, expires, found, !has_webhook, value],
+            )?;
         }
         for view in former {
             self.change("delete from job_matches where job = ?1 and view = ?2", params![integer(job), view])?;
@@ -116,7 +121,8 @@ impl SavedJobs<'_> {
 
     /// The matches that have not expired, best first.
     pub fn match_heads(&self, job: u64, now: Timestamp) -> Result<Vec<MatchHead>, StoreError> {
-        let sql = "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 order by rank";
+        let sql =
+            "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 order by rank";
         self.rows(sql, [integer(job), integer(now.unix_ms())], |row| {
             let seen = row.get::<_, Option<i64>>(2)?.map(|at| Timestamp::from_unix_ms(natural(at)));
             Ok(MatchHead { view: row.get(0)?, is_nearby: row.get(1)?, seen })
@@ -185,7 +191,8 @@ impl SavedJobs<'_> {
     }
 
     fn delete_any(&self, condition: &str, value: &dyn rusqlite::ToSql) -> Result<bool, StoreError> {
-        let found: Option<i64> = self.one(&format!("select 1 from job_matches where {condition} limit 1"), [value])?;
+        let found: Option<i64> =
+            self.one(&format!("select 1 from job_matches where {condition} limit 1"), [value])?;
         if found.is_some() {
             self.change(&format!("delete from job_matches where {condition}"), [value])?;
         }
@@ -196,7 +203,11 @@ impl SavedJobs<'_> {
         self.0.write(|c| c.prepare_cached(sql)?.execute(values).map(drop))
     }
 
-    fn one<T: rusqlite::types::FromSql>(&self, sql: &str, values: impl Params) -> Result<Option<T>, StoreError> {
+    fn one<T: rusqlite::types::FromSql>(
+        &self,
+        sql: &str,
+        values: impl Params,
+    ) -> Result<Option<T>, StoreError> {
         self.0.read(|c| c.prepare_cached(sql)?.query_row(values, |row| row.get(0)).optional())
     }
 

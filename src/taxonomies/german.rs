@@ -34,9 +34,9 @@ pub(crate) static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
         let (english, names) = line.split_once('\t')?;
         let id = match vocabulary.exact(english)? {
             Resolution::Unique(id) => id,
-            Resolution::Ambiguous(ids) => {
-                ids.into_iter().find(|id| vocabulary.get(id).is_some_and(|skill| skill.kind != Kind::Group))?
-            }
+            Resolution::Ambiguous(ids) => ids
+                .into_iter()
+                .find(|id| vocabulary.get(id).is_some_and(|skill| skill.kind != Kind::Group))?,
             Resolution::Unknown { .. } => return None,
         };
         let (label, others) = names.split_once('|').unwrap_or((names, ""));
@@ -132,7 +132,8 @@ pub(crate) fn label(id: &SkillId) -> Option<&'static str> {
 /// The skills that a German text names, each once, in the order of the text. A longer name beats its parts.
 pub(crate) fn skills_in(text: &str) -> Vec<Mention> {
     static STEMMED: LazyLock<HashMap<String, &'static SkillId>> = LazyLock::new(|| {
-        let stemmed = |name: &str| words(name).into_iter().map(|(.., stem)| stem).collect::<Vec<_>>().join(" ");
+        let stemmed =
+            |name: &str| words(name).into_iter().map(|(.., stem)| stem).collect::<Vec<_>>().join(" ");
         SKILLS.names.iter().rev().map(|(_, name, id)| (stemmed(name), id)).collect()
     });
     let text: String = text.nfc().collect();
@@ -170,7 +171,8 @@ fn words(text: &str) -> Vec<(usize, usize, String)> {
 
 /// A word without its case ending. `deutsche` stays, since it does not name the language.
 fn stem(word: &str) -> &str {
-    let mut stems = ["en", "er", "es", "em", "e", "n", "s"].into_iter().filter_map(|end| word.strip_suffix(end));
+    let mut stems =
+        ["en", "er", "es", "em", "e", "n", "s"].into_iter().filter_map(|end| word.strip_suffix(end));
     stems.next().filter(|stem| stem.len() >= 5 && !stem.ends_with("sch")).unwrap_or(word)
 }
 
@@ -238,7 +240,8 @@ mod tests {
         let parts = ["Erste", "Hilfe", "Hygiene", " ", " ", "-", "ß", "İ", "\n", ",", "😀", "Schweißen"];
         for seed in 0..300u32 {
             let hash = blake3::hash(&seed.to_le_bytes());
-            let text: String = hash.as_bytes().iter().map(|byte| parts[usize::from(*byte) % parts.len()]).collect();
+            let text: String =
+                hash.as_bytes().iter().map(|byte| parts[usize::from(*byte) % parts.len()]).collect();
             assert!(skills_in(&text).iter().all(|found| text.contains(&found.words)), "{text}");
         }
     }

@@ -34,9 +34,13 @@ pub(crate) fn changed(home: &Home) -> Option<SystemTime> {
 
 /// The skill names of the newest version; none without a pack.
 pub(crate) fn names(home: &Home) -> Glossary {
-    let newest = kept(home).into_iter().find(|(path, _)| path.parent().is_some_and(|dir| dir.ends_with(NAME)));
+    let newest =
+        kept(home).into_iter().find(|(path, _)| path.parent().is_some_and(|dir| dir.ends_with(NAME)));
     let skills = newest.map(|(_, text)| Taxonomy::from_text(&text).skills).unwrap_or_default();
     let further: Vec<String> = skills.values().map(|entry| entry.names.join("|")).collect();
-    let rows = skills.iter().zip(&further).map(|((id, entry), names)| (id.clone(), [entry.label.as_str(), "", names.as_str()]));
+    let rows = skills
+        .iter()
+        .zip(&further)
+        .map(|((id, entry), names)| (id.clone(), [entry.label.as_str(), "", names.as_str()]));
     Glossary::of(&rows.collect::<Vec<_>>())
 }

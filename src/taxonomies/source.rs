@@ -47,7 +47,8 @@ pub(super) fn read(source: &Path, notes: &mut Vec<String>) -> Result<Vec<(String
         paths = entries.map_err(|e| unreadable(source, &e))?;
         paths.sort();
     }
-    let mut texts = Texts { source: source.display().to_string(), found: Vec::new(), left: TAXONOMY_BYTES_MAX, notes };
+    let mut texts =
+        Texts { source: source.display().to_string(), found: Vec::new(), left: TAXONOMY_BYTES_MAX, notes };
     for path in paths {
         let name = shown(&path.file_name().unwrap_or(path.as_os_str()).to_string_lossy());
         if path != source && !texts.takes(&name) {
@@ -92,7 +93,12 @@ impl Texts<'_> {
         is_known
     }
 
-    fn add(&mut self, name: String, bytes: &[u8], is_wanted: &dyn Fn(&str) -> bool) -> Result<(), TaxonomyError> {
+    fn add(
+        &mut self,
+        name: String,
+        bytes: &[u8],
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) -> Result<(), TaxonomyError> {
         if ends_in(&name, "zip") {
             return self.unpack(&name, bytes, is_wanted);
         }
@@ -113,7 +119,12 @@ impl Texts<'_> {
     }
 
     /// Reads the members of an archive in the order of their names, whatever folders they are in.
-    fn unpack(&mut self, name: &str, bytes: &[u8], is_wanted: &dyn Fn(&str) -> bool) -> Result<(), TaxonomyError> {
+    fn unpack(
+        &mut self,
+        name: &str,
+        bytes: &[u8],
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) -> Result<(), TaxonomyError> {
         let damaged = |e: ZipError| refuse(format!("{name}: a damaged zip archive ({e})"), "get it again");
         let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
         let paths = archive.file_names().map(|path| path.map(String::from));

@@ -43,10 +43,16 @@ fn a_pack_in_another_language_gives_known_skills_further_names() {
 #[test]
 fn the_german_pack_is_read_from_its_archive_and_a_damaged_one_keeps_nothing() {
     let (dir, home) = home();
-    let learning: SkillId = "http://data.europa.eu/esco/skill/3a2d5b45-56e4-4f5a-a55a-4a4a65afdc43".parse().unwrap();
+    let learning: SkillId =
+        "http://data.europa.eu/esco/skill/3a2d5b45-56e4-4f5a-a55a-4a4a65afdc43".parse().unwrap();
     let text = format!("conceptUri,preferredLabel,altLabels\n{learning},Lernen aus Übungsdaten,Anlernen\n");
-    let members = [("pack/skills_de.csv", text.as_str()), ("__MACOSX/pack/._skills_de.csv", "\0"), ("pack/a.pdf", "%PDF")];
-    let archive = crate::files::pack(&members.map(|(name, text)| (name.to_owned(), text.to_owned()))).unwrap();
+    let members = [
+        ("pack/skills_de.csv", text.as_str()),
+        ("__MACOSX/pack/._skills_de.csv", "\0"),
+        ("pack/a.pdf", "%PDF"),
+    ];
+    let archive =
+        crate::files::pack(&members.map(|(name, text)| (name.to_owned(), text.to_owned()))).unwrap();
     let name = "ESCO dataset - v1.2.0 - classification - de - csv.zip";
     let upload = |name: &str, bytes: &[u8]| german_pack::import(&home, name, bytes, now(0), &mut Vec::new());
     for length in (0..archive.len() - 22).step_by(7) {
@@ -56,8 +62,12 @@ fn the_german_pack_is_read_from_its_archive_and_a_damaged_one_keeps_nothing() {
 
     assert_eq!(upload(name, &archive).unwrap().version, "1.2.0");
     let names = german_pack::names(&home);
-    assert_eq!((names.label(&learning), names.find("anlernen")), (Some("Lernen aus Übungsdaten"), Some(&learning)));
-    let (imported, changes) = import(&home, &written(dir.path(), name, &archive), None, None, now(1)).unwrap();
+    assert_eq!(
+        (names.label(&learning), names.find("anlernen")),
+        (Some("Lernen aus Übungsdaten"), Some(&learning))
+    );
+    let (imported, changes) =
+        import(&home, &written(dir.path(), name, &archive), None, None, now(1)).unwrap();
     assert_eq!((imported.name.as_str(), changes), ("esco-de", Some(Changes::default())));
 }
 

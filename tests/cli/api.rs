@@ -134,7 +134,7 @@ impl Script {
     fn of(home: &Knack) -> Self {
         let url = home.json(&["open", "--print"])["url"].as_str().expect("an address").to_owned();
         let host = url.trim_start_matches("http://").split('/').next().expect("a host").to_owned();
-        let made = home.json(&["token", "new", "--for", "all", "--may", "read,query,publish,inquire"]);
+        let made = home.json(&["token", "new", "--for", "all", "--may", "read,query,publish,inquire,issue"]);
         let token = made["token"].as_str().expect("text").to_owned();
         let (status, description) = ask(&host, &token, "GET", "openapi.json", "");
         assert_eq!((status, description["openapi"].as_str()), (200, Some("3.1.0")));
@@ -185,6 +185,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
     home.run(&["trust", "add", &did, "--name", "Myself"]).ok();
 
     let (mut own, mut theirs) = (Script::of(&home), Script::of(&clinic));
+    own.call("post", "place", &json!({ "travel_km": null }));
     own.call("post", "publish", &json!({}));
     own.call("post", "rules", &json!({ "from": "anyone", "a_day": 5 }));
     until("the clinic finds the person", || {
@@ -209,7 +210,8 @@ fn answers_are_as_described_and_as_commands_print_them() {
         (&json!(true), &json!("first aid")),
         "{asked:#}"
     );
-    let yes = json!({ "number": number("Medic"), "contact": "ada@example.org" });
+    let cv = json!({ "name": "cv.txt", "bytes": "QWRh" });
+    let yes = json!({ "number": number("Medic"), "contact": "ada@example.org", "name": "Ada", "cv": cv });
     assert_eq!(own.call("post", "accept", &yes)["state"], "accepted");
     own.call("post", "decline", &json!({ "number": number("Guard") }));
     let answered = until("the answer comes", || {
@@ -223,6 +225,34 @@ fn answers_are_as_described_and_as_commands_print_them() {
     });
     assert!(bare["presented"].is_null(), "{bare:#}");
     clinic.json(&["shortlist", "add", "--inquiry", "1"]);
+    until("the CV comes", || {
+        (theirs.get("inquiries/1")["cv"]["delivery"]["state"] == "delivered").then_some(())
+    });
+    assert_eq!((theirs.get("inquiries/1/cv"), &answered["name"]), (cv, &json!("Ada")));
+    let site = crate::harness::site::Site::new();
+    site.trusted_by(&clinic);
+    let profile =
+        json!({ "name": "Clinic", "website": site.server.url("/"), "contact": "data@clinic.example" });
+    theirs.call("post", "organisation", &profile);
+    let file = theirs.call("post", "organisation/verification", &json!({}));
+    site.put("/.well-known/did-configuration.json", file["text"].as_str().expect("text"));
+    assert_eq!(theirs.call("post", "check-website", &json!({}))["state"], "verified");
+    let job = json!({ "advert": "First aider\n\nRequirements:\n- first aid\n- rust\n" });
+    theirs.call("post", "saved-jobs", &job);
+    theirs.call("post", "saved-jobs/1", &job);
+    theirs.call("post", "saved-jobs/1/search", &json!({}));
+    let person = theirs.get("saved-jobs/1/candidates")["candidates"][0]["view"].clone();
+    theirs.call("post", "saved-jobs/1/contact", &json!({ "people": [person] }));
+    let request = until("the request for the job comes", || {
+        own.get("inbox").as_array()?.iter().find(|row| row["role"] == "First aider").cloned()
+    });
+    own.call("post", "accept", &json!({ "number": request["number"] }));
+    until("the yes comes", || (theirs.get("saved-jobs")[0]["counts"]["interested"] == 1).then_some(()));
+    let listed = theirs.call("post", "saved-jobs/1/shortlist", &json!({ "person": person, "note": "calm" }));
+    assert_eq!(listed["counts"]["shortlist"], 1);
+    theirs.call("post", "saved-jobs/1/posting", &json!({ "withdraw": true }));
+    theirs.call("post", "saved-jobs/1/fill", &json!({ "hired": [person] }));
+    assert_eq!(theirs.call("post", "saved-jobs/1/delete", &json!({})), json!([]));
     theirs.call("post", "message", &json!({ "number": 1, "text": "When?" }));
     theirs.call("post", "end", &json!({ "number": 1 }));
     for path in own.description["paths"].as_object().expect("paths").clone() {
@@ -250,6 +280,24 @@ fn answers_are_as_described_and_as_commands_print_them() {
     }
     own.call("post", "block", &json!({ "who": number("Driver").to_string() }));
     own.call("post", "withdraw", &json!({}));
+    let certificate = json!({ "name": "Ada", "email": "ada@example.org", "achievement": "Induction", "issuer_name": "Clinic" });
+    theirs.call("post", "pickups", &json!({ "certificates": [certificate] }));
+    let code = theirs.call("post", "pickups/1/resend", &json!({}))["code"].clone();
+    assert_eq!(own.call("post", "collect", &json!({ "code": code }))["state"], "collected");
+    assert_eq!(own.get("collections")[0]["achievement"], "Induction");
+    assert_eq!(theirs.get("pickups/1")["holder"], did);
+    assert_eq!(theirs.call("post", "pickups/1/revoke", &json!({}))["standing"], "no_status");
+    assert_eq!(theirs.get("pickups")["rows"], clinic.json(&["issuer", "pickup", "list"]));
+    theirs.call("post", "organisation", &json!({ "name": "Clinic", "contact": "data@clinic.example" }));
+    let advert = "Paramedic\n\nRequirements:\n- first aid\n\nSalary: EUR 3,000 a month\n";
+    let posting = json!({ "posting": theirs.call("post", "postings", &json!({ "advert": advert }))["key"] });
+    assert_eq!(theirs.get("postings")[0]["title"], "Paramedic");
+    until("the job is known", || own.get("jobs").get(0).cloned());
+    clinic.stop();
+    assert_eq!(own.call("post", "applications", &posting)["state"], "waiting");
+    assert_eq!(own.get("applications"), home.json(&["job", "applications"]));
+    own.call("post", "applications/cancel", &posting);
+    assert_eq!(own.call("post", "postings/withdraw", &posting), json!([]));
     let seen: BTreeSet<_> = own.seen.union(&theirs.seen).cloned().collect();
     let described = own.description["paths"].as_object().expect("paths").iter();
     let described = described.flat_map(|(path, methods)| {
@@ -270,6 +318,7 @@ fn a_token_does_what_it_may_and_nothing_else() {
     assert_eq!(ask(host, token, "GET", "status", "").0, 200);
     assert_eq!(ask(host, token, "POST", "withdraw", "").0, 403);
     assert_eq!(ask(host, token, "POST", "inquire", "").0, 403);
+    assert_eq!(ask(host, token, "GET", "pickups/1", "").0, 403);
     assert_eq!(ask(host, token, "GET", "nothing", "").0, 404);
     assert_eq!(ask(host, "", "GET", "status", "").0, 401);
     assert_eq!(ask(host, &token[1..], "GET", "openapi.json", "").0, 401);

@@ -107,6 +107,24 @@ fn a_change_of_format_that_was_killed_is_made_again() {
 }
 
 #[test]
+fn a_home_of_format_7_opens_whole_wherever_its_first_command_was_killed() {
+    // Written by the program of commit e268c98, which printed this.
+    let printed = fs::read(Path::new(FORMER).join("format-7.json")).expect("printed then");
+    let printed: Value = serde_json::from_slice(&printed).expect("JSON");
+    for after_ms in [0, 20, 40, 80, 160] {
+        let (_dir, home) = unpacked("format-7.tar.gz");
+        let mut first = knack().arg("--home").arg(&home).arg("profile").spawn().expect("it starts");
+        std::thread::sleep(std::time::Duration::from_millis(after_ms));
+        first.kill().and_then(|()| first.wait()).expect("it ends");
+        for command in ["credentials", "profile"] {
+            let now = json(&home, &[command]);
+            assert!(holds(&now, &printed[command]), "{now:#}");
+        }
+        assert_eq!(json(&home, &["job", "saved"]), Value::Array(Vec::new()), "the new tables are there");
+    }
+}
+
+#[test]
 fn what_other_nodes_publish_is_made_anew_when_it_is_damaged_and_own_things_are_not_touched() {
     let home = Knack::new("home");
     home.json(&["profile", "--claim", "rust=3"]);

@@ -26,6 +26,7 @@ mod logging;
 mod offers;
 mod opening;
 mod parity;
+mod pickups;
 mod presenting;
 mod proofs;
 mod reissuing;

@@ -18,7 +18,8 @@ fn school() -> Knack {
 /// Creates a pickup, and returns its code.
 fn pickup(school: &Knack, name: &str, more: &[&str]) -> String {
     let (email, out) = (format!("{name}@example.org"), school.file("certificates"));
-    let args = ["issue", "--pickup", "--name", name, "--email", &email, "--skill", "first aid", "--level", "3"];
+    let args =
+        ["issue", "--pickup", "--name", name, "--email", &email, "--skill", "first aid", "--level", "3"];
     text(&school.json(&[&args, ["--out", &out].as_slice(), more].concat())["code"])
 }
 
@@ -42,7 +43,8 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     let (before, code) = (logged(), pickup(&school, "maren", &["--status"]));
     assert_eq!(pickup(&school, "maren", &["--status"]), code, "nobody gets a second one");
 
-    let collected = maren.json(&["import", &format!("Dear Maren,\n> \"{}\n> {}\".\nRegards", &code[..40], &code[40..])]);
+    let collected =
+        maren.json(&["import", &format!("Dear Maren,\n> \"{}\n> {}\".\nRegards", &code[..40], &code[40..])]);
     assert_eq!(maren.json(&["import", &code])["credential"], collected["credential"]);
     assert_eq!(refusal(&other, &code), "collection_taken");
     let issued = school.json(&["issued"]);
@@ -50,7 +52,9 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     assert_eq!((logged(), text(&issued[0]["standing"]).as_str()), (before + 1, "good"));
     let badge = maren.run(&["credential", "export", &text(&collected["credential"])]).ok().stdout;
     assert!(badge.contains("first aid") && !badge.to_lowercase().contains("maren"), "{badge}");
-    until("she has joined the school's network", || (maren.status()["peers"].as_u64() > Some(0)).then_some(()));
+    until("she has joined the school's network", || {
+        (maren.status()["peers"].as_u64() > Some(0)).then_some(())
+    });
 
     let out = school.file("certificates");
     assert_eq!(school.run(&["issuer", "pickup", "resend", "1", "--out", &out]).code, Some(5));
@@ -78,7 +82,8 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
     let [table, template, out] = ["class.csv", "course.toml", "out"].map(|name| school.file(name));
     let rows = "First name,Surname,E-mail\n=1+1,\"<b>Ida</b> \"\"Q\"\"\",ida@example.org\n\
                 Ayşe,\"Demirel\r\nBcc: eve@example.org\",ayse@example.org\n";
-    fs::write(&template, "achievement = \"@Wound care\"\nskills = [\"wound care\"]\nlevel = 3\n").expect("written");
+    fs::write(&template, "achievement = \"@Wound care\"\nskills = [\"wound care\"]\nlevel = 3\n")
+        .expect("written");
     let batch = ["issue", "batch", &table, "--template", &template, "--pickup", "--out", &out];
     fs::write(&table, format!("{rows}Ben,Roth,\"ben@example.org, eve@example.org\"\n")).expect("written");
     assert!(school.run(&batch).stderr.contains("is not an e-mail address"));
@@ -89,14 +94,20 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
     assert_eq!(verdicts(school.json(&batch)), ["new", "new"]);
     let read = |name: &str| fs::read_to_string(format!("{out}/{name}")).expect("a file");
     let page = read("1-ida@example.org.html");
-    assert!(page.contains("=1+1 &lt;b&gt;Ida&lt;/b&gt; &quot;Q&quot;") && page.contains("Nursing &lt;School&gt;"));
+    assert!(
+        page.contains("=1+1 &lt;b&gt;Ida&lt;/b&gt; &quot;Q&quot;") && page.contains("Nursing &lt;School&gt;")
+    );
     assert!(!page.contains("<b>") && !page.contains("<School>"), "{page}");
     let email = read("2-ayse@example.org.eml");
     assert!(email.is_ascii() && email.contains("X-Unsent: 1\r\n"), "{email}");
-    assert!(!email.split("\r\n\r\n").next().expect("a head").lines().any(|line| line.starts_with("Bcc")), "{email}");
+    assert!(
+        !email.split("\r\n\r\n").next().expect("a head").lines().any(|line| line.starts_with("Bcc")),
+        "{email}"
+    );
     assert!(email.contains("To: =?utf-8?B?"), "an encoded name stands in no quotation marks: {email}");
     let merge = read("mail-merge.csv");
-    let cells: Vec<csv::StringRecord> = csv::Reader::from_reader(merge.as_bytes()).records().flatten().collect();
+    let cells: Vec<csv::StringRecord> =
+        csv::Reader::from_reader(merge.as_bytes()).records().flatten().collect();
     assert_eq!([&cells[0][0], &cells[0][2]], ["'=1+1 <b>Ida</b> \"Q\"", "'@Wound care"]);
     assert_eq!(&cells[1][0], "Ayşe Demirel Bcc: eve@example.org");
 
@@ -110,7 +121,8 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
 fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
     let (mut school, [mut maren, mut restored]) = (school(), Knack::cast(["maren", "restored"]));
     let code = pickup(&school, "maren", &[]);
-    let listen: Vec<String> = school.listen().iter().filter_map(|own| Some(own.split_once("/p2p/")?.0.to_owned())).collect();
+    let listen: Vec<String> =
+        school.listen().iter().filter_map(|own| Some(own.split_once("/p2p/")?.0.to_owned())).collect();
     let listen: Vec<&str> = listen.iter().flat_map(|address| ["--listen", address]).collect();
     school.stop();
     let (backup, phrase) = (school.file("school.age"), ("KNACK_PASSPHRASE", "seven quiet rivers"));

@@ -131,7 +131,11 @@ fn the_web_ui_skips_revoked_people_unless_asked() {
         ];
         visitor.upload("/award", &fields, ("table", &table));
         let page = visitor.get(&format!("/award/{number}"));
-        assert_eq!(page.contains("ada@example.org: their certificate was revoked"), again.is_empty(), "{page}");
+        assert_eq!(
+            page.contains("ada@example.org: their certificate was revoked"),
+            again.is_empty(),
+            "{page}"
+        );
         visitor.post("/award/sign", &format!("number={number}"));
         assert_eq!(good(&school), number);
     }

@@ -18,7 +18,8 @@ use crate::{
 const ADVERT: &str = include_str!("../page/cases/job-nurse.txt");
 const JOB: &str = "Registered Nurse";
 const CV: &str = "Maren Okafor: nine years on surgical wards";
-const APPLY: [&str; 8] = ["job", "apply", JOB, "--send", "--name", "Maren Okafor", "--contact", "maren@example.org"];
+const APPLY: [&str; 8] =
+    ["job", "apply", JOB, "--send", "--name", "Maren Okafor", "--contact", "maren@example.org"];
 
 fn client(home: &Knack) -> Client {
     Client::open(home.home()).expect("a home")
@@ -36,7 +37,8 @@ fn name(hospital: &Knack, contact: &str) {
 
 /// Posts the advert for sixty days.
 fn post(hospital: &Knack, options: &[&str]) {
-    let (file, closes) = (hospital.file("advert.txt"), Availability::from_now(now().plus_ms(60 * 86_400_000)));
+    let (file, closes) =
+        (hospital.file("advert.txt"), Availability::from_now(now().plus_ms(60 * 86_400_000)));
     fs::write(&file, ADVERT).expect("written");
     hospital.json(&[&["job", "publish", &file, "--until", &closes.to_string()], options].concat());
 }
@@ -72,7 +74,8 @@ fn an_advert_is_read_with_its_facts_and_few_required_skills() {
     for words in ["wound care", "medication", "vital signs", "infection control"] {
         assert!(required.len() == 5 && required.iter().any(|label| label.contains(words)), "{required:?}");
     }
-    let nursing = advert.preferred.iter().filter(|need| vocabulary.label(need.skill()).ends_with("nursing care"));
+    let nursing =
+        advert.preferred.iter().filter(|need| vocabulary.label(need.skill()).ends_with("nursing care"));
     assert_eq!(nursing.map(|need| need.any_of().len()).collect::<Vec<_>>(), [2]);
     assert_eq!(advert.languages, ["de".parse().expect("a language")]);
 
@@ -81,8 +84,14 @@ fn an_advert_is_read_with_its_facts_and_few_required_skills() {
          Wir bieten eine Stelle in Teilzeit und 3.900 bis 4.600 € im Monat.\nBewerben Sie sich bis zum 31. Januar.\n",
     );
     assert_eq!((german.title.as_str(), german.hours), ("Krankenpflegerin", Some(Hours::PartTime)));
-    assert_eq!((german.occupation, german.pay, german.closes), (advert.occupation, advert.pay, advert.closes));
-    assert_eq!(german.required.first().map(|need| vocabulary.label(need.skill())), Some("carry out wound care"));
+    assert_eq!(
+        (german.occupation, german.pay, german.closes),
+        (advert.occupation, advert.pay, advert.closes)
+    );
+    assert_eq!(
+        german.required.first().map(|need| vocabulary.label(need.skill())),
+        Some("carry out wound care")
+    );
     assert!(read("electrician").occupation.is_some());
 }
 
@@ -101,12 +110,18 @@ fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
     join(&mut nurse, &hospital);
     let applicant = until("the application arrives", || run(client(&hospital).jobs().applicants(None)).pop());
     let standing = until("the CV arrives", || {
-        run(client(&hospital).inquiry().standings(&[applicant.inquiry])).pop().filter(|standing| standing.has_cv)
+        run(client(&hospital).inquiry().standings(&[applicant.inquiry]))
+            .pop()
+            .filter(|standing| standing.has_cv)
     });
     assert_eq!(standing.name.as_deref(), Some("Maren Okafor"));
     assert!(!holding(hospital.home(), CV.as_bytes()).is_empty());
     let report = hospital.json(&["inquiry", "show", "1"]);
-    assert_eq!((&report["role"], &report["presented"]["verified"]), (&JOB.into(), &true.into()), "{report:#}");
+    assert_eq!(
+        (&report["role"], &report["presented"]["verified"]),
+        (&JOB.into(), &true.into()),
+        "{report:#}"
+    );
     assert_eq!(hospital.json(&["inquiry", "list"]).as_array().map(Vec::len), Some(1));
     assert_eq!(applicant.posting, run(client(&hospital).jobs().own_postings())[0].key);
     assert!(!applicant.summary.body().is_current(now()) && hospital.finds("\"wound care\"").is_empty());
@@ -115,7 +130,9 @@ fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
     sees(&nurse, &["inquiry", "show", "1"], "/letters/1/text", "Can you come on Monday?");
 
     nurse.json(&["withdraw", "--from", &hospital.did()]);
-    until("the application is erased", || run(client(&hospital).jobs().applicants(None)).is_empty().then_some(()));
+    until("the application is erased", || {
+        run(client(&hospital).jobs().applicants(None)).is_empty().then_some(())
+    });
     for trace in [CV.as_bytes(), b"Maren Okafor", applicant.summary.bytes()] {
         assert_eq!(holding(hospital.home(), trace), Vec::<String>::new());
     }
@@ -160,5 +177,8 @@ fn a_posting_whose_lease_ran_out_while_its_node_was_stopped_is_renewed() {
     assert_eq!(first["content"]["role"]["apply"], "https://hospital.example/7");
     until("she knows its next lease", || posting().filter(|next| next["id"] != first["id"]));
     let refused = nurse.run(&APPLY);
-    assert!(refused.stderr.contains("takes no application") || refused.stderr.contains("posted"), "{refused:?}");
+    assert!(
+        refused.stderr.contains("takes no application") || refused.stderr.contains("posted"),
+        "{refused:?}"
+    );
 }

@@ -3,6 +3,7 @@
 #[path = "../harness/mod.rs"]
 mod harness;
 
+mod applications;
 mod consent;
 mod copies;
 mod crash;
@@ -17,9 +18,12 @@ mod notices;
 mod obtaining;
 mod pair;
 mod people;
+mod places;
 mod presentation;
 mod privacy;
 mod proofs;
+mod replies;
+mod saved_jobs;
 mod silence;
 mod statuses;
 mod surveys;

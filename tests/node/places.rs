@@ -22,7 +22,10 @@ fn a_recruiter_finds_the_nurse_of_the_next_town_and_learns_only_her_area() {
     assert_eq!(row["terms"], json!({ "languages": ["de"], "region": "DE" }));
     assert_eq!(row["claims"].as_array().map(Vec::len), Some(1));
     let explanation = row["explanation"].to_string();
-    assert!(explanation.contains("about 10 km from Bremen") && explanation.contains("part-time"), "{explanation}");
+    assert!(
+        explanation.contains("about 10 km from Bremen") && explanation.contains("part-time"),
+        "{explanation}"
+    );
     assert!(!found.to_string().contains("Delmenhorst"));
 
     assert_eq!(clinic.finds("\"wound care\" Göttingen + 10 km"), views(&[&far]));

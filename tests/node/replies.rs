@@ -15,9 +15,28 @@ const EMPLOYER: &str = "Roland Park <b>=1+1</b>";
 fn asked(website: &str) -> [Knack; 2] {
     let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
     candidate.json(&["profile", "--claim", "rust=3"]);
-    firm.json(&["inquiry", "organisation", "--name", EMPLOYER, "--website", website, "--contact", "jobs@example.org"]);
+    firm.json(&[
+        "inquiry",
+        "organisation",
+        "--name",
+        EMPLOYER,
+        "--website",
+        website,
+        "--contact",
+        "jobs@example.org",
+    ]);
     publish(&mut firm, &mut candidate, &[]);
-    firm.json(&["inquiry", "send", "1", "--role", "Engineer", "--place", "Bremen", "--message", "Pay: a million"]);
+    firm.json(&[
+        "inquiry",
+        "send",
+        "1",
+        "--role",
+        "Engineer",
+        "--place",
+        "Bremen",
+        "--message",
+        "Pay: a million",
+    ]);
     sees(&candidate, &["inbox"], "/0/state", "waiting");
     [firm, candidate]
 }
@@ -29,7 +48,8 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
     assert_eq!(request["text"], format!("Employer: {EMPLOYER}\nPlace: Bremen\n\nPay: a million"));
     assert_eq!((&request["job"]["pay"], &request["contact"]), (&json!(""), &json!("jobs@example.org")));
 
-    let (cv, bytes) = (candidate.file("My CV.pdf"), (0..3_000_001_u32).map(|n| (n % 251) as u8).collect::<Vec<_>>());
+    let (cv, bytes) =
+        (candidate.file("My CV.pdf"), (0..3_000_001_u32).map(|n| (n % 251) as u8).collect::<Vec<_>>());
     fs::write(&cv, []).expect("written");
     assert_eq!(candidate.run(&["inquiry", "accept", "1", "--cv", &cv]).code, Some(2));
     fs::write(&cv, &bytes).expect("written");
@@ -74,7 +94,10 @@ fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
         sees(&firm, &["inquiries", number], "/letters/0/delivery/state", "delivered");
     }
     let ended = candidate.json(&["inbox", "1"]);
-    assert_eq!((&ended["state"], &ended["letters"][0]["text"]), (&json!("ended"), &json!("The position is filled.")));
+    assert_eq!(
+        (&ended["state"], &ended["letters"][0]["text"]),
+        (&json!("ended"), &json!("The position is filled."))
+    );
 }
 
 #[test]

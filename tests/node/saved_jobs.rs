@@ -9,7 +9,8 @@ use crate::{
     webhook::take,
 };
 
-const ADVERT: &str = "Registered Nurse, Bremen\n\nYour profile\n- Carry out wound care\n- Knowledge of infection control\n";
+const ADVERT: &str =
+    "Registered Nurse, Bremen\n\nYour profile\n- Carry out wound care\n- Knowledge of infection control\n";
 const NURSE: &str = "nurse responsible for general care=3";
 
 fn save_job(employer: &Knack) {
@@ -26,15 +27,21 @@ fn publish(home: &mut Knack, employer: &Knack, profile: &[&str]) {
 }
 
 fn counts_reach(employer: &Knack, stage: &str, count: usize) {
-    until(&format!("{count} at {stage}"), || (employer.json(&["job", "saved"])[0]["counts"][stage] == count).then_some(()));
+    until(&format!("{count} at {stage}"), || {
+        (employer.json(&["job", "saved"])[0]["counts"][stage] == count).then_some(())
+    });
 }
 
 fn candidates(employer: &Knack, stage: &str) -> Vec<Value> {
-    employer.json(&["job", "candidates", "1", "--stage", stage])["candidates"].as_array().expect("rows").clone()
+    employer.json(&["job", "candidates", "1", "--stage", stage])["candidates"]
+        .as_array()
+        .expect("rows")
+        .clone()
 }
 
 fn store_holds(home: &Knack, word: &str) -> bool {
-    let files = ["own.db", "own.db-wal"].map(|name| std::fs::read(home.home().join(name)).unwrap_or_default());
+    let files =
+        ["own.db", "own.db-wal"].map(|name| std::fs::read(home.home().join(name)).unwrap_or_default());
     files.iter().any(|bytes| bytes.windows(word.len()).any(|window| window == word.as_bytes()))
 }
 
@@ -66,7 +73,8 @@ fn a_new_match_reaches_the_webhook_without_a_disclosure_and_is_deleted_on_withdr
 
 #[test]
 fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() {
-    let [mut employer, mut keen, mut declining, mut silent] = Knack::cast(["employer", "keen", "declining", "silent"]);
+    let [mut employer, mut keen, mut declining, mut silent] =
+        Knack::cast(["employer", "keen", "declining", "silent"]);
     employer.up(&[]);
     save_job(&employer);
     publish(&mut keen, &employer, &["--claim", NURSE, "--town", "Bremen"]);
@@ -75,11 +83,17 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     counts_reach(&employer, "matches", 3);
     assert_eq!(candidates(&employer, "matches")[2]["view"], silent.view(), "no area: after those nearby");
     let second_page = Visitor::of(&employer).get("/hire/1?page=2");
-    assert!(second_page.contains("Previous page") && !second_page.contains("class=\"candidate\""), "{second_page}");
+    assert!(
+        second_page.contains("Previous page") && !second_page.contains("class=\"candidate\""),
+        "{second_page}"
+    );
 
     employer.json(&["job", "contact", "1", "--first", "10"]);
     for home in [&keen, &declining, &silent] {
-        assert_eq!(until("the request", || home.json(&["inbox"]).get(0).cloned())["role"], "Registered Nurse");
+        assert_eq!(
+            until("the request", || home.json(&["inbox"]).get(0).cloned())["role"],
+            "Registered Nurse"
+        );
     }
     keen.json(&["inquiry", "accept", "1", "--contact", "keen@example.org"]);
     declining.json(&["inquiry", "decline", "1", "--reason", "Not now"]);
@@ -97,15 +111,31 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     let mut applicant = Knack::new("applicant");
     applicant.json(&["profile", "--claim", "wound care=3"]);
     applicant.up(employer.listen());
-    until("the job is known", || applicant.json(&["job", "list"]).to_string().contains("Registered Nurse").then_some(()));
-    applicant.json(&["job", "apply", "Registered Nurse", "--send", "--name", "Ada", "--contact", "ada@example.org"]);
+    until("the job is known", || {
+        applicant.json(&["job", "list"]).to_string().contains("Registered Nurse").then_some(())
+    });
+    applicant.json(&[
+        "job",
+        "apply",
+        "Registered Nurse",
+        "--send",
+        "--name",
+        "Ada",
+        "--contact",
+        "ada@example.org",
+    ]);
     counts_reach(&employer, "interested", 1);
     let applied = &candidates(&employer, "interested")[0];
     assert_eq!((&applied["state"], &applied["name"]), (&json!("applied"), &json!("Ada")));
     assert!(applied["profile"].is_object(), "{applied:#}");
 
-    assert_eq!(employer.json(&["job", "fill", "1", "--hired", &keen.view()])["ended"].as_array().map(Vec::len), Some(2));
-    let told = until("the end arrives", || Some(silent.json(&["inquiry", "show", "1"])).filter(|one| one["state"] == "ended"));
+    assert_eq!(
+        employer.json(&["job", "fill", "1", "--hired", &keen.view()])["ended"].as_array().map(Vec::len),
+        Some(2)
+    );
+    let told = until("the end arrives", || {
+        Some(silent.json(&["inquiry", "show", "1"])).filter(|one| one["state"] == "ended")
+    });
     assert!(told.to_string().contains("The position has been filled"), "{told:#}");
     until("the posting ends", || (!postings()).then_some(()));
     assert_eq!(text(&keen.json(&["inquiry", "show", "1"])["state"]), "accepted");
@@ -114,6 +144,9 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     counts_reach(&employer, "shortlist", 0);
     let closed = candidates(&employer, "closed");
     let erased = closed.iter().find(|one| one["view"] == keen.view()).expect("a closed entry");
-    assert_eq!((&erased["state"], &erased["profile"], &erased["note"]), (&json!("erased"), &Value::Null, &Value::Null));
+    assert_eq!(
+        (&erased["state"], &erased["profile"], &erased["note"]),
+        (&json!("erased"), &Value::Null, &Value::Null)
+    );
     assert!(!store_holds(&employer, "prefers nights"));
 }

@@ -4,6 +4,7 @@ use super::{backups, delivery, logs, readers, tables, teams, titles};
 
 const TOPICS: &[&[(&str, u64)]] = &[
     super::DECLARED,
+    super::applications::DECLARED,
     backups::DECLARED,
     logs::DECLARED,
     tables::DECLARED,
@@ -11,6 +12,9 @@ const TOPICS: &[&[(&str, u64)]] = &[
     readers::DECLARED,
     titles::DECLARED,
     delivery::DECLARED,
+    super::hiring::DECLARED,
+    super::replies::DECLARED,
+    super::pickups::DECLARED,
 ];
 
 const fn count(topics: &[&[(&str, u64)]]) -> usize {

@@ -1,6 +1,10 @@
 //! Bounds on the memory that reading a file takes.
 
 limits! {
+    /// Credentials of its owner that a home verifies for each draft. A larger wallet is drafted from digests.
+    WALLET_VERIFIED_AT_ONCE_MAX: usize = 128;
+    /// How long a digest of a credential with a status list or a DID document is used.
+    WALLET_DIGEST_AGE_MAX_MS: u64 = 3600 * 1000;
     /// Nesting of nodes in the signed statements of a credential; deeper nodes are references.
     RDF_FRAME_DEPTH_MAX: usize = 6;
     /// Estimated memory of those statements, in which a node is repeated wherever it is referenced.

@@ -23,6 +23,7 @@ mod crowding;
 mod disclosure;
 mod inbox;
 mod joining;
+mod leads_only;
 mod lent;
 mod look_ups;
 mod names;

@@ -33,7 +33,8 @@ impl Point {
     pub fn km_to(self, other: Point) -> u32 {
         let radians = |hundredths: i32| (f64::from(hundredths) / 100.0).to_radians();
         let haversine = |hundredths: i32| (radians(hundredths) / 2.0).sin().powi(2);
-        let across = radians(self.north).cos() * radians(other.north).cos() * haversine(self.east - other.east);
+        let across =
+            radians(self.north).cos() * radians(other.north).cos() * haversine(self.east - other.east);
         let sum = haversine(self.north - other.north) + across;
         (2.0 * EARTH_RADIUS_KM * sum.clamp(0.0, 1.0).sqrt().asin()).round() as u32
     }

@@ -50,8 +50,22 @@ impl Hours {
     pub fn in_text(text: &str) -> Option<Hours> {
         let text = key(text);
         let mentions = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));
-        let is_full = mentions(&["full time", "fulltime", "full or part", "vollzeit", "voll oder teil", "voll teilzeit"]);
-        let is_part = mentions(&["part time", "parttime", "part or full", "teilzeit", "teil oder voll", "teil vollzeit"]);
+        let is_full = mentions(&[
+            "full time",
+            "fulltime",
+            "full or part",
+            "vollzeit",
+            "voll oder teil",
+            "voll teilzeit",
+        ]);
+        let is_part = mentions(&[
+            "part time",
+            "parttime",
+            "part or full",
+            "teilzeit",
+            "teil oder voll",
+            "teil vollzeit",
+        ]);
         match (is_full, is_part) {
             (true, true) => Some(Hours::Either),
             (true, false) => Some(Hours::FullTime),

@@ -82,7 +82,8 @@ fn candidates(text: &str) -> Vec<Named> {
     let first = text.split(',').next().unwrap_or_default();
     if first.len() < text.len() {
         let whole = key(text);
-        let is_label = |named: &Named| [false, true].iter().any(|german| key(&named.town.label(*german)) == whole);
+        let is_label =
+            |named: &Named| [false, true].iter().any(|german| key(&named.town.label(*german)) == whole);
         if let Some(labelled) = named(first).into_iter().find(is_label) {
             return vec![labelled];
         }
@@ -92,7 +93,8 @@ fn candidates(text: &str) -> Vec<Named> {
     // The country or state may follow without a comma.
     let ends = first.match_indices(' ').map(|(at, _)| at).chain([first.len()]);
     let mut readings = ends.rev().map(|end| {
-        let regions: Vec<String> = rest.split(',').chain([&first[end..]]).map(key).filter(|key| !key.is_empty()).collect();
+        let regions: Vec<String> =
+            rest.split(',').chain([&first[end..]]).map(key).filter(|key| !key.is_empty()).collect();
         let mut found = named(&first[..end]);
         found.retain(|named| regions.iter().all(|region| lies_in(named.town, region)));
         found
@@ -101,7 +103,8 @@ fn candidates(text: &str) -> Vec<Named> {
 }
 
 fn lies_in(town: Town, region: &str) -> bool {
-    names::is_name_of(region, town.0.country) || town.0.state().is_some_and(|state| names::is_name_of(region, &state))
+    names::is_name_of(region, town.0.country)
+        || town.0.state().is_some_and(|state| names::is_name_of(region, &state))
 }
 
 /// Without the words that have a digit.

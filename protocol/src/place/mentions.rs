@@ -44,14 +44,17 @@ fn is_postcode(digits: &str) -> bool {
 
 /// The first piece of a line that is a town, with as many of the following pieces as name its state and country.
 fn in_line(line: &str, accepts: impl Fn(&str, Town) -> bool) -> Option<Town> {
-    let line = [" - ", " in ", " near ", " bei "].iter().fold(line.to_owned(), |line, mark| line.replace(mark, "|"));
+    let line =
+        [" - ", " in ", " near ", " bei "].iter().fold(line.to_owned(), |line, mark| line.replace(mark, "|"));
     // Parentheses are first read as part of a name: Frankfurt (Oder).
     [line.clone(), line.replace(['(', ')'], "|")].iter().find_map(|line| {
         line.split(['|', '·', '•', ';', ':', '–', '—', '\t']).take(PIECES).find_map(|part| {
             let pieces: Vec<&str> = part.split(',').map(str::trim).take(PIECES).collect();
             (0..pieces.len()).filter(|from| pieces[*from].contains(char::is_uppercase)).find_map(|from| {
-                let texts = (from + 1..=pieces.len().min(from + 3)).rev().map(|to| pieces[from..to].join(", "));
-                let mut towns = texts.filter_map(|text| Some((by_own_name(&text).and_then(Lookup::found)?, text)));
+                let texts =
+                    (from + 1..=pieces.len().min(from + 3)).rev().map(|to| pieces[from..to].join(", "));
+                let mut towns =
+                    texts.filter_map(|text| Some((by_own_name(&text).and_then(Lookup::found)?, text)));
                 towns.next().filter(|(town, text)| accepts(text, *town)).map(|(town, _)| town)
             })
         })

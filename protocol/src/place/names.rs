@@ -60,10 +60,16 @@ impl Table {
         }
         named.pop().map(Lookup::Found).unwrap_or_else(|| {
             let edits = |entry: &Entry| entry.keys.split('|').filter_map(|name| typos(&typed, name)).min();
-            let mut similar: Vec<_> =
-                self.0.iter().filter(is_whole).filter_map(|entry| Some((edits(entry)?, &entry.code))).collect();
+            let mut similar: Vec<_> = self
+                .0
+                .iter()
+                .filter(is_whole)
+                .filter_map(|entry| Some((edits(entry)?, &entry.code)))
+                .collect();
             similar.sort();
-            Lookup::Unknown(similar.iter().take(SUGGESTIONS).filter_map(|(_, code)| code.parse().ok()).collect())
+            Lookup::Unknown(
+                similar.iter().take(SUGGESTIONS).filter_map(|(_, code)| code.parse().ok()).collect(),
+            )
         })
     }
 }

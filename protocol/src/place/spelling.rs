@@ -21,7 +21,8 @@ pub(super) fn key(name: &str) -> String {
             },
         }
     }
-    let words = plain.split_whitespace().map(|word| if matches!(word, "saint" | "sankt") { "st" } else { word });
+    let words =
+        plain.split_whitespace().map(|word| if matches!(word, "saint" | "sankt") { "st" } else { word });
     words.collect::<Vec<_>>().join(" ")
 }
 

@@ -40,7 +40,10 @@ impl Row {
             id: next().parse().unwrap_or_default(),
             country: next(),
             state: next(),
-            point: Point { north: next().parse().unwrap_or_default(), east: next().parse().unwrap_or_default() },
+            point: Point {
+                north: next().parse().unwrap_or_default(),
+                east: next().parse().unwrap_or_default(),
+            },
             size: next().parse().unwrap_or_default(),
             near: next(),
             german: next(),

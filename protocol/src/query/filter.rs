@@ -199,7 +199,8 @@ pub(super) fn read(
         }
         "hours" => {
             let filter = value.parse::<Hours>().ok().and_then(|hours| Some((places::hours(hours)?, hours)));
-            let (expr, hours) = filter.ok_or_else(|| refuse("full-time or part-time".into(), "hours:part-time"))?;
+            let (expr, hours) =
+                filter.ok_or_else(|| refuse("full-time or part-time".into(), "hours:part-time"))?;
             Ok((expr, format!("would work {hours}, or states no hours")))
         }
         "available" => {

@@ -126,7 +126,8 @@ fn parse_tokens(
     };
     let mut alternatives = parser.alternatives(0)?;
     // A place alone asks for everybody who lives there.
-    for (expr, _) in alternatives.iter_mut().filter(|(expr, _)| !is_positive(expr) && expr.within().is_some()) {
+    for (expr, _) in alternatives.iter_mut().filter(|(expr, _)| !is_positive(expr) && expr.within().is_some())
+    {
         *expr = Expr::And(vec![expr.clone(), Expr::Tier(Tier::Claimed)]);
     }
     if let Some(token) = parser.peek() {
@@ -311,8 +312,9 @@ impl<'a> Parser<'a> {
             }
             TokenKind::Filter { key, value, value_span } => {
                 // Like job titles, names of countries belong to the standard vocabulary, not to the grammar.
-                let is_name =
-                    self.settings.reads_jobs && key.eq_ignore_ascii_case("region") && value.parse::<Region>().is_err();
+                let is_name = self.settings.reads_jobs
+                    && key.eq_ignore_ascii_case("region")
+                    && value.parse::<Region>().is_err();
                 let country = is_name.then(|| place::country(value).found()).flatten();
                 let value = country.as_ref().map_or(value, Region::as_str);
                 let (expr, note) = filter::read(key, value, token.span, value_span, self.now)?;

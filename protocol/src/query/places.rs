@@ -12,7 +12,8 @@ use crate::{
 /// "Not outside all of these areas." A term of its own names the town, and keeps the two NOTs from cancelling.
 pub(super) fn within(within: Within) -> Expr {
     let areas: Vec<SkillId> = within.areas().map(Area::id).collect();
-    let lists = [vec![within.id()]].into_iter().chain(areas.chunks(QUERY_EXPANSION_MAX).map(<[SkillId]>::to_vec));
+    let lists =
+        [vec![within.id()]].into_iter().chain(areas.chunks(QUERY_EXPANSION_MAX).map(<[SkillId]>::to_vec));
     Expr::Not(Box::new(Expr::And(lists.map(none_of).collect())))
 }
 

@@ -200,7 +200,12 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         })
         .collect();
     let place = summary.content().place_claims().iter();
-    claims.extend(place.map(|c| ClaimFacts { skill: c.skill(), level: c.level(), tier: c.tier(), issuer: None }));
+    claims.extend(place.map(|c| ClaimFacts {
+        skill: c.skill(),
+        level: c.level(),
+        tier: c.tier(),
+        issuer: None,
+    }));
     let terms = summary.content().terms();
     // Most queries ask for skills, and every label is looked up.
     let texts = if query.reads_texts() { texts(summary, vocabulary) } else { Vec::new() };

@@ -148,7 +148,8 @@ impl Reply {
         let text_max = LETTER_TEXT_BYTES_MAX - HEADER_VALUE_BYTES_MAX - "Name: \n\n".len();
         let text = self.letter_text().unwrap_or_default();
         let cv_size = self.cv.as_ref().map_or(1, |cv| cv.bytes.len());
-        let is_contact = self.contact.len() <= CONTACT_BYTES_MAX && !self.contact.chars().any(char::is_control);
+        let is_contact =
+            self.contact.len() <= CONTACT_BYTES_MAX && !self.contact.chars().any(char::is_control);
         let fields = [
             ("name", HEADER_VALUE_BYTES_MAX, self.name.trim().len() <= HEADER_VALUE_BYTES_MAX),
             ("contact", CONTACT_BYTES_MAX, is_contact),

@@ -94,7 +94,12 @@ pub struct Certificate {
 impl Certificate {
     /// A certificate that states an achievement and no skill.
     pub fn new(name: impl Into<String>, email: impl Into<String>, achievement: impl Into<String>) -> Self {
-        Certificate { name: name.into(), email: email.into(), achievement: achievement.into(), ..Self::default() }
+        Certificate {
+            name: name.into(),
+            email: email.into(),
+            achievement: achievement.into(),
+            ..Self::default()
+        }
     }
 }
 
@@ -116,7 +121,8 @@ pub enum PickupState {
 }
 
 impl PickupState {
-    pub(crate) const ALL: [Self; 5] = [Self::Waiting, Self::Expired, Self::Restored, Self::Collected, Self::Revoked];
+    pub(crate) const ALL: [Self; 5] =
+        [Self::Waiting, Self::Expired, Self::Restored, Self::Collected, Self::Revoked];
 
     pub(crate) const fn name(self) -> &'static str {
         match self {

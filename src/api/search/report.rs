@@ -259,7 +259,13 @@ impl ResultRow {
             can_be_asked: !found.verified && can_be_asked(found, summary),
             claims: claims(found, summary, vocabulary),
             checks,
-            explanation: found.score.terms.iter().cloned().chain(Whereabouts::of(summary.content()).lines(from)).collect(),
+            explanation: found
+                .score
+                .terms
+                .iter()
+                .cloned()
+                .chain(Whereabouts::of(summary.content()).lines(from))
+                .collect(),
             terms: summary.content().terms().clone(),
             expires: summary.expires(),
             statement: wire::hex(&found.statement.encode()),

@@ -63,8 +63,10 @@ const fn doing(step: Step) -> &'static str {
 
 fn announce(entrances: &Entrances, print: bool, screen: &Screen) -> Result<(), Error> {
     let [nurse, recruiter, school] = [Role::Work, Role::Hire, Role::Issue].map(|role| entrances.folder(role));
-    let report = Report { url: entrances.link(Role::Hire)?, homes: Homes { nurse, recruiter, school }, ready: true };
-    screen.say("the sample network runs on this machine only; everybody in it is invented; Ctrl-C deletes it");
+    let report =
+        Report { url: entrances.link(Role::Hire)?, homes: Homes { nurse, recruiter, school }, ready: true };
+    screen
+        .say("the sample network runs on this machine only; everybody in it is invented; Ctrl-C deletes it");
     screen.say(&format!("this link works once; `knack --home {} open` makes another", recruiter.display()));
     screen.show(&report, || data!("{}", report.url));
     if !print && !screen.json && !browse(&report.url) {

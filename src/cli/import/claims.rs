@@ -26,7 +26,9 @@ impl Claims {
         }
         self.print_circumstances();
         if self.format == "text" && self.language == "de" {
-            data!("  {WEAK}the text is not in English (de): only job titles, licences, languages, technologies and common skills were looked for{WEAK:#}");
+            data!(
+                "  {WEAK}the text is not in English (de): only job titles, licences, languages, technologies and common skills were looked for{WEAK:#}"
+            );
         } else if let Some(note) = language_note(self.language) {
             data!("  {WEAK}{note}{WEAK:#}");
         }
@@ -49,7 +51,8 @@ impl Claims {
     }
 
     fn print_circumstances(&self) {
-        let languages: Vec<String> = self.languages.iter().map(|one| place::language_name(one, false)).collect();
+        let languages: Vec<String> =
+            self.languages.iter().map(|one| place::language_name(one, false)).collect();
         let found = [
             self.town.map(|town| format!("town {town}")),
             self.travel_km.map(|km| format!("travel {km} km")),
@@ -58,7 +61,10 @@ impl Claims {
         ];
         let found: Vec<String> = found.into_iter().flatten().collect();
         if !found.is_empty() {
-            data!("  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}", found.join("; "));
+            data!(
+                "  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}",
+                found.join("; ")
+            );
         }
     }
 

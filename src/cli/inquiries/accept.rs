@@ -58,7 +58,14 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { number, share, bare, name, cv, contact, message } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
-        let reply = Reply { name: name.unwrap_or_default(), contact, text: message.unwrap_or_default(), cv, share, bare };
+        let reply = Reply {
+            name: name.unwrap_or_default(),
+            contact,
+            text: message.unwrap_or_default(),
+            cv,
+            share,
+            bare,
+        };
         let before = client(home).wallet().disclosures(RECENT).await?;
         let report = client(home).inquiry().reply(number, reply).await?;
         let after = client(home).wallet().disclosures(RECENT).await?;

@@ -8,7 +8,9 @@ use crate::{
 
 /// End a conversation: no more messages can be sent about the inquiry
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:\n  knack inquiry end 3\n  knack inquiry end 3 --message 'The position is filled.'")]
+#[command(
+    after_help = "Examples:\n  knack inquiry end 3\n  knack inquiry end 3 --message 'The position is filled.'"
+)]
 pub struct Args {
     /// The inquiry's number
     #[arg(value_name = "N")]

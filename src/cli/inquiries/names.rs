@@ -17,7 +17,8 @@ impl Names {
     pub(crate) async fn read(home: &Home) -> Result<Names, Error> {
         let client = client(home);
         let directory = client.inquiry().directory().await?;
-        let stated = directory.names.iter().map(|(did, name)| (did.clone(), marked(name, directory.domain(did))));
+        let stated =
+            directory.names.iter().map(|(did, name)| (did.clone(), marked(name, directory.domain(did))));
         let trusted = client.trust().list().await?.entries.into_iter().filter(|row| !row.distrusted);
         let listed = trusted.filter_map(|row| Some((row.issuer.to_string(), row.name?)));
         Ok(Names(stated.chain(listed).collect()))

@@ -65,7 +65,11 @@ impl Args {
         if let Some(path) = verification_file {
             let file = client.inquiry().verification_file().await?;
             write_new(&path, file.text.as_bytes())?;
-            screen.say(&format!("publish {} at {}, then run `knack inquiry check-website`", path.display(), file.url));
+            screen.say(&format!(
+                "publish {} at {}, then run `knack inquiry check-website`",
+                path.display(),
+                file.url
+            ));
         }
         screen.show(&profile, || match &profile {
             Some(profile) => {
@@ -74,7 +78,9 @@ impl Args {
                 data!("contact    {}", profile.contact);
                 profile.logo.iter().for_each(|logo| data!("logo       {} bytes", logo.bytes.len()));
             }
-            None => screen.say("no organisation is set: `knack inquiry organisation --name NAME --contact EMAIL`"),
+            None => {
+                screen.say("no organisation is set: `knack inquiry organisation --name NAME --contact EMAIL`")
+            }
         });
         Ok(ExitCode::SUCCESS)
     }

@@ -26,7 +26,8 @@ use crate::{
     api::{Error, Exit},
     batch::{Fault, Table, Template},
     client::issuer::{
-        BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped, Verdict,
+        BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped,
+        Verdict,
     },
     files::encoding,
     home::Home,
@@ -198,13 +199,16 @@ impl Args {
             client.issuer().papers(self.language.unwrap_or_default()).await?.write(&out, &granted, true)?;
             pickup::advise(&client, &granted, screen).await?;
         }
-        screen.show(&Pickups { out: out.display().to_string(), dry_run: self.dry_run, pickups: &all }, || {
-            let done = if self.dry_run { "would issue" } else { "issued" };
-            data!("{done} {} into {}", counted(new, "certificate"), out.display());
-            if let before @ 1.. = granted.len() - new {
-                screen.say(&format!("{before} more had been issued before, and stay as they were"));
-            }
-        });
+        screen.show(
+            &Pickups { out: out.display().to_string(), dry_run: self.dry_run, pickups: &all },
+            || {
+                let done = if self.dry_run { "would issue" } else { "issued" };
+                data!("{done} {} into {}", counted(new, "certificate"), out.display());
+                if let before @ 1.. = granted.len() - new {
+                    screen.say(&format!("{before} more had been issued before, and stay as they were"));
+                }
+            },
+        );
         Ok(ExitCode::SUCCESS)
     }
 

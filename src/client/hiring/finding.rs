@@ -94,7 +94,8 @@ impl Find {
 impl Hiring<'_> {
     /// Searches as `knack query` does, with presentations, and becomes the last query.
     pub(crate) async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
-        let mut report = self.client.search().query(Query { top: TOP, ..Query::new(find.text(vocabulary)) }).await?;
+        let mut report =
+            self.client.search().query(Query { top: TOP, ..Query::new(find.text(vocabulary)) }).await?;
         let criteria = Criteria::new(&find.advert, vocabulary);
         let is_full = report.results.len() == TOP;
         if find.job().is_some() {
@@ -103,7 +104,8 @@ impl Hiring<'_> {
         }
         let profile = |row: &ResultRow| {
             let claims: Vec<_> = row.claims.iter().map(claim).collect();
-            let ([required, preferred], whereabouts) = (criteria.fits(&holdings(row), &claims), row.whereabouts());
+            let ([required, preferred], whereabouts) =
+                (criteria.fits(&holdings(row), &claims), row.whereabouts());
             CandidateProfile {
                 claims,
                 terms: row.terms.clone(),
@@ -127,7 +129,11 @@ impl Hiring<'_> {
 }
 
 fn holdings(row: &ResultRow) -> Vec<Holding> {
-    let holding = |claim: &ClaimRow| Holding { skill: claim.skill.clone(), level: claim.level, tier: claim.stated_tier };
+    let holding = |claim: &ClaimRow| Holding {
+        skill: claim.skill.clone(),
+        level: claim.level,
+        tier: claim.stated_tier,
+    };
     row.claims.iter().map(holding).collect()
 }
 

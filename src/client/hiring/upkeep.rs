@@ -61,7 +61,9 @@ impl Hiring<'_> {
             let Some(scope) = schedule.due(&activity, Instant::now()) else { continue };
             for number in activity.open_jobs {
                 let started = Instant::now();
-                if let Err(error) = self.client.call(&SearchJob { number, is_local: scope == Scope::Local }).await {
+                if let Err(error) =
+                    self.client.call(&SearchJob { number, is_local: scope == Scope::Local }).await
+                {
                     tracing::warn!(%error, number, "a saved job was not searched");
                 }
                 // Leaves the node free for its owner and its peers at least half of the time.
@@ -82,7 +84,10 @@ mod tests {
             let activity = Activity { open_jobs: Vec::new(), admitted, is_connected };
             schedule.due(&activity, start + Duration::from_secs(second))
         };
-        assert_eq!([due(0, 0, false), due(2, 0, false), due(4, 0, true)], [Some(Scope::Local), None, Some(Scope::Network)]);
+        assert_eq!(
+            [due(0, 0, false), due(2, 0, false), due(4, 0, true)],
+            [Some(Scope::Local), None, Some(Scope::Network)]
+        );
         assert_eq!([due(6, 1, true), due(8, 1, true), due(10, 1, true)], [None, Some(Scope::Local), None]);
         assert_eq!([due(12, 2, true), due(14, 3, true), due(38, 4, true)], [None, None, Some(Scope::Local)]);
         assert_eq!([due(900, 4, true), due(904, 4, true)], [None, Some(Scope::Network)]);

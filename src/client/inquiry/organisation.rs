@@ -72,7 +72,10 @@ impl Inquiries<'_> {
         let of_web = web.did_configuration.content.get("linked_dids").filter(|_| web.is_configured);
         let tokens = of_web.and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str);
         entries.extend(tokens.map(|token| Entry::Jwt(token.to_owned())));
-        Ok(VerificationFile { url: origin.configuration_url(), text: pretty(&linkage::configuration(entries)) + "\n" })
+        Ok(VerificationFile {
+            url: origin.configuration_url(),
+            text: pretty(&linkage::configuration(entries)) + "\n",
+        })
     }
 
     /// Checks that the organisation's website has the verification file.
@@ -93,7 +96,10 @@ impl Inquiries<'_> {
         let website = JobDetails::read(&report.text).0.website;
         match report.row.with.parse::<Did>() {
             Ok(did) if !report.row.sent && !website.is_empty() => self.check_website(&did, &website).await,
-            _ => Err(no_website(&format!("inquiry {number} states no website of its sender"), "ask the sender")),
+            _ => Err(no_website(
+                &format!("inquiry {number} states no website of its sender"),
+                "ask the sender",
+            )),
         }
     }
 
@@ -108,7 +114,8 @@ impl Inquiries<'_> {
         // Without the cache: the file may have been uploaded a moment ago.
         let fetcher = Fetcher::new(&FetchConfig::from(&self.client.home()?.config()?.fetch), None)
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
-        let row = organisation(did, &origin, &Documents::default(), now(), &Asker::new(&fetcher, &|_| {})).await;
+        let row =
+            organisation(did, &origin, &Documents::default(), now(), &Asker::new(&fetcher, &|_| {})).await;
         let state = match &row.reason {
             None => WebsiteState::Verified,
             Some(reason) if reason.code == "linkage-not-fetched" => WebsiteState::NotChecked,
@@ -133,7 +140,10 @@ impl Inquiries<'_> {
     async fn own_website(&self) -> Result<String, Error> {
         let profile = self.client.call(&GetOrganisation { with_logo: false }).await?;
         profile.map(|profile| profile.website).filter(|website| !website.is_empty()).ok_or_else(|| {
-            no_website("the organisation has no website", "set one: `knack inquiry organisation --website DOMAIN`")
+            no_website(
+                "the organisation has no website",
+                "set one: `knack inquiry organisation --website DOMAIN`",
+            )
         })
     }
 }

@@ -146,11 +146,7 @@ pub(super) fn awarded(
     for name in &mut skills {
         let read = names::concept(name, &vocabulary)?;
         let (id, usual) = names::without_level(name, read.clone()).ok_or_else(|| {
-            Error::new(
-                Exit::Usage,
-                format!("the skill `{name}` needs --level"),
-                "add --level N, from 1 to 5",
-            )
+            Error::new(Exit::Usage, format!("the skill `{name}` needs --level"), "add --level N, from 1 to 5")
         })?;
         level = level.max(usual);
         if id != read {

@@ -187,7 +187,11 @@ impl Roster {
     }
 
     /// Reads a table of names and e-mail addresses. Next: [`Roster::certificates`].
-    pub(crate) fn read_for_pickup(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
+    pub(crate) fn read_for_pickup(
+        template: Template,
+        bytes: &[u8],
+        options: BatchOptions,
+    ) -> Result<Self, Fault> {
         let wanted: Vec<&str> = template.columns().into_iter().collect();
         let table = Table::read(bytes, &wanted, options.encoding)?;
         let (batch, rows, faults) = Batch::for_pickup(table, template, now());

@@ -16,7 +16,9 @@ use tracing::{debug, warn};
 use crate::{
     api::{
         Code, Error, Exit, ImportOrder, Request,
-        issuer::pickup::{Collection, CollectionState, KeptCollection, ListCollections, SetCollection, SignClaim},
+        issuer::pickup::{
+            Collection, CollectionState, KeptCollection, ListCollections, SetCollection, SignClaim,
+        },
     },
     client::{Client, Connection, mismatch, wallet::Wallet},
     clock::now,
@@ -41,7 +43,8 @@ impl Wallet<'_> {
     pub async fn collect(&self, text: &str) -> Result<Collection, Error> {
         let (code, home) = (find_code(text)?, self.client.home()?);
         if let Some(e) = code.addresses().iter().find_map(|address| check_entry(address).err()) {
-            let error = Error::new(Exit::Usage, format!("the collection code is invalid: {e}"), "ask for a new code");
+            let error =
+                Error::new(Exit::Usage, format!("the collection code is invalid: {e}"), "ask for a new code");
             return Err(error.with_code(Code::COLLECTION_INVALID));
         }
         let waiting = Collection {
@@ -90,7 +93,7 @@ impl Wallet<'_> {
     }
 
     /// Tries waiting codes again, for as long as it is polled.
-    pub(crate) async fn retry_collections(&self) {
+    pub(crate) async fn retry_collections(self) {
         let mut tried: BTreeMap<String, Instant> = BTreeMap::new();
         loop {
             tokio::time::sleep(RETRY_MIN).await;
@@ -114,17 +117,23 @@ impl Wallet<'_> {
     }
 
     /// A code that is refused adds no address to the settings.
-    async fn collect_and_join(&self, code: &CollectionCode, waiting: Collection) -> Result<Collection, Error> {
+    async fn collect_and_join(
+        &self,
+        code: &CollectionCode,
+        waiting: Collection,
+    ) -> Result<Collection, Error> {
         let (collection, addresses) = (self.try_collecting(code, waiting).await?, code.addresses());
         let is_relayed = addresses.iter().any(|address| address.contains("/p2p-circuit"));
         match collection.state {
             CollectionState::Refused => {}
             // Only joining dials through a relay.
-            CollectionState::Waiting if is_relayed => match self.client.admin().join(&addresses.join(" ")).await {
-                Ok(_) => return self.try_collecting(code, collection).await,
-                Err(error) if error.exit == Exit::Network => {}
-                Err(error) => return Err(error),
-            },
+            CollectionState::Waiting if is_relayed => {
+                match self.client.admin().join(&addresses.join(" ")).await {
+                    Ok(_) => return self.try_collecting(code, collection).await,
+                    Err(error) if error.exit == Exit::Network => {}
+                    Err(error) => return Err(error),
+                }
+            }
             CollectionState::Waiting | CollectionState::Collected => {
                 settings::add_bootstrap(self.client.home()?, &addresses)?;
                 self.client.request(Request::Join { addresses }).await?;
@@ -158,14 +167,17 @@ impl Wallet<'_> {
     /// Asks the issuer and stores the credential. Also returns its id in the wallet.
     async fn fetch_certificate(&self, code: &CollectionCode) -> Result<(Credential, String), Error> {
         let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
-        let claim: Collect = wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
+        let claim: Collect =
+            wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
         let text = issued(self.client.extension(code.node(), code.addresses(), &claim).await?)?;
         let own = claim.0.body().holder.did();
-        let credential = Credential::parse(&text).ok().filter(|credential| credential.subject() == Some(&own));
+        let credential =
+            Credential::parse(&text).ok().filter(|credential| credential.subject() == Some(&own));
         let credential = credential.ok_or_else(|| {
             Error::new(Exit::NotVerified, "the issuer sent no credential about you", "tell the issuer")
         })?;
-        let stored = self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
+        let stored =
+            self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
         Ok((credential, stored.credential.checks.id))
     }
 
@@ -181,14 +193,20 @@ fn issued(handover: Handover) -> Result<String, Error> {
         Handover::Issued(text) => return Ok(text),
         Handover::Unknown => (Code::COLLECTION_UNKNOWN, "the issuer does not know this code", ASK),
         Handover::Expired => (Code::COLLECTION_EXPIRED, "this code has expired", ASK),
-        Handover::Replaced => {
-            (Code::COLLECTION_REPLACED, "this code was replaced", "use the code in the issuer's latest e-mail")
-        }
+        Handover::Replaced => (
+            Code::COLLECTION_REPLACED,
+            "this code was replaced",
+            "use the code in the issuer's latest e-mail",
+        ),
         Handover::Revoked => (Code::COLLECTION_REVOKED, "this certificate was revoked", "ask the issuer why"),
-        Handover::Taken => {
-            (Code::COLLECTION_TAKEN, "this code was already used by another DID", "if that was not you, tell the issuer")
+        Handover::Taken => (
+            Code::COLLECTION_TAKEN,
+            "this code was already used by another DID",
+            "if that was not you, tell the issuer",
+        ),
+        Handover::Restored => {
+            (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK)
         }
-        Handover::Restored => (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK),
         _ => return Err(Error::new(Exit::Network, "the issuer cannot sign right now", "try again later")),
     };
     Err(Error::new(Exit::Refused, message, hint).with_code(code))

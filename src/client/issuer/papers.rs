@@ -57,7 +57,9 @@ impl Papers {
     /// The certificate as a self-contained HTML page. It shows the code while that is valid.
     pub fn certificate(&self, pickup: &Pickup) -> String {
         let logo = self.organisation.logo.as_ref();
-        let logo = logo.and_then(|logo| Some(format!("data:{};base64,{}", logo.image_type()?, STANDARD.encode(&logo.bytes))));
+        let logo = logo.and_then(|logo| {
+            Some(format!("data:{};base64,{}", logo.image_type()?, STANDARD.encode(&logo.bytes)))
+        });
         format!(
             "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{}</title>\n\
@@ -77,11 +79,15 @@ impl Papers {
     pub(crate) fn sheet(&self, pickup: &Pickup, heading: &'static str, logo: Option<&str>) -> String {
         let row = &pickup.row;
         let line = |text: &str| format!("<p>{}</p>\n", escaped(text));
-        let styled = |class: &str, text: &str| format!("<p class=\"certificate-{class}\">{}</p>\n", escaped(text));
+        let styled =
+            |class: &str, text: &str| format!("<p class=\"certificate-{class}\">{}</p>\n", escaped(text));
         let mut html = String::from("<div class=\"certificate\">\n<div class=\"certificate-sheet\">\n");
         html.extend(logo.map(|url| format!("<img src=\"{}\" alt=\"\">\n", escaped(url))));
         html += &styled("issuer", &row.issuer_name);
-        html += &format!("<{heading} class=\"certificate-kind\">{}</{heading}>\n", self.say("Certificate", "Zertifikat"));
+        html += &format!(
+            "<{heading} class=\"certificate-kind\">{}</{heading}>\n",
+            self.say("Certificate", "Zertifikat")
+        );
         html += &styled("name", &row.name);
         html += &line(self.say("has been awarded this certificate for", "erhält dieses Zertifikat für"));
         html += &styled("title", &row.achievement);
@@ -89,7 +95,10 @@ impl Papers {
             html += &line(&format!("{}: {}", self.say("Skills", "Kenntnisse"), row.skills.join(" · ")));
         }
         html += &line(&self.day(row.awarded));
-        html.extend(row.valid_until.map(|end| line(&format!("{} {}", self.say("Valid until", "Gültig bis"), self.day(end)))));
+        html.extend(
+            row.valid_until
+                .map(|end| line(&format!("{} {}", self.say("Valid until", "Gültig bis"), self.day(end)))),
+        );
         html += "</div>\n";
         if let Some(code) = &pickup.code {
             let digits: Vec<char> = code.trim_start_matches(PREFIX).chars().collect();
@@ -113,7 +122,11 @@ impl Papers {
     pub fn email(&self, pickup: &Pickup) -> Result<String, Error> {
         let PickupRow { number, name, email, achievement, issuer_name, .. } = &pickup.row;
         let code = pickup.code.as_deref().ok_or_else(|| {
-            Error::new(Exit::Refused, format!("pickup {number} has no valid code"), "see `knack issuer pickup list`")
+            Error::new(
+                Exit::Refused,
+                format!("pickup {number} has no valid code"),
+                "see `knack issuer pickup list`",
+            )
         })?;
         let terms = self.terms(&pickup.row);
         let text = match self.language {
@@ -156,7 +169,9 @@ impl Papers {
     pub fn mail_merge(&self, pickups: &[Pickup]) -> Result<String, Error> {
         // The byte order mark tells spreadsheets that this is UTF-8.
         let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
-        writer.write_record(["name", "email", "certificate", "issuer", "code", "code_expires"]).map_err(failed)?;
+        writer
+            .write_record(["name", "email", "certificate", "issuer", "code", "code_expires"])
+            .map_err(failed)?;
         for Pickup { row, code } in pickups {
             let (Some(code), expires) = (code, self.day(row.code_expires)) else { continue };
             let cells = [&row.name, &row.email, &row.achievement, &row.issuer_name, code, &expires];
@@ -193,7 +208,9 @@ impl Papers {
         let day = self.day(row.code_expires);
         match self.language {
             PaperLanguage::English => format!("The code works once, until {day}. Do not share it."),
-            PaperLanguage::German => format!("Der Code gilt einmal, bis zum {day}. Geben Sie ihn nicht weiter."),
+            PaperLanguage::German => {
+                format!("Der Code gilt einmal, bis zum {day}. Geben Sie ihn nicht weiter.")
+            }
         }
     }
 
@@ -238,7 +255,13 @@ fn encoded(text: &str) -> Option<String> {
             None => parts.push(letter.to_string()),
         }
     }
-    Some(parts.iter().map(|part| format!("=?utf-8?B?{}?=", STANDARD.encode(part))).collect::<Vec<_>>().join(" "))
+    Some(
+        parts
+            .iter()
+            .map(|part| format!("=?utf-8?B?{}?=", STANDARD.encode(part)))
+            .collect::<Vec<_>>()
+            .join(" "),
+    )
 }
 
 /// The name of a recipient's files without the extension, safe in any file system and header.

@@ -146,7 +146,8 @@ impl Issuer<'_> {
     }
 
     pub(crate) async fn pickup_row(&self, number: u64) -> Result<PickupRow, Error> {
-        let mut found = self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
+        let mut found =
+            self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
         Ok(found.pop().ok_or_else(mismatch)?.row)
     }
 
@@ -154,7 +155,8 @@ impl Issuer<'_> {
     pub(crate) async fn all_pickups(&self, filter: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
         let mut rows = Vec::new();
         loop {
-            let page = self.pickups(&PickupFilter { skip: rows.len() as u64, most: None, ..filter.clone() }).await?;
+            let page =
+                self.pickups(&PickupFilter { skip: rows.len() as u64, most: None, ..filter.clone() }).await?;
             let is_last = page.rows.is_empty() || (rows.len() + page.rows.len()) as u64 >= page.total;
             rows.extend(page.rows);
             if is_last {
@@ -196,8 +198,12 @@ impl Issuer<'_> {
         let network = self.client.admin().condition().await?.network;
         network.as_ref().and_then(InviteReport::of).ok_or_else(|| {
             let message = "a collection code names your node's address, and no node with an address runs";
-            Error::new(Exit::Network, message, "start it with `knack up`, and keep it running while people collect")
-                .with_code(Code::PICKUP_NO_ADDRESS)
+            Error::new(
+                Exit::Network,
+                message,
+                "start it with `knack up`, and keep it running while people collect",
+            )
+            .with_code(Code::PICKUP_NO_ADDRESS)
         })
     }
 }

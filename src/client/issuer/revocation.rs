@@ -125,7 +125,8 @@ impl Issuer<'_> {
 impl Filter {
     pub(crate) fn matches(&self, row: &IssuedRow) -> bool {
         let is_text = |text: &String| {
-            row.registered.mentions([Some(row.id.as_str()), row.name.as_deref(), row.subject.as_deref()], text)
+            row.registered
+                .mentions([Some(row.id.as_str()), row.name.as_deref(), row.subject.as_deref()], text)
         };
         self.standing.is_none_or(|standing| row.standing == standing)
             && self.batch.as_ref().is_none_or(|batch| row.registered.batch.as_ref() == Some(batch))

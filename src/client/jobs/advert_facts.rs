@@ -15,7 +15,8 @@ const PERIODS: [(Per, &str); 4] = [
     (Per::Month, "month monthly pcm monat monatlich mtl monatsgehalt"),
     (Per::Year, "year yearly yr annum annual annually pa jahr jährlich jahresgehalt"),
 ];
-const PAY_WORDS: &str = "salary pay wage rate compensation gehalt lohn vergütung monatsgehalt jahresgehalt stundenlohn";
+const PAY_WORDS: &str =
+    "salary pay wage rate compensation gehalt lohn vergütung monatsgehalt jahresgehalt stundenlohn";
 const RANGE_WORDS: &str = "to and bis und - – —";
 /// Words after an amount among which its period is looked for: `gross per month`.
 const PERIOD_WORDS: usize = 5;
@@ -23,7 +24,8 @@ const PERIOD_WORDS: usize = 5;
 const ANNUAL_FROM: (&str, u64) = ("EUR GBP USD CHF CAD AUD", 1_800_000);
 
 const CLOSING_CUES: [&str; 5] = ["apply", "application", "closing", "deadline", "bewerb"];
-const CLOSING_WORDS: &str = "by before until closing close closes deadline bis bewerbungsfrist bewerbungsschluss";
+const CLOSING_WORDS: &str =
+    "by before until closing close closes deadline bis bewerbungsfrist bewerbungsschluss";
 /// Words after those among which the date begins.
 const DATE_WORDS: usize = 7;
 const MONTHS: [&str; 12] = [
@@ -45,7 +47,8 @@ const MONTHS: [&str; 12] = [
 pub(super) fn title(headline: &str, town: Option<Town>) -> String {
     let is_gender = |word: &&str| {
         let letters = word.trim_matches(['(', ')', ',']).to_lowercase();
-        letters == "gn" || (letters.contains('/') && letters.split('/').all(|one| has("m f w d x h v gn", one)))
+        letters == "gn"
+            || (letters.contains('/') && letters.split('/').all(|one| has("m f w d x h v gn", one)))
     };
     let headline = headline.replace('(', " (").replace("(all genders)", "");
     let words = headline.split_whitespace().map(|word| match is_gender(&word) {
@@ -134,8 +137,10 @@ fn pay_at(tokens: &[&str], at: usize, is_named: bool) -> Option<Pay> {
         price(&text, &currency, None).ok().map(|price| price.cost).map(|Cost { amount, .. }| amount)
     };
     let (from, to) = (read(&low)?, read(high)?);
-    let period = |word: &&str| PERIODS.iter().find(|(_, names)| has(names, &word.to_lowercase())).map(|(per, _)| *per);
-    let stated = tokens[high.end..].iter().take(PERIOD_WORDS).chain(tokens[..at].iter().rev().take(PERIOD_WORDS));
+    let period =
+        |word: &&str| PERIODS.iter().find(|(_, names)| has(names, &word.to_lowercase())).map(|(per, _)| *per);
+    let stated =
+        tokens[high.end..].iter().take(PERIOD_WORDS).chain(tokens[..at].iter().rev().take(PERIOD_WORDS));
     let is_annual = is_named && has(ANNUAL_FROM.0, currency.as_str()) && from >= ANNUAL_FROM.1;
     let per = stated.into_iter().find_map(period).or(is_annual.then_some(Per::Year))?;
     (0 < from && from <= to).then_some(Pay { currency, from, to, per })
@@ -143,12 +148,14 @@ fn pay_at(tokens: &[&str], at: usize, is_named: bool) -> Option<Pay> {
 
 /// The last day for applications. Without a year it is the next such day.
 pub(super) fn closing_date(text: &str, today: Availability) -> Option<Availability> {
-    text.to_lowercase().lines().filter(|line| CLOSING_CUES.iter().any(|cue| line.contains(cue))).find_map(|line| {
-        let words: Vec<&str> = line.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
-        let cues = (0..words.len()).filter(|at| has(CLOSING_WORDS, words[*at]));
-        let mut starts = cues.flat_map(|cue| cue + 1..words.len().min(cue + 1 + DATE_WORDS));
-        starts.find_map(|at| date(&words[at..], today))
-    })
+    text.to_lowercase().lines().filter(|line| CLOSING_CUES.iter().any(|cue| line.contains(cue))).find_map(
+        |line| {
+            let words: Vec<&str> = line.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
+            let cues = (0..words.len()).filter(|at| has(CLOSING_WORDS, words[*at]));
+            let mut starts = cues.flat_map(|cue| cue + 1..words.len().min(cue + 1 + DATE_WORDS));
+            starts.find_map(|at| date(&words[at..], today))
+        },
+    )
 }
 
 fn date(words: &[&str], today: Availability) -> Option<Availability> {
@@ -198,7 +205,11 @@ mod tests {
             ("EUR 4,600 to 3,900", None),
         ] {
             let pay = read_pay(text);
-            assert_eq!(pay.as_ref().map(|pay| (pay.currency.as_str(), pay.from, pay.to, pay.per)), expected, "{text}");
+            assert_eq!(
+                pay.as_ref().map(|pay| (pay.currency.as_str(), pay.from, pay.to, pay.per)),
+                expected,
+                "{text}"
+            );
         }
     }
 
@@ -220,7 +231,24 @@ mod tests {
     #[test]
     fn any_text_is_read_or_passed_over() {
         let pieces = [
-            "€", "1", "31", ".", ",", "’", " ", "\n", "-", "EUR", "k", "month", "apply by ", "may", "/", "(m/f)", "ß", "٣",
+            "€",
+            "1",
+            "31",
+            ".",
+            ",",
+            "’",
+            " ",
+            "\n",
+            "-",
+            "EUR",
+            "k",
+            "month",
+            "apply by ",
+            "may",
+            "/",
+            "(m/f)",
+            "ß",
+            "٣",
         ];
         let mut state = 36_u64;
         for _ in 0..3000 {
@@ -230,7 +258,10 @@ mod tests {
                 text.push_str(pieces[(state >> 33) as usize % pieces.len()]);
             }
             assert!(read_pay(&text).is_none_or(|pay| 0 < pay.from && pay.from <= pay.to), "{text}");
-            assert!(closing_date(&text, "2026-12-25".parse().unwrap()).is_none() || text.contains("apply"), "{text}");
+            assert!(
+                closing_date(&text, "2026-12-25".parse().unwrap()).is_none() || text.contains("apply"),
+                "{text}"
+            );
             assert!(title(&text, None).len() <= 2 * text.len(), "{text}");
         }
     }

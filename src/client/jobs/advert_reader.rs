@@ -55,12 +55,17 @@ impl Jobs<'_> {
         }
         let mut advert = read(text, vocabulary);
         advert.unread.extend(notes);
-        let is_empty = advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty();
+        let is_empty =
+            advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty();
         if is_empty { Err(nothing_in(&input.name)) } else { Ok(advert) }
     }
 
     /// As [`Jobs::read_advert`], as a job file with its details. A job file stays as it is, with its page and issuers.
-    pub(crate) fn draft_posting(&self, input: &Input, vocabulary: &Vocabulary) -> Result<(Noted, PostingOptions), Error> {
+    pub(crate) fn draft_posting(
+        &self,
+        input: &Input,
+        vocabulary: &Vocabulary,
+    ) -> Result<(Noted, PostingOptions), Error> {
         if is_role_json(&input.text()?.0) {
             return Ok((self.role_in(input, vocabulary)?, PostingOptions::default()));
         }
@@ -94,7 +99,12 @@ impl Advert {
             title: self.title.clone(),
             must: occupation.into_iter().chain(self.required.iter().cloned()).collect(),
             nice: self.preferred.clone(),
-            terms: Terms { region, languages: self.languages.clone(), modes: self.modes.clone(), available: None },
+            terms: Terms {
+                region,
+                languages: self.languages.clone(),
+                modes: self.modes.clone(),
+                available: None,
+            },
             pay: self.pay.clone(),
             ..RoleDraft::default()
         }
@@ -107,14 +117,16 @@ impl Advert {
     pub fn role(&self) -> Result<Role, Error> {
         Role::try_from(self.draft()).map_err(|e| {
             let hint = "give the job a title, and an occupation or a required skill";
-            Error::new(Exit::Usage, format!("this is not a valid job: {e}"), hint).with_code(Code::INVALID_ROLE)
+            Error::new(Exit::Usage, format!("this is not a valid job: {e}"), hint)
+                .with_code(Code::INVALID_ROLE)
         })
     }
 
     /// The same as a job file, which need not be valid yet.
     fn role_file(&self, vocabulary: &Vocabulary) -> RoleFile {
         let RoleDraft { title, must, nice, terms, pay, .. } = self.draft();
-        let lines = |needs: Vec<Need>| needs.iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();
+        let lines =
+            |needs: Vec<Need>| needs.iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();
         RoleFile { title, must: lines(must), nice: lines(nice), terms, pay, ..RoleFile::default() }
     }
 }
@@ -129,7 +141,11 @@ fn read(text: String, vocabulary: &Vocabulary) -> Advert {
         pay: advert_facts::read_pay(&text),
         hours: Hours::in_text(&text),
         closes: advert_facts::closing_date(&text, Availability::from_now(now())),
-        modes: MODES.iter().filter(|(_, cues)| cues.iter().any(|cue| lower.contains(cue))).map(|one| one.0).collect(),
+        modes: MODES
+            .iter()
+            .filter(|(_, cues)| cues.iter().any(|cue| lower.contains(cue)))
+            .map(|one| one.0)
+            .collect(),
         ..Advert::default()
     };
     let mut asked: Vec<Asked> = Vec::new();
@@ -154,7 +170,8 @@ fn read(text: String, vocabulary: &Vocabulary) -> Advert {
 }
 
 fn occupation_of(title: &str, found: &Extraction, vocabulary: &Vocabulary) -> Option<SkillId> {
-    let read = found.occupations.first().filter(|_| titles::is_title(&found.title)).map(|one| one.skill.clone());
+    let read =
+        found.occupations.first().filter(|_| titles::is_title(&found.title)).map(|one| one.skill.clone());
     let named = || occupation(title, vocabulary).ok().map(|(occupation, _)| occupation.id.clone());
     german::occupation(title).filter(|_| found.language != "en").cloned().or(read).or_else(named)
 }
@@ -167,7 +184,8 @@ fn proposals(found: &Extraction, text: &str) -> Vec<Asked> {
         let level = one.level.filter(|_| !licence::is_exact(&one.skill)).unwrap_or(Level::MIN);
         all.push(Asked { any_of, level, importance: one.importance });
     }
-    for mention in (found.language == "de").then(|| german::skills_in(text)).unwrap_or_default() {
+    let german_names = if found.language == "de" { german::skills_in(text) } else { Vec::new() };
+    for mention in german_names {
         if !mention.id.is_occupation() {
             all.push(Asked { any_of: vec![mention.id], level: Level::MIN, importance: Importance::Duty });
         }
@@ -194,7 +212,8 @@ fn stems(label: &str) -> impl Iterator<Item = String> {
 fn is_duplicate(known: &Asked, other: &Asked, vocabulary: &Vocabulary) -> bool {
     let (a, b) = (&known.any_of[0], &other.any_of[0]);
     let stands_in = |a, b| vocabulary.counts_for(a, b).is_some_and(|relation| relation.is_substitute());
-    let is_task = |id| vocabulary.label(id).starts_with(char::is_lowercase) && object(id, vocabulary).len() > 1;
+    let is_task =
+        |id| vocabulary.label(id).starts_with(char::is_lowercase) && object(id, vocabulary).len() > 1;
     let is_same_task = is_task(a) && is_task(b) && object(a, vocabulary) == object(b, vocabulary);
     known.any_of.contains(b) || (stands_in(a, b) && stands_in(b, a)) || is_same_task
 }

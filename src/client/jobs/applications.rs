@@ -19,8 +19,8 @@ use crate::api::{
     Code, Error, Exit,
     inquiry::details::Reply,
     jobs::applications::{
-        CancelApplication, GetApplication, ListApplicants, ListApplications, PreviewApplication, QueueApplication,
-        SettleApplication, Vacancy,
+        CancelApplication, GetApplication, ListApplicants, ListApplications, PreviewApplication,
+        QueueApplication, SettleApplication, Vacancy,
     },
 };
 
@@ -101,13 +101,16 @@ impl Jobs<'_> {
     pub(crate) async fn deliver_applications(self) {
         let mut retries = BTreeMap::<PublicKey, (Instant, Duration)>::new();
         loop {
-            let waiting = self.client.call(&ListApplications { only_waiting: true }).await.unwrap_or_else(|error| {
-                debug!(%error, "waiting applications were not read");
-                Vec::new()
-            });
+            let waiting =
+                self.client.call(&ListApplications { only_waiting: true }).await.unwrap_or_else(|error| {
+                    debug!(%error, "waiting applications were not read");
+                    Vec::new()
+                });
             retries.retain(|posting, _| waiting.iter().any(|row| row.posting == *posting));
-            let is_due = |posting: &PublicKey| retries.get(posting).is_none_or(|(at, _)| *at <= Instant::now());
-            let due: Vec<PublicKey> = waiting.iter().map(|row| row.posting).filter(is_due).take(AT_ONCE).collect();
+            let is_due =
+                |posting: &PublicKey| retries.get(posting).is_none_or(|(at, _)| *at <= Instant::now());
+            let due: Vec<PublicKey> =
+                waiting.iter().map(|row| row.posting).filter(is_due).take(AT_ONCE).collect();
             join_all(due.iter().map(|posting| self.attempt(*posting))).await;
             for posting in due {
                 let pause = retries.get(&posting).map_or(RETRY.0, |(_, pause)| RETRY.1.min(2 * *pause));
@@ -120,7 +123,9 @@ impl Jobs<'_> {
     /// Both nodes take a repeated attempt for the same application, so one may be abandoned at any point.
     async fn attempt(&self, posting: PublicKey) {
         let attempt = async {
-            let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else { return Ok(()) };
+            let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else {
+                return Ok(());
+            };
             let answer = match self.client.extension(node, Vec::new(), &apply).await {
                 Ok(answer) => Some(answer),
                 Err(error) if error.code == Code::PEER_OUTDATED => None,
@@ -136,8 +141,12 @@ impl Jobs<'_> {
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role), Error> {
         let board = self.board().await?;
         let job = board.job_by_key(posting).ok_or_else(|| {
-            Error::new(Exit::Refused, "this job is no longer posted", "list the posted jobs: `knack job matches`")
-                .with_code(Code::POSTING_CLOSED)
+            Error::new(
+                Exit::Refused,
+                "this job is no longer posted",
+                "list the posted jobs: `knack job matches`",
+            )
+            .with_code(Code::POSTING_CLOSED)
         })?;
         let details = board.details(job.notice);
         let terms = details.application_terms().filter(|_| job.notice.vouched && !job.notice.own);
@@ -147,7 +156,10 @@ impl Jobs<'_> {
                 .with_code(Code::POSTING_EXTERNAL)
         })?;
         let (title, by) = (job.role.title().to_owned(), job.notice.by.clone());
-        Ok((Vacancy { posting, title, by, organisation: details.organisation, node, terms }, job.role.clone()))
+        Ok((
+            Vacancy { posting, title, by, organisation: details.organisation, node, terms },
+            job.role.clone(),
+        ))
     }
 
     async fn preview_for(
@@ -167,5 +179,8 @@ impl Jobs<'_> {
 fn is_asked_for(skill: &SkillId, role: &Role, vocabulary: &Vocabulary) -> bool {
     let held = [Holding { skill: skill.clone(), level: Level::MAX, tier: Tier::Issuer }];
     let coverage = Coverage::new(&held, vocabulary);
-    role.must().iter().chain(role.nice()).any(|need| coverage.credits(need.any_of()).any(|one| one.can_meet()))
+    role.must()
+        .iter()
+        .chain(role.nice())
+        .any(|need| coverage.credits(need.any_of()).any(|one| one.can_meet()))
 }

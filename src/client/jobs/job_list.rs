@@ -76,7 +76,8 @@ impl Market {
         let (occupations, skills): (Vec<_>, Vec<_>) =
             lines.iter().partition(|line| line.need.any_of().iter().all(SkillId::is_occupation));
         let is_remote = role.terms().modes.contains(&WorkMode::Remote);
-        let is_within = self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
+        let is_within =
+            self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
         let application = self.applications.iter().find(|row| row.posting == key).map(|row| row.state);
         Some(JobRow {
             key,

@@ -120,7 +120,9 @@ impl OfferFile {
         left_out.into_iter().for_each(on_left_out);
         if contents.is_empty() {
             let hint = "`knack course new --from FILE` shows what is read from a file";
-            return Err(Error::new(Exit::Usage, "no course can be posted", hint).with_code(Code::NO_COURSE_TO_POST));
+            return Err(
+                Error::new(Exit::Usage, "no course can be posted", hint).with_code(Code::NO_COURSE_TO_POST)
+            );
         }
         Ok(contents)
     }

@@ -34,7 +34,11 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::ORGANISATION_NEEDED`] when a posting has neither a page nor a contact; [`Code::CLOSING_DATE_PASSED`];
     /// [`Code::POSTING_URL_INVALID`]; and as for [`Jobs::post`].
-    pub async fn post_with(&self, contents: Vec<Announced>, options: PostingOptions) -> Result<Posted, Error> {
+    pub async fn post_with(
+        &self,
+        contents: Vec<Announced>,
+        options: PostingOptions,
+    ) -> Result<Posted, Error> {
         let (listings, announced) = self.client.call(&Post { contents, options }).await?;
         Ok(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced })
     }
@@ -43,10 +47,17 @@ impl Jobs<'_> {
     ///
     /// # Errors
     /// As for [`Advert::role`] and [`Jobs::post_with`].
-    pub async fn post_advert(&self, advert: &Advert, replaces: Option<PublicKey>) -> Result<OwnPosting, Error> {
+    pub async fn post_advert(
+        &self,
+        advert: &Advert,
+        replaces: Option<PublicKey>,
+    ) -> Result<OwnPosting, Error> {
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
         let options = PostingOptions { town, hours, closes, replaces, lease_ms: None };
-        self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options).await?.pop().ok_or_else(mismatch)
+        self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
+            .await?
+            .pop()
+            .ok_or_else(mismatch)
     }
 
     /// Posts courses until their closing date, or for 30 days: all of them, or none.
@@ -62,13 +73,21 @@ impl Jobs<'_> {
     ) -> Result<Vec<OwnPosting>, Error> {
         let (contents, left_out) = courses.announced(None, vocabulary);
         if !left_out.is_empty() {
-            return Err(Error::new(Exit::Usage, left_out.join("; "), "complete these courses, or leave them out")
-                .with_code(Code::NO_COURSE_TO_POST));
+            return Err(Error::new(
+                Exit::Usage,
+                left_out.join("; "),
+                "complete these courses, or leave them out",
+            )
+            .with_code(Code::NO_COURSE_TO_POST));
         }
         self.post_until(contents, PostingOptions { town, closes, ..PostingOptions::default() }).await
     }
 
-    async fn post_until(&self, contents: Vec<Announced>, mut options: PostingOptions) -> Result<Vec<OwnPosting>, Error> {
+    async fn post_until(
+        &self,
+        contents: Vec<Announced>,
+        mut options: PostingOptions,
+    ) -> Result<Vec<OwnPosting>, Error> {
         options.closes.get_or_insert_with(PostingOptions::usual_closing_date);
         let (listings, _) = self.client.call(&Post { contents, options }).await?;
         Ok(listings.into_iter().map(Listing::into_own).collect())

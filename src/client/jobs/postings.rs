@@ -29,7 +29,8 @@ use super::{
     report::{DemandReport, GapReport, label_through},
 };
 use crate::api::{
-    Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport, jobs::postings::Listing,
+    Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
+    jobs::postings::Listing,
 };
 
 /// Notices that one answer of the node holds.

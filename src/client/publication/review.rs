@@ -71,7 +71,8 @@ impl Publication<'_> {
         if leave_out.len() == all.claims().len() {
             return Ok(Approved::NothingChosen);
         }
-        let claims = if leave_out.is_empty() { everything() } else { ClaimsOrder { show: Vec::new(), leave_out } };
+        let claims =
+            if leave_out.is_empty() { everything() } else { ClaimsOrder { show: Vec::new(), leave_out } };
         self.announce(Publish { lease_ms, present: Some(present), claims, ..Publish::default() }).await?;
         Ok(Approved::Published)
     }
@@ -79,10 +80,13 @@ impl Publication<'_> {
     /// The edits that are not published yet. Empty if nothing is published.
     pub(crate) async fn changes(&self, state: &PublicationState) -> Result<Vec<Change>, Error> {
         let Some(published) = &state.published else { return Ok(Vec::new()) };
-        let mut changes = state.changes(self.review(None, Vec::new()).await?.as_ref().map(|draft| &draft.content));
+        let mut changes =
+            state.changes(self.review(None, Vec::new()).await?.as_ref().map(|draft| &draft.content));
         // A preview without proofs lacks the claims of single-use copies.
         changes.retain(|change| match change {
-            Change::Removed(id) | Change::Altered(id) => published.claim(id).is_none_or(|claim| claim.proof().is_none()),
+            Change::Removed(id) | Change::Altered(id) => {
+                published.claim(id).is_none_or(|claim| claim.proof().is_none())
+            }
             _ => true,
         });
         Ok(changes)

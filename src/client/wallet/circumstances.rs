@@ -17,8 +17,22 @@ const SUMMARIES: [&str; 3] = ["/basics/summary", "/summary/content", "/sections/
 
 /// Words by which a sentence states a wish. Without one, "part-time" may describe an earlier job.
 const WISHES: [&str; 16] = [
-    "looking", "seek", "want", "prefer", "availab", "willing", "open to", "objective", "hours:", "such", "wunsch",
-    "wünsch", "möchte", "bereit", "verfügbar", "arbeitszeit",
+    "looking",
+    "seek",
+    "want",
+    "prefer",
+    "availab",
+    "willing",
+    "open to",
+    "objective",
+    "hours:",
+    "such",
+    "wunsch",
+    "wünsch",
+    "möchte",
+    "bereit",
+    "verfügbar",
+    "arbeitszeit",
 ];
 
 #[derive(Debug, Default, PartialEq)]

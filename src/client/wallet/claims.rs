@@ -21,7 +21,8 @@ use crate::{
 /// German headings of sections that say nothing about work.
 const PRIVATE: [&str; 6] = ["hobby", "interessen", "freizeit", "hobbies", "referenzen", "persönlich"];
 /// German headings that end such a section.
-const WORK: [&str; 7] = ["erfahrung", "werdegang", "bildung", "kenntnisse", "fähigkeiten", "kompetenzen", "qualifikation"];
+const WORK: [&str; 7] =
+    ["erfahrung", "werdegang", "bildung", "kenntnisse", "fähigkeiten", "kompetenzen", "qualifikation"];
 
 impl Claims {
     /// Reads the text of a CV.
@@ -113,7 +114,9 @@ impl Claim {
     /// The language that it names, unless the CV says that it is known only a little.
     pub(super) fn working_language(&self, vocabulary: &Vocabulary) -> Option<Language> {
         let skill = vocabulary.get(self.skill.as_ref()?).filter(|skill| skill.kind == Kind::Language)?;
-        place::language(&skill.label).found().filter(|_| self.level.is_none_or(|level| level >= Level::UNSTATED))
+        place::language(&skill.label)
+            .found()
+            .filter(|_| self.level.is_none_or(|level| level >= Level::UNSTATED))
     }
 }
 
@@ -148,7 +151,8 @@ fn add_german(review: &mut Review, text: &str) {
             }
             review.sentences.insert(id.clone(), shown(line.trim_start_matches(['-', '*', '•', ' '])));
             let (name, place) = (shown(&words), format!("line {number}"));
-            skills.insert(at, ClaimedSkill { name, skill: Some(id), place, level: None, unclear_level: None });
+            skills
+                .insert(at, ClaimedSkill { name, skill: Some(id), place, level: None, unclear_level: None });
             at += 1;
         }
     }

@@ -106,7 +106,8 @@ impl ProfileDraft {
                 Some(id) if id.is_occupation() && self.title.is_none() => self.title = Some(id.clone()),
                 // The level of an occupation is only a guess from its place in the work history.
                 Some(id) if id.is_occupation() => self.offer(id, None, words, false),
-                Some(_) if claim.working_language(vocabulary).is_some_and(|one| cv.languages.contains(&one)) => {}
+                Some(_)
+                    if claim.working_language(vocabulary).is_some_and(|one| cv.languages.contains(&one)) => {}
                 Some(id) => self.offer(id, claim.level, words, true),
             }
         }
@@ -131,15 +132,27 @@ impl ProfileDraft {
     fn add_everyday(&mut self, vocabulary: &Vocabulary) {
         let Some(occupation) = self.title.as_ref().and_then(|id| vocabulary.occupation(id)) else { return };
         let work = Embedding::of_concept(&occupation.id, vocabulary);
-        let listed: Vec<&SkillId> =
-            vocabulary.essential(occupation).chain(vocabulary.optional(occupation)).map(|skill| &skill.id).collect();
+        let listed: Vec<&SkillId> = vocabulary
+            .essential(occupation)
+            .chain(vocabulary.optional(occupation))
+            .map(|skill| &skill.id)
+            .collect();
         let mut ranked = Vec::new();
-        for skill in vocabulary.skills().iter().filter(|skill| !matches!(skill.kind, Kind::Group | Kind::Language)) {
-            let (is_listed, is_common) = (listed.contains(&&skill.id), skill.kind != Kind::Knowledge && german::label(&skill.id).is_some());
+        for skill in
+            vocabulary.skills().iter().filter(|skill| !matches!(skill.kind, Kind::Group | Kind::Language))
+        {
+            let (is_listed, is_common) = (
+                listed.contains(&&skill.id),
+                skill.kind != Kind::Knowledge && german::label(&skill.id).is_some(),
+            );
             if (is_listed || is_common) && self.skills.iter().all(|known| known.skill != skill.id) {
                 let cosine = work.cosine(&Embedding::of_concept(&skill.id, vocabulary));
                 if is_listed || cosine >= NEAR {
-                    ranked.push((Reverse(cosine + i32::from(is_common) * COMMON_BONUS), &skill.id, &skill.label));
+                    ranked.push((
+                        Reverse(cosine + i32::from(is_common) * COMMON_BONUS),
+                        &skill.id,
+                        &skill.label,
+                    ));
                 }
             }
         }
@@ -168,11 +181,13 @@ impl Wallet<'_> {
         let added: Vec<&SkillId> = claims.iter().map(|(id, _)| id).filter(|id| !kept.contains(id)).collect();
         let titles = kept.iter().chain(&added).filter(|id| id.is_occupation()).count();
         if !added.is_empty() && (kept.len() + added.len() > CLAIMS_MAX || titles > OCCUPATIONS_MAX) {
-            let message = format!("a profile holds at most {CLAIMS_MAX} claims, {OCCUPATIONS_MAX} of them occupations");
+            let message =
+                format!("a profile holds at most {CLAIMS_MAX} claims, {OCCUPATIONS_MAX} of them occupations");
             return Err(Error::new(Exit::Usage, message, "leave some out").with_code(Code::PROFILE_FULL));
         }
-        let changed =
-            claims.iter().filter(|(id, level)| !held.iter().any(|row| row.skill == *id && row.level == Some(*level)));
+        let changed = claims
+            .iter()
+            .filter(|(id, level)| !held.iter().any(|row| row.skill == *id && row.level == Some(*level)));
         let order = ProfileOrder {
             terms: Some(terms),
             claim: changed.map(|(id, level)| (id.to_string(), *level)).collect(),

@@ -120,7 +120,8 @@ impl Students {
     /// The certificates that exist already are left as they are.
     pub(super) async fn new(school: &Actor, people: &[(Actor, Person)]) -> Result<Students, Error> {
         let people = people.iter().map(|(actor, person)| (actor.client.clone(), person.clone())).collect();
-        let mut students = Students { school: school.client.clone(), people, seen: BTreeSet::new(), issued: 0 };
+        let mut students =
+            Students { school: school.client.clone(), people, seen: BTreeSet::new(), issued: 0 };
         students.unseen().await?;
         Ok(students)
     }

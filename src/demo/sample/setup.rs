@@ -72,7 +72,12 @@ pub(super) async fn school(
         }
     }
     let (town, vocabulary) = (data::town(&school.town)?, Vocabulary::standard());
-    actor.client.jobs().post_courses_until(OfferFile { offers }, Some(town), None, &vocabulary).await.map(drop)
+    actor
+        .client
+        .jobs()
+        .post_courses_until(OfferFile { offers }, Some(town), None, &vocabulary)
+        .await
+        .map(drop)
 }
 
 async fn collect(student: &Actor, code: &str) -> Result<(), Error> {
@@ -159,7 +164,9 @@ pub(super) async fn pipeline(recruiter: &Actor, job: u64, people: &[(Actor, Pers
         };
         inquiries::settled(recruiter, row.number, state).await?;
         if person.stage == Stage::Shortlisted {
-            hiring.shortlist(job, &pseudonym(actor)?, "Could start next month. Invite to meet the ward team.").await?;
+            hiring
+                .shortlist(job, &pseudonym(actor)?, "Could start next month. Invite to meet the ward team.")
+                .await?;
         }
     }
     hiring.mark_seen(job).await?;

@@ -3,11 +3,14 @@
 //! A line of `operations!` and a typed handler make an operation: its route, its permission and its entry in
 //! `openapi.json`. A script brings a token; a browser that was let in may ask as well.
 
+mod hiring;
 mod home;
 mod input;
 mod inquiring;
+mod jobs;
 mod openapi;
 mod operation;
+mod pickups;
 mod publication;
 mod search;
 
@@ -27,7 +30,7 @@ use self::{input::Received, operation::Operation};
 use super::{
     guard,
     site::Site,
-    tokens::{self, May},
+    tokens::{self, Permission},
 };
 use crate::api::{Error, Exit};
 
@@ -37,7 +40,7 @@ const ROOT: &str = "/api/v1/";
 macro_rules! operations {
     ($($method:ident $path:literal, $needs:ident => $handler:path, $summary:literal;)*) => {
         fn operations() -> Vec<Operation> {
-            vec![$(Operation::new(Method::$method, $path, May::$needs, $handler, $summary)),*]
+            vec![$(Operation::new(Method::$method, $path, Permission::$needs, $handler, $summary)),*]
         }
     };
 }
@@ -46,12 +49,22 @@ operations! {
     GET "/status", Read => home::status, "The state of the node, as `knack status`";
     GET "/peers", Read => home::peers, "Connected nodes, as `knack node peers`";
     GET "/profile", Read => home::profile, "The self-asserted profile, as `knack profile`";
+    GET "/place", Read => search::place, "The town, travel distance and hours, as in `knack profile`";
+    POST "/place", Publish => search::set_place, "Replace the town, travel distance and hours; nothing is published yet";
     GET "/credentials", Read => home::credentials,
         "At most 256 credentials with their checks, as `knack credential list`";
     GET "/disclosures", Read => home::disclosures,
         "The newest 256 disclosures, as `knack credential disclosures`";
     GET "/issued", Read => home::issued, "One page of issued credentials, with the rows of `knack issuer list`";
     GET "/trust", Read => home::trust, "Recognised and distrusted issuers, as `knack trust list`";
+
+    GET "/pickups", Read => pickups::list, "At most 256 pickups without their codes, as `knack issuer pickup list`";
+    GET "/pickups/{number}", Issue => pickups::show, "A pickup with its collection code";
+    POST "/pickups", Issue => pickups::create, "Issue to names and e-mail addresses, as `knack issue --pickup`";
+    POST "/pickups/{number}/resend", Issue => pickups::resend, "Replace a code, as `knack issuer pickup resend`";
+    POST "/pickups/{number}/revoke", Issue => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
+    GET "/collections", Read => pickups::collections, "What became of the collection codes that this home was given";
+    POST "/collect", Publish => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
     GET "/preview", Read => publication::preview, "The publication as a stranger would see it, as `knack preview`";
     GET "/consent", Read => publication::consent,
@@ -63,6 +76,27 @@ operations! {
 
     GET "/shortlist", Read => search::shortlist, "The shortlist, as `knack shortlist list`";
     POST "/query", Query => search::query, "Search the network for candidates, as `knack query`";
+
+    GET "/jobs", Read => jobs::list, "At most 256 posted jobs: near ones first, then the best matches";
+    GET "/postings", Read => jobs::postings, "The open postings of this home";
+    GET "/applications", Read => jobs::applications, "Applications of this home, as `knack job applications`";
+    POST "/postings", Publish => jobs::post, "Post a job from its advert, as `knack job publish --until`";
+    POST "/postings/withdraw", Publish => jobs::withdraw, "Withdraw a posting, and list those that are left";
+    POST "/applications", Publish => jobs::apply, "Apply for a posted job, as `knack job apply --send`";
+    POST "/applications/cancel", Publish => jobs::cancel, "Cancel a waiting application, as `knack job apply --cancel`";
+
+    GET "/saved-jobs", Read => hiring::list, "Saved jobs, as `knack job saved`";
+    POST "/saved-jobs", Query => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
+    POST "/saved-jobs/{number}", Publish => hiring::edit,
+        "Replace a saved job and its posting, as `knack job save --replace N`";
+    POST "/saved-jobs/{number}/search", Query => hiring::search, "Search for a saved job now";
+    GET "/saved-jobs/{number}/candidates", Read => hiring::candidates,
+        "At most 256 candidates of one stage, as `knack job candidates`; new matches stay new";
+    POST "/saved-jobs/{number}/contact", Inquire => hiring::contact, "Contact matches, as `knack job contact`";
+    POST "/saved-jobs/{number}/shortlist", Inquire => hiring::shortlist, "Shortlist a candidate, or remove one";
+    POST "/saved-jobs/{number}/posting", Publish => hiring::posting, "Post a saved job, as `knack job saved post`";
+    POST "/saved-jobs/{number}/fill", Inquire => hiring::fill, "Mark the position as filled, as `knack job fill`";
+    POST "/saved-jobs/{number}/delete", Publish => hiring::delete, "Delete a saved job, as `knack job saved delete`";
 
     GET "/inquiries", Read => inquiring::sent, "Inquiries that this home sent, as `knack inquiry list`";
     GET "/inquiries/{number}", Read => inquiring::show,
@@ -77,6 +111,12 @@ operations! {
     POST "/accept", Publish => inquiring::accept, "Accept an inquiry, as `knack inquiry accept`";
     POST "/decline", Publish => inquiring::decline, "Decline an inquiry, as `knack inquiry decline`";
     POST "/block", Publish => inquiring::block, "Block a sender, as `knack inquiry block`";
+    GET "/inquiries/{number}/cv", Read => inquiring::cv, "The CV that came with an answer, as `knack inquiry cv N`";
+    GET "/organisation", Read => inquiring::organisation, "The organisation's profile, as `knack inquiry organisation`";
+    POST "/organisation", Publish => inquiring::set_organisation, "Replace the organisation's profile";
+    POST "/organisation/verification", Publish => inquiring::verification_file,
+        "Sign the file that verifies the organisation's website";
+    POST "/check-website", Publish => inquiring::check_website, "Check a website, as `knack inquiry check-website`";
     POST "/rules", Publish => inquiring::change_rules, "Change the rules for incoming inquiries";
 }
 
@@ -105,7 +145,8 @@ async fn call(operation: Operation, site: Site, request: Request) -> Result<Resp
 
 /// Answers an unknown path, or a method that a path lacks: 401 comes before 403, and 403 before 404.
 async fn unknown(State(site): State<Site>, method: Method, headers: HeaderMap) -> Failure {
-    let needs = if [Method::GET, Method::HEAD].contains(&method) { May::Read } else { May::Publish };
+    let needs =
+        if [Method::GET, Method::HEAD].contains(&method) { Permission::Read } else { Permission::Publish };
     authorize(&site, &headers, needs).err().unwrap_or_else(Failure::not_found)
 }
 
@@ -136,9 +177,9 @@ pub(super) fn unauthorized() -> Response {
 }
 
 /// The caller's permissions. A browser that was let in is the owner's, and has all of them.
-fn authenticate(site: &Site, headers: &HeaderMap) -> Result<Vec<May>, Failure> {
+fn authenticate(site: &Site, headers: &HeaderMap) -> Result<Vec<Permission>, Failure> {
     if guard::is_known(headers, &site.0.door) {
-        return Ok(May::ALL.to_vec());
+        return Ok(Permission::ALL.to_vec());
     }
     let brought = headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
     let text = brought.and_then(|value| value.strip_prefix("Bearer "));
@@ -146,7 +187,7 @@ fn authenticate(site: &Site, headers: &HeaderMap) -> Result<Vec<May>, Failure> {
     permissions.filter(|may| !may.is_empty()).ok_or_else(Failure::unauthorized)
 }
 
-fn authorize(site: &Site, headers: &HeaderMap, needs: May) -> Result<(), Failure> {
+fn authorize(site: &Site, headers: &HeaderMap, needs: Permission) -> Result<(), Failure> {
     if authenticate(site, headers)?.contains(&needs) {
         return Ok(());
     }

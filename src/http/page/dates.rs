@@ -9,6 +9,9 @@ use crate::clock::now;
 /// Days that the window on the first page has: nothing is published for longer.
 pub(super) const PANES: usize = 7;
 
+/// Within this time, a weekday names one day alone.
+const CLEAR_MS: u64 = 6 * 24 * 60 * 60 * 1000;
+
 fn local(at: Timestamp) -> ZonedDateTime {
     let at = i64::try_from(at.unix_ms()).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
     at.unwrap_or_default().to_zoned_datetime(TimeZone::system())
@@ -34,7 +37,6 @@ pub(super) fn day(language: Language, at: Timestamp) -> String {
 
 /// An instant: `Tuesday, 18:00` where that is clear, otherwise with its date.
 pub(super) fn moment(language: Language, at: Timestamp) -> String {
-    const CLEAR_MS: u64 = 6 * 24 * 60 * 60 * 1000;
     let (zoned, now) = (local(at), now());
     let day = match at.since_ms(now).max(now.since_ms(at)) < CLEAR_MS {
         true => weekday(language, &zoned),
@@ -43,10 +45,16 @@ pub(super) fn moment(language: Language, at: Timestamp) -> String {
     format!("{day}, {}", clock(&zoned))
 }
 
-/// The same, as short as it gets: `Tue 18:00`, in two parts.
+/// The same, as short as it gets: `Tue 18:00` or `6 Jan 18:00`, in two parts.
 pub(super) fn short(language: Language, at: Timestamp) -> (String, String) {
-    let at = local(at);
-    (weekday(language, &at).chars().take(language.weekday_letters()).collect(), clock(&at))
+    let zoned = local(at);
+    let day: String = if at.since_ms(now()) < CLEAR_MS {
+        weekday(language, &zoned).chars().take(language.weekday_letters()).collect()
+    } else {
+        let month: String = language.say(&format!("month-{}", zoned.month())).chars().take(3).collect();
+        language.with("date-short", [("day", zoned.day().into()), ("month", month.into())])
+    };
+    (day, clock(&zoned))
 }
 
 /// The coming days, each with the quarters of it for which something that ends at `until` lasts.

@@ -17,6 +17,7 @@ const STYLE: &str = concat!(
     include_str!("assets/jobs.css"),
     include_str!("assets/hiring.css"),
     include_str!("assets/issuer.css"),
+    include_str!("../../client/issuer/certificate.css"),
     include_str!("assets/sample.css"),
 );
 
@@ -158,8 +159,8 @@ pub(super) fn locked(language: Language) -> Html<String> {
 }
 
 /// What a browser sees for a moment when it comes in.
-pub(super) fn leading_on(language: Language) -> Html<String> {
-    let body = html! { main #main { p { a href="/" { (language.say("leading-on")) } } } };
+pub(super) fn leading_on(language: Language, to: &str) -> Html<String> {
+    let body = html! { main #main { p { a href=(to) { (language.say("leading-on")) } } } };
     document(language, "Knack", "plain", false, &body)
 }
 
@@ -189,11 +190,6 @@ pub(super) fn fault(language: Language, error: &Error) -> Markup {
     html! {
         div.trouble role="alert" tabindex="-1" autofocus { p { b { (sentence) } } (technical(language, detail.as_deref())) }
     }
-}
-
-/// What to try, if the error's code has advice. Its own hint is for the command line.
-pub(super) fn advice(language: Language, error: &Error) -> Markup {
-    html! { @if let Some(advice) = language.of_code("advice", &error.code) { p { (advice) } } }
 }
 
 /// An error and its advice in the reader's language, and the program's own message unless that is the same.

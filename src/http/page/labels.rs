@@ -90,7 +90,8 @@ impl<'s> Labels<'s> {
                     skill.kind != Kind::Technology && skill.label.starts_with(char::is_lowercase)
                 })
         };
-        let is_due = self.language == Language::German && self.imported() == 0 && shown.into_iter().any(is_english);
+        let is_due =
+            self.language == Language::German && self.imported() == 0 && shown.into_iter().any(is_english);
         html! {
             @if is_due {
                 p.hint { (self.language.say("pack-hint")) " " a href="/settings#german" { (self.language.say("pack-hint-link")) } }

@@ -20,22 +20,24 @@ mod hiring;
 mod inquiry;
 mod issuer;
 mod jobs;
+mod labels;
 mod live;
 mod navigation;
 mod parts;
+mod places;
 mod preferences;
 mod profile;
+pub(crate) mod sample;
 mod sent;
 mod site;
 mod suggesting;
 pub mod tokens;
 mod tools;
+#[cfg(test)]
+mod wording;
 mod words;
 
-use std::{
-    io,
-    net::{SocketAddr, TcpListener},
-};
+use std::{io, net::SocketAddr};
 
 use tempfile::NamedTempFile;
 use tokio::sync::{mpsc, watch};
@@ -68,6 +70,7 @@ pub struct Page {
     home: Home,
     door: Door,
     serving: Serving,
+    site: site::Site,
     /// Backups that the owner chose to take this home's place.
     archives: mpsc::Receiver<NamedTempFile>,
     /// What lasts as long as the page ends with it.
@@ -87,12 +90,24 @@ impl Page {
         news: watch::Receiver<usize>,
         door: Option<Door>,
     ) -> Result<Self, PageError> {
+        Page::start_as(sample::Sample::default(), listen, home, keeper, news, door)
+    }
+
+    /// The same for a real home or a sample one.
+    fn start_as(
+        sample: sample::Sample,
+        listen: SocketAddr,
+        home: &Home,
+        keeper: Keeper,
+        news: watch::Receiver<usize>,
+        door: Option<Door>,
+    ) -> Result<Self, PageError> {
         let listen = door.as_ref().map_or(listen, Door::address);
         if !listen.ip().is_loopback() {
             return Err(PageError::Public(listen));
         }
         let refused = |e| PageError::Listen(listen, e);
-        let listener = TcpListener::bind(listen).map_err(refused)?;
+        let listener = door::bind(listen, home).map_err(refused)?;
         let door = match door {
             Some(door) => door,
             None => Door::new(listener.local_addr().map_err(refused)?)?,
@@ -101,10 +116,9 @@ impl Page {
         let link = door.link()?;
         let (lasts, page) = watch::channel(());
         let (restore, archives) = mpsc::channel(1);
-        let router =
-            routes::router(site::Site::new(home.clone(), keeper, door.clone(), (news, page), restore));
-        let serving = Serving::new(listener, None, router);
-        Ok(Page { link, home: home.clone(), door, serving, archives, lasts })
+        let site = site::Site::new(home.clone(), keeper, door.clone(), (news, page), restore, sample);
+        let serving = Serving::new(listener, None, routes::router(site.clone()));
+        Ok(Page { link, home: home.clone(), door, serving, site, archives, lasts })
     }
 
     /// Waits until the owner wants a backup in this home's place: its archive, decrypted, in the home's folder.
@@ -122,6 +136,7 @@ impl Page {
         if let Err(error) = self.serving.run_until(std::future::ready(())).await {
             tracing::debug!(%error, "the page");
         }
+        self.site.0.sample.stop().await;
         self.door
     }
 }

@@ -66,6 +66,9 @@ impl Role {
 
 /// The first screen of the chosen role, or the question for one in a home that was never used.
 pub(super) async fn first(site: &Site, language: Language) -> Outcome {
+    if let Some(landing) = site.0.sample.landing() {
+        return Ok(landing);
+    }
     match Preferences::read(site.home()).role {
         None if site.status().await?.blank => welcome(site, language).await,
         None | Some(Role::Work) => visibility::show(site, language).await,
@@ -96,6 +99,9 @@ pub(super) async fn choose(site: &Site, sent: &Sent) -> Outcome {
     let Some(role) = Role::ALL.into_iter().find(|role| role.name() == sent.get("role")) else {
         return Ok(Answer::Nothing);
     };
+    if let Some(outcome) = site.0.sample.switch(role) {
+        return outcome;
+    }
     Preferences::change(site.home(), |preferences| preferences.role = Some(role))?;
     let is_new = role == Role::Work && site.status().await?.blank;
     Ok(Answer::Go(if is_new { "/start" } else { role.menu()[0].0 }.to_owned()))

@@ -28,7 +28,9 @@ screens! { v:
 async fn suggest(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let typed = asked.get("q").to_owned();
     let towns = site.work(move |_| place::complete(&typed, OFFERS)).await?;
-    Ok(Answer::Data(towns.into_iter().map(|town| json!({ "name": town_value(language, town), "also": "" })).collect()))
+    Ok(Answer::Data(
+        towns.into_iter().map(|town| json!({ "name": town_value(language, town), "also": "" })).collect(),
+    ))
 }
 
 fn is_german(language: Language) -> bool {
@@ -132,7 +134,8 @@ pub(crate) fn read_languages(form: &mut Form, name: &str) -> Vec<terms::Language
     let typed = form.sent.get(name).replace(" and ", ",").replace(" und ", ",");
     let (mut found, german) = (Vec::new(), is_german(form.language));
     for part in typed.split([',', ';', '/']).map(str::trim).filter(|part| !part.is_empty()) {
-        let words: Option<Vec<_>> = part.split_whitespace().map(|word| place::language(word).found()).collect();
+        let words: Option<Vec<_>> =
+            part.split_whitespace().map(|word| place::language(word).found()).collect();
         let read = match (place::language(part), words) {
             (Lookup::Found(language), _) => vec![language],
             (_, Some(languages)) => languages,
@@ -157,7 +160,8 @@ pub(crate) fn country_field(form: &Form, name: &str, label: &str) -> Markup {
 
 /// A country or one of its states, by name or code. A code that does not exist is questioned.
 pub(crate) fn read_country(form: &mut Form, name: &str) -> Option<Region> {
-    let (typed, language) = (Some(form.sent.get(name).to_owned()).filter(|typed| !typed.is_empty())?, form.language);
+    let (typed, language) =
+        (Some(form.sent.get(name).to_owned()).filter(|typed| !typed.is_empty())?, form.language);
     let (similar, message) = match place::country(&typed) {
         Lookup::Found(found) => return Some(found),
         Lookup::Ambiguous(all) => (all, "places-country-ambiguous"),
@@ -172,7 +176,8 @@ fn question(form: &mut Form, name: &str, message: &str, typed: &str, similar: im
     let mut sentence = form.language.with(message, [("name", shown(typed).into())]);
     let similar = similar.take(OFFERS).collect::<Vec<_>>().join(" / ");
     if !similar.is_empty() {
-        sentence = format!("{sentence} {}", form.language.with("places-did-you-mean", [("names", similar.into())]));
+        sentence =
+            format!("{sentence} {}", form.language.with("places-did-you-mean", [("names", similar.into())]));
     }
     form.fault(name, sentence);
 }
@@ -230,7 +235,8 @@ pub(crate) fn region(language: Language, region: &Region) -> String {
 
 /// "German, English".
 pub(crate) fn languages(language: Language, languages: &[terms::Language]) -> String {
-    let names: Vec<String> = languages.iter().map(|one| place::language_name(one, is_german(language))).collect();
+    let names: Vec<String> =
+        languages.iter().map(|one| place::language_name(one, is_german(language))).collect();
     names.join(", ")
 }
 
@@ -248,7 +254,9 @@ mod tests {
     fn an_ambiguous_town_is_offered_as_a_choice_that_holds_only_for_that_name() {
         let mut asked = form("town=Frankfurt");
         assert_eq!(read_town(&mut asked, "town"), None);
-        assert!(town_field(&asked, "town", "places-town").into_string().contains("Frankfurt (Oder), Deutschland"));
+        assert!(
+            town_field(&asked, "town", "places-town").into_string().contains("Frankfurt (Oder), Deutschland")
+        );
         let mut chosen = form("town=Frankfurt&town-choice=2925535");
         assert!(read_town(&mut chosen, "town").is_some() && !chosen.has_faults());
         assert_eq!(chosen.sent.get("town"), "Frankfurt (Oder), Deutschland");

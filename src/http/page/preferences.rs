@@ -7,14 +7,15 @@ use serde::{Deserialize, Serialize};
 use super::navigation::Role;
 use crate::{
     api::Error,
-    client::writing::write_whole,
-    home::{Home, HomeError},
+    home::{Home, HomeError, write_new},
 };
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Preferences {
     pub role: Option<Role>,
+    /// The port that the system chose for the web UI at the last start.
+    pub port: Option<u16>,
 }
 
 impl Preferences {
@@ -28,7 +29,7 @@ impl Preferences {
         change(&mut preferences);
         let bytes =
             serde_json::to_vec(&preferences).map_err(|e| HomeError::Io(file(home), io::Error::other(e)))?;
-        write_whole(&file(home), &bytes)
+        Ok(write_new(&file(home), &bytes)?)
     }
 }
 

@@ -27,18 +27,18 @@ use super::{
     navigation::{self, Role},
     preferences::Preferences,
     sent::Sent,
-    site::{Answer, Outcome, Site},
+    site::{Answer, Outcome, Screen, Site},
     suggesting,
     words::Language,
 };
 use crate::{
-    api::{Error, Exit},
+    api::{Code, Error, Exit},
     clock::now,
     http::guard::{Hosts, seal},
 };
 
 /// Screens on which somebody is about to type the name of a skill.
-const NAMING: [&str; 5] = ["/find", "/badges", "/award", "/grow", "/announce"];
+const NAMING: [&str; 6] = ["/find", "/hire", "/start", "/award", "/grow", "/announce"];
 
 /// A request of the owner.
 pub(super) struct Visit {
@@ -75,7 +75,7 @@ macro_rules! screens {
 screens! { v:
     get "/" => navigation::first(&v.site, v.language).await,
     post "/role" => navigation::choose(&v.site, &v.sent).await,
-    get "/suggest" => suggesting::suggest(&v.site, &v.sent).await,
+    get "/suggest" => suggesting::suggest(&v.site, v.language, &v.sent).await,
     get "/welcome" => navigation::welcome(&v.site, v.language).await,
 }
 
@@ -84,6 +84,7 @@ pub(super) fn router(site: Site) -> Router {
         framed(&site, language(request.headers()), None, Ok(Answer::Nothing)).await
     };
     let owners = screens()
+        .merge(super::places::screens())
         .merge(super::profile::screens())
         .merge(super::inquiry::screens())
         .merge(super::jobs::screens())
@@ -91,10 +92,12 @@ pub(super) fn router(site: Site) -> Router {
         .merge(super::issuer::screens())
         .merge(super::tools::screens())
         .merge(super::admin::screens())
+        .merge(super::sample::screens())
         .route("/news", get(news))
         .route("/language", post(speak))
         .fallback(nothing)
         .method_not_allowed_fallback(nothing)
+        .layer(middleware::from_fn_with_state(site.clone(), super::sample::confined))
         .layer(middleware::from_fn_with_state(site.clone(), owner_only));
     owners
         .route("/open", any(open))
@@ -162,7 +165,8 @@ pub(super) async fn respond(
         )),
         Err(_) => {
             let message = format!("it takes longer than {} s", limit.as_secs());
-            Err(Error::new(Exit::Failed, message, "look again in a while: what was begun goes on"))
+            Err(Error::new(Exit::Failed, message, "look again in a while: what was begun goes on")
+                .with_code(Code::TOO_SLOW))
         }
     };
     framed(&site, language, here, outcome).await
@@ -184,6 +188,10 @@ async fn visit(site: Site, language: Language, request: Request) -> Result<Visit
 async fn framed(site: &Site, language: Language, here: Option<String>, outcome: Outcome) -> Response {
     let (status, screen) = match outcome {
         Ok(Answer::Go(to)) => return go(&to),
+        Ok(Answer::Leave(to)) => {
+            return ([(header::REFRESH, format!("0; url={to}"))], frame::leading_on(language, &to))
+                .into_response();
+        }
         Ok(Answer::Data(data)) => {
             return ([(header::CONTENT_TYPE, "application/json")], data.to_string()).into_response();
         }
@@ -207,13 +215,17 @@ async fn framed(site: &Site, language: Language, here: Option<String>, outcome: 
     };
     // A screen without the node's state says so itself.
     let state = site.status().await.ok();
+    let role = Role::of_screen(Preferences::read(site.home()).role, screen.place);
+    let here = here.as_deref().unwrap_or(screen.place);
+    let of_profile = state.as_ref().filter(|_| role == Role::Work && screen.place != Screen::NO_MENU);
+    let unpublished = super::profile::changes::banner(site, language, of_profile, here).await;
     let frame = Frame {
         language,
         state: state.as_ref(),
-        role: Role::of_screen(Preferences::read(site.home()).role, screen.place),
-        here: here.as_deref().unwrap_or(screen.place),
-        name: None,
-        banner: maud::Markup::default(),
+        role,
+        here,
+        name: site.client().inquiry().organisation_name().await.ok().flatten(),
+        banner: maud::html! { (site.0.sample.banner(language)) (unpublished) },
     };
     (status, frame.around(&screen)).into_response()
 }
@@ -238,7 +250,7 @@ async fn open(State(site): State<Site>, request: Request) -> Response {
     let Ok(session) = door.secret(For::Session, now) else {
         return (StatusCode::SERVICE_UNAVAILABLE, "the system gives no random numbers\n").into_response();
     };
-    let mut response = frame::leading_on(language).into_response();
+    let mut response = frame::leading_on(language, "/").into_response();
     let age = knackmesh_protocol::limits::PAGE_SESSION_TTL_MS / 1000;
     let cookie = format!("{}={session}; Path=/; HttpOnly; SameSite=Strict; Max-Age={age}", door.cookie());
     if let Ok(cookie) = HeaderValue::from_str(&cookie) {
@@ -265,13 +277,7 @@ async fn speak(request: Request) -> Response {
     let chosen = Sent::read(request).await.unwrap_or_default();
     let tag = Language::of_tag(chosen.get("language")).unwrap_or(Language::English).tag();
     let cookie = format!("knack-language={tag}; Path=/; HttpOnly; SameSite=Strict; Max-Age=31536000");
-    // Only a path of this site: `//` and `/\` would name another.
-    let is_local = |path: &&str| {
-        path.starts_with('/')
-            && !path.starts_with("//")
-            && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
-    };
-    let back = Some(chosen.get("back")).filter(is_local).unwrap_or("/settings");
+    let back = chosen.local_path("back").unwrap_or("/settings");
     (StatusCode::SEE_OTHER, [(header::LOCATION, back.to_owned()), (header::SET_COOKIE, cookie)])
         .into_response()
 }

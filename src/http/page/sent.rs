@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     text::shown,
 };
 
-use crate::api::{Error, Exit};
+use crate::api::{Code, Error, Exit};
 
 /// A file.
 #[derive(Debug)]
@@ -35,7 +35,8 @@ impl Sent {
         let fields: Vec<_> = form_urlencoded::parse(text).into_owned().take(PAGE_FIELDS_MAX + 1).collect();
         if fields.len() > PAGE_FIELDS_MAX {
             let message = format!("the form has more than {PAGE_FIELDS_MAX} fields, so nothing was done");
-            return Err(Error::new(Exit::Usage, message, "choose fewer items at once"));
+            return Err(Error::new(Exit::Usage, message, "choose fewer items at once")
+                .with_code(Code::FORM_TOO_LARGE));
         }
         Ok(Sent { fields, files: Vec::new() })
     }
@@ -89,6 +90,15 @@ impl Sent {
         (!text.is_empty()).then(|| text.parse().map_err(invalid)).transpose()
     }
 
+    /// A field that names a path of this site: `//` and `/\` would name another.
+    pub(super) fn local_path(&self, name: &str) -> Option<&str> {
+        Some(self.get(name)).filter(|path| {
+            path.starts_with('/')
+                && !path.starts_with("//")
+                && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
+        })
+    }
+
     /// Replaces the values of a field by one.
     pub(super) fn set(&mut self, name: &str, value: impl Into<String>) {
         self.fields.retain(|(found, _)| found != name);
@@ -113,6 +123,7 @@ fn too_much() -> Error {
         format!("what was sent is damaged, or more than {most} MiB or {PAGE_FIELDS_MAX} files at once"),
         "send fewer files at once",
     )
+    .with_code(Code::FORM_TOO_LARGE)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::{
     sync::{
-        Arc, Mutex, OnceLock,
+        Arc, Mutex, MutexGuard, OnceLock, PoisonError,
         atomic::{AtomicBool, Ordering},
     },
     time::Duration,
@@ -18,7 +18,8 @@ use super::{
     form::Form,
     hiring::finding::Searches,
     issuer::awarding,
-    profile::visibility::Hiding,
+    profile::memory::Memory,
+    sample::Sample,
     tools::simulating,
 };
 use crate::{
@@ -42,11 +43,13 @@ pub(crate) struct Known {
     client: Client,
     pub door: Door,
     pub used: Used,
+    pub sample: Sample,
     vocabulary: OnceLock<Vocabulary>,
+    pub pack: super::labels::Pack,
     searches: Searches,
     tables: awarding::Tables,
     runs: simulating::Runs,
-    hiding: Mutex<Option<Hiding>>,
+    profile: Mutex<Memory>,
     /// How many inquiries have news, and what ends with the page.
     pub news: (watch::Receiver<usize>, watch::Receiver<()>),
     /// Takes a backup that is to have this home's place.
@@ -66,6 +69,8 @@ pub(crate) enum Answer {
     Document(Screen),
     /// Another address of the page, which shows what became of it.
     Go(String),
+    /// A link into another web UI of this machine. A page leads there, because a form may not redirect to another origin.
+    Leave(String),
     /// A file to be saved: its kind and its name.
     File(&'static str, String, Vec<u8>),
     /// Data for the script.
@@ -108,20 +113,23 @@ impl Site {
         door: Door,
         news: (watch::Receiver<usize>, watch::Receiver<()>),
         restore: mpsc::Sender<NamedTempFile>,
+        sample: Sample,
     ) -> Self {
         let (used, searches, tables) = (Used::default(), Searches::default(), awarding::Tables::default());
-        let (vocabulary, hiding, runs) = (OnceLock::new(), Mutex::new(None), simulating::Runs::default());
+        let (vocabulary, profile, runs) = (OnceLock::new(), Mutex::default(), simulating::Runs::default());
         let is_leaving = AtomicBool::new(false);
         Site(Arc::new(Known {
             client: keeper.client(Some(&home)),
             home,
             door,
             used,
+            sample,
             vocabulary,
+            pack: Default::default(),
             searches,
             tables,
             runs,
-            hiding,
+            profile,
             news,
             restore,
             is_leaving,
@@ -177,9 +185,9 @@ impl Site {
         Ok(self.0.home.config()?.issuer.status_url.is_some())
     }
 
-    /// What became of the last withdrawal from this page.
-    pub(super) fn hiding(&self) -> &Mutex<Option<Hiding>> {
-        &self.0.hiding
+    /// What the Find work screens remember.
+    pub(super) fn profile(&self) -> MutexGuard<'_, Memory> {
+        self.0.profile.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Does what takes a while off the threads that serve connections.

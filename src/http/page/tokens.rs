@@ -90,7 +90,12 @@ pub struct Token {
 
 impl Token {
     pub(crate) fn permissions(&self) -> Vec<Permission> {
-        self.may.iter().copied().map(Permission::of).chain(self.may_issue.then_some(Permission::Issue)).collect()
+        self.may
+            .iter()
+            .copied()
+            .map(Permission::of)
+            .chain(self.may_issue.then_some(Permission::Issue))
+            .collect()
     }
 }
 
@@ -184,7 +189,10 @@ mod tests {
         let first = make(&home, "report", &[May::Read]).unwrap();
         assert_eq!(permissions(&home, &first), Some(vec![Permission::Read]));
         let second = make(&home, "report", &[May::Query]).unwrap();
-        assert_eq!((permissions(&home, &first), permissions(&home, &second)), (None, Some(vec![Permission::Query])));
+        assert_eq!(
+            (permissions(&home, &first), permissions(&home, &second)),
+            (None, Some(vec![Permission::Query]))
+        );
         assert!(!fs::read_to_string(file(&home)).unwrap().contains(&second));
         assert!(remove(&home, "report").unwrap() && !remove(&home, "report").unwrap());
         assert_eq!(permissions(&home, &second), None);

@@ -41,7 +41,8 @@ impl<'a> Criteria<'a> {
     pub fn query(&self) -> String {
         let Advert { occupation, required, preferred, .. } = self.advert;
         let needs = required.iter().map(|need| (need, 2)).chain(preferred.iter().map(|need| (need, 1)));
-        let needs = needs.map(|(need, factor)| (need.any_of().to_vec(), factor * self.vocabulary.idf(need.skill())));
+        let needs =
+            needs.map(|(need, factor)| (need.any_of().to_vec(), factor * self.vocabulary.idf(need.skill())));
         let job = Job::of_parts(occupation.iter().map(|id| (id.clone(), 1)).collect(), needs.collect());
         job.map(|job| job.to_string()).unwrap_or_default()
     }
@@ -56,7 +57,8 @@ impl<'a> Criteria<'a> {
             return (meets_any && 2 * met >= required).then_some(met);
         };
         let cosine = |held: &&Holding| work.cosine(&Embedding::of_concept(&held.skill, self.vocabulary));
-        let (occupations, skills): (Vec<_>, Vec<_>) = holdings.iter().partition(|held| held.skill.is_occupation());
+        let (occupations, skills): (Vec<_>, Vec<_>) =
+            holdings.iter().partition(|held| held.skill.is_occupation());
         let does_the_work = if occupations.is_empty() {
             let typical = skills.iter().filter(|held| cosine(held) >= TYPICAL_SKILL).count();
             // A title alone asks for no skill, so more of the person's own must point to it.
@@ -76,12 +78,16 @@ impl<'a> Criteria<'a> {
             let credit = coverage.meeting(need);
             let asked = Embedding::of_concept(need.skill(), self.vocabulary);
             let others = claims.iter().filter(|claim| credit.is_none() && !claim.skill.is_occupation());
-            let others = others.map(|claim| (asked.cosine(&Embedding::of_concept(&claim.skill, self.vocabulary)), claim));
-            let similar = others.filter(|(cosine, _)| *cosine >= SIMILAR_SKILL).max_by_key(|(cosine, _)| *cosine);
+            let others = others
+                .map(|claim| (asked.cosine(&Embedding::of_concept(&claim.skill, self.vocabulary)), claim));
+            let similar =
+                others.filter(|(cosine, _)| *cosine >= SIMILAR_SKILL).max_by_key(|(cosine, _)| *cosine);
             RequirementFit {
                 skill: need.skill().clone(),
                 label: self.vocabulary.need_name(need.skill()),
-                met_by: credit.and_then(|credit| claims.iter().find(|claim| claim.skill == credit.held.skill)).cloned(),
+                met_by: credit
+                    .and_then(|credit| claims.iter().find(|claim| claim.skill == credit.held.skill))
+                    .cloned(),
                 similar: similar.filter(|_| !licence::is_exact(need.skill())).map(|(_, claim)| claim.clone()),
             }
         };
@@ -92,7 +98,9 @@ impl<'a> Criteria<'a> {
 /// A summary's claims as they are stated.
 pub(crate) fn holdings(summary: &Summary) -> Vec<Holding> {
     let claims = summary.content().claims().iter();
-    claims.map(|claim| Holding { skill: claim.skill().clone(), level: claim.level(), tier: claim.tier() }).collect()
+    claims
+        .map(|claim| Holding { skill: claim.skill().clone(), level: claim.level(), tier: claim.tier() })
+        .collect()
 }
 
 #[cfg(test)]
@@ -115,7 +123,8 @@ mod tests {
         };
         let judge = |occupation: Option<&str>, skills: &[&str]| {
             let ids = occupation.map(title).into_iter().chain(skills.iter().map(|name| skill(name)));
-            let held: Vec<_> = ids.map(|skill| Holding { skill, level: Level::MAX, tier: Tier::Claimed }).collect();
+            let held: Vec<_> =
+                ids.map(|skill| Holding { skill, level: Level::MAX, tier: Tier::Claimed }).collect();
             Criteria::new(&advert, &vocabulary).judge(&held)
         };
         assert_eq!(judge(Some("specialist nurse"), &[]), Some(0));

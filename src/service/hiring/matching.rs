@@ -45,11 +45,13 @@ impl OpenHome {
         let (mut record, at) = (self.open_record(number)?, now());
         let pipeline = self.pipeline(number, &record, None)?;
         leads.sort_by_key(|lead| lead.body().sequence());
-        let mut newest: BTreeMap<PublicKey, _> = leads.into_iter().map(|lead| (lead.body().view(), lead)).collect();
+        let mut newest: BTreeMap<PublicKey, _> =
+            leads.into_iter().map(|lead| (lead.body().view(), lead)).collect();
         newest.remove(&self.identity.view.public());
         newest.retain(|view, lead| lead.body().is_current(at) && !pipeline.is_erased(&view.to_string()));
 
-        let (criteria, within) = (Criteria::new(&record.draft.advert, &self.vocabulary), record.draft.within());
+        let (criteria, within) =
+            (Criteria::new(&record.draft.advert, &self.vocabulary), record.draft.within());
         let (mut matches, mut farther_away) = (Vec::new(), 0);
         for summary in newest.into_values() {
             let Some(met) = criteria.judge(&holdings(summary.body())) else { continue };
@@ -68,7 +70,8 @@ impl OpenHome {
             let ranking::Score { points, terms } =
                 ranking::score(query, summary.body(), &standing, &self.vocabulary, at);
             let is_nearby = within.is_none() || area.is_some();
-            matches.push(((Reverse((is_nearby, met, points)), km), Match { summary, points, terms, is_nearby }));
+            matches
+                .push(((Reverse((is_nearby, met, points)), km), Match { summary, points, terms, is_nearby }));
         }
         matches.sort_by_key(|(order, _)| *order);
         (record.searched, record.farther_away) = (Some(at), farther_away);
@@ -81,11 +84,13 @@ impl OpenHome {
 
     /// The claims as they count without a presentation. No published proof counts if the witness policy objects to one.
     pub(super) fn published_standing(&self, summary: &Summary) -> Vec<Standing> {
-        let mut proofs = summary.content().proofs().iter().filter_map(|text| PublishedProof::parse(text).ok());
-        let published = match proofs.any(|proof| self.objection(&summary.view(), proof.credential(), &[]).is_some()) {
-            true => Published::default(),
-            false => Published::of(summary, &self.verifier()),
-        };
+        let mut proofs =
+            summary.content().proofs().iter().filter_map(|text| PublishedProof::parse(text).ok());
+        let published =
+            match proofs.any(|proof| self.objection(&summary.view(), proof.credential(), &[]).is_some()) {
+                true => Published::default(),
+                false => Published::of(summary, &self.verifier()),
+            };
         let mut standing = ranking::standing(summary, None, &published, &self.trust.list);
         ranking::name_issuers(&mut standing, summary);
         standing

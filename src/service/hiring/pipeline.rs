@@ -18,7 +18,8 @@ use crate::{
     api::{
         Code, Error, Exit, InquiryState, SkillRow,
         hiring::{
-            Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Stage, StageCounts, Support,
+            Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Stage, StageCounts,
+            Support,
             methods::{ContactMatches, FillPosition, ListCandidates, SetShortlisted},
         },
     },
@@ -39,7 +40,8 @@ struct Entry {
 
 impl Pipeline {
     pub fn counts(&self) -> StageCounts {
-        let count = |is_meant: &dyn Fn(&Entry) -> bool| self.0.values().filter(|entry| is_meant(entry)).count();
+        let count =
+            |is_meant: &dyn Fn(&Entry) -> bool| self.0.values().filter(|entry| is_meant(entry)).count();
         let [matches, contacted, interested, shortlist, closed] =
             Stage::ALL.map(|stage| count(&|entry| entry.is_at(stage)));
         let (new, unread) = (count(&|entry| entry.candidate.is_new), count(&|entry| entry.candidate.unread));
@@ -56,9 +58,13 @@ impl Pipeline {
 
     fn at(&self, stage: Stage) -> Vec<&Entry> {
         let mut entries: Vec<_> = self.0.values().filter(|entry| entry.is_at(stage)).collect();
-        entries.sort_by_key(|Entry { candidate, matched, .. }| match matched.filter(|_| stage == Stage::Matches) {
-            Some((is_nearby, rank)) => (!candidate.can_be_contacted, !is_nearby, !candidate.is_new, rank, None),
-            None => (!candidate.unread, false, false, 0, candidate.inquiry.map(Reverse)),
+        entries.sort_by_key(|Entry { candidate, matched, .. }| {
+            match matched.filter(|_| stage == Stage::Matches) {
+                Some((is_nearby, rank)) => {
+                    (!candidate.can_be_contacted, !is_nearby, !candidate.is_new, rank, None)
+                }
+                None => (!candidate.unread, false, false, 0, candidate.inquiry.map(Reverse)),
+            }
         });
         entries
     }
@@ -86,7 +92,12 @@ impl Entry {
 }
 
 impl OpenHome {
-    pub(super) fn pipeline(&self, number: u64, record: &Record, since: Option<Timestamp>) -> Result<Pipeline, Error> {
+    pub(super) fn pipeline(
+        &self,
+        number: u64,
+        record: &Record,
+        since: Option<Timestamp>,
+    ) -> Result<Pipeline, Error> {
         let mut asked: BTreeMap<u64, bool> = self.store.saved_jobs().inquiries(number)?.into_iter().collect();
         let mut notes = BTreeMap::new();
         if asked.values().any(|is_shortlisted| *is_shortlisted) {
@@ -117,13 +128,15 @@ impl OpenHome {
                 InquiryState::Declined => CandidateState::Declined,
                 InquiryState::Ended => CandidateState::Ended,
             };
-            let entry = entries.entry(standing.with.clone()).or_insert_with(|| Entry::new(standing.with.clone()));
+            let entry =
+                entries.entry(standing.with.clone()).or_insert_with(|| Entry::new(standing.with.clone()));
             // Of two conversations with one person the later counts, unless only the earlier is shortlisted.
             if entry.candidate.state != CandidateState::Shortlisted {
                 entry.was_accepted = standing.was_accepted;
                 let candidate = &mut entry.candidate;
                 (candidate.state, candidate.name, candidate.note) = (state, standing.name, note);
-                (candidate.inquiry, candidate.unread) = (Some(standing.number), standing.unread && !standing.erased);
+                (candidate.inquiry, candidate.unread) =
+                    (Some(standing.number), standing.unread && !standing.erased);
             }
         }
         for (rank, head) in self.store.saved_jobs().match_heads(number, now())?.into_iter().enumerate() {
@@ -161,18 +174,25 @@ impl OpenHome {
                 proven.extend(self.presented(inquiry, &thread)?.into_iter().flat_map(|report| report.skills));
                 offered = thread.summary;
             }
-            let kept = self.store.saved_jobs().matched(number, &candidate.view)?.filter(|_| entry.matched.is_some());
-            let shown = kept.map(|kept| (kept.summary, kept.terms)).or(offered.map(|summary| (*summary, Vec::new())));
+            let kept =
+                self.store.saved_jobs().matched(number, &candidate.view)?.filter(|_| entry.matched.is_some());
+            let shown =
+                kept.map(|kept| (kept.summary, kept.terms)).or(offered.map(|summary| (*summary, Vec::new())));
             // With a yes, the profile may be kept for the retention period.
             let may_show = |summary: &Summary| {
                 entry.was_accepted || (summary.is_current(now()) && !has_withdrawn(&summary.view()))
             };
-            candidate.profile = shown.filter(|(summary, _)| may_show(summary.body())).map(|(summary, terms)| {
-                self.candidate_profile(&record, &criteria, summary.body(), &proven, terms)
-            });
+            candidate.profile =
+                shown.filter(|(summary, _)| may_show(summary.body())).map(|(summary, terms)| {
+                    self.candidate_profile(&record, &criteria, summary.body(), &proven, terms)
+                });
             candidates.push(candidate);
         }
-        Ok(CandidatePage { job: self.job_row(number, &record, pipeline.counts()), total: entries.len(), candidates })
+        Ok(CandidatePage {
+            job: self.job_row(number, &record, pipeline.counts()),
+            total: entries.len(),
+            candidates,
+        })
     }
 
     fn candidate_profile(
@@ -222,10 +242,15 @@ impl OpenHome {
                 let hint = "nothing was sent; leave that person out";
                 return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ALREADY_CONTACTED));
             }
-            summaries.push(self.store.saved_jobs().matched(number, &view)?.ok_or_else(not_a_candidate)?.summary);
+            summaries
+                .push(self.store.saved_jobs().matched(number, &view)?.ok_or_else(not_a_candidate)?.summary);
         }
         if summaries.is_empty() {
-            return Err(Error::new(Exit::Usage, "there is nobody to contact", "see `knack job candidates N`"));
+            return Err(Error::new(
+                Exit::Usage,
+                "there is nobody to contact",
+                "see `knack job candidates N`",
+            ));
         }
         let inquiries = self.invite_all(&summaries, &invite, &details)?;
         for inquiry in &inquiries {
@@ -234,7 +259,10 @@ impl OpenHome {
         Ok(inquiries)
     }
 
-    pub(crate) fn set_shortlisted(&self, SetShortlisted { number, view, note }: SetShortlisted) -> Result<(), Error> {
+    pub(crate) fn set_shortlisted(
+        &self,
+        SetShortlisted { number, view, note }: SetShortlisted,
+    ) -> Result<(), Error> {
         let pipeline = self.pipeline(number, &self.job_record(number)?, None)?;
         let inquiry = pipeline.entry(&view)?.candidate.inquiry.ok_or_else(|| {
             Error::new(Exit::NotVerified, "this person has not said yes", "contact them first")

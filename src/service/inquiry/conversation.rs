@@ -30,7 +30,9 @@ impl OpenHome {
     /// Carries out an order about inquiries.
     pub(crate) fn inquiries(&mut self, order: InquiryOrder) -> Answer {
         let reply = match order {
-            InquiryOrder::Inquire(order) => InquiryReply::Rows(self.inquire(&order, &details::JobDetails::default(), &[])?),
+            InquiryOrder::Inquire(order) => {
+                InquiryReply::Rows(self.inquire(&order, &details::JobDetails::default(), &[])?)
+            }
             InquiryOrder::List { sent } => InquiryReply::Rows(self.rows(sent)?),
             InquiryOrder::Show { number, quietly } => {
                 InquiryReply::One(Box::new(self.show_inquiry(number, quietly)?))
@@ -248,12 +250,7 @@ impl OpenHome {
     }
 
     /// Sends a letter, and stores the conversation.
-    fn send(
-        &mut self,
-        number: u64,
-        mut thread: Thread,
-        tidings: Tidings,
-    ) -> Result<InquiryReply, Error> {
+    fn send(&mut self, number: u64, mut thread: Thread, tidings: Tidings) -> Result<InquiryReply, Error> {
         self.queue_letter(&mut thread, tidings, |letter| {
             PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
         })?;
@@ -333,7 +330,9 @@ impl OpenHome {
 pub(super) fn state_of(thread: &Thread) -> InquiryState {
     let is_late = now() >= thread.inquiry.body().reply_by();
     match thread.state {
-        Progress::Underway | Progress::Delivered if thread.undeliverable.is_some() => InquiryState::Undeliverable,
+        Progress::Underway | Progress::Delivered if thread.undeliverable.is_some() => {
+            InquiryState::Undeliverable
+        }
         Progress::Underway | Progress::Delivered if is_late => InquiryState::Unanswered,
         Progress::Underway => InquiryState::Underway,
         Progress::Delivered => InquiryState::Waiting,

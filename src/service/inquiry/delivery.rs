@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, signed::Signed, time::Timestamp};
+use knackmesh_protocol::{
+    follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, signed::Signed, time::Timestamp,
+};
 use serde_json::{Value, json};
 
 use crate::{
@@ -73,7 +75,9 @@ impl OpenHome {
                 false => state(attachment_item(file.inquiry)),
                 true if held == file.size => Delivery::Delivered { at: None },
                 true if thread.state == Progress::Accepted => Delivery::Queued,
-                true => Delivery::Failed { reason: "the conversation ended before it was complete".to_owned() },
+                true => {
+                    Delivery::Failed { reason: "the conversation ended before it was complete".to_owned() }
+                }
             },
         });
         let job = asked.invitation().map(|invitation| JobDetails::read(&invitation.text).0);

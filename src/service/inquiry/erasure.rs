@@ -1,6 +1,6 @@
 //! Erasing a candidate's data, on request or when retention ends.
 //!
-//! A searcher's home holds it in three places: inquiries with their outbox, the shortlist, and the last query.
+//! A searcher's home holds it in inquiries with their outbox, the shortlist, the matches of saved jobs, and the last query.
 //! Specification: `spec/letter.md`, "Recall".
 
 use std::{collections::BTreeSet, time::Duration};
@@ -67,6 +67,9 @@ impl OpenHome {
         let views = erasure.views.clone();
         self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;
         self.erase_shortlisted(&mut erasure, |listed| views.contains(&listed.view))?;
+        for view in views.iter().chain([&holder]) {
+            self.store.saved_jobs().forget(view)?;
+        }
         // A request to our DID is reported even if nothing was left here: other systems may have copies.
         if views.is_empty() && recall.body().seeker != self.identity.root.public() {
             return Ok(());
@@ -97,6 +100,7 @@ impl OpenHome {
                 Some(end) if end <= at => {
                     erasure.views.insert(thread.inquiry.body().view());
                     erasure.inquiries.push(number);
+                    self.store.saved_jobs().forget_asked(number, &thread.inquiry.body().view())?;
                     self.store.inquiries.erase(number, thread, at)?;
                 }
                 Some(end) => next = next.min(end),

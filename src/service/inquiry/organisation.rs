@@ -30,7 +30,10 @@ impl OpenHome {
         Ok(self.store.setting(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
     }
 
-    pub(crate) fn set_organisation(&self, profile: OrganisationProfile) -> Result<OrganisationProfile, Error> {
+    pub(crate) fn set_organisation(
+        &self,
+        profile: OrganisationProfile,
+    ) -> Result<OrganisationProfile, Error> {
         let invalid = |message: String| {
             Error::new(Exit::Usage, message, "see `knack inquiry organisation --help`")
                 .with_code(Code::ORGANISATION_INVALID)
@@ -40,8 +43,12 @@ impl OpenHome {
             line.ok_or_else(|| invalid(format!("the organisation's {field} must have 1 to {most} bytes")))
         };
         let OrganisationProfile { name, website, contact, logo } = profile;
-        if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX) {
-            return Err(invalid(format!("the logo must be a PNG or JPEG of at most {} MiB", LOGO_BYTES_MAX >> 20)));
+        if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX)
+        {
+            return Err(invalid(format!(
+                "the logo must be a PNG or JPEG of at most {} MiB",
+                LOGO_BYTES_MAX >> 20
+            )));
         }
         let profile = OrganisationProfile {
             name: line("name", &name, HEADER_VALUE_BYTES_MAX)?,
@@ -59,9 +66,14 @@ impl OpenHome {
 
     pub(crate) fn directory(&self, _: GetDirectory) -> Result<Directory, Error> {
         let store = &self.store;
-        if !store.is_read_only() && store.setting::<bool>(ISSUERS_NAMED)?.is_none() && store.credential_count()? > 0 {
+        if !store.is_read_only()
+            && store.setting::<bool>(ISSUERS_NAMED)?.is_none()
+            && store.credential_count()? > 0
+        {
             // A badge of Open Badges 2.0 does not parse, and states no name.
-            for credential in store.credentials()?.iter().filter_map(|(_, kept)| Credential::parse(&kept.text).ok()) {
+            for credential in
+                store.credentials()?.iter().filter_map(|(_, kept)| Credential::parse(&kept.text).ok())
+            {
                 store.inquiries.remember_issuer(&credential)?;
             }
             store.set(ISSUERS_NAMED, &true)?;

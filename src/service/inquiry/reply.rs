@@ -73,7 +73,9 @@ impl OpenHome {
         let mut thread = self.received(number)?;
         if matches!(thread.state, Progress::Accepted | Progress::Ended) {
             let hint = "write: `knack inquiry message N TEXT`";
-            return Err(Error::new(Exit::Refused, "it was already answered", hint).with_code(Code::INQUIRY_ANSWERED));
+            return Err(
+                Error::new(Exit::Refused, "it was already answered", hint).with_code(Code::INQUIRY_ANSWERED)
+            );
         }
         if now() >= thread.inquiry.body().reply_by() {
             return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
@@ -99,7 +101,9 @@ impl OpenHome {
             contact: undertaking.contact.clone(),
             shown: data,
             until: Some(kept_until(now(), undertaking.retention_days)),
-            recipient: asked.invitation().map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
+            recipient: asked
+                .invitation()
+                .map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
         })?;
         self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
         let text = reply.letter_text().map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it"))?;
@@ -156,8 +160,11 @@ impl OpenHome {
     }
 
     fn part_request(&self, number: u64, file: &File, offset: usize) -> Result<Vec<u8>, StoreError> {
-        let part = self.store.inquiries.attachment_part(number, offset)?.and_then(|bytes| file.part(offset, bytes));
-        let part = part.filter(|_| file.from == self.identity.view.public()).ok_or(StoreError::Entry("attachments"))?;
+        let part =
+            self.store.inquiries.attachment_part(number, offset)?.and_then(|bytes| file.part(offset, bytes));
+        let part = part
+            .filter(|_| file.from == self.identity.view.public())
+            .ok_or(StoreError::Entry("attachments"))?;
         Ok(extension::request(&Signed::sign(part, &self.identity.view)))
     }
 
@@ -165,7 +172,8 @@ impl OpenHome {
     pub(crate) fn advance_parcel(&self, queued: u64) -> Result<bool, StoreError> {
         let inquiries = &self.store.inquiries;
         let Some(parcel) = inquiries.parcel(queued)? else { return Ok(false) };
-        let sent = Envelope::decode(&parcel.request).ok().and_then(|envelope| envelope.open::<Signed<Part>>());
+        let sent =
+            Envelope::decode(&parcel.request).ok().and_then(|envelope| envelope.open::<Signed<Part>>());
         let (Some(sent), Some((number, _))) = (sent, inquiries.of_inquiry(parcel.inquiry)?) else {
             return Ok(false);
         };
@@ -182,7 +190,9 @@ impl OpenHome {
     pub(crate) fn received_cv(&self, number: u64) -> Result<Attachment, Error> {
         let thread = self.thread(number)?;
         match self.store.inquiries.attachment(number)? {
-            Some((file, held)) if thread.sent && held == file.size && self.is_retained(number, &thread)? => {
+            Some((file, held))
+                if thread.sent && held == file.size && self.is_retained(number, &thread)? =>
+            {
                 Ok(Attachment::new(safe_name(&file.name), self.store.inquiries.attachment_bytes(number)?))
             }
             _ => {

@@ -77,7 +77,11 @@ impl OpenHome {
         let mut numbers = Vec::new();
         for summary in summaries {
             if summary.body().expires() <= now() {
-                return Err(Error::new(Exit::Refused, "the profile of a recipient has expired", "search again"));
+                return Err(Error::new(
+                    Exit::Refused,
+                    "the profile of a recipient has expired",
+                    "search again",
+                ));
             }
             let (number, inquiry) = self.create_inquiry(summary, order, job, Progress::Underway)?;
             self.post(&Parcel {
@@ -122,7 +126,9 @@ impl OpenHome {
         };
         if undertaking.contact.is_empty() {
             let hint = "add --contact, or set one for all inquiries with `knack inquiry organisation`";
-            return Err(Error::new(Exit::Usage, "an inquiry needs a contact", hint).with_code(Code::INQUIRY_INVALID));
+            return Err(
+                Error::new(Exit::Usage, "an inquiry needs a contact", hint).with_code(Code::INQUIRY_INVALID)
+            );
         }
         let invitation = Invitation {
             node: self.identity.node_id.clone(),
@@ -190,7 +196,9 @@ impl OpenHome {
                     let is_accepted = thread.state == Progress::Accepted;
                     self.queue_letter(&mut thread, Tidings::Wrote { text: text.clone() }, |letter| {
                         match is_accepted {
-                            true => PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode(),
+                            true => {
+                                PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
+                            }
                             false => extension::request(&letter),
                         }
                     })?;
@@ -208,5 +216,6 @@ impl OpenHome {
 }
 
 fn invalid(cause: impl std::fmt::Display) -> Error {
-    Error::new(Exit::Usage, cause.to_string(), "see `knack inquiry send --help`").with_code(Code::INQUIRY_INVALID)
+    Error::new(Exit::Usage, cause.to_string(), "see `knack inquiry send --help`")
+        .with_code(Code::INQUIRY_INVALID)
 }

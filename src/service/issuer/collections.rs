@@ -49,6 +49,7 @@ impl OpenHome {
 pub(crate) fn find_code(text: &str) -> Result<CollectionCode, Error> {
     CollectionCode::find(text).map_err(|e| {
         let code = if e == CodeError::Several { Code::COLLECTION_SEVERAL } else { Code::COLLECTION_INVALID };
-        Error::new(Exit::Usage, e.to_string(), "paste one whole code, or the e-mail that it came in").with_code(code)
+        Error::new(Exit::Usage, e.to_string(), "paste one whole code, or the e-mail that it came in")
+            .with_code(code)
     })
 }

@@ -4,7 +4,8 @@ use knackmesh_protocol::{
     credential::status::Purpose,
     key::Did,
     limits::{
-        ISSUE_AT_ONCE_MAX, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, SHOWN_TEXT_BYTES_MAX, STATUS_REASON_BYTES_MAX,
+        ISSUE_AT_ONCE_MAX, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, SHOWN_TEXT_BYTES_MAX,
+        STATUS_REASON_BYTES_MAX,
     },
     pickup::{CollectionCode, Handover, Secret},
     skill::Level,
@@ -33,7 +34,7 @@ impl OpenHome {
     pub(crate) fn check_pickups(
         &mut self,
         params: CheckPickups,
-    ) -> Result<Vec<Result<(Prepared, bool), Error>>, Error> {
+    ) -> Result<<CheckPickups as crate::api::method::Method>::Output, Error> {
         check_count(&params.certificates)?;
         let check = |certificate| {
             let (verdict, record, is_known) = self.judge_pickup(certificate, params.award_revoked)?;
@@ -85,7 +86,8 @@ impl OpenHome {
     /// Checks a certificate by signing it on trial, so that collecting it cannot fail on its content.
     fn draft_pickup(&mut self, certificate: Certificate) -> Result<PickupRecord, Error> {
         let at = now();
-        let name = line("the recipient's name", &certificate.name).map_err(|e| e.with_code(Code::PICKUP_NAME))?;
+        let name =
+            line("the recipient's name", &certificate.name).map_err(|e| e.with_code(Code::PICKUP_NAME))?;
         let email = email(&certificate.email)?;
         let awarded = certificate.awarded.unwrap_or(at);
         if awarded > at || certificate.valid_until.is_some_and(|until| until <= at) {
@@ -139,11 +141,14 @@ impl OpenHome {
     fn pickup_issuer(&self, given: Option<String>) -> Result<String, Error> {
         let name = match given {
             Some(name) => Some(name),
-            None => self.organisation_profile()?.map(|profile| profile.name).or(self.home.config()?.issuer.name),
+            None => {
+                self.organisation_profile()?.map(|profile| profile.name).or(self.home.config()?.issuer.name)
+            }
         };
         let name = name.ok_or_else(|| {
             let hint = "set it with `knack node config set issuer.name NAME`";
-            Error::new(Exit::Usage, "a certificate needs the issuer's name", hint).with_code(Code::PICKUP_NO_ISSUER)
+            Error::new(Exit::Usage, "a certificate needs the issuer's name", hint)
+                .with_code(Code::PICKUP_NO_ISSUER)
         })?;
         line("the issuer's name", &name)
     }
@@ -178,7 +183,11 @@ impl OpenHome {
     }
 
     pub(crate) fn get_pickups(&self, params: GetPickups) -> Result<Vec<Pickup>, Error> {
-        params.numbers.iter().map(|number| self.pickup_of(self.pickup_record(*number)?, &params.addresses)).collect()
+        params
+            .numbers
+            .iter()
+            .map(|number| self.pickup_of(self.pickup_record(*number)?, &params.addresses))
+            .collect()
     }
 
     /// Makes a new code, which voids the old one.
@@ -243,8 +252,12 @@ impl OpenHome {
 
     fn pickup_record(&self, number: u64) -> Result<PickupRecord, Error> {
         self.store.pickups().get(number)?.ok_or_else(|| {
-            Error::new(Exit::Failed, format!("this home has no pickup {number}"), "see `knack issuer pickup list`")
-                .with_code(Code::PICKUP_NOT_FOUND)
+            Error::new(
+                Exit::Failed,
+                format!("this home has no pickup {number}"),
+                "see `knack issuer pickup list`",
+            )
+            .with_code(Code::PICKUP_NOT_FOUND)
         })
     }
 
@@ -262,7 +275,8 @@ impl OpenHome {
 
     fn pickup_row(&self, record: PickupRecord) -> Result<PickupRow, Error> {
         let collected = record.collected;
-        let issued = collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
+        let issued =
+            collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
         let standing = issued.map(|issued| self.row(issued)).transpose()?.map(|row| row.standing);
         Ok(PickupRow {
             number: record.number,

@@ -55,7 +55,11 @@ impl OpenHome {
                 return Ok(IssuedPage { rows, next: None });
             }
             for (number, record) in records {
-                let about = [Some(record.id.as_str()), record.name.as_deref(), record.subject.as_ref().map(Did::as_str)];
+                let about = [
+                    Some(record.id.as_str()),
+                    record.name.as_deref(),
+                    record.subject.as_ref().map(Did::as_str),
+                ];
                 if record.registered.mentions(about, &params.text) {
                     if rows.len() == most {
                         return Ok(IssuedPage { rows, next: Some(before) });

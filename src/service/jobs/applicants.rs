@@ -26,7 +26,8 @@ impl OpenHome {
             return Ok(Applied::Closed);
         };
         let details = posting.details();
-        let (Announced::Role(role), Some((_, terms))) = (posting.notice.body().content(), details.application_terms())
+        let (Announced::Role(role), Some((_, terms))) =
+            (posting.notice.body().content(), details.application_terms())
         else {
             return Ok(Applied::Closed);
         };
@@ -71,10 +72,17 @@ impl OpenHome {
         let mut applicants = Vec::new();
         for (inquiry, posting) in self.store.answers(posting.as_ref())? {
             let thread = self.thread(inquiry)?;
-            let is_accepted =
-                thread.letters.iter().any(|letter| matches!(letter.body().tidings(), Tidings::Accepted { .. }));
+            let is_accepted = thread
+                .letters
+                .iter()
+                .any(|letter| matches!(letter.body().tidings(), Tidings::Accepted { .. }));
             let summary = thread.summary.filter(|_| is_accepted);
-            applicants.extend(summary.map(|summary| Applicant { posting, inquiry, summary: *summary, at: thread.at }));
+            applicants.extend(summary.map(|summary| Applicant {
+                posting,
+                inquiry,
+                summary: *summary,
+                at: thread.at,
+            }));
         }
         Ok(applicants)
     }

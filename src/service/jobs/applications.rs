@@ -16,7 +16,8 @@ use crate::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
         inquiry::details::Reply,
         jobs::applications::{
-            ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, SettleApplication, Vacancy,
+            ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, SettleApplication,
+            Vacancy,
         },
     },
     clock::now,
@@ -34,10 +35,14 @@ struct Unsent {
 }
 
 impl OpenHome {
-    pub(crate) async fn preview_application(&mut self, vacancy: Vacancy) -> Result<ApplicationPreview, Error> {
+    pub(crate) async fn preview_application(
+        &mut self,
+        vacancy: Vacancy,
+    ) -> Result<ApplicationPreview, Error> {
         let Draft { content, openings, .. } = self.application_draft().await?;
         let row = |opening: &Opening| {
-            let credential = self.read_credentials([opening.credential])?.pop().map(|(_, credential)| credential);
+            let credential =
+                self.read_credentials([opening.credential])?.pop().map(|(_, credential)| credential);
             Ok(credential.map(|credential| ShowableRow {
                 skill: opening.skill.clone(),
                 label: content.label(&opening.skill, &self.vocabulary),
@@ -46,7 +51,8 @@ impl OpenHome {
                 asked: false,
             }))
         };
-        let showable = openings.iter().map(row).filter_map(Result::transpose).collect::<Result<_, Error>>()?;
+        let showable =
+            openings.iter().map(row).filter_map(Result::transpose).collect::<Result<_, Error>>()?;
         Ok(ApplicationPreview { seen: digest(&vacancy, &content), content, showable, terms: vacancy.terms })
     }
 
@@ -55,7 +61,10 @@ impl OpenHome {
         Ok(self.draft(ProofsOrder::default(), &ClaimsOrder::default()).await?.0)
     }
 
-    pub(crate) async fn queue_application(&mut self, order: QueueApplication) -> Result<ApplicationRow, Error> {
+    pub(crate) async fn queue_application(
+        &mut self,
+        order: QueueApplication,
+    ) -> Result<ApplicationRow, Error> {
         let QueueApplication { vacancy, mut reply, seen } = order;
         reply.check()?;
         self.check_room(&vacancy.posting)?;
@@ -71,7 +80,9 @@ impl OpenHome {
             let skill = self.own_claim(name, is_backed)?;
             if !is_backed(&skill) {
                 let message = format!("no credential of yours proves `{}`", shown(name));
-                return Err(Error::new(Exit::Refused, message, "leave it out").with_code(Code::SKILLS_UNPROVEN));
+                return Err(
+                    Error::new(Exit::Refused, message, "leave it out").with_code(Code::SKILLS_UNPROVEN)
+                );
             }
             *name = skill.to_string();
         }
@@ -87,13 +98,16 @@ impl OpenHome {
 
     fn check_room(&self, posting: &PublicKey) -> Result<(), Error> {
         let rows = self.applications(false)?;
-        let stands = |row: &&ApplicationRow| matches!(row.state, ApplicationState::Waiting | ApplicationState::Sent);
+        let stands =
+            |row: &&ApplicationRow| matches!(row.state, ApplicationState::Waiting | ApplicationState::Sent);
         if rows.iter().filter(stands).any(|row| row.posting == *posting) {
             let hint = "see `knack job applications`";
             return Err(Error::new(Exit::Refused, "you have applied to this job already", hint)
                 .with_code(Code::ALREADY_APPLIED));
         }
-        if rows.iter().filter(|row| row.state == ApplicationState::Waiting).count() >= APPLICATIONS_WAITING_MAX {
+        if rows.iter().filter(|row| row.state == ApplicationState::Waiting).count()
+            >= APPLICATIONS_WAITING_MAX
+        {
             let message = format!("{APPLICATIONS_WAITING_MAX} applications are waiting to be sent");
             let hint = "start your node, or cancel some: `knack job apply ROLE --cancel`";
             return Err(Error::new(Exit::Refused, message, hint).with_code(Code::APPLICATIONS_FULL));
@@ -134,7 +148,8 @@ impl OpenHome {
 
     /// Takes the employer's answer. Nothing happens if the application was cancelled or settled meanwhile.
     pub(crate) fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
-        let found = self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
+        let found =
+            self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
         let Some((mut row, Unsent { node, apply, openings, reply })) = found else { return Ok(()) };
         row.state = match order.answer {
             Some(Applied::Inquiry(inquiry)) if apply.is_answered_by(inquiry.body(), &row.by, &node) => {

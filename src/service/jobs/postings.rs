@@ -140,9 +140,13 @@ mod tests {
             let mut details = Details::default();
             details.closes = closes.map(|closes| Availability::from_now(day(closes)));
             let (must, apply) = (vec![Need::of("urn:a".parse().unwrap())], Some(details.join(NO_PAGE)));
-            let role = Role::try_from(RoleDraft { title: "Nurse".into(), must, apply, ..RoleDraft::default() });
+            let role =
+                Role::try_from(RoleDraft { title: "Nurse".into(), must, apply, ..RoleDraft::default() });
             let (content, key) = (Announced::Role(Box::new(role.unwrap())), SecretKey::from_seed([1; 32]));
-            OwnNotice { number: 0, notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap() }
+            OwnNotice {
+                number: 0,
+                notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap(),
+            }
         };
         let dated = posting(Some(30));
         let renewals = [1, 4, 20, 29, 31].map(|at| dated.renewal_ms(day(at)).map(|ms| ms / DAY_MS));

@@ -294,8 +294,9 @@ impl OpenHome {
                 let to_them = given.iter().filter(|(_, other)| other.audience == consent.audience);
                 // The own clock may have been set back since the consent.
                 let since = to_them.clone().map(|(_, other)| other.at).fold(now(), Timestamp::max);
-                let kinds: BTreeSet<bool> =
-                    to_them.map(|(_, other)| other.shown.first().is_some_and(|first| first == NO_CREDENTIAL)).collect();
+                let kinds: BTreeSet<bool> = to_them
+                    .map(|(_, other)| other.shown.first().is_some_and(|first| first == NO_CREDENTIAL))
+                    .collect();
                 for is_pseudonymous in kinds {
                     self.request_erasure(recipient, is_pseudonymous, since)?;
                 }

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     consent::Present,
-    credential::{Check, CheckName, Checks, Credential, VerifiedCredential, Verifier},
+    credential::{Credential, VerifiedCredential, Verifier},
     id::Id,
-    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
+    limits::OCCUPATIONS_MAX,
     skill::{Level, SkillId},
     summary::{Content, Opening, Selection, SummaryError, Terms},
     vocabulary::{Vocabulary, licence},
@@ -19,7 +19,10 @@ use crate::{
         ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, Reply, SkillRow,
     },
     clock::now,
-    service::{Answer, OpenHome, names},
+    service::{
+        Answer, OpenHome, names,
+        wallet::digests::{Contenders, Unusable},
+    },
     store::StoreError,
 };
 
@@ -80,20 +83,6 @@ pub(crate) struct Draft {
     /// The credentials among them that the holder did not choose to leave out, with the remedy.
     pub unusable: Vec<String>,
     pub attached: Attached,
-}
-
-/// The reasons that keep one's own credential from verifying, and the remedy if it only lacks a fetch.
-fn causes_and_remedy(checks: &Checks) -> String {
-    let is_cause = |name: &CheckName| {
-        *name != CheckName::TrustedIssuer && !matches!(checks.get(*name), Check::Pass | Check::NotApplicable)
-    };
-    let causes = || checks.reasons.iter().filter(|(name, _)| is_cause(name));
-    let mut reasons: Vec<&str> = causes().map(|(_, reason)| reason.text.as_str()).collect();
-    reasons.dedup();
-    if causes().all(|(name, _)| checks.get(*name) != Check::Fail) {
-        reasons.push("run `knack credential list --fetch`, then publish again");
-    }
-    reasons.join("; ")
 }
 
 impl OpenHome {
@@ -157,13 +146,40 @@ impl OpenHome {
         })
     }
 
+    /// The claims that the owner has named, whose credentials count however large the wallet is.
+    fn wanted(&self, claims: &ClaimsOrder, profile: &Profile) -> Result<BTreeSet<SkillId>, Error> {
+        let mut wanted = match self.store.setting("chosen_claims")?.unwrap_or_default() {
+            Chosen::All => BTreeSet::new(),
+            Chosen::Only(skills) | Chosen::Without(skills) => skills,
+        };
+        wanted.extend(profile.claims.keys().cloned());
+        if self.has_large_wallet()? {
+            for name in claims.show.iter().chain(&claims.leave_out) {
+                wanted.extend([self.skill(name).ok(), licence::credential_id(name)].into_iter().flatten());
+            }
+        }
+        Ok(wanted)
+    }
+
     /// What would be published now, exactly, and by which choice.
-    async fn draft(&mut self, proofs: ProofsOrder, claims: &ClaimsOrder) -> Result<(Draft, Chosen), Error> {
-        let profile = self.kept_profile()?;
+    pub(crate) async fn draft(
+        &mut self,
+        proofs: ProofsOrder,
+        claims: &ClaimsOrder,
+    ) -> Result<(Draft, Chosen), Error> {
+        let (mut profile, place) = (self.kept_profile()?, self.place()?);
+        profile.terms.region = profile.terms.region.or_else(|| place.country());
         let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
         let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
-        let entries = if proofs.attach { self.own_and_copies()? } else { self.own()? };
+        let Contenders { entries, unusable: others, outranked } = match proofs.attach {
+            true => Contenders { entries: self.own_and_copies()?, ..Contenders::default() },
+            false => self.contenders(&self.wanted(claims, &profile)?).await?,
+        };
+        for Unusable { reasons, remedy } in others {
+            left_out.push(reasons);
+            unusable.push(remedy);
+        }
         let credentials: Vec<Credential> = entries.iter().map(|(_, credential)| credential.clone()).collect();
         self.recall(&credentials).await?;
         for (kept, credential) in entries {
@@ -185,9 +201,9 @@ impl OpenHome {
                 }
                 Ok(credential) => verified.push(credential),
                 Err(checks) => {
-                    let reasons = checks.reasons.values().map(|r| r.text.as_str()).collect::<Vec<_>>();
-                    left_out.push(format!("{name}: not verified: {}", reasons.join("; ")));
-                    unusable.push(format!("{name}: not verified: {}", causes_and_remedy(&checks)));
+                    let Unusable { reasons, remedy } = Unusable::new(&name, &checks);
+                    left_out.push(reasons);
+                    unusable.push(remedy);
                 }
             }
         }
@@ -199,6 +215,7 @@ impl OpenHome {
         for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
             selection.add_name(original, &self.identity.view);
         }
+        selection.set_place(place.area(), place.hours);
         let mut all = selection.clone();
         all.truncate();
         let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
@@ -219,7 +236,7 @@ impl OpenHome {
         }
         excess.extend(selection.truncate());
         let excess = (!excess.is_empty()).then(|| {
-            let limit = format!("{CLAIMS_MAX} claims or {OCCUPATIONS_MAX} occupations");
+            let limit = format!("{} claims or {OCCUPATIONS_MAX} occupations", selection.room());
             format!(
                 "{}: over the limit of {limit}; choose with `--show`, or drop claims",
                 self.labels(&excess)
@@ -237,6 +254,11 @@ impl OpenHome {
         };
         // Both `publish` and `preview` report this list.
         attached.left_out.extend(excess);
+        if outranked > 0 {
+            attached.left_out.push(format!(
+                "{outranked} more credentials: others back the same or better claims; choose with `--show`"
+            ));
+        }
         Ok((Draft { content, all, openings, left_out, unusable, attached }, chosen))
     }
 

@@ -87,6 +87,7 @@ impl OpenHome {
         let text = credential.text().to_owned();
         let kept = KeptCredential { text, imported: now(), badge: None, copy };
         self.store.put_credential(&credential.id(), &kept)?;
+        self.store.inquiries.remember_issuer(&credential)?;
         let texts = if credential.skills().is_empty() { suggestion::texts(&credential) } else { Vec::new() };
         Ok(ImportedRow {
             suggestions: self.suggestions(&texts),
@@ -209,6 +210,17 @@ impl OpenHome {
         parsed(self.store.credentials_about(&self.identity.root.did())?)
     }
 
+    /// Those with these ids, which are kept.
+    pub(crate) fn read_credentials(
+        &self,
+        ids: impl IntoIterator<Item = Id>,
+    ) -> Result<Vec<(KeptCredential, Credential)>, Error> {
+        let read = |id: Id| {
+            Ok((id, self.store.credential(&id)?.ok_or(crate::store::StoreError::Entry("credentials"))?))
+        };
+        parsed(ids.into_iter().map(read).collect::<Result<_, Error>>()?)
+    }
+
     /// The same, and the copies that are published once.
     pub(crate) fn own_and_copies(&self) -> Result<Vec<(KeptCredential, Credential)>, Error> {
         let mut entries = self.own()?;
@@ -251,6 +263,10 @@ impl OpenHome {
         let recalled = match self.own_and_copies() {
             Ok(entries) => self.recall(&entries.into_iter().map(|(_, c)| c).collect::<Vec<_>>()).await,
             Err(refusal) => Err(refusal),
+        };
+        let recalled = match self.has_large_wallet() {
+            Ok(true) => recalled.and(self.digests().await.map(drop)),
+            _ => recalled,
         };
         if let Err(refusal) = recalled {
             tracing::warn!(error = %refusal, "the cached documents of stored credentials could not be read");

@@ -22,8 +22,7 @@ const NOW: Timestamp = Timestamp::from_unix_ms(1_800_000_000_000);
 fn summary() -> Signed<Summary> {
     let view = SecretKey::from_seed([1; 32]);
     let bare = [("urn:skill:a".parse().unwrap(), Level::MIN)];
-    let (content, _) =
-        Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
+    let (content, _) = Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
     let consent = Consent::give(view.public(), content, Present::Ask, NOW, DAY_MS).unwrap();
     let consent = Signed::sign(consent, &view);
     let node = NodeId::of(&SecretKey::from_seed([3; 32]).public());
@@ -35,11 +34,9 @@ fn thread(summary: &Signed<Summary>, seeker: &SecretKey, nonce: u8) -> Thread {
         Undertaking { purpose: "hiring".into(), retention_days: 30, contact: "jobs@example.org".into() };
     let skills = vec!["urn:skill:a".parse().unwrap()];
     let nonce = Nonce([nonce; 32]);
-    let asked =
-        Inquiry::new(seeker.public(), summary, skills, undertaking, nonce, NOW, NOW.plus_ms(1000));
+    let asked = Inquiry::new(seeker.public(), summary, skills, undertaking, nonce, NOW, NOW.plus_ms(1000));
     let node = NodeId::of(&seeker.public());
-    let invitation =
-        Invitation { node, role: "Engineer".into(), text: String::new(), organisation: None };
+    let invitation = Invitation { node, role: "Engineer".into(), text: String::new(), organisation: None };
     let asked = asked.unwrap().inviting(invitation, NOW.plus_ms(DAY_MS)).unwrap();
     Thread::received(&Signed::sign(asked, seeker), Vec::new(), NOW)
 }
@@ -111,7 +108,10 @@ fn a_file_enters_only_an_accepted_conversation_in_order_and_leaves_with_it() {
 
     inquiries.erase(number, inquiries.get(number).unwrap().unwrap(), NOW).unwrap();
     assert!(!inquiries.take_part(&first).unwrap() && inquiries.attachment(number).unwrap().is_none());
-    assert!(inquiries.attachment_bytes(number).unwrap().is_empty() && inquiries.stated_names().unwrap().is_empty());
+    assert!(
+        inquiries.attachment_bytes(number).unwrap().is_empty()
+            && inquiries.stated_names().unwrap().is_empty()
+    );
 }
 
 #[test]

@@ -93,7 +93,10 @@ fn a_cv_gives_the_same_town_and_languages_in_english_and_german() {
         assert_eq!(found["skills"][0]["label"], "nurse responsible for general care");
         browser.upload("/start/cv", &[], ("files", &fs::read_to_string(path).expect("a sample")));
         let page = browser.get("/start/check");
-        assert!(["Delmenhorst", "German, English", "wound care"].iter().all(|word| page.contains(word)), "{page}");
+        assert!(
+            ["Delmenhorst", "German, English", "wound care"].iter().all(|word| page.contains(word)),
+            "{page}"
+        );
     }
     assert_eq!(home.json(&["profile"])["claims"], json!([]));
 }
@@ -112,9 +115,11 @@ fn the_forms_of_earlier_releases_still_change_the_profile() {
         assert!(response.starts_with("HTTP/1.1 303"), "{response}");
     }
     let profile = home.json(&["profile"]);
-    let terms = json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": "2027-02-01"});
+    let terms =
+        json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": "2027-02-01"});
     assert_eq!(profile["terms"], terms);
-    let claims = [0, 1].map(|at| format!("{} {}", text(&profile["claims"][at]["label"]), profile["claims"][at]["level"]));
+    let claims = [0, 1]
+        .map(|at| format!("{} {}", text(&profile["claims"][at]["label"]), profile["claims"][at]["level"]));
     assert_eq!(claims, ["nurse responsible for general care 4", "carry out wound care 2"]);
     assert!(browser.post("/badges/terms", "region=DE-BR").starts_with("HTTP/1.1 422"));
 }

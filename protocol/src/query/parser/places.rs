@@ -38,7 +38,8 @@ pub(super) fn take<'s>(source: &'s str, vocabulary: &Vocabulary) -> (Vec<Token<'
         && [WITHIN, "hours"].contains(&key)
         && before.kind != TokenKind::Not
     {
-        let (key, value) = (text(Span { at: span.at, length: key.len() }), text(value_span).trim_matches('"'));
+        let (key, value) =
+            (text(Span { at: span.at, length: key.len() }), text(value_span).trim_matches('"'));
         found.push(Token { kind: TokenKind::Filter { key, value, value_span }, span });
         blank(span.at, span.end());
         tokens.pop();
@@ -47,12 +48,16 @@ pub(super) fn take<'s>(source: &'s str, vocabulary: &Vocabulary) -> (Vec<Token<'
     for last in (0..tokens.len()).filter(|at| is_word(*at) && !is_word(at + 1)) {
         let mut first = (0..last).rev().find(|at| !is_word(*at)).map_or(0, |at| at + 1);
         let before = first.checked_sub(1).map(|at| tokens[at].kind);
-        first += usize::from(matches!(before, Some(TokenKind::Not | TokenKind::Tilde | TokenKind::Compare(_))));
+        first +=
+            usize::from(matches!(before, Some(TokenKind::Not | TokenKind::Tilde | TokenKind::Compare(_))));
         let has_level = matches!(tokens.get(last + 1).map(|token| token.kind), Some(TokenKind::Compare(_)));
         let words = &tokens[first..=last];
         let Some(start) = town_start(words, source, vocabulary).filter(|_| !has_level) else { continue };
         let span = words[start].span.through(tokens[last].span);
-        found.push(Token { kind: TokenKind::Filter { key: WITHIN, value: text(span), value_span: span }, span });
+        found.push(Token {
+            kind: TokenKind::Filter { key: WITHIN, value: text(span), value_span: span },
+            span,
+        });
         let has_preposition = start > 0 && PREPOSITIONS.contains(&text(words[start - 1].span));
         let kept = (first + start - usize::from(has_preposition)).checked_sub(1);
         blank(kept.map_or(0, |at| tokens[at].span.end()), span.end());
@@ -79,17 +84,23 @@ fn town_start(words: &[Token<'_>], source: &str, vocabulary: &Vocabulary) -> Opt
         return None;
     }
     let is_ordinary = |name: &str| {
-        vocabulary.meaning(name).is_some() || titles::is_title_word(name) || !vocabulary.about(name).is_empty()
+        vocabulary.meaning(name).is_some()
+            || titles::is_title_word(name)
+            || !vocabulary.about(name).is_empty()
     };
     starts.find(|at| {
         let is_capitalised = from(*at).starts_with(char::is_uppercase);
         let town = match place::by_own_name(from(*at)) {
             Some(Lookup::Found(town)) if is_capitalised => Some(town),
             Some(Lookup::Found(town)) => Some(town).filter(|town| town.inhabitants() >= WELL_KNOWN),
-            Some(Lookup::Ambiguous(towns)) => towns.first().copied().filter(|town| town.inhabitants() >= WELL_KNOWN),
+            Some(Lookup::Ambiguous(towns)) => {
+                towns.first().copied().filter(|town| town.inhabitants() >= WELL_KNOWN)
+            }
             _ => None,
         };
-        let is_announced = *at > 0 && is_capitalised && PREPOSITIONS.iter().any(|word| words[at - 1].kind == TokenKind::Word(word));
+        let is_announced = *at > 0
+            && is_capitalised
+            && PREPOSITIONS.iter().any(|word| words[at - 1].kind == TokenKind::Word(word));
         town.is_some_and(|town| is_announced || !is_ordinary(town.name(false)) && !titles::is_known(from(0)))
     })
 }
@@ -118,10 +129,15 @@ impl Parser<'_> {
             }
             Lookup::Unknown(similar) => {
                 let found = format!("`{}` is no known town", shown(name));
-                return Err(refuse(found, &similar, "the nearest larger town, as in within:\"Bremen + 30 km\""));
+                return Err(refuse(
+                    found,
+                    &similar,
+                    "the nearest larger town, as in within:\"Bremen + 30 km\"",
+                ));
             }
         };
-        self.notes.push(format!("lives within about {km} km of {town}; people who publish no area are left out"));
+        self.notes
+            .push(format!("lives within about {km} km of {town}; people who publish no area are left out"));
         Ok(places::within(Within::new(town, km)))
     }
 }

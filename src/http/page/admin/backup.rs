@@ -37,8 +37,12 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if form.sent.get("phrase") == form.sent.get("again") {
         let saved = site.client().admin().backup_bytes(form.sent.verbatim("phrase")).await;
         match saved {
-            Ok(bytes) => return Ok(Answer::File("application/octet-stream", "knack-backup.age".to_owned(), bytes)),
-            Err(error) => form.error(if error.code == Code::PASSPHRASE_TOO_SHORT { "phrase" } else { "" }, &error),
+            Ok(bytes) => {
+                return Ok(Answer::File("application/octet-stream", "knack-backup.age".to_owned(), bytes));
+            }
+            Err(error) => {
+                form.error(if error.code == Code::PASSPHRASE_TOO_SHORT { "phrase" } else { "" }, &error)
+            }
         }
     } else {
         form.fault("again", form.language.say("backup-differ"));

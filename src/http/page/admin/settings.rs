@@ -123,7 +123,8 @@ fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow])
     let is_due = |check: &&CheckRow| matches!(check.state, State::Weak | State::Wrong);
     // Without an invitation there is nobody who fails to answer.
     let is_invited = condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
-    let checks: Vec<&CheckRow> = checks.iter().filter(|check| is_invited || check.check != "bootstrap").collect();
+    let checks: Vec<&CheckRow> =
+        checks.iter().filter(|check| is_invited || check.check != "bootstrap").collect();
     let due: Vec<&CheckRow> =
         checks.iter().copied().filter(is_due).filter(|check| !TOLD.contains(&check.check.as_str())).collect();
     let works = !lines.is_empty()

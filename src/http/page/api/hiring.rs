@@ -104,7 +104,11 @@ pub(super) async fn save(client: Client, Body(job): Body<JobAdvert>) -> Result<S
     client.hiring().save(job.draft(&client)?).await
 }
 
-pub(super) async fn edit(client: Client, Path(at): Path<JobNumber>, Body(job): Body<JobAdvert>) -> Result<SavedJob, Error> {
+pub(super) async fn edit(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(job): Body<JobAdvert>,
+) -> Result<SavedJob, Error> {
     client.hiring().edit(at.number, job.draft(&client)?).await
 }
 
@@ -118,7 +122,8 @@ pub(super) async fn candidates(
     filter: StageFilter,
     page: Page,
 ) -> Result<CandidatePage, Error> {
-    let selection = Selection { skip: page.start(), most: Page::ROWS, ..Selection::of(filter.stage.unwrap_or_default()) };
+    let selection =
+        Selection { skip: page.start(), most: Page::ROWS, ..Selection::of(filter.stage.unwrap_or_default()) };
     client.hiring().candidates(at.number, &selection).await
 }
 
@@ -166,7 +171,9 @@ pub(super) async fn fill(
     Path(at): Path<JobNumber>,
     Body(filled): Body<PositionFilled>,
 ) -> Result<EndedInquiries, Error> {
-    Ok(EndedInquiries { ended: client.hiring().fill(at.number, filled.message.as_deref(), filled.hired).await? })
+    Ok(EndedInquiries {
+        ended: client.hiring().fill(at.number, filled.message.as_deref(), filled.hired).await?,
+    })
 }
 
 pub(super) async fn delete(client: Client, Path(at): Path<JobNumber>) -> Result<Vec<SavedJob>, Error> {

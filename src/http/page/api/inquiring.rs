@@ -184,9 +184,13 @@ pub(super) async fn organisation(client: Client) -> Result<Option<OrganisationPr
     client.inquiry().organisation().await
 }
 
+/// The profile that replaces the present one.
+#[derive(Deserialize, JsonSchema)]
+pub(super) struct NewOrganisation(OrganisationProfile);
+
 pub(super) async fn set_organisation(
     client: Client,
-    Body(profile): Body<OrganisationProfile>,
+    Body(NewOrganisation(profile)): Body<NewOrganisation>,
 ) -> Result<OrganisationProfile, Error> {
     client.inquiry().set_organisation(profile).await
 }
@@ -195,7 +199,10 @@ pub(super) async fn verification_file(client: Client) -> Result<VerificationFile
     client.inquiry().verification_file().await
 }
 
-pub(super) async fn check_website(client: Client, Body(website): Body<Website>) -> Result<WebsiteCheck, Error> {
+pub(super) async fn check_website(
+    client: Client,
+    Body(website): Body<Website>,
+) -> Result<WebsiteCheck, Error> {
     match website.number {
         Some(number) => client.inquiry().check_sender(number).await,
         None => client.inquiry().check_own_website().await,

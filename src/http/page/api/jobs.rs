@@ -6,7 +6,10 @@ use serde::Deserialize;
 
 use super::input::Body;
 use crate::{
-    api::{Error, Exit, inquiry::details::{Attachment, Reply}},
+    api::{
+        Error, Exit,
+        inquiry::details::{Attachment, Reply},
+    },
     client::{
         Client,
         jobs::{ApplicationRow, Input, JobRow, OwnPosting},
@@ -73,7 +76,8 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     let until = new.until.map(|day| day.parse::<Availability>()).transpose();
     let until = until.map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `until`"))?;
     let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
-    let read = tokio::task::spawn_blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await;
+    let read =
+        tokio::task::spawn_blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await;
     let mut advert = read.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))??;
     advert.closes = until.or(advert.closes);
     client.jobs().post_advert(&advert, None).await

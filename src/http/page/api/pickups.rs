@@ -63,7 +63,10 @@ pub(super) struct PastedCode {
 }
 
 pub(super) async fn list(client: Client, Which { text, batch, from }: Which) -> Result<PickupPage, Error> {
-    client.issuer().pickups(&PickupFilter { text, batch, skip: from.unwrap_or(0), ..PickupFilter::default() }).await
+    client
+        .issuer()
+        .pickups(&PickupFilter { text, batch, skip: from.unwrap_or(0), ..PickupFilter::default() })
+        .await
 }
 
 pub(super) async fn show(client: Client, Path(Numbered { number }): Path<Numbered>) -> Result<Pickup, Error> {

@@ -40,10 +40,17 @@ pub(super) struct Compared<'a> {
 
 impl Cards<'_> {
     fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
-        let claim = |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), Some(one.level), backing(one));
-        Card::new(self.site, self.language, label.to_owned(), profile.terms.clone(), profile.claims.iter().map(claim))
-            .at(Whereabouts { area: profile.area, hours: profile.hours })
-            .seen_from(self.town)
+        let claim =
+            |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), Some(one.level), backing(one));
+        Card::new(
+            self.site,
+            self.language,
+            label.to_owned(),
+            profile.terms.clone(),
+            profile.claims.iter().map(claim),
+        )
+        .at(Whereabouts { area: profile.area, hours: profile.hours })
+        .seen_from(self.town)
     }
 
     /// The card, and which requirements it meets.
@@ -81,7 +88,8 @@ impl Cards<'_> {
     }
 
     fn met(&self, profile: &CandidateProfile) -> String {
-        self.language.with("hire-met", [("met", profile.met().into()), ("all", profile.required.len().into())])
+        self.language
+            .with("hire-met", [("met", profile.met().into()), ("all", profile.required.len().into())])
     }
 
     /// People by requirements. The ticks belong to the form of [`bar`].
@@ -89,7 +97,8 @@ impl Cards<'_> {
         let (language, labels) = (self.language, Labels::new(self.site, self.language));
         let first = people.first().map(|person| person.profile);
         let has_preferred = first.is_some_and(|profile| !profile.preferred.is_empty());
-        let columns: Vec<String> = first.iter().flat_map(|profile| &profile.required).map(|fit| labels.of(&fit.skill)).collect();
+        let columns: Vec<String> =
+            first.iter().flat_map(|profile| &profile.required).map(|fit| labels.of(&fit.skill)).collect();
         html! {
             div.panel role="region" tabindex="0" aria-label=(language.say("hire-comparison")) {
                 table.table.comparison {
@@ -161,7 +170,8 @@ pub(super) fn checkbox(language: Language, view: &str, label: &str, is_checked: 
 /// Those of a page's selectable people whom the address selects.
 pub(super) fn selected<'v>(sent: &Sent, selectable: &[&'v str]) -> Vec<&'v str> {
     let first = sent.get("select").parse().unwrap_or(0);
-    let is_selected = |(at, view): &(usize, &&str)| *at < first || sent.all("person").any(|person| person == **view);
+    let is_selected =
+        |(at, view): &(usize, &&str)| *at < first || sent.all("person").any(|person| person == **view);
     selectable.iter().enumerate().filter(is_selected).map(|(_, view)| *view).collect()
 }
 

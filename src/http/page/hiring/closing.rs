@@ -30,7 +30,12 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let (language, hiring, names) = (form.language, site.client().hiring(), Names::read(site).await?);
     let mut offered = Vec::new();
     for stage in [Stage::Shortlist, Stage::Interested] {
-        offered.extend(hiring.candidates(number, &Selection { most: OFFERED_MAX, ..Selection::of(stage) }).await?.candidates);
+        offered.extend(
+            hiring
+                .candidates(number, &Selection { most: OFFERED_MAX, ..Selection::of(stage) })
+                .await?
+                .candidates,
+        );
     }
     let job = hiring.job(number).await?;
     let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;

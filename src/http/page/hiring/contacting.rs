@@ -38,7 +38,10 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
     let contact = Contact {
         message: Some(form.sent.get("message").to_owned()),
         details: Some(details(form.language, &advert)),
-        reply_by_ms: form.sent.parsed::<u16>("reply")?.map_or(default.reply_by_ms, |days| u64::from(days) * DAY_MS),
+        reply_by_ms: form
+            .sent
+            .parsed::<u16>("reply")?
+            .map_or(default.reply_by_ms, |days| u64::from(days) * DAY_MS),
         retention_days: form.sent.parsed("keep")?.unwrap_or(default.retention_days),
         ..default
     };

@@ -25,7 +25,8 @@ use crate::{
 pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcome {
     let JobDraft { advert, distance_km } = site.client().hiring().draft(number).await?;
     let (labels, mut form) = (Labels::new(site, language), Form::new(language));
-    let lines = |needs: &[Need]| needs.iter().map(|need| labels.of(need.skill())).collect::<Vec<_>>().join("\n");
+    let lines =
+        |needs: &[Need]| needs.iter().map(|need| labels.of(need.skill())).collect::<Vec<_>>().join("\n");
     let values = [
         ("title", Some(advert.title.clone())),
         ("occupation", advert.occupation.as_ref().map(|id| labels.of(id))),
@@ -82,7 +83,8 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
         let picked = labels.read_all(&mut form, field, Wanted::Skill).into_iter();
         // A skill that stays keeps the alternatives that were read with it.
         let former = || saved.required.iter().chain(&saved.preferred);
-        let need = |id| former().find(|need| *need.skill() == id).cloned().unwrap_or_else(|| Advert::need(id));
+        let need =
+            |id| former().find(|need| *need.skill() == id).cloned().unwrap_or_else(|| Advert::need(id));
         picked.map(|picked| need(picked.id)).collect()
     };
     let (required, mut preferred) = (needs("required"), needs("preferred"));
@@ -152,8 +154,8 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                     @let names: Vec<String> = needs.iter().map(|need| labels.of(need.skill())).collect();
                     @if !names.is_empty() { dl.facts { div { dt { (language.say(name)) } dd { (names.join(", ")) } } } }
                 }
-                @if !advert.text.is_empty() { p.advert-text { (advert.text) } }
             }
+            p.hint { (language.say("hire-post-no-text")) }
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
             p.actions {
                 button.main-action { (title) }

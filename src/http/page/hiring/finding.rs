@@ -127,11 +127,14 @@ pub(super) fn show(form: &Form, found: Option<(Markup, bool)>) -> Outcome {
 /// Begins a search. Earlier forms sent `skill` and `level` once for each skill, and `add` or `drop` to change the list.
 pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     let dropped: Option<usize> = form.sent.get("drop").parse().ok();
-    let level = |text: &str| Level::try_from(text.parse::<u8>().unwrap_or(1).clamp(1, 5)).unwrap_or(Level::MIN);
+    let level =
+        |text: &str| Level::try_from(text.parse::<u8>().unwrap_or(1).clamp(1, 5)).unwrap_or(Level::MIN);
     let levels = form.sent.all("level").map(level).chain(std::iter::repeat(Level::MIN));
     let typed = form.sent.all("skill").map(str::to_owned).zip(levels).enumerate();
-    let mut typed: Vec<_> =
-        typed.filter(|(at, (text, _))| Some(*at) != dropped && !text.is_empty()).map(|(_, one)| one).collect();
+    let mut typed: Vec<_> = typed
+        .filter(|(at, (text, _))| Some(*at) != dropped && !text.is_empty())
+        .map(|(_, one)| one)
+        .collect();
     let joined = typed.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>().join(", ");
     form.sent.set("skill", joined.as_str());
     if !form.sent.get("add").is_empty() || dropped.is_some() {
@@ -145,7 +148,9 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
 
     let mut find = Find::default();
     match form.sent.get("advert").to_owned() {
-        advert if advert.is_empty() && typed.is_empty() => form.fault("skill", form.language.say("find-what-missing")),
+        advert if advert.is_empty() && typed.is_empty() => {
+            form.fault("skill", form.language.say("find-what-missing"))
+        }
         advert if advert.is_empty() => {}
         advert => match saved::read(site, Input::new("advert.txt", advert.as_bytes())?).await {
             Ok(draft) => find.advert = draft.advert,
@@ -178,11 +183,16 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     let (done, mut outcome) = watch::channel(None);
     let (asking, wanted) = (site.clone(), find.clone());
     tokio::spawn(async move {
-        done.send_replace(Some(asking.client().hiring().find(&wanted, asking.vocabulary()).await.map(Arc::new)));
+        done.send_replace(Some(
+            asking.client().hiring().find(&wanted, asking.vocabulary()).await.map(Arc::new),
+        ));
     });
     let _ = tokio::time::timeout(PATIENCE, outcome.changed()).await;
     let values = FIELDS.map(|name| (name, form.sent.get(name).to_owned()));
-    Ok(Answer::Go(format!("/find/{}", site.searches().add(Search { number: 0, values, find, unknown, outcome }))))
+    Ok(Answer::Go(format!(
+        "/find/{}",
+        site.searches().add(Search { number: 0, values, find, unknown, outcome })
+    )))
 }
 
 /// Adds typed titles and skills to a search. Returns the sentences about unknown words, or that of a fault.
@@ -197,7 +207,12 @@ fn read_names(
         // The name of a skill may hold a comma.
         match text.contains(',') && labels.resolve(text, Wanted::Either).is_ok() {
             true => names.push((text.as_str(), *level)),
-            false => names.extend(text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()).map(|name| (name, *level))),
+            false => names.extend(
+                text.split([',', ';'])
+                    .map(str::trim)
+                    .filter(|name| !name.is_empty())
+                    .map(|name| (name, *level)),
+            ),
         }
     }
     if names.len() > NAMES_MAX || (names.is_empty() && !typed.is_empty()) {
@@ -208,12 +223,15 @@ fn read_names(
         match labels.resolve(name, Wanted::Either) {
             Ok(Picked { id, is_occupation: true, .. }) => occupations.push(id),
             Ok(Picked { id, .. }) => {
-                let need = Need::new(id.clone(), Vec::new(), *level, Tier::Claimed).unwrap_or_else(|_| Advert::need(id));
+                let need = Need::new(id.clone(), Vec::new(), *level, Tier::Claimed)
+                    .unwrap_or_else(|_| Advert::need(id));
                 find.advert.required.retain(|known| known.skill() != need.skill());
                 find.advert.preferred.retain(|known| known.skill() != need.skill());
                 find.advert.required.push(need);
             }
-            Err(sentence) => match titles::is_title(name).then(|| titles::read(name, None).occupations.into_iter().next()) {
+            Err(sentence) => match titles::is_title(name)
+                .then(|| titles::read(name, None).occupations.into_iter().next())
+            {
                 Some(Some((id, _))) => occupations.push(id),
                 _ => {
                     find.words.push((*name).to_owned());
@@ -240,7 +258,8 @@ pub(super) async fn save(site: &Site, language: Language, number: u64) -> Outcom
     if !languages.is_empty() {
         advert.languages = languages;
     }
-    match site.client().hiring().save(JobDraft { advert, distance_km: within.map(|within| within.km) }).await {
+    match site.client().hiring().save(JobDraft { advert, distance_km: within.map(|within| within.km) }).await
+    {
         Ok(job) => to_job(job.number),
         Err(error) => {
             let mut form = search.form(language);

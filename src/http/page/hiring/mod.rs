@@ -11,7 +11,10 @@ mod results;
 mod saved;
 mod shortlist;
 
-use super::{admin::recognising, dates, form, frame, jobs::facts, labels, parts, places, profile::card, sent, site, words};
+use super::{
+    admin::recognising, dates, form, frame, jobs::facts, labels, parts, places, profile::card, sent, site,
+    words,
+};
 
 screens! { v:
     get "/hire" => saved::list(&v.site, v.language).await,

@@ -31,7 +31,10 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
     let stage: Stage = form.sent.get("tab").parse().unwrap_or_default();
     let since = form.sent.get("since").parse().ok().map(Timestamp::from_unix_ms);
     let skip = cards::skipped(&form.sent);
-    let page = match hiring.candidates(number, &Selection { skip, since, most: cards::PAGE, ..Selection::of(stage) }).await {
+    let page = match hiring
+        .candidates(number, &Selection { skip, since, most: cards::PAGE, ..Selection::of(stage) })
+        .await
+    {
         Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
         page => page?,
     };
@@ -52,7 +55,8 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
         Stage::Closed => false,
         _ => one.profile.is_some() && *total > 1,
     };
-    let selectable: Vec<&str> = candidates.iter().filter(|one| can_select(one)).map(|one| one.view.as_str()).collect();
+    let selectable: Vec<&str> =
+        candidates.iter().filter(|one| can_select(one)).map(|one| one.view.as_str()).collect();
     let selected = cards::selected(&form.sent, &selectable);
     let here = format!("{}&page={}&", tab(stage), skip / cards::PAGE + 1);
     let (compare, contact) = (format!("/hire/{number}/compare"), format!("/hire/{number}/contact"));
@@ -100,7 +104,13 @@ fn stage_name(language: Language, stage: Stage) -> String {
     language.say(&format!("hire-stage-{}", stage.as_str()))
 }
 
-fn head(site: &Site, language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&OwnPosting>) -> Markup {
+fn head(
+    site: &Site,
+    language: Language,
+    job: &SavedJob,
+    draft: &JobDraft,
+    posting: Option<&OwnPosting>,
+) -> Markup {
     let labels = Labels::new(site, language);
     let required: Vec<String> = draft.advert.required.iter().map(|need| labels.of(need.skill())).collect();
     html! {
@@ -113,6 +123,12 @@ fn head(site: &Site, language: Language, job: &SavedJob, draft: &JobDraft, posti
                         @if posting.is_none() { a.button href={ "/hire/" (job.number) "/post" } { (language.say("hire-post")) } }
                         a.button href={ "/hire/" (job.number) "/fill" } { (language.say("hire-filled")) }
                     }
+                }
+            }
+            @if job.town.is_none() && job.filled.is_none() {
+                p.note {
+                    (language.say("hire-no-town")) " "
+                    a href={ "/hire/" (job.number) "/edit" } { (language.say("hire-add-town")) }
                 }
             }
             @if !required.is_empty() { p.soft { (language.say("hire-required")) ": " (required.join(", ")) } }
@@ -134,7 +150,14 @@ fn head(site: &Site, language: Language, job: &SavedJob, draft: &JobDraft, posti
 }
 
 /// `tick` is `None` for somebody who cannot be selected.
-fn candidate(cards: Cards<'_>, job: u64, one: &Candidate, label: &str, tick: Option<bool>, form: &Form) -> Markup {
+fn candidate(
+    cards: Cards<'_>,
+    job: u64,
+    one: &Candidate,
+    label: &str,
+    tick: Option<bool>,
+    form: &Form,
+) -> Markup {
     let (language, stage) = (cards.language, one.state.stage());
     let kind = match one.state {
         CandidateState::Undeliverable => "care",

@@ -49,7 +49,8 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let rows: Vec<_> = report.results.iter().zip(profiles).skip(skip).take(cards::PAGE).collect();
     let unproven = report.withheld.iter().filter(|row| row.rank.is_some() && skip + cards::PAGE >= total);
     let unproven: Vec<&str> = unproven.map(|row| row.view.as_str()).collect();
-    let selectable: Vec<&str> = rows.iter().map(|(row, _)| row.view.as_str()).chain(unproven.iter().copied()).collect();
+    let selectable: Vec<&str> =
+        rows.iter().map(|(row, _)| row.view.as_str()).chain(unproven.iter().copied()).collect();
     let selected = cards::selected(sent, &selectable);
     if total == 0 {
         search.unknown.iter().for_each(|sentence| form.fault("skill", sentence.clone()));
@@ -57,7 +58,8 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     if sent.get("compare") == "nobody" {
         form.fault("", language.say("hire-select-somebody"));
     }
-    let (here, compare) = (format!("/find/{number}?page={}&", skip / cards::PAGE + 1), format!("/find/{number}/compare"));
+    let (here, compare) =
+        (format!("/find/{number}?page={}&", skip / cards::PAGE + 1), format!("/find/{number}/compare"));
     let bar = Bar {
         select: Some((&here, selectable.len())),
         compare: (total > 1).then_some(compare.as_str()),
@@ -115,7 +117,12 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
     let rows = findings.report.results.iter().zip(&findings.profiles);
     let people: Vec<Compared<'_>> = rows
         .filter(|(row, _)| sent.all("person").any(|view| view == row.view))
-        .map(|(row, profile)| Compared { view: &row.view, label: names.person(language, &row.view), profile, can_be_contacted: true })
+        .map(|(row, profile)| Compared {
+            view: &row.view,
+            label: names.person(language, &row.view),
+            profile,
+            can_be_contacted: true,
+        })
         .collect();
     if people.is_empty() {
         return Ok(Answer::Go(format!("/find/{number}?compare=nobody")));
@@ -162,10 +169,17 @@ fn nobody(language: Language, search: &Search, findings: &Findings) -> Markup {
     }
 }
 
-fn result(cards: Cards<'_>, row: &ResultRow, profile: &CandidateProfile, names: &Names, is_checked: bool) -> Markup {
+fn result(
+    cards: Cards<'_>,
+    row: &ResultRow,
+    profile: &CandidateProfile,
+    names: &Names,
+    is_checked: bool,
+) -> Markup {
     let (language, labels) = (cards.language, Labels::new(cards.site, cards.language));
     let label = names.person(language, &row.view);
-    let evidence: Vec<_> = row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
+    let evidence: Vec<_> =
+        row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
     html! {
         div.side {
             (cards::checkbox(language, &row.view, &label, is_checked))

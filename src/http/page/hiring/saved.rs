@@ -62,7 +62,9 @@ fn line(language: Language, job: &SavedJob) -> Markup {
 pub(super) fn whereabouts(language: Language, job: &SavedJob) -> String {
     match (job.town.as_deref().and_then(|label| place::town(label).ok()), job.distance_km) {
         (Some(town), Some(km)) => places::within(language, knackmesh_protocol::place::Within::new(town, km)),
-        (Some(town), None) => language.with("hire-any-distance", [("town", places::town(language, town).into())]),
+        (Some(town), None) => {
+            language.with("hire-any-distance", [("town", places::town(language, town).into())])
+        }
         (None, _) => language.say("hire-anywhere"),
     }
 }
@@ -96,7 +98,8 @@ pub(super) async fn new_job(site: &Site, form: &Form) -> Outcome {
 pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
     if site.client().inquiry().organisation_name().await?.is_none() {
         let (name, contact) = (form.required("name"), form.required("contact"));
-        let profile = OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None };
+        let profile =
+            OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None };
         if !form.has_faults()
             && let Err(error) = site.client().inquiry().set_organisation(profile).await
         {
@@ -121,5 +124,7 @@ pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn read(site: &Site, advert: Input) -> Result<JobDraft, Error> {
-    site.work(move |site| site.client().jobs().read_advert(&advert, site.vocabulary())).await?.map(JobDraft::new)
+    site.work(move |site| site.client().jobs().read_advert(&advert, site.vocabulary()))
+        .await?
+        .map(JobDraft::new)
 }

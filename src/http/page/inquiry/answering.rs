@@ -103,7 +103,8 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
 }
 
 async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Outcome {
-    let (language, names, labels) = (form.language, Names::read(site).await?, Labels::new(site, form.language));
+    let (language, names, labels) =
+        (form.language, Names::read(site).await?, Labels::new(site, form.language));
     report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
     let other = inbox::who(language, &report.row, &names, Some(&JobDetails::read(&report.text).0.employer));
     let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));

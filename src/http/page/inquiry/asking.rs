@@ -41,13 +41,16 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     form.sent.set("search", asked.get("search"));
     if asked.get("person").is_empty() {
         let title = language.say("ask-nobody");
-        let body = html! { div.head { h1 { (title) } p { a href=(back(asked)) { (language.say("ask-back")) } } } };
+        let body =
+            html! { div.head { h1 { (title) } p { a href=(back(asked)) { (language.say("ask-back")) } } } };
         return Ok(Answer::Refused(Screen { title, place: "/find", body }));
     }
     let Some(organisation) = site.client().inquiry().organisation().await? else {
         let mut here = form_urlencoded::Serializer::new(String::new());
-        here.append_pair("search", asked.get("search")).extend_pairs(asked.all("person").map(|view| ("person", view)));
-        let here: String = form_urlencoded::byte_serialize(format!("/ask?{}", here.finish()).as_bytes()).collect();
+        here.append_pair("search", asked.get("search"))
+            .extend_pairs(asked.all("person").map(|view| ("person", view)));
+        let here: String =
+            form_urlencoded::byte_serialize(format!("/ask?{}", here.finish()).as_bytes()).collect();
         return Ok(Answer::Go(format!("/our-organisation?next={here}")));
     };
     form.sent.set("contact", organisation.contact);
@@ -146,15 +149,18 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Error> {
 /// Sends the request.
 pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
-    let (role, purpose, contact) = (form.required("role"), form.required("purpose"), form.required("contact"));
+    let (role, purpose, contact) =
+        (form.required("role"), form.required("purpose"), form.required("contact"));
     let lines = ["place", "hours", "pay", "contact"].map(|field| (field, HEADER_VALUE_BYTES_MAX));
-    let texts = [("role", PURPOSE_BYTES_MAX), ("purpose", PURPOSE_BYTES_MAX), ("text", LETTER_TEXT_BYTES_MAX)];
+    let texts =
+        [("role", PURPOSE_BYTES_MAX), ("purpose", PURPOSE_BYTES_MAX), ("text", LETTER_TEXT_BYTES_MAX)];
     for (field, most) in lines.into_iter().chain(texts) {
         conversation::limit(&mut form, field, most);
     }
     let reply = form.sent.get("reply").parse().ok().filter(|days| REPLY_DAYS.contains(days));
     let people: Vec<String> = form.sent.all("person").map(str::to_owned).collect();
-    let (Some(reply), Ok(retention_days), false) = (reply, form.sent.get("keep").parse(), people.is_empty()) else {
+    let (Some(reply), Ok(retention_days), false) = (reply, form.sent.get("keep").parse(), people.is_empty())
+    else {
         return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose from the lists"));
     };
     let organisation = credential(site, form.sent.get("acting")).await.unwrap_or_else(|error| {
@@ -162,7 +168,8 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         None
     });
     if !form.has_faults() {
-        let [text, place, hours, pay] = ["text", "place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
+        let [text, place, hours, pay] =
+            ["text", "place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
         // The bound is a month, and the way to the node takes a moment.
         let reply_by_ms = reply * DAY_MS - 60_000;
         let order = InviteOrder {
@@ -176,7 +183,12 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
             reply_by_ms,
             organisation,
         };
-        match site.client().inquiry().send_job(order, JobDetails { place, hours, pay, ..JobDetails::default() }).await {
+        match site
+            .client()
+            .inquiry()
+            .send_job(order, JobDetails { place, hours, pay, ..JobDetails::default() })
+            .await
+        {
             Ok(_) => return Ok(Answer::Go("/inbox".to_owned())),
             Err(error) => form.error("", &error),
         }
@@ -191,8 +203,8 @@ pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Re
     let issuers = site.client().inquiry().issuer_names(row.number).await?;
     let is_waiting = matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
     let holds = |shown: &PresentedReport| shown.checks.iter().any(|row| !row.has_failed());
-    let can_shortlist =
-        row.state == InquiryState::Accepted && report.presented.as_ref().map_or(tracking.erased.is_none(), holds);
+    let can_shortlist = row.state == InquiryState::Accepted
+        && report.presented.as_ref().map_or(tracking.erased.is_none(), holds);
     Ok(html! {
         div.flow #answer data-live="news" {
             div.row-head { div.head { h1 { (other) } p { (row.role) } } (inbox::state(language, row, tracking)) }
@@ -236,7 +248,14 @@ pub(super) async fn check_again(site: &Site, sent: &Sent) -> Outcome {
 }
 
 /// What they proved, as it verifies now.
-fn shown(language: Language, labels: Labels<'_>, inquiry: u64, presented: &PresentedReport, names: &Names, issuers: &BTreeMap<String, String>) -> Markup {
+fn shown(
+    language: Language,
+    labels: Labels<'_>,
+    inquiry: u64,
+    presented: &PresentedReport,
+    names: &Names,
+    issuers: &BTreeMap<String, String>,
+) -> Markup {
     let verdict = match (presented.verified, presented.recognised) {
         (true, true) => tag("good", &language.say("verdict-recognised")),
         (true, false) => tag("good", &language.say("verdict-not-all")),

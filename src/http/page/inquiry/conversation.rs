@@ -55,8 +55,12 @@ impl Conversation<'_> {
         let (JobDetails { employer, place, hours, pay, .. }, message) = JobDetails::read(&self.report.text);
         let employer = if row.sent { employer } else { self.other.clone() };
         let hours = hours.parse().map_or(hours, |hours| frame::sentence(&places::hours(language, hours)));
-        let facts =
-            [("request-employer", employer), ("request-place", place), ("request-hours", hours), ("request-pay", pay)];
+        let facts = [
+            ("request-employer", employer),
+            ("request-place", place),
+            ("request-hours", hours),
+            ("request-pay", pay),
+        ];
         html! {
             dl.facts {
                 @for (name, value) in facts {

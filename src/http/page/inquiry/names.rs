@@ -93,7 +93,9 @@ impl Names {
 
 /// The result of a check in words.
 pub(super) fn website_state(language: Language, check: Option<&WebsiteCheck>) -> Markup {
-    let Some(check) = check else { return html! { p { (tag("none", &language.say("website-not-checked"))) } } };
+    let Some(check) = check else {
+        return html! { p { (tag("none", &language.say("website-not-checked"))) } };
+    };
     let (kind, name) = match check.state {
         WebsiteState::Verified => ("good", "website-verified"),
         WebsiteState::NotConfirmed => ("care", "website-not-confirmed"),
@@ -128,8 +130,11 @@ mod tests {
     fn a_stated_name_is_marked_until_the_trust_list_or_a_domain_backs_it() {
         let mut names = Names::default();
         names.listed.insert("did:key:listed".to_owned(), "A <b>School</b>".to_owned());
-        for (did, state) in [("did:key:yes", WebsiteState::Verified), ("did:key:no", WebsiteState::NotConfirmed)] {
-            let check = WebsiteCheck { domain: "park.example".to_owned(), state, at: Timestamp::EPOCH, reason: None };
+        for (did, state) in
+            [("did:key:yes", WebsiteState::Verified), ("did:key:no", WebsiteState::NotConfirmed)]
+        {
+            let check =
+                WebsiteCheck { domain: "park.example".to_owned(), state, at: Timestamp::EPOCH, reason: None };
             names.directory.websites.insert(did.to_owned(), check);
         }
         let called = |did| names.stated(Language::English, did, Some("Park"));

@@ -92,14 +92,18 @@ async fn appearance(site: &Site, language: Language, saved: &OrganisationProfile
 pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome {
     let (inquiries, mut form) = (site.client().inquiry(), Form::of(language, sent));
     let saved = inquiries.organisation().await?;
-    let (name, contact, website) = (form.required("name"), form.required("contact"), form.sent.get("website").to_owned());
+    let (name, contact, website) =
+        (form.required("name"), form.required("contact"), form.sent.get("website").to_owned());
     limit(&mut form, "name", HEADER_VALUE_BYTES_MAX);
     limit(&mut form, "contact", CONTACT_BYTES_MAX);
     if !website.is_empty() && origin_of(&website).is_err() {
         form.fault("website", language.say("error-website-invalid"));
     }
     let uploaded = form.sent.files.iter().find(|file| file.field == "logo");
-    let kept = saved.as_ref().and_then(|saved| saved.logo.clone()).filter(|_| form.sent.get("remove-logo").is_empty());
+    let kept = saved
+        .as_ref()
+        .and_then(|saved| saved.logo.clone())
+        .filter(|_| form.sent.get("remove-logo").is_empty());
     let logo = uploaded.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec())).or(kept);
     if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX) {
         form.fault("logo", language.with("our-logo-invalid", [("most", (LOGO_BYTES_MAX >> 20).into())]));
@@ -107,7 +111,9 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
     if !form.has_faults() {
         match inquiries.set_organisation(OrganisationProfile { name, website, contact, logo }).await {
             Ok(_) => {
-                return Ok(Answer::Go(form.sent.local_path("next").map_or_else(|| format!("{HERE}?saved=1"), str::to_owned)));
+                return Ok(Answer::Go(
+                    form.sent.local_path("next").map_or_else(|| format!("{HERE}?saved=1"), str::to_owned),
+                ));
             }
             Err(error) => form.error("", &error),
         }

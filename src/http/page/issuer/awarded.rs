@@ -22,7 +22,8 @@ const ROWS_A_PAGE: usize = 50;
 
 /// A page of the badges that were issued to DIDs; `None` when none matches.
 pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Result<Option<Markup>, Error> {
-    let page = site.client().issuer().issued_directly(asked.get("q"), asked.parsed("before")?, ROWS_A_PAGE).await?;
+    let page =
+        site.client().issuer().issued_directly(asked.get("q"), asked.parsed("before")?, ROWS_A_PAGE).await?;
     Ok((!page.rows.is_empty()).then(|| {
         html! {
             section aria-labelledby="direct" {

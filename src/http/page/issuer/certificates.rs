@@ -98,7 +98,8 @@ pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outc
 fn fill(site: &Site, form: &mut Form, row: &PickupRow) {
     let labels = Labels::new(site, form.language);
     form.sent.set("title", row.achievement.as_str());
-    form.sent.set("skills", row.skills.iter().map(|skill| labels.named(skill)).collect::<Vec<_>>().join("; "));
+    form.sent
+        .set("skills", row.skills.iter().map(|skill| labels.named(skill)).collect::<Vec<_>>().join("; "));
     if !row.skills.is_empty() {
         form.sent.set("level", row.level.get().to_string());
     }
@@ -116,7 +117,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let is_unnamed = site.client().inquiry().organisation().await?.is_none();
     let levels = (1..=5_u8).filter_map(|number| Level::try_from(number).ok());
     let levels = levels.map(|level| (level.get().to_string(), parts::level(language, level)));
-    let years = YEARS.map(|years| (format!("{years}y"), language.with("certs-years", [("years", years.into())])));
+    let years =
+        YEARS.map(|years| (format!("{years}y"), language.with("certs-years", [("years", years.into())])));
     let validity = [(String::new(), language.say("award-no-end"))].into_iter().chain(years);
     let title = language.say("certs-new");
     let body = html! {
@@ -227,7 +229,10 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
         (Some(_), "") => {}
         (Some(from), valid) if valid_for_ms(valid, from).is_ok_and(|ms| from.plus_ms(ms) > now()) => {}
         (Some(from), _) => {
-            form.fault("valid", language.with("certs-fault-valid", [("day", dates::day(language, from).into())]));
+            form.fault(
+                "valid",
+                language.with("certs-fault-valid", [("day", dates::day(language, from).into())]),
+            );
         }
     }
     Certificate {

@@ -49,6 +49,8 @@ pub(super) struct Draft {
     plan: PickupPlan,
     /// By position in the list.
     findings: Vec<Finding>,
+    /// By position in the list: whether the row says that the person did not pass.
+    failures: Vec<bool>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,7 +91,13 @@ impl List {
         let awarded = self.awarded(person).or(self.class.awarded);
         let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
         let valid_until = awarded.zip(self.valid_for.as_deref()).and_then(end);
-        Certificate { name: person.name.clone(), email: person.email.clone(), awarded, valid_until, ..self.class.clone() }
+        Certificate {
+            name: person.name.clone(),
+            email: person.email.clone(),
+            awarded,
+            valid_until,
+            ..self.class.clone()
+        }
     }
 
     /// Fails on what no correction of a row can fix.
@@ -107,7 +115,8 @@ impl List {
             })
         };
         let findings = self.people.iter().map(finding).collect::<Result<_, Error>>()?;
-        Ok(Draft { list: self, plan, findings })
+        let failures = self.columns.failures(&self.table);
+        Ok(Draft { list: self, plan, findings, failures })
     }
 }
 
@@ -118,12 +127,28 @@ fn problem(error: &Error) -> Option<Finding> {
         (Code::PICKUP_DUPLICATE, "email", "error-pickup-duplicate"),
         (Code::PICKUP_DATE, "date", "error-pickup-date"),
     ];
-    known.into_iter().find(|(code, ..)| *code == error.code).map(|(_, cell, said)| Finding::Problem(cell, said))
+    known
+        .into_iter()
+        .find(|(code, ..)| *code == error.code)
+        .map(|(_, cell, said)| Finding::Problem(cell, said))
 }
 
 impl Draft {
     fn problems(&self) -> usize {
         self.findings.iter().filter(|finding| matches!(finding, Finding::Problem(..))).count()
+    }
+
+    fn has_failed(&self, at: usize) -> bool {
+        self.failures.get(at) == Some(&true)
+    }
+
+    /// Rows that say that the person did not pass, and are not left out.
+    fn failures_kept(&self) -> usize {
+        self.findings
+            .iter()
+            .zip(&self.failures)
+            .filter(|(finding, failed)| **failed && **finding != Finding::LeftOut)
+            .count()
     }
 
     fn first_new(&self) -> Option<&Prepared> {
@@ -145,15 +170,23 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     };
     let from = asked.parsed("from")?.unwrap_or(0);
     let has_revoked = list.award_revoked || draft.plan.count(Verdict::Revoked) > 0;
+    let failures = draft.failures_kept();
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
+        @if failures > 0 { p.note.care { (language.with("certs-failed-rows", [("n", failures.into())])) } }
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
             input type="hidden" name="count" value=(new);
             @if let Some(preview) = &preview {
                 section aria-labelledby="preview" { h2 #preview { (language.say("certs-preview-of")) } (preview) }
             }
             (columns(language, list))
-            (parts::notes(&language.say("award-notes"), list.table.notes()))
+            @if !list.table.notes().is_empty() {
+                p.hint { (language.say("certs-has-notes")) }
+                details {
+                    summary { (language.say("specialists")) }
+                    (parts::notes(&language.say("award-notes"), list.table.notes()))
+                }
+            }
             (rows(language, &draft, from))
             @if has_revoked {
                 label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
@@ -200,10 +233,10 @@ fn columns(language: Language, list: &List) -> Markup {
     }
 }
 
-/// Rows with problems come first.
+/// Rows with problems come first, then those of people who did not pass.
 fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
     let mut order: Vec<usize> = (0..draft.findings.len()).collect();
-    order.sort_by_key(|at| !matches!(draft.findings[*at], Finding::Problem(..)));
+    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.has_failed(*at)));
     let (all, has_dates) = (order.len(), draft.list.columns.date.is_some());
     let cells = [("name", "certs-name"), ("email", "certs-email"), ("date", "certs-date")];
     let cells = &cells[..if has_dates { 3 } else { 2 }];
@@ -257,6 +290,7 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
                         aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault.map(|_| format!("fault-{at}"))];
                     @if let Some(said) = fault { span.wrong id={ "fault-" (at) } { (language.say(said)) } }
                     @if let Some(remark) = remark.filter(|_| *cell == "name") { (parts::tag("none", &language.say(remark))) }
+                    @if *cell == "name" && draft.has_failed(at) { (parts::tag("care", &language.say("certs-failed"))) }
                 }
             }
             td role="cell" data-name=(language.say("certs-leave-out")) {
@@ -282,13 +316,15 @@ pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
             let Some((person, is_out)) = list.people.get_mut(at) else { continue };
             let cell = |name: &str| sent.get(&format!("{name}-{at}")).to_owned();
             *is_out = !cell("out").is_empty();
-            *person = Person { row: person.row, name: cell("name"), email: cell("email"), date: cell("date") };
+            *person =
+                Person { row: person.row, name: cell("name"), email: cell("email"), date: cell("date") };
         }
     } else {
         (list.people, list.columns) = (everybody(&columns, &list.table), columns);
     }
     let draft = site.tables().lists.put(number, list.check(site).await?);
-    let is_agreed = sent.get("do") == "issue" && sent.parsed("count")? == Some(draft.plan.count(Verdict::New));
+    let is_agreed =
+        sent.get("do") == "issue" && sent.parsed("count")? == Some(draft.plan.count(Verdict::New));
     if is_same && is_agreed && draft.problems() == 0 {
         let created = site.client().issuer().create_pickups(&draft.plan).await?;
         if let Some(first) = created.iter().find(|one| one.verdict == Verdict::New) {

@@ -52,7 +52,10 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
         CollectionState::Refused => "collect-refused",
     });
     let names = Names::read(site).await?;
-    let issuer = collection.issuer.as_deref().map(|did| names.stated(language, did, collection.issuer_name.as_deref()));
+    let issuer = collection
+        .issuer
+        .as_deref()
+        .map(|did| names.stated(language, did, collection.issuer_name.as_deref()));
     let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { button.as-link { (language.say(name)) } } };
     let body = html! {
         @match collection.state {

@@ -89,7 +89,8 @@ pub(super) async fn archive(site: &Site, language: Language, asked: &Sent) -> Ou
     rows.retain(|row| row.state != PickupState::Revoked);
     let (pickups, papers) = (issuer.with_codes(&rows).await?, papers(site, language).await?);
     let packed = site.work(move |site| {
-        let pickups: Vec<Pickup> = pickups.into_iter().rev().map(|one| translated(site, language, one)).collect();
+        let pickups: Vec<Pickup> =
+            pickups.into_iter().rev().map(|one| translated(site, language, one)).collect();
         let mut files = vec![(MAIL_MERGE.to_owned(), papers.mail_merge(&pickups)?)];
         for pickup in &pickups {
             files.extend(papers.files(pickup)?);

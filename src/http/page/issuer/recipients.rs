@@ -25,7 +25,9 @@ const ROWS_A_PAGE: u64 = 50;
 /// Which pickups an address asks for. `class` is the number of any pickup of that class.
 pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Error> {
     let (batch, achievement) = match asked.parsed("class")? {
-        Some(number) => Some(site.client().issuer().pickup_row(number).await?).map(|row| (row.batch, row.achievement)).unzip(),
+        Some(number) => Some(site.client().issuer().pickup_row(number).await?)
+            .map(|row| (row.batch, row.achievement))
+            .unzip(),
         None => (None, None),
     };
     let (text, skip) = (asked.parsed("q")?, asked.parsed("from")?.unwrap_or(0));
@@ -35,7 +37,9 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
 /// This screen's address with the same search, and one more parameter.
 pub(super) fn address(asked: &Sent, name: &str, value: u64) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
-    query.extend_pairs(["class", "q"].map(|kept| (kept, asked.get(kept))).iter().filter(|(_, value)| !value.is_empty()));
+    query.extend_pairs(
+        ["class", "q"].map(|kept| (kept, asked.get(kept))).iter().filter(|(_, value)| !value.is_empty()),
+    );
     format!("{PLACE}?{}", query.append_pair(name, &value.to_string()).finish())
 }
 
@@ -87,7 +91,13 @@ async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) 
 }
 
 /// The head of a class: how far it has come, and its files.
-async fn class(site: &Site, language: Language, number: u64, filter: &PickupFilter, asked: &Sent) -> Result<Markup, Error> {
+async fn class(
+    site: &Site,
+    language: Language,
+    number: u64,
+    filter: &PickupFilter,
+    asked: &Sent,
+) -> Result<Markup, Error> {
     let mut totals = [0; 5];
     for (total, state) in totals.iter_mut().zip(PickupState::ALL) {
         let all = PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() };
@@ -130,7 +140,9 @@ async fn class(site: &Site, language: Language, number: u64, filter: &PickupFilt
 /// For whom codes work.
 async fn reach(site: &Site, language: Language) -> Markup {
     let said = match site.client().issuer().pickup_reach().await.map(|reach| reach.audience) {
-        Ok(Audience::Internet | Audience::Relayed) => return html! { p.hint { (language.say("certs-reach")) } },
+        Ok(Audience::Internet | Audience::Relayed) => {
+            return html! { p.hint { (language.say("certs-reach")) } };
+        }
         Ok(Audience::LocalNetwork) => "certs-reach-local",
         Ok(Audience::Machine) => "certs-reach-machine",
         Err(_) => "error-pickup-no-address",
@@ -271,7 +283,9 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
 pub(super) async fn change(site: &Site, language: Language, number: u64, sent: Sent) -> Outcome {
     let issuer = site.client().issuer();
     let (field, done) = match sent.get("do") {
-        "resend" => ("email", issuer.resend_pickup(number, sent.parsed("email")?, None).await.map(|_| "?resent=1")),
+        "resend" => {
+            ("email", issuer.resend_pickup(number, sent.parsed("email")?, None).await.map(|_| "?resent=1"))
+        }
         "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
         _ => return Ok(Answer::Nothing),
     };

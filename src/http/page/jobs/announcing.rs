@@ -126,7 +126,8 @@ pub(super) fn refused(form: &mut Form, page: &str, error: &Error) {
 
 /// A need's skill with its alternatives.
 pub(super) fn need_name(language: Language, labels: Labels<'_>, line: &NeedLine) -> String {
-    let (name, others) = (shown(&labels.named(&line.skill)), line.or.iter().map(|other| shown(&labels.named(other))));
+    let (name, others) =
+        (shown(&labels.named(&line.skill)), line.or.iter().map(|other| shown(&labels.named(other))));
     match others.collect::<Vec<_>>().join(", ") {
         others if others.is_empty() => name,
         others => format!("{name} {}", language.with("grow-or", [("others", others.into())])),

@@ -26,7 +26,9 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 }
 
 pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (Ok(key), Ok(seen)) = (sent.get("key").parse(), sent.get("seen").parse()) else { return Ok(Answer::Nothing) };
+    let (Ok(key), Ok(seen)) = (sent.get("key").parse(), sent.get("seen").parse()) else {
+        return Ok(Answer::Nothing);
+    };
     let mut form = Form::of(language, sent);
     let reply = reply::read(&mut form);
     if !form.has_faults() {
@@ -51,7 +53,9 @@ fn address(row: &ApplicationRow) -> String {
 async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
     let jobs = site.client().jobs();
     let (rows, names) = (jobs.list(None, site.vocabulary()).await?, Names::read(site).await?);
-    let Some(row) = rows.iter().find(|row| row.key == key) else { return job::gone(language, &Markup::default()) };
+    let Some(row) = rows.iter().find(|row| row.key == key) else {
+        return job::gone(language, &Markup::default());
+    };
     if matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent)) {
         return Ok(Answer::Go(format!("/job?key={key}")));
     }

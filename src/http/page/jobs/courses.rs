@@ -39,8 +39,13 @@ fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
     let (language, vocabulary, labels) = (form.language, site.vocabulary(), Labels::new(site, form.language));
     let wanted = form.sent.get("q").to_lowercase();
     let is_wanted = |offer: &Offer| {
-        let skills = offer.gains().iter().flat_map(|gain| [labels.of(&gain.skill), vocabulary.label(&gain.skill).into()]);
-        std::iter::once(offer.title().to_owned()).chain(skills).any(|text| text.to_lowercase().contains(&wanted))
+        let skills = offer
+            .gains()
+            .iter()
+            .flat_map(|gain| [labels.of(&gain.skill), vocabulary.label(&gain.skill).into()]);
+        std::iter::once(offer.title().to_owned())
+            .chain(skills)
+            .any(|text| text.to_lowercase().contains(&wanted))
     };
     let mut offers: Vec<_> = board.offers().filter(|(_, offer)| is_wanted(offer)).collect();
     offers.sort_by_cached_key(|(notice, offer)| (!board.recognises(notice), offer.title().to_lowercase()));
@@ -166,7 +171,10 @@ pub(super) async fn announce(site: &Site, language: Language, sent: Sent) -> Out
         };
         match posted {
             Ok(()) if left_out.is_empty() => return Ok(Answer::Go(announcing::PLACE.to_owned())),
-            Ok(()) => return announcing::show(site, &Form::new(language), &growing::left_out(language, &left_out)).await,
+            Ok(()) => {
+                return announcing::show(site, &Form::new(language), &growing::left_out(language, &left_out))
+                    .await;
+            }
             Err(error) if error.code == Code::NO_COURSE_TO_POST => form.error("", &error),
             Err(error) => announcing::refused(&mut form, "register", &error),
         }

@@ -36,7 +36,9 @@ pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcom
         })
         .await?;
     match read {
-        Some((noted, options)) => show(site, &filled(language, &noted.role, &options), &noted.role, &noted.notes),
+        Some((noted, options)) => {
+            show(site, &filled(language, &noted.role, &options), &noted.role, &noted.notes)
+        }
         None => announcing::show(site, &form, &Markup::default()).await,
     }
 }
@@ -50,7 +52,10 @@ fn read(site: &Site, form: &mut Form) -> Option<(Noted, PostingOptions)> {
         form.fault("text", form.language.say("grow-no-job"));
     }
     let picked = Labels::new(site, form.language).read(form, "role", Wanted::Occupation)?;
-    Some((growing::checked(form, "role", jobs.role_for(&picked.label, vocabulary))?, PostingOptions::default()))
+    Some((
+        growing::checked(form, "role", jobs.role_for(&picked.label, vocabulary))?,
+        PostingOptions::default(),
+    ))
 }
 
 fn filled(language: Language, role: &RoleFile, options: &PostingOptions) -> Form {
@@ -94,7 +99,8 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
 }
 
 async fn post(site: &Site, role: &RoleFile, options: PostingOptions) -> Result<(), Error> {
-    let role = role.role(site.vocabulary()).map_err(|refusal| Error::from(refusal).with_code(Code::INVALID_ROLE))?;
+    let role =
+        role.role(site.vocabulary()).map_err(|refusal| Error::from(refusal).with_code(Code::INVALID_ROLE))?;
     site.client().jobs().post_with(vec![Announced::Role(Box::new(role))], options).await.map(drop)
 }
 
@@ -143,7 +149,10 @@ fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &PostingOptions) {
     role.terms = Terms {
         region: places::read_country(form, "region").or(options.town.map(|town| town.region())),
         languages: places::read_languages(form, "languages"),
-        modes: WorkMode::ALL.into_iter().filter(|mode| form.sent.all("mode").any(|one| one == mode.name())).collect(),
+        modes: WorkMode::ALL
+            .into_iter()
+            .filter(|mode| form.sent.all("mode").any(|one| one == mode.name()))
+            .collect(),
         available: announcing::day(form, "available"),
     };
 }
@@ -151,7 +160,9 @@ fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &PostingOptions) {
 fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String]) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let title = language.say("announce-new-job");
-    let is_open = ["region", "available", "apply"].iter().any(|field| form.is_faulty(field) || !form.sent.get(field).is_empty());
+    let is_open = ["region", "available", "apply"]
+        .iter()
+        .any(|field| form.is_faulty(field) || !form.sent.get(field).is_empty());
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-replaces")) } }
         (form.summary())

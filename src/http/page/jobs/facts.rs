@@ -20,7 +20,10 @@ pub(crate) fn pay_text(pay: &Pay, language: Language) -> String {
     let [from, to] = [pay.from, pay.to].map(|amount| number(language, amount, &pay.currency));
     let name = if pay.from == pay.to { "job-pay" } else { "job-pay-range" };
     let currency = pay.currency.as_str();
-    language.with(name, [("currency", currency.into()), ("from", from.into()), ("to", to.into()), ("period", period.into())])
+    language.with(
+        name,
+        [("currency", currency.into()), ("from", from.into()), ("to", to.into()), ("period", period.into())],
+    )
 }
 
 pub(super) fn cost_text(cost: &Cost, language: Language) -> String {

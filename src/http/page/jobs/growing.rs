@@ -23,7 +23,8 @@ use super::{
 use crate::{
     api::Error,
     client::jobs::{
-        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport, roles::usual_level,
+        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
+        roles::usual_level,
     },
 };
 
@@ -192,8 +193,10 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> 
 
 /// The requirements that are met, and those that are not. The occupation stands apart, and is not counted.
 pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap: &GapReport) -> Markup {
-    let (occupations, skills): (Vec<&GapRow>, Vec<&GapRow>) = gap.must.iter().partition(|row| row.skill.is_occupation());
-    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) = skills.into_iter().partition(|row| row.state == State::Met);
+    let (occupations, skills): (Vec<&GapRow>, Vec<&GapRow>) =
+        gap.must.iter().partition(|row| row.skill.is_occupation());
+    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) =
+        skills.into_iter().partition(|row| row.state == State::Met);
     lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
     let (met, all) = (have.len(), have.len() + lack.len());
     html! {
@@ -307,7 +310,8 @@ pub(super) fn asked_for(language: Language, labels: Labels<'_>, demand: &DemandR
 /// A path, with `choices` of how it is found below it.
 pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, choices: &Markup) -> Markup {
     let days = |days: u64| language.with("courses-days", [("days", days.into())]);
-    let named = |names: Vec<&String>| names.into_iter().map(|name| labels.named(name)).collect::<Vec<_>>().join(", ");
+    let named =
+        |names: Vec<&String>| names.into_iter().map(|name| labels.named(name)).collect::<Vec<_>>().join(", ");
     html! {
         section.panel {
             h2 { (language.say("grow-way")) }

@@ -57,7 +57,8 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         Some(file) => as_file(language, &job, file, &site.client().jobs().preview(file).await?),
         None => Markup::default(),
     };
-    let page = html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
+    let page =
+        html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
     let body = html! {
         (job.head)
         @if !job.takes_applications { (page) (file) }
@@ -69,7 +70,13 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     Screen::of(job.title, PLACE, body)
 }
 
-fn compute(site: &Site, language: Language, market: &Market, names: &Names, asked: &Sent) -> Option<Computed> {
+fn compute(
+    site: &Site,
+    language: Language,
+    market: &Market,
+    names: &Names,
+    asked: &Sent,
+) -> Option<Computed> {
     let (job, vocabulary) = (find(&market.board, asked)?, site.vocabulary());
     let row = market.row(job, &Coverage::new(&market.holdings, vocabulary))?;
     let details = market.board.details(job.notice);
@@ -90,6 +97,10 @@ fn compute(site: &Site, language: Language, market: &Market, names: &Names, aske
             div.head { h1 { (shown(&row.title)) } p { (cards::employer(language, &row, names)) } }
             div.panel {
                 (fact_list(language, &row, job.role, until))
+                p.soft {
+                    (language.say("job-full-advert"))
+                    @if let Some(page) = job.notice.page().map(shown) { " " code { (page) } }
+                }
                 @if let Some(application) = application { hr; (applying::standing(language, application)) }
                 @if takes_applications && !has_applied {
                     p { a.button.main-action href={ "/job/apply?key=" (row.key) } { (language.say("apply-interested")) } }
@@ -165,8 +176,9 @@ fn counts_any(asked: &Sent) -> bool {
 fn way(site: &Site, language: Language, market: &Market, names: &Names, role: &Role, asked: &Sent) -> Markup {
     let board = &market.board;
     let stated = board.offers().filter(|(notice, _)| notice.vouched);
-    let stated: BTreeMap<&str, String> =
-        stated.filter_map(|(notice, _)| Some((notice.by.as_str(), board.details(notice).organisation?))).collect();
+    let stated: BTreeMap<&str, String> = stated
+        .filter_map(|(notice, _)| Some((notice.by.as_str(), board.details(notice).organisation?)))
+        .collect();
     let school = |did: &str| names.stated(language, did, stated.get(did).map(String::as_str));
     let (offers, others) = board.offered(role, counts_any(asked), school);
     let mut currencies = BTreeMap::<Currency, usize>::new();

@@ -37,7 +37,9 @@ fn listed(site: &Site, mut form: Form, market: &Market, names: &Names) -> Outcom
     let part = Part::of(&rows, &form.sent);
     let within = market.place.within();
     let heading = |row: &JobRow| match (within, row.is_near) {
-        (Some(within), true) => language.with("jobs-near", [("within", places::within(language, within).into())]),
+        (Some(within), true) => {
+            language.with("jobs-near", [("within", places::within(language, within).into())])
+        }
         (Some(_), false) => language.say("jobs-far"),
         (None, true) => language.say("jobs-remote"),
         (None, false) => language.say("jobs-all"),

@@ -135,14 +135,16 @@ impl Labels<'_> {
         }
         let meant = self.exact(typed, Wanted::Either).or_else(|| self.exact(typed, wanted));
         let job = meant.as_ref().and_then(|id| self.vocabulary.occupation(id));
-        let is_wanted = |_: &SkillId| wanted == Wanted::Either || job.is_some() == (wanted == Wanted::Occupation);
+        let is_wanted =
+            |_: &SkillId| wanted == Wanted::Either || job.is_some() == (wanted == Wanted::Occupation);
         let mut found: Vec<(SkillId, String)> =
             meant.clone().filter(is_wanted).map(|id| (id, String::new())).into_iter().collect();
         match (wanted, job) {
             // A job title is no beginning of a skill's name: a nurse does not nurse trees.
             (Wanted::Skill, Some(job)) => {
                 let mut skills: Vec<&Skill> = self.vocabulary.essential(job).collect();
-                skills.sort_by_key(|skill| (german::label(&skill.id).is_none(), std::cmp::Reverse(skill.idf)));
+                skills
+                    .sort_by_key(|skill| (german::label(&skill.id).is_none(), std::cmp::Reverse(skill.idf)));
                 found.extend(skills.into_iter().take(OFFERS).map(|skill| (skill.id.clone(), String::new())));
             }
             (Wanted::Skill, None) => found.extend(self.skills_beginning(typed)),
@@ -296,7 +298,9 @@ mod tests {
     #[test]
     fn a_name_means_the_same_in_each_language_and_its_label_means_it_again() {
         in_each_language(|labels| {
-            for (typed, label) in [("nurse", NURSE), ("Krankenpflegerin", NURSE), ("Wundversorgung", "carry out wound care")] {
+            for (typed, label) in
+                [("nurse", NURSE), ("Krankenpflegerin", NURSE), ("Wundversorgung", "carry out wound care")]
+            {
                 let picked = labels.resolve(typed, Wanted::Either).unwrap();
                 assert_eq!((picked.label.as_str(), picked.is_occupation), (label, label == NURSE));
                 assert_eq!(labels.named(label), labels.of(&picked.id));
@@ -312,7 +316,10 @@ mod tests {
             assert!(refused.contains("nurse") && !refused.contains("trees"), "{refused}");
             for wanted in [Wanted::Skill, Wanted::Occupation, Wanted::Either] {
                 let offers = labels.offers("nurse", wanted);
-                assert!((1..=OFFERS).contains(&offers.len()) && offers.iter().all(|(name, _)| name != "nurse trees"));
+                assert!(
+                    (1..=OFFERS).contains(&offers.len())
+                        && offers.iter().all(|(name, _)| name != "nurse trees")
+                );
             }
         });
     }
@@ -325,10 +332,15 @@ mod tests {
             };
             match labels.language {
                 Language::English => assert!(offers("electrici", "electrician")),
-                Language::German => assert!(offers("wundv", "Wundversorgung") && offers("Krankenpf", "Pflegefachkraft")),
+                Language::German => {
+                    assert!(offers("wundv", "Wundversorgung") && offers("Krankenpf", "Pflegefachkraft"))
+                }
             }
             assert!(offers("cscs", "CSCS card"));
-            assert!(labels.offers("w", Wanted::Either).is_empty() && labels.offers("zzzzqq", Wanted::Either).is_empty());
+            assert!(
+                labels.offers("w", Wanted::Either).is_empty()
+                    && labels.offers("zzzzqq", Wanted::Either).is_empty()
+            );
         });
     }
 
@@ -336,7 +348,10 @@ mod tests {
     fn a_list_keeps_names_with_commas_whole_and_marks_an_unknown_one() {
         in_each_language(|labels| {
             let mut form = Form::new(labels.language);
-            form.sent.set("skills", "Erste Hilfe, data extraction, transformation and loading tools;first aid\r\nSQL,");
+            form.sent.set(
+                "skills",
+                "Erste Hilfe, data extraction, transformation and loading tools;first aid\r\nSQL,",
+            );
             assert_eq!(labels.read_all(&mut form, "skills", Wanted::Skill).len(), 3);
             assert!(labels.read(&mut form, "empty", Wanted::Skill).is_none() && !form.has_faults());
             form.sent.set("skill", "zzzzqq");

@@ -82,7 +82,12 @@ impl Card {
     pub(crate) fn of(site: &Site, language: Language, label: String, content: &Content) -> Card {
         let claims = content.claims().iter().map(|claim| {
             let backing = if claim.backing().is_some() { Backing::OnRequest } else { Backing::SelfDeclared };
-            (claim.skill().clone(), content.label(claim.skill(), site.vocabulary()), Some(claim.level()), backing)
+            (
+                claim.skill().clone(),
+                content.label(claim.skill(), site.vocabulary()),
+                Some(claim.level()),
+                backing,
+            )
         });
         Card::new(site, language, label, content.terms().clone(), claims).at(Whereabouts::of(content))
     }

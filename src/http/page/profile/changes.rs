@@ -15,7 +15,11 @@ use crate::{
 const FRESH_MS: u64 = 10 * 60 * 1000;
 
 /// The unpublished changes. Certificates are verified only after something has changed.
-pub(super) async fn read(site: &Site, status: &StatusReport, state: &PublicationState) -> Result<Vec<Change>, Error> {
+pub(super) async fn read(
+    site: &Site,
+    status: &StatusReport,
+    state: &PublicationState,
+) -> Result<Vec<Change>, Error> {
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let inputs = (&state.published, profile, place, status.credentials, now().unix_ms() / FRESH_MS);
@@ -30,8 +34,14 @@ pub(super) async fn read(site: &Site, status: &StatusReport, state: &Publication
 }
 
 /// "2 changes are not published yet", except on the screen that publishes them.
-pub(crate) async fn banner(site: &Site, language: Language, status: Option<&StatusReport>, here: &str) -> Markup {
-    let Some(status) = status.filter(|status| status.published_until.is_some() && !here.starts_with("/others-see"))
+pub(crate) async fn banner(
+    site: &Site,
+    language: Language,
+    status: Option<&StatusReport>,
+    here: &str,
+) -> Markup {
+    let Some(status) =
+        status.filter(|status| status.published_until.is_some() && !here.starts_with("/others-see"))
     else {
         return Markup::default();
     };

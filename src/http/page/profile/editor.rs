@@ -32,7 +32,11 @@ const LINES_MAX: usize = PAGE_FIELDS_MAX / 5;
 const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 
 /// The form with the saved profile, and what a draft adds to it.
-pub(super) async fn filled(site: &Site, language: Language, draft: Option<&ProfileDraft>) -> Result<Form, Error> {
+pub(super) async fn filled(
+    site: &Site,
+    language: Language,
+    draft: Option<&ProfileDraft>,
+) -> Result<Form, Error> {
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let (mut form, empty) = (Form::new(language), ProfileDraft::default());
@@ -56,7 +60,10 @@ pub(super) async fn filled(site: &Site, language: Language, draft: Option<&Profi
     let new = draft.languages.iter().filter(|one| !terms.languages.contains(one));
     let spoken: Vec<_> = terms.languages.iter().chain(new).cloned().collect();
     sent.set("languages", places::languages(language, &spoken));
-    sent.set("region", terms.region.as_ref().map(|region| places::region(language, region)).unwrap_or_default());
+    sent.set(
+        "region",
+        terms.region.as_ref().map(|region| places::region(language, region)).unwrap_or_default(),
+    );
     sent.set("available", terms.available.map(|day| day.to_string()).unwrap_or_default());
     terms.modes.iter().for_each(|mode| sent.push("mode", mode.name()));
     Ok(form)
@@ -78,7 +85,8 @@ fn fill_skills(site: &Site, form: &mut Form, held: &[SkillRow], draft: &ProfileD
     }
     let mut saved: Vec<&SkillRow> = held.iter().filter(|row| Some(&row.skill) != title).collect();
     saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
-    let saved = saved.into_iter().map(|row| (&row.skill, row.level.filter(|_| row.level != general), "", true));
+    let saved =
+        saved.into_iter().map(|row| (&row.skill, row.level.filter(|_| row.level != general), "", true));
     let proposed = draft.skills.iter().filter(|new| held.iter().all(|row| row.skill != new.skill));
     let proposed = proposed.map(|new| (&new.skill, new.level, new.words.as_str(), new.is_stated));
     let mut room = CLAIMS_MAX.saturating_sub(usize::from(title.is_some()));
@@ -224,7 +232,8 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     let count = claims.len();
     match site.client().wallet().save_profile(ConfirmedProfile { claims, shown, terms, place }).await {
         Err(error) if error.code == Code::PROFILE_FULL => {
-            let values = [("n", count.into()), ("most", CLAIMS_MAX.into()), ("titles", OCCUPATIONS_MAX.into())];
+            let values =
+                [("n", count.into()), ("most", CLAIMS_MAX.into()), ("titles", OCCUPATIONS_MAX.into())];
             form.fault("word", language.with("profile-too-many", values));
         }
         Err(error) => form.error("", &error),
@@ -242,7 +251,11 @@ fn claims(site: &Site, form: &mut Form, needs_claim: bool) -> Vec<(SkillId, Leve
     let mut wanted: Vec<(SkillId, Option<Level>)> = title.into_iter().map(|id| (id, general)).collect();
     for id in ids(form, "skill").into_iter().chain(added) {
         if wanted.iter().all(|(known, _)| *known != id) {
-            let own = if licence::is_exact(&id) { Some(Level::MIN) } else { level(form.sent.get(&format!("level:{id}"))) };
+            let own = if licence::is_exact(&id) {
+                Some(Level::MIN)
+            } else {
+                level(form.sent.get(&format!("level:{id}")))
+            };
             wanted.push((id, own.or(general)));
         }
     }
@@ -265,7 +278,8 @@ fn terms(form: &mut Form) -> Terms {
         form.fault("available", language.say("profile-date"));
         None
     });
-    let modes: Result<Vec<WorkMode>, _> = form.sent.all("mode").filter(|mode| !mode.is_empty()).map(str::parse).collect();
+    let modes: Result<Vec<WorkMode>, _> =
+        form.sent.all("mode").filter(|mode| !mode.is_empty()).map(str::parse).collect();
     let modes = modes.unwrap_or_else(|_| {
         form.fault("", language.say("profile-choose"));
         Vec::new()

@@ -37,7 +37,8 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
     let (language, status) = (form.language, site.status().await?);
     let state = site.client().publication().state().await?;
     let unpublished = changes::read(site, &status, &state).await?;
-    let certificates = certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
+    let certificates =
+        certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
     let title = language.say("nav-profile");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("profile-what")) } }
@@ -106,7 +107,13 @@ pub(super) fn issued_by(language: Language, row: &CredentialRow, names: &Names) 
     }
 }
 
-fn certificate(site: &Site, language: Language, row: &CredentialRow, names: &Names, verdict: &Markup) -> Markup {
+fn certificate(
+    site: &Site,
+    language: Language,
+    row: &CredentialRow,
+    names: &Names,
+    verdict: &Markup,
+) -> Markup {
     let title = &row.checks.credential;
     html! {
         li.panel {
@@ -158,9 +165,11 @@ pub(super) fn skills(site: &Site, language: Language, rows: &[SkillRow]) -> Mark
 pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let mut claim = Vec::new();
     for skill in sent.all("skill").filter(|skill| !skill.is_empty()) {
-        let level = editor::level(sent.get(&format!("level:{skill}"))).or_else(|| editor::level(sent.get("level")));
+        let level =
+            editor::level(sent.get(&format!("level:{skill}"))).or_else(|| editor::level(sent.get("level")));
         let wrong = || Error::new(Exit::Usage, "a level is a number from 1 to 5", "choose one of the list");
-        let name = Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
+        let name =
+            Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
         claim.push((name.unwrap_or_else(|_| skill.to_owned()), level.ok_or_else(wrong)?));
     }
     let drop = sent.all("drop").map(str::to_owned).collect();
@@ -180,7 +189,8 @@ pub(super) async fn save_terms(site: &Site, language: Language, sent: &Sent) -> 
     form.sent.set(if is_town { "town" } else { "region" }, region);
     form.sent.set("available", sent.get("available"));
     let is_codes = sent.get("languages").split([',', ' ']).all(|tag| tag.len() <= 3);
-    let codes = sent.get("languages").split([',', ' ']).filter(|tag| !tag.is_empty()).collect::<Vec<_>>().join(", ");
+    let codes =
+        sent.get("languages").split([',', ' ']).filter(|tag| !tag.is_empty()).collect::<Vec<_>>().join(", ");
     form.sent.set("languages", if is_codes { codes.as_str() } else { sent.get("languages") });
     form.sent.set("mode", "");
     sent.all("mode").for_each(|mode| form.sent.push("mode", mode));

@@ -40,12 +40,16 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
 
 async fn draw(site: &Site, form: &Form) -> Outcome {
     let (language, sent, publication) = (form.language, &form.sent, site.client().publication());
-    let preview = publication.review(sent.parsed("present")?, sent.all("show").map(str::to_owned).collect()).await?;
+    let preview =
+        publication.review(sent.parsed("present")?, sent.all("show").map(str::to_owned).collect()).await?;
     let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
     let card = |content: &Content| Card::of(site, language, label.clone(), content).render(language);
     let unpublished = state.changes(preview.as_ref().map(|preview| &preview.content));
-    let (title, what) = (language.say("review-title"), language.say(if state.published.is_some() { "review-what" } else { "review-unpublished" }));
+    let (title, what) = (
+        language.say("review-title"),
+        language.say(if state.published.is_some() { "review-what" } else { "review-unpublished" }),
+    );
     let head = html! {
         @if sent.get("step").is_empty() { div.head { h1 { (title) } p { (what) } } } @else { (steps::head(language, 4, &title, &what)) }
         (form.summary())

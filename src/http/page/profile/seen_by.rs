@@ -29,7 +29,8 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let rows: Vec<&ConsentRow> = all.iter().skip(skip).take(AT_ONCE).collect();
     let published_until = site.status().await?.published_until;
     let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
-    let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(|row| row.state == ConsentState::Given);
+    let (given, past): (Vec<_>, Vec<_>) =
+        rows.iter().copied().partition(|row| row.state == ConsentState::Given);
     let gap = publication.unrecorded_since().await?;
     let title = language.say("seen-title");
     let body = html! {
@@ -71,7 +72,13 @@ fn called(language: Language, row: &ConsentRow, names: &Names) -> String {
     if row.to.starts_with("did:") { names.of(language, &row.to) } else { row.to.clone() }
 }
 
-fn line(site: &Site, language: Language, row: &ConsentRow, names: &Names, deletions: &DeletionsReport) -> Markup {
+fn line(
+    site: &Site,
+    language: Language,
+    row: &ConsentRow,
+    names: &Names,
+    deletions: &DeletionsReport,
+) -> Markup {
     let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
     let request =
         deletions.waiting.iter().rfind(|request| is_pending && request.to.as_ref() == Some(&row.to));

@@ -4,12 +4,13 @@ use knackmesh_protocol::pickup;
 use maud::{Markup, html};
 
 use super::{
-    editor, upload,
+    editor,
     form::Form,
     labels::{self, Labels, Wanted},
     parts::tag,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
+    upload,
     words::Language,
 };
 use crate::{

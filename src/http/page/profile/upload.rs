@@ -4,10 +4,11 @@ use knackmesh_protocol::limits::{CLAIMS_MAX, OCCUPATIONS_MAX};
 use maud::{Markup, html};
 
 use super::{
-    editor, overview,
+    editor,
     form::Form,
     frame,
     labels::Labels,
+    overview,
     parts::{Names, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -95,7 +96,8 @@ pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Res
             return Ok(None);
         }
     };
-    let read = move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
+    let read =
+        move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
     let received = site.work(read).await?;
     let mut memory = site.profile();
     memory.draft.clone_from(&received.draft);
@@ -167,7 +169,8 @@ fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) 
         ImportOutcome::Imported(imported) => {
             let credential = &imported.row.credential;
             let (verdict, _) = overview::verdict(language, credential);
-            let named: Vec<String> = imported.row.suggestions.iter().map(|one| labels.of(&one.skill)).collect();
+            let named: Vec<String> =
+                imported.row.suggestions.iter().map(|one| labels.of(&one.skill)).collect();
             html! {
                 div.row-head { h3 { (credential.checks.credential) } (tag("good", &language.say("upload-added"))) }
                 p { (overview::issued_by(language, credential, names)) }
@@ -177,7 +180,8 @@ fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) 
             }
         }
         ImportOutcome::Claims(claims) => {
-            let found: Vec<String> = claims.skills.iter().filter_map(|one| Some(labels.of(one.skill.as_ref()?))).collect();
+            let found: Vec<String> =
+                claims.skills.iter().filter_map(|one| Some(labels.of(one.skill.as_ref()?))).collect();
             html! {
                 h3 { (claims.file) }
                 p { (language.with("upload-found", [("n", found.len().into())])) }
@@ -185,7 +189,8 @@ fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) 
             }
         }
         ImportOutcome::Refused { file, reason } => {
-            let message = reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ").to_owned();
+            let message =
+                reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ").to_owned();
             let (sentence, detail) = match is_about_email(reason) {
                 true => (language.say("upload-email-needed"), None),
                 false => frame::explained(language, &Error { message, ..reason.clone() }),
@@ -215,7 +220,9 @@ pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
         let message = format!(
             "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
         );
-        return Err(Error::new(Exit::Usage, message, format!("tick {excess} fewer")).with_code(Code::PROFILE_FULL));
+        return Err(
+            Error::new(Exit::Usage, message, format!("tick {excess} fewer")).with_code(Code::PROFILE_FULL)
+        );
     }
     Ok(Answer::Go("/profile#word".to_owned()))
 }

@@ -115,8 +115,11 @@ fn visible(language: Language, until: Timestamp) -> (String, Markup) {
 
 /// Published, with no other node to pass it on.
 fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String, Markup) {
-    let (title, why) =
-        if is_shared { ("home-offline", "home-offline-why") } else { ("home-unconnected", "home-unconnected-why") };
+    let (title, why) = if is_shared {
+        ("home-offline", "home-offline-why")
+    } else {
+        ("home-unconnected", "home-unconnected-why")
+    };
     let title = language.say(title);
     let window = html! {
         section.window aria-labelledby="state" {
@@ -172,7 +175,8 @@ fn confirmed(language: Language, hiding: Hiding) -> String {
     };
     match hiding.until.filter(|until| hiding.acknowledged < hiding.asked && *until > now()) {
         Some(until) => {
-            said + " " + &language.with("home-hidden-rest", [("until", dates::moment(language, until).into())])
+            said + " "
+                + &language.with("home-hidden-rest", [("until", dates::moment(language, until).into())])
         }
         None => said,
     }

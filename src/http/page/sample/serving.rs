@@ -107,9 +107,10 @@ fn start_pages(
         Preferences::change(&persona.home, |preferences| preferences.role = Some(role))?;
         let (listen, keeper) = ((Ipv4Addr::LOCALHOST, 0).into(), Keeper::Here(persona.handle));
         let sample = Sample::Inside(role, entrances.clone());
-        let page = Page::start_as(sample, listen, &persona.home, keeper, persona.news, None).map_err(|e| {
-            Error::new(Exit::Failed, format!("the sample's web UI is not available: {e}"), "try again")
-        })?;
+        let page =
+            Page::start_as(sample, listen, &persona.home, keeper, persona.news, None).map_err(|e| {
+                Error::new(Exit::Failed, format!("the sample's web UI is not available: {e}"), "try again")
+            })?;
         pages.push(page);
     }
     Ok(entrances)

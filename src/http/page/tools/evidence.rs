@@ -112,7 +112,8 @@ impl Counted {
             Some(_) if skills.is_empty() => ("", "evidence-none-ticked"),
             Some(_) if sent.get("seen") != self.digest() => ("", "evidence-changed"),
             Some(to) => {
-                let minting = Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills);
+                let minting =
+                    Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills);
                 return minting.map_err(|error| self.form.error("", &error)).ok();
             }
         };

@@ -61,7 +61,8 @@ fn compared(site: &Site, form: &mut Form) -> Option<Markup> {
     let (client, vocabulary, language) = (site.client(), site.vocabulary(), form.language);
     let labels = Labels::new(site, language);
     let files = std::mem::take(&mut form.sent.files);
-    let maps = files.iter().map(|file| client.workforce().read_map(&Input::new(shown(&file.name), &*file.bytes)?));
+    let maps =
+        files.iter().map(|file| client.workforce().read_map(&Input::new(shown(&file.name), &*file.bytes)?));
     let maps = maps.collect::<Result<Vec<_>, _>>().map_err(|error| form.error("maps", &error)).ok()?;
     let (first, second) = match maps.as_slice() {
         [one] => return Some(mapped(language, labels, &MapReport::new(one.body(), vocabulary))),
@@ -74,7 +75,10 @@ fn compared(site: &Site, form: &mut Form) -> Option<Markup> {
     let mut options = Comparison::default();
     if !form.sent.get("role").is_empty() {
         let occupation = labels.read(form, "role", Wanted::Occupation)?;
-        let role = client.jobs().role_for(&occupation.label, vocabulary).and_then(|noted| Ok(noted.role.role(vocabulary)?));
+        let role = client
+            .jobs()
+            .role_for(&occupation.label, vocabulary)
+            .and_then(|noted| Ok(noted.role.role(vocabulary)?));
         let role = role.map_err(|error| form.error("role", &error)).ok()?;
         let Ok(people @ (None | Some(1..))) = form.sent.parsed("people") else {
             form.fault("people", language.say("maps-people-invalid"));

@@ -274,7 +274,8 @@ fn begin(site: &Site, sent: &Sent, runs: u64) -> Result<Going> {
     let lines = sent.get("settings").lines().map(str::trim).filter(|line| !line.is_empty());
     let settings = lines.map(str::parse).collect::<std::result::Result<Vec<Assignment>, _>>();
     let wrong = |e: &dyn std::fmt::Display, hint: &str| Error::new(Exit::Usage, e.to_string(), hint);
-    let settings = settings.map_err(|e| wrong(&e, "write KEY = VALUE, one a line").with_code(Code::INVALID_SCENARIO))?;
+    let settings =
+        settings.map_err(|e| wrong(&e, "write KEY = VALUE, one a line").with_code(Code::INVALID_SCENARIO))?;
     // A file of one's own is read from a file, as on the command line.
     let file = sent.files.first().map(|file| {
         let mut kept = tempfile::Builder::new().suffix(".toml").tempfile()?;
@@ -287,7 +288,8 @@ fn begin(site: &Site, sent: &Sent, runs: u64) -> Result<Going> {
             Shipped::named(sent.get("scenario")).map(|shipped| shipped.name.to_owned()).unwrap_or_default()
         }
     };
-    let (named, plan, _) = scenario(&name, &settings).map_err(|e| Error::from(e).with_code(Code::INVALID_SCENARIO))?;
+    let (named, plan, _) =
+        scenario(&name, &settings).map_err(|e| Error::from(e).with_code(Code::INVALID_SCENARIO))?;
     // What a node that ended left half done has no manifest.
     let half_done = numbers(site).into_iter().map(|number| folder(site, number));
     for folder in half_done.filter(|folder| !folder.path().join("manifest.json").exists()) {

@@ -28,6 +28,7 @@ month-9 = September
 month-10 = Oktober
 month-11 = November
 month-12 = Dezember
+date-short = { $day }. { $month }
 date = { $day }. { $month } { $year }
 days = { $days ->
     [one] 1 Tag

@@ -18,6 +18,8 @@ hire-count-unread = { $n ->
    *[other] { $n } ungelesene Nachrichten
 }
 hire-any-distance = { $town }, jede Entfernung
+hire-no-town = Es wurde kein Ort erkannt. Deshalb werden Personen von überall aufgeführt.
+hire-add-town = Ort angeben
 hire-anywhere = ortsunabhängig
 hire-paste = Stellenanzeige einfügen
 hire-paste-how = Knack liest Titel, Ort und Kenntnisse und sucht laufend nach passenden Personen. Veröffentlicht wird erst, wenn Sie die Stelle ausschreiben.
@@ -141,6 +143,7 @@ hire-closes-wrong = Geben Sie ein Datum an, etwa 2027-01-31.
 hire-text-hint = Diesen Text lesen Interessierte. Änderungen daran ändern die Felder oben nicht.
 hire-save = Speichern
 hire-post-how = Wer sich bewirbt, erscheint unter Interessiert. Solange Knack läuft, verlängert es die Ausschreibung bis zum Bewerbungsschluss.
+hire-post-no-text = Der Text der Anzeige wird nicht veröffentlicht. Die vollständige Anzeige erhalten Interessierte auf der Website Ihrer Organisation oder wenn Sie sie kontaktieren.
 hire-public = Das können alle im Knack-Netzwerk lesen
 hire-filled = Stelle besetzt
 hire-filled-on = Stelle besetzt am { $day }

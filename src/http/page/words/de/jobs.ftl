@@ -22,6 +22,7 @@ jobs-wanted = Arbeitgeber, die das verlangen: { $all }. Davon bestätigt: { $kno
 job-gone = Diese Stelle ist nicht mehr ausgeschrieben
 job-gone-why = Die Frist ist abgelaufen, oder der Arbeitgeber hat sie zurückgezogen.
 job-all = Alle Stellen
+job-full-advert = Die vollständige Anzeige erhalten Sie beim Arbeitgeber.
 job-asks = Anforderungen
 job-location = Arbeitsort
 job-start = Beginn

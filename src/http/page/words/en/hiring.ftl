@@ -18,6 +18,8 @@ hire-count-unread = { $n ->
    *[other] { $n } unread messages
 }
 hire-any-distance = { $town }, any distance
+hire-no-town = No town was recognised, so people everywhere are listed.
+hire-add-town = Add a town
 hire-anywhere = any location
 hire-paste = Paste your job advert
 hire-paste-how = Knack reads the title, town and skills, and keeps looking for people who match. Nothing is published until you post the job.
@@ -141,6 +143,7 @@ hire-closes-wrong = Enter a date, such as 2027-01-31.
 hire-text-hint = Candidates read this text. Changing it does not change the fields above.
 hire-save = Save
 hire-post-how = People can then apply, and appear under Interested. Knack renews the posting until its closing date while it runs.
+hire-post-no-text = The advert's text is not posted. People get the full advert on your organisation's website, or when you contact them.
 hire-public = Everybody in the Knack network can read this
 hire-filled = Position filled
 hire-filled-on = Position filled on { $day }

@@ -22,6 +22,7 @@ jobs-wanted = Employers who ask for it: { $all }. Verified among them: { $known 
 job-gone = This job is no longer posted
 job-gone-why = It has closed, or the employer withdrew it.
 job-all = All jobs
+job-full-advert = The full advert is available from the employer.
 job-asks = Requirements
 job-location = Location
 job-start = Start date

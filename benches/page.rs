@@ -1,0 +1,162 @@
+//! How long each screen of the web UI takes in a home with 10,000 credentials and 100,000 summaries of sample people.
+//!
+//! `KNACK_BENCH_HOME` names a folder in which the home is kept for the next run.
+
+use std::{
+    error::Error,
+    io::{BufRead, BufReader, Read, Write},
+    net::TcpStream,
+    path::{Path, PathBuf},
+    process::{Command, Stdio},
+    time::Instant,
+};
+
+use knackmesh::{
+    Client,
+    home::Home,
+    node::now,
+    store::{Items, KeptCredential, Published, Store},
+};
+use knackmesh_protocol::{
+    consent::{Consent, Present},
+    credential::{
+        Format, Signer,
+        open_badge::{AlignedSkill, Issuance},
+    },
+    id::{Id, NodeId},
+    key::{SecretKey, SigningKey},
+    limits::LEASE_MAX_MS,
+    message::Item,
+    peer::Change,
+    place,
+    signed::Signed,
+    skill::Level,
+    summary::{Reach, Selection, Summary, Terms},
+    vocabulary::Vocabulary,
+};
+
+type Result<T> = std::result::Result<T, Box<dyn Error>>;
+
+const CREDENTIALS: usize = 10_000;
+const SUMMARIES: usize = 100_000;
+const RUNS: usize = 9;
+const TOWNS: [&str; 4] = ["Bremen", "Achim", "Hamburg", "Munich"];
+const ADVERT: &str = "tests/page/cases/job-nurse.txt";
+const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1 /find /shortlist /our-organisation \
+    /certificates /recipients /announce /courses /settings /tools /suggest?people=1&q=wou /places?q=brem";
+
+fn main() -> Result<()> {
+    let temporary = tempfile::tempdir()?;
+    let folder =
+        std::env::var_os("KNACK_BENCH_HOME").map_or_else(|| temporary.path().join("home"), PathBuf::from);
+    if !folder.exists() {
+        Client::init(&folder)?;
+        let (home, vocabulary) = (Home::find(Some(folder.clone()))?, Vocabulary::standard());
+        fill_wallet(&home, &vocabulary)?;
+        fill_summaries(&home, &vocabulary)?;
+        knack(&folder).args(["node", "config", "set", "network.upnp", "false"]).output()?;
+    }
+    let mut node =
+        knack(&folder).args(["up", "--listen", "/ip4/127.0.0.1/tcp/0"]).stdout(Stdio::piped()).spawn()?;
+    let mut lines =
+        BufReader::new(node.stdout.take().ok_or("no output")?).lines().map_while(std::result::Result::ok);
+    lines.find(|line| line == "ready").ok_or("the node did not start")?;
+    let measured = measure(&folder);
+    knack(&folder).arg("down").output()?;
+    node.wait()?;
+    measured
+}
+
+fn knack(home: &Path) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_knack"));
+    command.arg("--home").arg(home).stderr(Stdio::null());
+    command
+}
+
+fn fill_wallet(home: &Home, vocabulary: &Vocabulary) -> Result<()> {
+    let (store, subject) = (Store::open(home)?, home.keys()?.root.did());
+    let signer = Signer::of_key(SigningKey::from(SecretKey::from_seed([1; 32])));
+    for (n, skill) in vocabulary.skills().iter().take(500).cycle().take(CREDENTIALS).enumerate() {
+        let issuance = Issuance {
+            nonce: (n as u128).to_le_bytes(),
+            issuer: signer.controller().clone(),
+            issuer_name: Some("Sample school".into()),
+            subject: subject.clone(),
+            name: format!("Course {n}"),
+            description: "A sample course".into(),
+            criteria: None,
+            skills: vec![AlignedSkill {
+                skill: skill.id.clone(),
+                label: skill.label.clone(),
+                framework: None,
+            }],
+            level: Level::UNSTATED,
+            valid_from: now(),
+            valid_until: None,
+            status: Vec::new(),
+        };
+        let credential = issuance.sign(&signer, Format::Jcs, now())?;
+        let kept =
+            KeptCredential { text: credential.text().to_owned(), imported: now(), badge: None, copy: None };
+        store.put_credential(&credential.id(), &kept)?;
+    }
+    Ok(store.flush()?)
+}
+
+/// Each person has one of ESCO's occupations and four of its essential skills.
+fn fill_summaries(home: &Home, vocabulary: &Vocabulary) -> Result<()> {
+    let (mut items, _) = Items::open(home, &Published::default())?;
+    let areas: Vec<_> =
+        TOWNS.iter().filter_map(|name| place::find(name).found()).map(place::Town::area).collect();
+    let people = vocabulary.occupations().iter().cycle().zip(areas.iter().cycle()).take(SUMMARIES);
+    for (n, (occupation, area)) in people.enumerate() {
+        let view = SecretKey::from_seed(Id::of(&n.to_le_bytes()).0);
+        let skills = vocabulary.essential(occupation).take(4).map(|skill| skill.id.clone());
+        let claims: Vec<_> = skills.chain([occupation.id.clone()]).map(|id| (id, Level::UNSTATED)).collect();
+        let mut selection = Selection::new(&[], &claims, vocabulary, &view);
+        selection.set_place(Some(*area), None);
+        let (content, _) = selection.content(Terms::default(), vocabulary)?;
+        let consent = Consent::give(view.public(), content, Present::Ask, now(), LEASE_MAX_MS)?;
+        let summary =
+            Summary::new(&Signed::sign(consent, &view), 1, Reach::Direct(NodeId::of(&view.public())), now())?;
+        items.apply(&Change::Keep(Item::Summary(Signed::sign(summary, &view))))?;
+    }
+    Ok(items.flush()?)
+}
+
+fn measure(home: &Path) -> Result<()> {
+    if !knack(home).args(["job", "save", ADVERT]).output()?.status.success() {
+        return Err("the job was not saved".into());
+    }
+    let link = String::from_utf8(knack(home).args(["open", "--print"]).output()?.stdout)?;
+    let (host, path) = link.trim().trim_start_matches("http://").split_once('/').ok_or("no address")?;
+    let first = get(host, &format!("/{path}"), "")?;
+    let cookie = first
+        .lines()
+        .find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next())
+        .ok_or("no cookie")?;
+    println!("{CREDENTIALS} credentials, {SUMMARIES} summaries, {RUNS} requests each, in milliseconds");
+    for path in PATHS.split_whitespace() {
+        let mut times = Vec::new();
+        for _ in 0..RUNS {
+            let began = Instant::now();
+            let response = get(host, path, cookie)?;
+            times.push(began.elapsed().as_millis());
+            if !response.starts_with("HTTP/1.1 200") {
+                return Err(format!("{path}: {}", response.lines().next().unwrap_or_default()).into());
+            }
+        }
+        let first = times[0];
+        times.sort_unstable();
+        println!("{path:<28} median {:>5}  first {first:>5}", times[RUNS / 2]);
+    }
+    Ok(())
+}
+
+fn get(host: &str, path: &str, cookie: &str) -> Result<String> {
+    let mut stream = TcpStream::connect(host)?;
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n")?;
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    Ok(response)
+}
