@@ -14,7 +14,7 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        inquiry::details::{Attachment, Reply},
+        inquiry::details::{Acceptance, Attachment},
     },
     client::jobs::ApplicationState,
     home::Home,
@@ -110,7 +110,8 @@ impl Args {
             ));
         }
         if self.send {
-            let key = board.key(job.notice).ok_or_else(crate::client::mismatch)?;
+            let gone = || Error::new(Exit::Failed, "the posting has ended", "see `knack job matches`");
+            let key = board.key(job.notice).ok_or_else(gone)?;
             return self.send(key, home, &vocabulary, screen).await;
         }
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
@@ -151,13 +152,13 @@ impl Args {
                 input.bytes,
             )
         });
-        let reply = Reply {
+        let reply = Acceptance {
             name: self.name.unwrap_or_default(),
             contact: self.contact.unwrap_or_default(),
             text: self.message.unwrap_or_default(),
             cv,
             bare: self.bare,
-            ..Reply::default()
+            ..Acceptance::default()
         };
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
         let line = format!("{}: {}", shown(&row.title), applications::state(&row));

@@ -13,15 +13,14 @@ pub use crate::api::{
     inquiry::{
         Askers,
         details::{
-            Attachment, JobDetails, OrganisationProfile, Reply, Standing, VerificationFile, WebsiteCheck,
-            WebsiteState,
+            Acceptance, Attachment, JobDetails, OrganisationProfile, Standing, VerificationFile,
+            WebsiteCheck, WebsiteState,
         },
     },
 };
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply as Response, Request,
-        RulesReport,
+        Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply, Request, RulesReport,
         inquiry::details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
         trust::witnesses::GetPresented,
     },
@@ -171,11 +170,11 @@ impl Inquiries<'_> {
     ///
     /// # Errors
     /// When the inquiry is not open, a field is out of bounds, or no published credential proves the skills.
-    pub async fn reply(&self, number: u64, reply: Reply) -> Result<InquiryReport, Error> {
+    pub async fn reply(&self, number: u64, reply: Acceptance) -> Result<InquiryReport, Error> {
         reply.check()?;
         match reply {
             // A node that was started before an upgrade understands this.
-            Reply { name, contact, text, cv: None, share, bare } if name.is_empty() => {
+            Acceptance { name, contact, text, cv: None, share, bare } if name.is_empty() => {
                 self.accept(number, Accept { share, bare, contact, text }).await
             }
             reply => self.client.call(&SendReply { number, reply }).await,
@@ -277,14 +276,14 @@ impl Inquiries<'_> {
     }
 
     async fn rows(&self, order: InquiryOrder) -> Result<Vec<InquiryRow>, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::Rows(rows)) => rows)
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rows(rows)) => rows)
     }
 
     async fn one(&self, order: InquiryOrder) -> Result<InquiryReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::One(one)) => *one)
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::One(one)) => *one)
     }
 
     async fn rules_after(&self, order: InquiryOrder) -> Result<RulesReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Response::Inquiries(InquiryReply::Rules(rules)) => rules)
+        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rules(rules)) => rules)
     }
 }

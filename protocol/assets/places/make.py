@@ -9,6 +9,8 @@ import pathlib
 import re
 import sys
 import unicodedata
+from collections.abc import Iterable, Iterator
+from typing import NotRequired, TypedDict
 
 HERE = pathlib.Path(__file__).parent
 # As DOMINANCE_AT_HOME in src/place/lookup.rs.
@@ -42,50 +44,69 @@ LANGUAGES = {
     "gsg": "German Sign Language|Deutsche Gebärdensprache|DGS", "bfi": "British Sign Language||BSL", "ase": "||ASL",
 }
 # Groups of countries, and placeholders.
-LEFT_OUT = "EU EZ QO UN XA XB ZZ mul und zxx".split()
+LEFT_OUT = ["EU", "EZ", "QO", "UN", "XA", "XB", "ZZ", "mul", "und", "zxx"]
 
-LETTERS = dict(zip("ßæœøłđðþıħəǝ", "ss ae oe o l d d th i h a a".split()))
+LETTERS = dict(zip("ßæœøłđðþıħəǝ", ["ss", "ae", "oe", "o", "l", "d", "d", "th", "i", "h", "a", "a"], strict=True))
 for code in [*range(0xC0, 0x250), *range(0x1E00, 0x1F00)]:
     base = unicodedata.normalize("NFD", chr(code))[0]
     if base.isascii() and base.islower():
         LETTERS[chr(code)] = base
 
+Names = dict[str, str]
 
-def key(name):
+
+class Town(TypedDict):
+    id: int
+    name: str
+    german: str
+    country: str
+    state: str
+    near: str
+    north: int
+    east: int
+    people: int
+    own: set[str]
+    others: set[str]
+    shows_state: NotRequired[bool]
+
+
+def key(name: str) -> str:
     """As `key` in src/place/spelling.rs."""
     plain = "".join(LETTERS.get(c, c) for c in re.sub("['`‘’ʻʼ\u0300-\u036f]", "", name.lower()))
     words = "".join(c if c.isalnum() else " " for c in plain).split()
     return " ".join("st" if word in ("saint", "sankt") else word for word in words)
 
 
-def keys(name):
+def keys(name: str) -> set[str]:
     return {key(name), key(name.lower().replace("ä", "ae").replace("ö", "oe").replace("ü", "ue"))}
 
 
-def write(name, rows):
+def write(name: str, rows: Iterable[Iterable[object]]) -> None:
     text = "".join("\t".join(map(str, row)).rstrip("\t") + "\n" for row in rows)
     (HERE / name).write_bytes(gzip.compress(text.encode(), 9, mtime=0))
 
 
-def state(country, admin):
+def state(country: str, admin: str) -> str:
     if country in ("US", "GB", "CH"):
         return admin
     codes = STATES.get(country, "").split()
     return codes[int(admin) - 1] if admin.isdigit() and 0 < int(admin) <= len(codes) else ""
 
 
-def read_towns(path):
+def read_towns(path: str) -> Iterator[Town]:
     exonyms = {}
     for entry in re.split("[|\n]", EXONYMS):
         country, *names = (part.replace("_", " ") for part in entry.split())
         exonyms.update({(country, name): names for name in names})
-    for line in gzip.open(path, "rt", encoding="utf-8").read().splitlines()[1:]:
+    with gzip.open(path, "rt", encoding="utf-8") as file:
+        lines = file.read().splitlines()
+    for line in lines[1:]:
         number, name, country, admin, latitude, longitude, people, others = line.split("\t")
         name = " ".join(re.sub('[,"+|]', " ", name).split())
         english, german = exonyms.get((country, name), (name, "")) if int(people) > 50_000 else (name, "")
         short = re.split(r" \(| ?/| (?:am|an der|im|in|in der|ob der|vor der|bei|upon|on) ", english)[0]
         if key(english) and key(english).isascii():
-            yield dict(
+            yield Town(
                 id=int(number), name=english, german=german, country=country, state=state(country, admin), near="",
                 north=round(float(latitude) * 100), east=round(float(longitude) * 100), people=int(people),
                 own=(keys(english) | keys(german) | keys(short)) - {""},
@@ -93,7 +114,7 @@ def read_towns(path):
             )
 
 
-def qualify(towns):
+def qualify(towns: list[Town]) -> Iterator[Town]:
     """Gives namesakes a state or a larger neighbour. Of those that even this does not tell apart, keeps the largest."""
     named, countries, labels = collections.defaultdict(list), collections.defaultdict(list), set()
     for town in towns:
@@ -107,24 +128,24 @@ def qualify(towns):
         if not is_plain and any(other["state"] == town["state"] or not town["state"] for other in rivals):
             squeeze = math.cos(math.radians(town["north"] / 100))
             larger = [o for o in countries[town["country"]] if o["people"] > town["people"] and not o["own"] & town["own"]]
-            away = lambda o: math.hypot(o["north"] - town["north"], (o["east"] - town["east"]) * squeeze)
+            away = [math.hypot(o["north"] - town["north"], (o["east"] - town["east"]) * squeeze) for o in larger]
             # A city is better known than its neighbours.
             if larger and (town["people"] < 100_000 or any(o["people"] > town["people"] for o in rivals)):
-                town["near"] = min(larger, key=away)["name"]
+                town["near"] = larger[away.index(min(away))]["name"]
         label = (key(town["name"]), key(town["near"]), town["shows_state"] and town["state"], town["country"])
         if label not in labels:
             labels.add(label)
             yield town
 
 
-def read_names(path, kind):
+def read_names(path: pathlib.Path, kind: str) -> Names:
     """The names by code in one of CLDR's files, without footnote marks and commas, which separate list items."""
     tree = json.loads(path.read_text())
     tree = next(iter(tree["main"].values())) if "main" in tree else tree["subdivisions"]
     return {code: re.sub("[¹²³,]", "", name) for code, name in tree["localeDisplayNames"][kind].items()}
 
 
-def name_rows(english, german, pattern, overrides):
+def name_rows(english: Names, german: Names, pattern: str, overrides: Names) -> Iterator[tuple[str, str, str, str]]:
     others = collections.defaultdict(list)
     for code, name in [*english.items(), *german.items()]:
         others[code.split("-alt-")[0]].append(name)
@@ -136,20 +157,20 @@ def name_rows(english, german, pattern, overrides):
             yield code, first, own[1] or german.get(code, first), "|".join(sorted(spelled))
 
 
-def write_names(cldr):
-    def regions(locale):
+def write_names(cldr: pathlib.Path) -> None:
+    def regions(locale: str) -> Names:
         countries = read_names(cldr / f"cldr-localenames-full/main/{locale}/territories.json", "territories")
         parts = read_names(cldr / f"cldr-subdivisions-full/subdivisions/{locale}/{locale}.json", "subdivisions")
         return countries | {f"{code[:2]}-{code[2:]}".upper(): name for code, name in parts.items()}
 
-    def languages(locale):
+    def languages(locale: str) -> Names:
         return read_names(cldr / f"cldr-localenames-full/main/{locale}/languages.json", "languages")
 
     write("regions.tsv.gz", name_rows(regions("en"), regions("de"), "[A-Z]{2}(-[A-Z0-9]{1,3})?", REGIONS))
     write("languages.tsv.gz", name_rows(languages("en"), languages("de"), "[a-z]{2,3}", LANGUAGES))
 
 
-def main(path, cldr):
+def main(path: str, cldr: pathlib.Path) -> None:
     towns = sorted(qualify(list(read_towns(path))), key=lambda town: (key(town["name"]), -town["people"], town["id"]))
     write("towns.tsv.gz", (
         (t["name"], t["id"], t["country"], t["state"] + "!" * t["shows_state"], t["north"], t["east"],
@@ -158,7 +179,7 @@ def main(path, cldr):
         (name, line, "" if name in t["own"] else "~")
         for line, t in enumerate(towns) for name in (t["own"] | t["others"]) - {key(t["name"])}))
     write_names(cldr)
-    plain = collections.defaultdict(str)
+    plain: dict[str, str] = collections.defaultdict(str)
     for letter, base in sorted(LETTERS.items()):
         plain[base] += letter
     (HERE / "letters.txt").write_text("".join(f"{base} {letters}\n" for base, letters in sorted(plain.items())))

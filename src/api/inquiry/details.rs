@@ -126,7 +126,7 @@ impl JobDetails {
 /// A candidate's acceptance. The default proves the skills that were asked for, and says nothing else.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
-pub struct Reply {
+pub struct Acceptance {
     /// The candidate's name; may be empty.
     pub name: String,
     /// Where the candidate is reached; may be empty.
@@ -141,7 +141,7 @@ pub struct Reply {
     pub bare: bool,
 }
 
-impl Reply {
+impl Acceptance {
     /// The name of each field that is out of bounds, with its limit in bytes.
     pub(crate) fn faults(&self) -> Vec<(&'static str, usize)> {
         let has_control = |text: &str| text.chars().any(|c| c.is_control() && !c.is_whitespace());
@@ -316,7 +316,7 @@ methods! {
     /// Sends a request to the order's recipients, then to the holders of `summaries`.
     SendRequests { order: InviteOrder, job: JobDetails, summaries: Vec<Signed<Summary>> }
         = "send_requests" -> Vec<InquiryRow>;
-    SendReply { number: u64, reply: Reply } = "send_reply" -> InquiryReport;
+    SendReply { number: u64, reply: Acceptance } = "send_reply" -> InquiryReport;
     CloseInquiries { numbers: Vec<u64>, last_message: String } = "close_inquiries" -> Vec<u64>;
     GetStandings { numbers: Vec<u64> } = "get_standings" -> Vec<Standing>;
     GetCv { number: u64 } = "get_cv" -> Attachment;

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ShowableRow, inquiry::details::Reply, method::Method, rfc3339, schemas};
+use crate::api::{ShowableRow, inquiry::details::Acceptance, method::Method, rfc3339, schemas};
 
 /// How an application stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -109,7 +109,7 @@ impl Method for PreviewApplication {
 #[derive(Serialize, Deserialize)]
 pub(crate) struct QueueApplication {
     pub vacancy: Vacancy,
-    pub reply: Reply,
+    pub reply: Acceptance,
     pub seen: Option<Id>,
 }
 

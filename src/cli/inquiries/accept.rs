@@ -8,7 +8,7 @@ use super::{answered, attachment, written};
 use crate::{
     api::{DisclosedRow, Occasion},
     cli::{Outcome, Screen, client},
-    client::inquiry::Reply,
+    client::inquiry::Acceptance,
     home::Home,
 };
 
@@ -58,7 +58,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { number, share, bare, name, cv, contact, message } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
-        let reply = Reply {
+        let reply = Acceptance {
             name: name.unwrap_or_default(),
             contact,
             text: message.unwrap_or_default(),

@@ -17,7 +17,7 @@ use tracing::debug;
 use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs};
 use crate::api::{
     Code, Error, Exit,
-    inquiry::details::Reply,
+    inquiry::details::Acceptance,
     jobs::applications::{
         CancelApplication, GetApplication, ListApplicants, ListApplications, PreviewApplication,
         QueueApplication, SettleApplication, Vacancy,
@@ -56,7 +56,7 @@ impl Jobs<'_> {
     pub async fn send_application(
         &self,
         posting: PublicKey,
-        mut reply: Reply,
+        mut reply: Acceptance,
         seen: Option<Id>,
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationRow, Error> {

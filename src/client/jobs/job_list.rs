@@ -65,7 +65,8 @@ impl Market {
         let coverage = Coverage::new(&self.holdings, vocabulary);
         let ranked = self.board.ranked(region, &self.holdings, vocabulary);
         let mut rows: Vec<JobRow> = ranked.into_iter().filter_map(|job| self.row(job, &coverage)).collect();
-        rows.sort_by_key(|row| !row.is_near);
+        let share = |row: &JobRow| (100 * row.met).checked_div(row.required).unwrap_or(100);
+        rows.sort_by_key(|row| (!row.is_near, !row.is_own_occupation, Reverse(share(row))));
         rows
     }
 

@@ -10,7 +10,7 @@ use crate::{
     api::{Error, InquiryReport, InquiryState},
     client::{
         Client,
-        inquiry::{Attachment, Reply},
+        inquiry::{Acceptance, Attachment},
         issuer::{PickupFilter, PickupRow},
     },
     demo::Actor,
@@ -65,7 +65,7 @@ pub(super) async fn answer(client: &Client, number: u64, person: &Person) -> Res
     match person.answer {
         Answer::Yes => {
             let showable = client.inquiry().show(number, false).await?.showable;
-            let reply = Reply {
+            let reply = Acceptance {
                 name: person.name.clone(),
                 contact: data::email(&person.name),
                 text: YES[person.name.len() % YES.len()].to_owned(),

@@ -38,7 +38,8 @@ impl OpenHome {
                 InquiryReply::One(Box::new(self.show_inquiry(number, quietly)?))
             }
             InquiryOrder::Accept { number, share, bare, contact, text } => {
-                let reply = details::Reply { share, bare, contact, text, ..details::Reply::default() };
+                let reply =
+                    details::Acceptance { share, bare, contact, text, ..details::Acceptance::default() };
                 InquiryReply::One(Box::new(self.accept(number, &reply)?))
             }
             InquiryOrder::Decline { number, reason } => self.decline(number, reason)?,

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit, InquiryReport, ShowableRow,
-        inquiry::details::{Attachment, Reply, SHOWN_CV, SHOWN_NAME},
+        inquiry::details::{Acceptance, Attachment, SHOWN_CV, SHOWN_NAME},
     },
     clock::now,
     service::{
@@ -50,7 +50,7 @@ impl OpenHome {
         &mut self,
         inquiry: &Signed<Inquiry>,
         openings: Option<Vec<Opening>>,
-        reply: &Reply,
+        reply: &Acceptance,
     ) -> Result<u64, Error> {
         if inquiry.body().view() != self.identity.view.public() || inquiry.body().invitation().is_none() {
             return Err(Error::new(Exit::Refused, "the employer's request is not for you", "apply again")
@@ -69,7 +69,7 @@ impl OpenHome {
     }
 
     /// Accepts, and proves the skills named or, where none is, those asked for.
-    pub(crate) fn accept(&mut self, number: u64, reply: &Reply) -> Result<InquiryReport, Error> {
+    pub(crate) fn accept(&mut self, number: u64, reply: &Acceptance) -> Result<InquiryReport, Error> {
         let mut thread = self.received(number)?;
         if matches!(thread.state, Progress::Accepted | Progress::Ended) {
             let hint = "write: `knack inquiry message N TEXT`";

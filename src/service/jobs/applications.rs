@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
-        inquiry::details::Reply,
+        inquiry::details::Acceptance,
         jobs::applications::{
             ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, SettleApplication,
             Vacancy,
@@ -31,7 +31,7 @@ struct Unsent {
     node: NodeId,
     apply: Apply,
     openings: Vec<Opening>,
-    reply: Reply,
+    reply: Acceptance,
 }
 
 impl OpenHome {

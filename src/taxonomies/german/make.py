@@ -21,33 +21,33 @@ LABELS = {
 }
 
 
-def rows(text):
+def rows(text: str) -> list[list[str]]:
     return [line.split("\t") for line in text.splitlines() if not line.startswith("#")]
 
 
-def key(name):
+def key(name: str) -> str:
     name = name.lower().translate(str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss"}))
     return " ".join(re.findall(r"[^\W_]+|[+#]", name))
 
 
-def short(label):
+def short(label: str) -> str:
     """`Lehrer für Musik/Lehrerin für Musik` becomes `Lehrer/in für Musik`."""
     forms = [form.split() for form in label.split("/")]
     if len(forms) != 2 or len(forms[0]) != len(forms[1]):
         return label
-    pairs = list(zip(*forms))
+    pairs = list(zip(*forms, strict=True))
     if any(female not in (male, male + "in") for male, female in pairs):
         return label
     return " ".join(male if male == female else male + "/in" for male, female in pairs)
 
 
-def main(source):
+def main(source: str) -> None:
     taxonomy = rows(gzip.decompress((PROTOCOL / "assets/taxonomy.tsv.gz").read_bytes()).decode())
     english = {row[1].rsplit("/", 1)[1]: row[2] for row in taxonomy if row[0] == "o"}
     ids = [line.rsplit("/", 1)[-1] for line in (PROTOCOL / "occupations/ids.txt").read_text().split()]
-    priors = dict(zip(ids, (PROTOCOL / "occupations/priors.u8").read_bytes()))
-    everyday = rows((PROTOCOL / "occupations/everyday.tsv").read_text())
-    everyday = {row[1]: row[2].split("|") for row in everyday if row[0] == "de"}
+    priors = dict(zip(ids, (PROTOCOL / "occupations/priors.u8").read_bytes(), strict=False))
+    everyday_rows = rows((PROTOCOL / "occupations/everyday.tsv").read_text())
+    everyday = {row[1]: row[2].split("|") for row in everyday_rows if row[0] == "de"}
     said = {key(name): label for label, names in everyday.items() for name in names}
     names = {row[0].rsplit("/", 1)[1]: row[1].split("|") for row in rows(Path(source).read_text())}
     lines, taken = ["# Written by make.py: id, label, preferred and everyday names, further names."], set()

@@ -12,7 +12,8 @@ use crate::{
     client::{
         Client,
         inquiry::{
-            Askers, Attachment, JobDetails, OrganisationProfile, Reply, Rules, VerificationFile, WebsiteCheck,
+            Acceptance, Askers, Attachment, JobDetails, OrganisationProfile, Rules, VerificationFile,
+            WebsiteCheck,
         },
     },
 };
@@ -172,7 +173,7 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
     let Yes { number, share, bare, contact, message, name, cv } = yes;
-    let reply = Reply { name, contact, text: message, cv, share, bare };
+    let reply = Acceptance { name, contact, text: message, cv, share, bare };
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 

@@ -8,7 +8,7 @@ use super::input::Body;
 use crate::{
     api::{
         Error, Exit,
-        inquiry::details::{Attachment, Reply},
+        inquiry::details::{Acceptance, Attachment},
     },
     client::{
         Client,
@@ -95,7 +95,7 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
     let NewApplication { posting, name, contact, message, cv, share, bare } = new;
-    let reply = Reply { name, contact, text: message, cv, share, bare };
+    let reply = Acceptance { name, contact, text: message, cv, share, bare };
     client.jobs().send_application(posting, reply, None, &vocabulary(&client)?).await
 }
 

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::{form::Form, names::Names, words::Language};
 use crate::{
     api::ShowableRow,
-    client::inquiry::{Attachment, Reply},
+    client::inquiry::{Acceptance, Attachment},
 };
 
 /// An empty reply, with the certificates that were asked for selected.
@@ -50,12 +50,12 @@ pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names) -> Ma
 }
 
 /// What was entered. A field that is out of bounds is marked.
-pub(crate) fn read(form: &mut Form) -> Reply {
+pub(crate) fn read(form: &mut Form) -> Acceptance {
     let [name, contact, text] = ["name", "contact", "text"].map(|field| form.sent.get(field).to_owned());
     let share: Vec<String> = form.sent.all("share").map(str::to_owned).collect();
     let cv = form.sent.files.iter().find(|file| file.field == "cv");
     let cv = cv.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
-    let reply = Reply { name, contact, text, cv, bare: share.is_empty(), share };
+    let reply = Acceptance { name, contact, text, cv, bare: share.is_empty(), share };
     for (field, most) in reply.faults() {
         let sentence = match field {
             "cv" => form.language.with("reply-cv-size", [("most", (ATTACHMENT_BYTES_MAX >> 20).into())]),
