@@ -200,7 +200,7 @@ fn the_web_ui_names_what_it_left_out() {
     let bytes = pdf(&[TEXT, SCAN], &[("b.json", "{")]);
     let file: String = bytes.iter().map(|byte| char::from(byte & 0x7f)).collect();
     let page = browser.upload("/badges/add", &[], ("files", &file));
-    for words in ["wound care", "page 2 (scanned", "upload#b.json", "it is damaged"] {
+    for words in ["wound care", "page 2 (scanned", "upload#b.json", "It is damaged"] {
         assert!(page.contains(words), "{words}: {page}");
     }
     assert!(browser.upload("/grow", &[], ("jobs", &file)).contains("page 2 (scanned"));

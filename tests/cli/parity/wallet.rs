@@ -116,7 +116,7 @@ fn the_forms_of_earlier_releases_still_change_the_profile() {
     }
     let profile = home.json(&["profile"]);
     let terms =
-        json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": "2027-02-01"});
+        json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": 20850});
     assert_eq!(profile["terms"], terms);
     let claims = [0, 1]
         .map(|at| format!("{} {}", text(&profile["claims"][at]["label"]), profile["claims"][at]["level"]));
