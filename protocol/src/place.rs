@@ -13,6 +13,7 @@ mod names;
 mod spelling;
 mod town;
 
+pub(crate) use self::mentions::INHABITANTS_ALONE;
 pub(crate) use self::{area::split_distance, lookup::by_own_name};
 pub use self::{
     area::{Area, NotAnArea, Within},

@@ -291,7 +291,7 @@ fn a_care_assistant_comes_before_a_nurse_in_a_search_for_one() {
 
 #[test]
 fn a_town_is_named_as_unused_and_uk_is_gb() {
-    for query in ["nurse in Yorkshire", "electrician Cumbria"] {
+    for query in ["nurse in Yorkshire", "electrician Cumbria", "nurse in Surrey"] {
         assert!(read(query).notes.iter().any(|note| note.contains("is not searched for")), "{query}");
     }
     assert_eq!(read("Electrician Supervisor").notes.len(), 1);

@@ -8,7 +8,7 @@ const HEADING_LINES: usize = 4;
 /// Pieces of a line that are looked at.
 const PIECES: usize = 24;
 /// A smaller town counts only with a postcode, a region or a label, since its name may be a person's.
-const INHABITANTS_ALONE: u32 = 15_000;
+pub(crate) const INHABITANTS_ALONE: u32 = 15_000;
 
 /// What stands before the colon of a line that names the place.
 const LABELS: &str = "location|job location|work location|place of work|based in|address|town|city|\

@@ -91,7 +91,9 @@ fn town_start(words: &[Token<'_>], source: &str, vocabulary: &Vocabulary) -> Opt
     starts.find(|at| {
         let is_capitalised = from(*at).starts_with(char::is_uppercase);
         let town = match place::by_own_name(from(*at)) {
-            Some(Lookup::Found(town)) if is_capitalised => Some(town),
+            Some(Lookup::Found(town)) if is_capitalised => {
+                Some(town).filter(|town| is_meant(from(*at), *town))
+            }
             Some(Lookup::Found(town)) => Some(town).filter(|town| town.inhabitants() >= WELL_KNOWN),
             Some(Lookup::Ambiguous(towns)) => {
                 towns.first().copied().filter(|town| town.inhabitants() >= WELL_KNOWN)
@@ -103,6 +105,13 @@ fn town_start(words: &[Token<'_>], source: &str, vocabulary: &Vocabulary) -> Opt
             && PREPOSITIONS.iter().any(|word| words[at - 1].kind == TokenKind::Word(word));
         town.is_some_and(|town| is_announced || !is_ordinary(town.name(false)) && !titles::is_known(from(0)))
     })
+}
+
+/// Whether a name among plain words means this town. Yorkshire is a small town in Virginia, and Surrey a city in Canada.
+fn is_meant(name: &str, town: Town) -> bool {
+    let is_region_elsewhere =
+        || place::country(name).found().is_some_and(|region| !town.region().contains(&region));
+    name.contains(',') || town.inhabitants() >= place::INHABITANTS_ALONE && !is_region_elsewhere()
 }
 
 impl Parser<'_> {
