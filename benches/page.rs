@@ -42,7 +42,7 @@ const SUMMARIES: usize = 100_000;
 const RUNS: usize = 9;
 const TOWNS: [&str; 4] = ["Bremen", "Achim", "Hamburg", "Munich"];
 const ADVERT: &str = "tests/page/cases/job-nurse.txt";
-const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1 /find /shortlist /our-organisation \
+const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /find /shortlist /our-organisation \
     /certificates /recipients /announce /courses /settings /tools /suggest?people=1&q=wou /places?q=brem";
 
 fn main() -> Result<()> {

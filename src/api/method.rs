@@ -16,6 +16,21 @@ pub(crate) trait Method: Serialize + DeserializeOwned {
     type Output: Serialize + DeserializeOwned;
 }
 
+/// Declares methods: their parameters, names on the socket and outputs.
+macro_rules! methods {
+    ($($(#[$doc:meta])* $name:ident $wire:literal { $($field:ident: $kind:ty),* } -> $output:ty;)*) => {$(
+        $(#[$doc])*
+        #[derive(serde::Serialize, serde::Deserialize)]
+        pub(crate) struct $name { $(pub $field: $kind),* }
+
+        impl $crate::api::method::Method for $name {
+            const NAME: &'static str = $wire;
+            type Output = $output;
+        }
+    )*};
+}
+pub(crate) use methods;
+
 /// A method call as it travels.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Call {

@@ -88,17 +88,17 @@ impl From<&Place> for PlaceReport {
 /// The area and the hours that a summary states.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Whereabouts {
+pub struct AreaAndHours {
     /// Roughly where the person lives.
     pub area: Option<Area>,
     /// Full or part time.
     pub hours: Option<Hours>,
 }
 
-impl Whereabouts {
+impl AreaAndHours {
     /// Those of a draft or a summary.
-    pub fn of(content: &Content) -> Whereabouts {
-        Whereabouts { area: content.area(), hours: content.hours() }
+    pub fn of(content: &Content) -> AreaAndHours {
+        AreaAndHours { area: content.area(), hours: content.hours() }
     }
 
     /// Lines without points for a result's explanation: result rows are released types, and cannot gain a field.
@@ -111,10 +111,10 @@ impl Whereabouts {
         [area, distance, hours].into_iter().flatten().map(|term| Term { term, points: 0 })
     }
 
-    fn of_lines(explanation: &[Term]) -> Whereabouts {
+    fn of_lines(explanation: &[Term]) -> AreaAndHours {
         let area = line(explanation, AREA)
             .and_then(|text| text.trim_end_matches(')').rsplit(' ').next()?.parse().ok());
-        Whereabouts { area, hours: line(explanation, HOURS).and_then(|text| text.parse().ok()) }
+        AreaAndHours { area, hours: line(explanation, HOURS).and_then(|text| text.parse().ok()) }
     }
 }
 
@@ -134,8 +134,8 @@ pub(crate) fn described(area: Area) -> String {
 
 impl ResultRow {
     /// The area and the hours that the person published.
-    pub fn whereabouts(&self) -> Whereabouts {
-        Whereabouts::of_lines(&self.explanation)
+    pub fn area_and_hours(&self) -> AreaAndHours {
+        AreaAndHours::of_lines(&self.explanation)
     }
 
     /// "about 10 km from Bremen" if the query named a town, else "near Bremen".
@@ -147,8 +147,8 @@ impl ResultRow {
 
 impl FoundRow {
     /// The area and the hours that the person had published when a query found them.
-    pub fn whereabouts(&self) -> Whereabouts {
-        Whereabouts::of_lines(&self.explanation)
+    pub fn area_and_hours(&self) -> AreaAndHours {
+        AreaAndHours::of_lines(&self.explanation)
     }
 }
 

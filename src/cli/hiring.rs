@@ -84,7 +84,7 @@ struct Number {
 
 /// List the candidates of a saved job
 ///
-/// Listing the matches counts as a visit: they are no longer new afterwards. Shortlist somebody who said yes with
+/// Listing the matches counts as a visit, which clears their "new" marks. Shortlist somebody who said yes with
 /// `knack shortlist add --inquiry N`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\

@@ -398,7 +398,7 @@ fn skills(result: &ResultRow) -> String {
 fn place(result: &ResultRow) -> String {
     let region = result.terms.region.iter().map(ToString::to_string);
     let terms = region.chain(result.terms.modes.iter().map(|m| m.to_string())).collect::<Vec<_>>().join(" ");
-    let hours = result.whereabouts().hours.map(|hours| hours.as_str());
+    let hours = result.area_and_hours().hours.map(|hours| hours.as_str());
     let parts = [result.location(), Some(terms.as_str()).filter(|terms| !terms.is_empty()), hours];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }

@@ -18,8 +18,8 @@ use crate::{
 /// End your publication everywhere
 ///
 /// Broadcasts a signed withdrawal of everything published so far, including publications that this home has no
-/// record of, and counts the signed acknowledgements. An acknowledgement is a node's statement that it no longer
-/// lists you, not a proof of erasure. Offline replicas are asked when they return: see `knack withdraw status`.
+/// record of, and counts the signed acknowledgements. An acknowledgement is a node's statement that it has removed
+/// your summary, not a proof of erasure. Offline replicas are asked when they return: see `knack withdraw status`.
 /// Exits with 1 if a node that was reached still lists you.
 #[derive(Debug, clap::Args)]
 #[command(

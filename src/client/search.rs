@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     place::{Hours, Within},
 };
 
-pub use self::place::{Place, Whereabouts};
+pub use self::place::{AreaAndHours, Place};
 use super::Client;
 pub use crate::api::search::explanation::{Explanation, ScoreReport, WhyReport};
 use crate::{

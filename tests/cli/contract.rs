@@ -131,7 +131,7 @@ fn the_demonstration_tells_everything_in_one_object() {
             ("query", Value::is_string),
             ("results.0.holder", Value::is_string),
             ("results.0.verified", |v| v == true),
-            ("coverage.asked", |v| v.as_u64() > Some(0)),
+            ("coverage.answered", |v| v.as_u64() > Some(0)),
             ("network.nodes", |v| v.as_u64() >= Some(8)),
             ("network.professionals", Value::is_u64),
             ("network.issuers", Value::is_u64),

@@ -41,7 +41,7 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
 
     let cookie = format!("Cookie: {}", cookie.split(';').next().expect("its value"));
     let page = answer(host, &format!("GET /\n{cookie}"));
-    assert!(page.starts_with("HTTP/1.1 200") && page.contains("you like to do?"), "{page}");
+    assert!(page.starts_with("HTTP/1.1 200") && page.contains("What would you like to do?"), "{page}");
     assert!(page.contains("content-security-policy: default-src 'none'"), "{page}");
     let hide = |headers: &str| answer(host, &format!("POST /hide\n{cookie}\nContent-Length: 0\n{headers}"));
     assert!(hide("").starts_with("HTTP/1.1 403"));

@@ -10,21 +10,8 @@ use crate::api::{
     InviteOrder,
     inquiry::{delivery::Event, details::JobDetails},
     jobs::Advert,
-    method::Method,
+    method::methods,
 };
-
-macro_rules! methods {
-    ($($(#[$doc:meta])* $name:ident $wire:literal { $($field:ident: $kind:ty),* } -> $output:ty;)*) => {$(
-        $(#[$doc])*
-        #[derive(Serialize, Deserialize)]
-        pub(crate) struct $name { $(pub $field: $kind),* }
-
-        impl Method for $name {
-            const NAME: &'static str = $wire;
-            type Output = $output;
-        }
-    )*};
-}
 
 methods! {
     /// Saves a new job, or replaces one.

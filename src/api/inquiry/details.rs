@@ -15,7 +15,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{InquiryReport, InquiryRow, InquiryState, InviteOrder};
-use crate::api::{Code, Error, Exit, method::Method, rfc3339, schemas};
+use crate::api::{Code, Error, Exit, method::methods, rfc3339, schemas};
 
 impl Code {
     /// A field of the organisation's profile is missing or out of bounds.
@@ -294,34 +294,19 @@ impl Directory {
     }
 }
 
-/// Declares methods: their parameters, names on the socket and outputs.
-macro_rules! methods {
-    ($($(#[$doc:meta])* $method:ident { $($field:ident: $kind:ty),* } = $name:literal -> $output:ty;)*) => {$(
-        $(#[$doc])*
-        #[derive(Serialize, Deserialize)]
-        pub(crate) struct $method { $(pub $field: $kind),* }
-
-        impl Method for $method {
-            const NAME: &'static str = $name;
-            type Output = $output;
-        }
-    )*};
-}
-
 methods! {
-    GetOrganisation { with_logo: bool } = "get_organisation" -> Option<OrganisationProfile>;
-    SetOrganisation { profile: OrganisationProfile } = "set_organisation" -> OrganisationProfile;
-    GetDirectory {} = "get_directory" -> Directory;
-    RecordWebsiteCheck { did: String, check: WebsiteCheck } = "record_website_check" -> ();
+    GetOrganisation "get_organisation" { with_logo: bool } -> Option<OrganisationProfile>;
+    SetOrganisation "set_organisation" { profile: OrganisationProfile } -> OrganisationProfile;
+    GetDirectory "get_directory" {} -> Directory;
+    RecordWebsiteCheck "record_website_check" { did: String, check: WebsiteCheck } -> ();
     /// Sends a request to the order's recipients, then to the holders of `summaries`.
-    SendRequests { order: InviteOrder, job: JobDetails, summaries: Vec<Signed<Summary>> }
-        = "send_requests" -> Vec<InquiryRow>;
-    SendReply { number: u64, reply: Acceptance } = "send_reply" -> InquiryReport;
-    CloseInquiries { numbers: Vec<u64>, last_message: String } = "close_inquiries" -> Vec<u64>;
-    GetStandings { numbers: Vec<u64> } = "get_standings" -> Vec<Standing>;
-    GetCv { number: u64 } = "get_cv" -> Attachment;
+    SendRequests "send_requests" { order: InviteOrder, job: JobDetails, summaries: Vec<Signed<Summary>> } -> Vec<InquiryRow>;
+    SendReply "send_reply" { number: u64, reply: Acceptance } -> InquiryReport;
+    CloseInquiries "close_inquiries" { numbers: Vec<u64>, last_message: String } -> Vec<u64>;
+    GetStandings "get_standings" { numbers: Vec<u64> } -> Vec<Standing>;
+    GetCv "get_cv" { number: u64 } -> Attachment;
     /// Asks for the names that the credentials presented for an inquiry state for their issuers.
-    GetIssuerNames { number: u64 } = "get_issuer_names" -> BTreeMap<String, String>;
+    GetIssuerNames "get_issuer_names" { number: u64 } -> BTreeMap<String, String>;
 }
 
 #[cfg(test)]

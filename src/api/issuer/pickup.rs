@@ -4,7 +4,7 @@ use knackmesh_protocol::{credential::Format, key::Algorithm, skill::Level, time:
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, IssuedPage, Standing, method::Method, rfc3339, schemas};
+use crate::api::{Code, Error, IssuedPage, Standing, method::methods, rfc3339, schemas};
 
 impl Code {
     /// The home has no pickup with that number.
@@ -309,20 +309,7 @@ pub(crate) struct KeptCollection {
     pub code: Option<String>,
 }
 
-/// Declares typed methods. `addresses` are those of the own node, for codes; without any, no code is returned.
-macro_rules! methods {
-    ($($(#[$doc:meta])* $name:ident $wire:literal { $($field:ident: $kind:ty),* } -> $output:ty;)*) => {$(
-        $(#[$doc])*
-        #[derive(Serialize, Deserialize)]
-        pub(crate) struct $name { $(pub $field: $kind),* }
-
-        impl Method for $name {
-            const NAME: &'static str = $wire;
-            type Output = $output;
-        }
-    )*};
-}
-
+// `addresses` are those of the own node, for codes; without any, no code is returned.
 methods! {
     /// Stores nothing. The flag of each result says whether the person has any pickup of this achievement.
     CheckPickups "check_pickups" { certificates: Vec<Certificate>, award_revoked: bool }

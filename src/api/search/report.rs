@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, ClockRow, FetchedRow, place::Whereabouts, rfc3339, schemas};
+use crate::api::{ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, rfc3339, schemas};
 
 /// The outcome of a query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -264,7 +264,7 @@ impl ResultRow {
                 .terms
                 .iter()
                 .cloned()
-                .chain(Whereabouts::of(summary.content()).lines(from))
+                .chain(AreaAndHours::of(summary.content()).lines(from))
                 .collect(),
             terms: summary.content().terms().clone(),
             expires: summary.expires(),

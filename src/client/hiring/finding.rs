@@ -104,14 +104,14 @@ impl Hiring<'_> {
         }
         let profile = |row: &ResultRow| {
             let claims: Vec<_> = row.claims.iter().map(claim).collect();
-            let ([required, preferred], whereabouts) =
-                (criteria.fits(&holdings(row), &claims), row.whereabouts());
+            let ([required, preferred], area_and_hours) =
+                (criteria.fits(&holdings(row), &claims), row.area_and_hours());
             CandidateProfile {
                 claims,
                 terms: row.terms.clone(),
-                area: whereabouts.area,
-                distance_km: whereabouts.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
-                hours: whereabouts.hours,
+                area: area_and_hours.area,
+                distance_km: area_and_hours.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
+                hours: area_and_hours.hours,
                 required,
                 preferred,
                 explanation: row.explanation.clone(),

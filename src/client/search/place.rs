@@ -1,6 +1,6 @@
 //! The owner's town, travel distance and hours, by which searches find them.
 
-pub use crate::api::place::{Place, Whereabouts};
+pub use crate::api::place::{AreaAndHours, Place};
 use crate::{
     api::{
         Error,
@@ -24,14 +24,5 @@ impl Wallet<'_> {
     /// When the travel distance is above 200 km, or the home cannot be written.
     pub async fn set_place(&self, place: Place) -> Result<Place, Error> {
         self.client.call(&SetPlace(place)).await
-    }
-
-    /// The area and the hours of the current publication.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn published_whereabouts(&self) -> Result<Whereabouts, Error> {
-        let state = self.client.publication().state().await?;
-        Ok(state.published.as_ref().map(Whereabouts::of).unwrap_or_default())
     }
 }

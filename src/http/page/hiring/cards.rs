@@ -12,7 +12,7 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::place::Whereabouts,
+    api::place::AreaAndHours,
     client::hiring::{CandidateClaim, CandidateProfile, RequirementFit, Support},
 };
 
@@ -49,7 +49,7 @@ impl Cards<'_> {
             profile.terms.clone(),
             profile.claims.iter().map(claim),
         )
-        .at(Whereabouts { area: profile.area, hours: profile.hours })
+        .at(AreaAndHours { area: profile.area, hours: profile.hours })
         .seen_from(self.town)
     }
 

@@ -116,7 +116,7 @@ fn head(
     html! {
         div.job-head {
             div.row-head {
-                h1 { (job.title) " " span.soft { "· " (saved::whereabouts(language, job)) } }
+                h1 { (job.title) " " span.soft { "· " (saved::location(language, job)) } }
                 @if job.filled.is_none() {
                     div.actions {
                         a.button href={ "/hire/" (job.number) "/edit" } { (language.say("hire-edit")) }

@@ -45,7 +45,7 @@ fn line(language: Language, job: &SavedJob) -> Markup {
     html! {
         div.row-head {
             h2 { a href={ "/hire/" (job.number) } { (job.title) } }
-            span.soft { (whereabouts(language, job)) }
+            span.soft { (location(language, job)) }
         }
         @if job.filled.is_some() {
             p { (tag("good", &language.say("hire-filled"))) }
@@ -59,7 +59,7 @@ fn line(language: Language, job: &SavedJob) -> Markup {
 }
 
 /// "Bremen + 30 km".
-pub(super) fn whereabouts(language: Language, job: &SavedJob) -> String {
+pub(super) fn location(language: Language, job: &SavedJob) -> String {
     match (job.town.as_deref().and_then(|label| place::town(label).ok()), job.distance_km) {
         (Some(town), Some(km)) => places::within(language, knackmesh_protocol::place::Within::new(town, km)),
         (Some(town), None) => {

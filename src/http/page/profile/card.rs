@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{frame::sentence, labels::Labels, parts, places, site::Site, words::Language};
-use crate::{api::place::Whereabouts, http::page::jobs::facts::day_text};
+use crate::{api::place::AreaAndHours, http::page::jobs::facts::day_text};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Card {
@@ -21,7 +21,7 @@ pub(crate) struct Card {
     pub occupations: Vec<CardSkill>,
     pub skills: Vec<CardSkill>,
     pub terms: Terms,
-    pub whereabouts: Whereabouts,
+    pub area_and_hours: AreaAndHours,
     /// The town from which the distance is given.
     pub from: Option<Town>,
 }
@@ -89,11 +89,11 @@ impl Card {
                 backing,
             )
         });
-        Card::new(site, language, label, content.terms().clone(), claims).at(Whereabouts::of(content))
+        Card::new(site, language, label, content.terms().clone(), claims).at(AreaAndHours::of(content))
     }
 
-    pub(crate) fn at(self, whereabouts: Whereabouts) -> Card {
-        Card { whereabouts, ..self }
+    pub(crate) fn at(self, area_and_hours: AreaAndHours) -> Card {
+        Card { area_and_hours, ..self }
     }
 
     pub(crate) fn seen_from(self, from: Option<Town>) -> Card {
@@ -102,14 +102,14 @@ impl Card {
 
     /// "Nurse, experienced · near Bremen · part time", without the parts that are not stated.
     pub(crate) fn headline(&self, language: Language) -> String {
-        let area = self.whereabouts.area.map(|area| match self.from {
+        let area = self.area_and_hours.area.map(|area| match self.from {
             Some(from) => places::distance(language, area, from),
             None => places::area(language, area),
         });
         let parts = [
             self.occupations.first().map(|one| one.titled(language)),
             area.or_else(|| self.region(language)),
-            self.whereabouts.hours.map(|hours| places::hours(language, hours)),
+            self.area_and_hours.hours.map(|hours| places::hours(language, hours)),
         ];
         sentence(&parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
     }
@@ -124,7 +124,10 @@ impl Card {
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
         let facts = [
             ("card-languages", places::languages(language, &self.terms.languages)),
-            ("card-country", self.whereabouts.area.and_then(|_| self.region(language)).unwrap_or_default()),
+            (
+                "card-country",
+                self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
+            ),
             ("card-modes", modes.join(", ")),
             ("card-available", self.terms.available.map(|day| day_text(day, language)).unwrap_or_default()),
         ];
