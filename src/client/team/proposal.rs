@@ -236,7 +236,7 @@ mod tests {
         let with = |seat: &str| format!("title = \"Move\"\nends = \"30days\"\n[[seats]]\n{seat}\n");
         for (text, line, named) in [
             (with("name = \"one\"\nneeds = [\"rsut\"]"), "line 5", "rsut"),
-            (with("name = \"one\"\nneeds = [\"rust=7\"]"), "line 5", "no level"),
+            (with("name = \"one\"\nneeds = [\"rust=7\"]"), "line 5", "is not a level"),
             (with("name = \"one\"\nneeds = []"), "line 4", "needs nothing"),
             (with("name = \"one\"\nneed = [\"rust\"]"), "line 5", "need"),
             (
@@ -249,7 +249,11 @@ mod tests {
                 "line 1",
                 "Nobody",
             ),
-            ("title = \"Move\"\nends = \"soon\"\nseats = []".to_owned(), "line 2", "no time"),
+            (
+                "title = \"Move\"\nends = \"soon\"\nseats = []".to_owned(),
+                "line 2",
+                "not a date or a duration",
+            ),
         ] {
             let refusal = read(&text).unwrap_err();
             assert!(refusal.message.contains(line) && refusal.message.contains(named), "{text}\n{refusal:?}");
