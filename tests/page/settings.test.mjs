@@ -62,7 +62,7 @@ test("the first start asks what to do, and each role has at most five menu entri
   ]) {
     await visit(page, "/welcome");
     await page.getByRole("button", { name: role }).click();
-    await page.waitForURL((url) => url.pathname !== "/welcome");
+    await page.waitForURL((/** @type {URL} */ url) => url.pathname !== "/welcome");
     await visit(page, "/settings");
     const entries = await page.getByRole("navigation").getByRole("listitem").allInnerTexts();
     assert.ok(entries.length <= 5 && entries[0] === first, entries.join());
