@@ -77,7 +77,7 @@ impl Batch {
         Self::of(table, template, by_email, None, now)
     }
 
-    /// The same for pickups: everybody is known by name and address, and a column `did` is not read.
+    /// The same for pickups: everybody is known by name and an optional address, and a column `did` is not read.
     pub(crate) fn for_pickup(
         table: Table,
         template: Template,
@@ -124,13 +124,11 @@ impl Batch {
         if by_email && table.column(EMAIL) == Err(Missing::Repeated) {
             faults.push(Fault::of_line(table.head(), table.lacks(EMAIL, Missing::Repeated)));
         }
-        let (did, email) = (table.column(DID), table.column(EMAIL).ok());
+        let (did, email) = (table.column(DID), people.map_or(table.column(EMAIL).ok(), |people| people.email));
         match (did, email) {
             _ if people.is_some() => {
-                let has_name = people.is_some_and(|people| people.name.is_some());
-                let absent = [(NAME, !has_name), (EMAIL, table.column(EMAIL) == Err(Missing::Absent))];
-                for (column, _) in absent.into_iter().filter(|(_, is_absent)| *is_absent) {
-                    faults.push(Fault::of_line(table.head(), table.lacks(column, Missing::Absent)));
+                if people.is_some_and(|people| people.name.is_none()) {
+                    faults.push(Fault::of_line(table.head(), table.lacks(NAME, Missing::Absent)));
                 }
             }
             (Ok(_), _) => {}
@@ -376,7 +374,7 @@ impl Batch {
         if did.is_empty() {
             let is_address =
                 email.split_once('@').is_some_and(|(name, host)| !name.is_empty() && host.contains('.'));
-            return match (self.by_email, is_address) {
+            return match (self.by_email, is_address || (email.is_empty() && self.people.is_some())) {
                 (true, true) => Ok(Person::Address(email.to_lowercase())),
                 (true, false) => {
                     Err(Fault::at(line, EMAIL, format!("`{}` is not an e-mail address", shown(email))))
@@ -407,6 +405,8 @@ impl Batch {
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();
         skills.sort();
         let person = order.to.as_ref().map(Did::as_str).or(order.email.as_deref());
+        let named = self.people.filter(|_| person == Some("")).map(|people| people.full_name(&self.table, at));
+        let person = named.as_deref().or(person);
         let name = by_name.then(|| {
             cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None)
         });

@@ -73,14 +73,14 @@ struct One {
     to: Option<Did>,
 
     /// Issue to a name and an e-mail address: writes a certificate and an e-mail with a single-use collection code
-    #[arg(long, group = "deferred", requires_all = ["name", "email"], conflicts_with_all = ["to", "copies"])]
+    #[arg(long, group = "deferred", requires = "name", conflicts_with_all = ["to", "copies"])]
     pickup: bool,
 
     /// The recipient's name, for the printed certificate; it is not in the credential
-    #[arg(long, value_name = "NAME", requires = "email", conflicts_with = "to")]
+    #[arg(long, value_name = "NAME", conflicts_with = "to")]
     name: Option<String>,
 
-    /// The recipient's e-mail address; it is not in the credential
+    /// The recipient's e-mail address, if any; it is not in the credential
     #[arg(long, value_name = "ADDRESS", conflicts_with = "to")]
     email: Option<String>,
 

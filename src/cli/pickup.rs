@@ -220,8 +220,17 @@ pub(super) async fn deliver(
     advise(client, &pickups, screen).await
 }
 
-/// Says which pickups lack a code, and for whom the others work.
+pub(super) fn name_those_without_email(pickups: &[Pickup], screen: &Screen) {
+    for Pickup { row, .. } in pickups {
+        if row.state == PickupState::Waiting && row.email.is_empty() {
+            screen.say(&format!("{} has no address and gets no e-mail: hand over the printed certificate", row.name));
+        }
+    }
+}
+
+/// Says which pickups lack a code or an address, and for whom the codes work.
 pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen) -> Result<(), Error> {
+    name_those_without_email(pickups, screen);
     for Pickup { row, .. } in pickups.iter().filter(|one| one.row.state.is_open() && one.code.is_none()) {
         let PickupRow { name, number, .. } = row;
         screen

@@ -219,6 +219,19 @@ impl Issued {
         }
     }
 
+    /// Keeps a page before any place of it is given, instead of the unused pages of its series. `None` only drops those.
+    pub(crate) fn reserve(&mut self, series: Option<&str>, page: Option<(u32, &Page)>) -> Result<(), StoreError> {
+        let outdated = self.outdated()?;
+        for (number, old) in self.pages()? {
+            if old.series.as_deref() == series && !outdated.contains(&number) && self.given(number)? == 0 {
+                self.database.write(|c| c.execute("delete from status_pages where number = ?1", [number]))?;
+            }
+        }
+        let Some((number, page)) = page else { return Ok(()) };
+        let sql = "insert or replace into status_pages (number, value) values (?1, ?2)";
+        self.database.write(|c| c.execute(sql, params![number, wire::encode(page)]).map(drop))
+    }
+
     fn is_given(&self, place: Place) -> Result<bool, StoreError> {
         let sql = "select 1 from status_places where page = ?1 and place = ?2";
         self.database.read(|c| c.prepare_cached(sql)?.exists(place.key()))

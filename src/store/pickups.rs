@@ -18,10 +18,12 @@ use super::{IssuedRecord, Store, StoreError, database::Database, decode, integer
 pub(super) const TABLES: &str = "
     create table pickups (
         number integer primary key, batch text not null, achievement text not null, email text not null,
-        stage integer not null, expires integer not null, credential blob, search text not null, value blob not null
+        stage integer not null, expires integer not null, credential blob, search text not null, value blob not null,
+        name text not null
     ) strict;
     create index pickups_class on pickups (batch, achievement, stage);
     create index pickups_email on pickups (email);
+    create index pickups_name on pickups (name);
     create index pickups_credential on pickups (credential);
     create table pickup_codes (id blob primary key, number integer not null) strict, without rowid;";
 
@@ -45,7 +47,7 @@ pub(crate) struct PickupRecord {
     #[serde(skip)]
     pub stage: Stage,
     pub name: String,
-    /// In lower case.
+    /// In lower case; empty if the person has none.
     pub email: String,
     pub batch: String,
     pub achievement: String,
@@ -83,6 +85,7 @@ pub(crate) struct PickupQuery<'a> {
     pub achievement: Option<&'a str>,
     pub text: Option<&'a str>,
     pub stage: Option<Stage>,
+    pub without_email: bool,
     /// Whether the code has expired by this instant.
     pub expired: Option<(bool, Timestamp)>,
 }
@@ -105,7 +108,7 @@ impl Pickups<'_> {
         let credential = record.collected.as_ref().map(|one| Id::of(one.credential.as_bytes()).0);
         let search = format!("{}\n{}\n{}", record.name, record.email, record.achievement).to_lowercase();
         let number = self.0.write(|c| {
-            c.prepare_cached("insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)")?
+            c.prepare_cached("insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)")?
                 .execute(params![
                 number,
                 record.batch,
@@ -115,7 +118,8 @@ impl Pickups<'_> {
                 integer(record.expires.unix_ms()),
                 credential,
                 search,
-                wire::encode(&*record)
+                wire::encode(&*record),
+                record.name.to_lowercase()
             ])?;
             let number = c.last_insert_rowid();
             c.prepare_cached("insert or ignore into pickup_codes values (?1, ?2)")?
@@ -135,9 +139,12 @@ impl Pickups<'_> {
         Ok(self.select("number = (select number from pickup_codes where id = ?1)", [secret.id().0])?.pop())
     }
 
-    /// A person's pickups of a batch, newest first.
-    pub fn of_person(&self, email: &str, batch: &str) -> Result<Vec<PickupRecord>, StoreError> {
-        self.select("email = ?1 and +batch = ?2 order by number desc", [email, batch])
+    /// A person's pickups of a batch, newest first. Where either lacks an address, the name decides.
+    pub fn of_person(&self, name: &str, email: &str, batch: &str) -> Result<Vec<PickupRecord>, StoreError> {
+        let same = "number in (select number from pickups where email = nullif(?2, '')
+            union select number from pickups where name = ?1 and (?2 = '' or +email = ''))
+            and +batch = ?3 order by number desc";
+        self.select(same, [name.to_lowercase().as_str(), email, batch])
     }
 
     /// Some of those that match, newest first, and how many match.
@@ -149,17 +156,17 @@ impl Pickups<'_> {
     ) -> Result<(Vec<PickupRecord>, u64), StoreError> {
         const MATCHES: &str = "(?1 is null or batch = ?1) and (?2 is null or achievement = ?2)
             and (?3 is null or instr(search, ?3)) and (?4 is null or stage = ?4)
-            and (?5 is null or (expires <= ?6) = ?5)";
-        let PickupQuery { batch, achievement, .. } = query;
+            and (?5 is null or (expires <= ?6) = ?5) and (not ?7 or email = '')";
+        let PickupQuery { batch, achievement, without_email, .. } = query;
         let (text, stage) = (query.text.map(str::to_lowercase), query.stage.map(|stage| stage as i64));
         let (expired, at) = query.expired.map(|(is, at)| (is, integer(at.unix_ms()))).unzip();
         let total = self.0.read(|c| {
             c.prepare_cached(&format!("select count(*) from pickups where {MATCHES}"))?
-                .query_row(params![batch, achievement, text, stage, expired, at], |row| row.get(0))
+                .query_row(params![batch, achievement, text, stage, expired, at, without_email], |row| row.get(0))
         })?;
         let records = self.select(
-            &format!("{MATCHES} order by number desc limit ?7 offset ?8"),
-            params![batch, achievement, text, stage, expired, at, integer(most), integer(skip)],
+            &format!("{MATCHES} order by number desc limit ?8 offset ?9"),
+            params![batch, achievement, text, stage, expired, at, without_email, integer(most), integer(skip)],
         )?;
         Ok((records, natural(total)))
     }

@@ -118,6 +118,33 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
 }
 
 #[test]
+fn somebody_without_an_address_collects_with_the_printed_code() {
+    let (school, mut ole) = (school(), Knack::new("ole"));
+    let [table, template, out] = ["class.csv", "course.toml", "out"].map(|name| school.file(name));
+    fs::write(&template, "achievement = \"Wound care\"\nskills = [\"wound care\"]\nlevel = 3\n").expect("written");
+    let batch = |rows: &str| {
+        fs::write(&table, rows).expect("written");
+        school.run(&["issue", "batch", &table, "--template", &template, "--pickup", "--out", &out])
+    };
+    assert!(batch("Name,E-mail\nOle Berg,\nOle Berg,ole@example.org\n").stderr.contains("Ole Berg is listed twice"));
+    let said = batch("Name,E-mail\nOle Berg,\nPia Lund,\nIda Roth,ida@example.org\n").ok().stderr;
+    assert!(said.contains("Ole Berg has no address") && !said.contains("Ida Roth has no"), "{said}");
+    let read = |name: &str| fs::read_to_string(format!("{out}/{name}"));
+    assert!(read("1-Ole-Berg.eml").is_err() && read("3-ida@example.org.eml").is_ok());
+    assert!(!read("mail-merge.csv").expect("a table").contains("Ole"));
+
+    batch("Name\nOle Berg\nIda Roth\n").ok();
+    batch("Name,E-mail\nPia Lund,pia@example.org\n").ok();
+    assert_eq!(states(&school).len(), 3, "an address that is added or left out makes no second one");
+    school.json(&["issue", "--pickup", "--name", "Uwe", "--achievement", "Induction", "--out", &out]);
+
+    let page = read("1-Ole-Berg.html").expect("a certificate");
+    ole.up(&[]);
+    let code = page.split("<code>").nth(1).and_then(|rest| rest.split('<').next()).expect("a code");
+    assert_eq!(ole.json(&["import", code])["achievement"], "Wound care");
+}
+
+#[test]
 fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
     let (mut school, [mut maren, mut restored]) = (school(), Knack::cast(["maren", "restored"]));
     let code = pickup(&school, "maren", &[]);

@@ -32,17 +32,24 @@ test("a school corrects a table of DIDs, issues badges that verify, and revokes 
 
   const choose = async (/** @type {string} */ rows) => {
     writeFileSync(table, `name;did;level\n${rows}`);
-    await page.goto(new URL("/certificates", page.url()).href);
-    await page.getByRole("link", { name: "My list has Knack IDs" }).click();
-    await page.getByLabel("Certificate", { exact: true }).fill("First aid {course}");
-    await page.getByRole("combobox", { name: "Skill" }).fill("first aid");
-    await page.getByLabel("Level").selectOption("table");
     await page.locator("input[type=file]").setInputFiles(table);
     await accessible(page);
     await page.getByRole("button", { name: "Preview" }).click();
   };
+  await page.goto(new URL("/certificates", page.url()).href);
+  await page.getByRole("link", { name: "My list has Knack IDs" }).click();
+  await page.getByLabel("Certificate", { exact: true }).fill("First aid {course}");
+  const skill = page.getByRole("combobox", { name: "Skill" });
+  await skill.fill("frist aidd");
+  await page.getByLabel("Level").selectOption("table");
+  await choose(`=cmd|x;${did};3\n`);
+  await page.locator("#skill-fault").waitFor();
+  assert.equal(await skill.inputValue(), "frist aidd");
+
+  // Everything else is entered once: each refusal keeps it.
+  await skill.fill("first aid");
   await choose(`=cmd|x;${did};3\nBen;did:key:z6Mk;2\n`);
-  await page.getByText("Row 3").waitFor();
+  await page.getByText("Row 3: The Knack ID is missing or not valid").waitFor();
   await accessible(page);
   await shot(page, "award-faults");
   assert.deepEqual(school.run("issued"), []);

@@ -1,6 +1,7 @@
 // A school with a class list of names and e-mail addresses, and six students who collect their certificates.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
@@ -113,9 +114,89 @@ test("a class of six collects its certificates with the codes in their e-mails",
   await look(office, "certificates");
 });
 
+test("the school sets up revocation, and a student without e-mail collects from print and sees it revoked", async (t) => {
+  /** @type {Map<string, Buffer>} */
+  const files = new Map();
+  const website = createServer((request, response) => {
+    const file = files.get(request.url ?? "");
+    response.writeHead(file ? 200 : 404, { "content-type": "application/octet-stream" }).end(file);
+  });
+  await new Promise((resolve) => website.listen(0, "127.0.0.1", () => resolve(undefined)));
+  t.after(() => website.close());
+  const { port } = /** @type {import("node:net").AddressInfo} */ (website.address());
+  for (const home of [school, students[0]]) home.run("node", "config", "set", "fetch.allow_loopback", "true");
+  const publish = async () => {
+    for (const link of await office.getByRole("link", { name: "Download list" }).all()) {
+      const saving = office.waitForEvent("download");
+      await link.click();
+      const saved = await saving;
+      files.set(`/lists/${saved.suggestedFilename()}`, readFileSync(await saved.path()));
+    }
+    await office.getByRole("button", { name: "Check my website" }).click();
+    await office.getByText("Published, and good until").nth(1).waitFor();
+  };
+
+  await office.getByRole("link", { name: "Issue certificates" }).click();
+  await office.getByText("you cannot take back a digital certificate").waitFor();
+  await office.getByRole("link", { name: "Set up revocation" }).click();
+  const folder = office.getByLabel("Folder on your website");
+  const save = async (/** @type {string} */ address) => {
+    await folder.fill(address);
+    await office.getByRole("button", { name: "Save address" }).click();
+  };
+  await save("our website");
+  await office.getByRole("link", { name: "Enter the address of a folder" }).waitFor();
+  assert.equal(await folder.inputValue(), "our website");
+  await look(office, "revocation-new");
+  await save("www.school.example/lists/");
+  await office.getByText("https://www.school.example/lists/revocation-").waitFor();
+  await office.getByRole("button", { name: "Turn off for new certificates" }).click();
+  await office.getByRole("link", { name: "Continue without revocation" }).waitFor();
+  await save("www.school.example/typo");
+  await save(`http://127.0.0.1:${port}/lists`);
+  await office.getByText(`${port}/lists/revocation-`).waitFor();
+  assert.equal(await office.getByText("school.example/typo").count(), 0);
+  await publish();
+  await look(office, "revocation");
+  await office.getByRole("link", { name: "Continue" }).click();
+
+  const list = join(school.folder, "paper.csv");
+  writeFileSync(list, "Name;E-Mail\nOle Berg;\nPia Lund;pia@example.org\n");
+  await office.getByLabel("Title", { exact: true }).fill("Hygiene course");
+  await office.getByLabel("Upload your class list").setInputFiles(list);
+  await office.getByRole("button", { name: "Preview" }).click();
+  await office.getByText("1 person has no e-mail address").waitFor();
+  await look(office, "certificates-no-email");
+  await office.getByRole("button", { name: "Issue 2 certificates" }).click();
+  await office.getByRole("link", { name: "E-mail : Pia Lund" }).waitFor();
+  assert.equal(await office.getByRole("link", { name: "E-mail : Ole Berg" }).count(), 0);
+  await look(office, "recipients-no-email");
+  await office.getByRole("link", { name: "Print for Ole Berg" }).click();
+  const ole = await enter(chromium, students[0]);
+  await collect(ole, await office.locator(".certificate code").innerText());
+  await ole.getByRole("link", { name: "Go to my profile" }).click();
+  const card = ole.getByRole("listitem").filter({ has: ole.getByRole("heading", { name: "Hygiene course" }) });
+  await ole.getByRole("button", { name: "Check for revocations" }).click();
+  await card.locator(".row-head .tag.good").waitFor();
+
+  await office.getByRole("link", { name: "Back" }).click();
+  await office.getByText("Revoke", { exact: true }).click();
+  await office.getByRole("button", { name: "Revoke permanently" }).click();
+  await office.getByRole("link", { name: "Publish the new list" }).click();
+  await office.getByRole("button", { name: "Turn off for new certificates" }).click();
+  await office.getByText("have not been collected yet").waitFor();
+  await office.getByRole("button", { name: "Check my website" }).click();
+  await office.getByText("The published list is older than yours").waitFor();
+  await publish();
+  await ole.getByRole("button", { name: "Check for revocations" }).click();
+  await card.locator(".row-head").getByText("Revoked", { exact: true }).waitFor();
+  await look(ole, "collect-revoked");
+});
+
 test("the school corrects a row, resends and revokes, and a student waits while it is offline", async () => {
   const list = join(school.folder, "late.csv");
   writeFileSync(list, "Name;Vorname;Mail\nOkafor;Maren;maren.okafor@example.org\nBrandt;Nils;nils.example.org\nRoth;Eva;eva@example.org\n");
+  await office.getByRole("navigation").getByRole("link", { name: "Certificates" }).click();
   await office.getByRole("link", { name: TITLE }).click();
   await office.getByRole("link", { name: "Add people" }).click();
   await office.getByLabel("Upload your class list").setInputFiles(list);

@@ -23,6 +23,10 @@ impl Code {
     pub const PICKUP_NO_ADDRESS: Code = Code::new("pickup_no_address");
     /// The pickup was collected or revoked, so it gets no new code.
     pub const PICKUP_CLOSED: Code = Code::new("pickup_closed");
+    /// Status lists cannot be published at this URL.
+    pub const STATUS_URL_INVALID: Code = Code::new("status_url_invalid");
+    /// Pickups that can still be collected need the status URL.
+    pub const STATUS_URL_NEEDED: Code = Code::new("status_url_needed");
     /// A text holds no collection code, or a damaged one.
     pub const COLLECTION_INVALID: Code = Code::new("collection_invalid");
     /// A text holds several collection codes.
@@ -50,7 +54,8 @@ impl Code {
 pub struct Certificate {
     /// The recipient's name, for the printed certificate.
     pub name: String,
-    /// The recipient's e-mail address.
+    /// The recipient's e-mail address. Without one, the code is only on the printed certificate.
+    #[serde(default)]
     pub email: String,
     /// The achievement's name; the skills' names when empty.
     #[serde(default)]
@@ -148,7 +153,7 @@ pub struct PickupRow {
     pub number: u64,
     /// The recipient's name.
     pub name: String,
-    /// The recipient's e-mail address.
+    /// The recipient's e-mail address; empty if there is none.
     pub email: String,
     /// The achievement's name.
     pub achievement: String,
@@ -210,6 +215,9 @@ pub struct PickupFilter {
     pub achievement: Option<String>,
     /// The state.
     pub state: Option<PickupState>,
+    /// Only people without an e-mail address.
+    #[serde(default)]
+    pub without_email: bool,
     /// How many to skip.
     pub skip: u64,
     /// How many to list, at most 256.
@@ -324,6 +332,7 @@ methods! {
     RevokePickup "revoke_pickup" { number: u64, reason: Option<String> } -> PickupRow;
     /// Credentials that were issued without a pickup, newest first. `next` is the `before` of the following page.
     ListIssuedDirectly "list_issued_directly" { text: String, before: Option<u64>, most: usize } -> IssuedPage;
+    SetStatusUrl "set_status_url" { url: Option<String> } -> ();
     ListCollections "list_collections" {} -> Vec<KeptCollection>;
     /// Without `kept`, forgets it.
     SetCollection "set_collection" { id: String, kept: Option<KeptCollection> } -> ();

@@ -195,7 +195,9 @@ impl Args {
             }
         }
         let (out, new) = (self.out(), all.iter().filter(|one| one.verdict == Verdict::New).count());
-        if !self.dry_run {
+        if self.dry_run {
+            pickup::name_those_without_email(&granted, screen);
+        } else {
             client.issuer().papers(self.language.unwrap_or_default()).await?.write(&out, &granted, true)?;
             pickup::advise(&client, &granted, screen).await?;
         }

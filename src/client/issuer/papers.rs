@@ -118,13 +118,13 @@ impl Papers {
     /// An unsent e-mail (`.eml`) with the code, and the certificate attached.
     ///
     /// # Errors
-    /// When the pickup has no valid code.
+    /// When the pickup has no valid code, or no address.
     pub fn email(&self, pickup: &Pickup) -> Result<String, Error> {
         let PickupRow { number, name, email, achievement, issuer_name, .. } = &pickup.row;
-        let code = pickup.code.as_deref().ok_or_else(|| {
+        let code = pickup.mailed_code().ok_or_else(|| {
             Error::new(
                 Exit::Refused,
-                format!("pickup {number} has no valid code"),
+                format!("pickup {number} has no valid code or no e-mail address"),
                 "see `knack issuer pickup list`",
             )
         })?;
@@ -162,7 +162,7 @@ impl Papers {
         message.write_to_string().map_err(failed)
     }
 
-    /// A CSV table of the pickups that have a valid code. No cell can become a formula.
+    /// A CSV table of the pickups that have a valid code and an address. No cell can become a formula.
     ///
     /// # Errors
     /// When it cannot be made.
@@ -172,19 +172,20 @@ impl Papers {
         writer
             .write_record(["name", "email", "certificate", "issuer", "code", "code_expires"])
             .map_err(failed)?;
-        for Pickup { row, code } in pickups {
-            let (Some(code), expires) = (code, self.day(row.code_expires)) else { continue };
+        for pickup in pickups {
+            let (row, Some(code)) = (&pickup.row, pickup.mailed_code()) else { continue };
+            let expires = self.day(row.code_expires);
             let cells = [&row.name, &row.email, &row.achievement, &row.issuer_name, code, &expires];
             writer.write_record(cells.map(|cell| plain(cell).into_owned())).map_err(failed)?;
         }
         String::from_utf8(writer.into_inner().map_err(failed)?).map_err(failed)
     }
 
-    /// A recipient's files by name: the certificate, and the e-mail while the code is valid.
+    /// A recipient's files by name: the certificate, and the e-mail if there is a code to send.
     pub(crate) fn files(&self, pickup: &Pickup) -> Result<Vec<(String, String)>, Error> {
         let stem = stem(&pickup.row);
         let mut files = vec![(format!("{stem}.html"), self.certificate(pickup))];
-        if pickup.code.is_some() {
+        if pickup.mailed_code().is_some() {
             files.push((format!("{stem}.eml"), self.email(pickup)?));
         }
         Ok(files)
@@ -232,6 +233,13 @@ impl Papers {
     }
 }
 
+impl Pickup {
+    /// The code, if it is valid and there is an address to send it to.
+    pub(crate) fn mailed_code(&self) -> Option<&String> {
+        self.code.as_ref().filter(|_| !self.row.email.is_empty())
+    }
+}
+
 /// `mail_builder` puts encoded words inside quotation marks, which RFC 2047 forbids, so names are encoded here.
 fn mailbox(name: &str, address: &str) -> Raw<'static> {
     let quoted = || format!("\"{}\"", name.replace('\\', "\\\\").replace('"', "\\\""));
@@ -267,7 +275,8 @@ fn encoded(text: &str) -> Option<String> {
 /// The name of a recipient's files without the extension, safe in any file system and header.
 pub(crate) fn stem(row: &PickupRow) -> String {
     let safe = |c: char| if c.is_ascii_alphanumeric() || "@.-_".contains(c) { c } else { '-' };
-    format!("{}-{}", row.number, row.email.chars().take(100).map(safe).collect::<String>())
+    let person = if row.email.is_empty() { &row.name } else { &row.email };
+    format!("{}-{}", row.number, person.chars().take(100).map(safe).collect::<String>())
 }
 
 fn failed(cause: impl ToString) -> Error {

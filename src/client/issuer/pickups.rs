@@ -1,6 +1,6 @@
 //! Issuing to names and e-mail addresses: each certificate waits as a pickup until its code is used.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX;
 
@@ -54,14 +54,20 @@ impl Issuer<'_> {
             (one.skills, one.level) = (skills, Some(level));
         }
         let (register, mut seen, mut checked) = (Register::read(*self).await?, BTreeSet::new(), Vec::new());
+        // For each name, whether it was listed without an address.
+        let mut names = BTreeMap::new();
         for some in certificates.chunks(ISSUE_AT_ONCE_MAX) {
             for one in self.client.call(&CheckPickups { certificates: some.to_vec(), award_revoked }).await? {
                 let asked = certificates.get(checked.len()).ok_or_else(mismatch)?;
                 checked.push(one.and_then(|(mut prepared, has_pickups)| {
                     let row = &prepared.pickup.row;
-                    if !seen.insert((row.email.clone(), &asked.batch, &asked.achievement, &asked.skills)) {
-                        let message = format!("{} is listed twice for this certificate", row.email);
-                        return Err(Error::new(Exit::Usage, message, "give each person their own address")
+                    let (award, has_none) = ((&asked.batch, &asked.achievement, &asked.skills), row.email.is_empty());
+                    let namesake = names.insert((row.name.to_lowercase(), award), has_none);
+                    let is_namesake = namesake.is_some_and(|had_none| had_none || has_none);
+                    if is_namesake || (!has_none && !seen.insert((row.email.clone(), award))) {
+                        let person = if is_namesake { &row.name } else { &row.email };
+                        let message = format!("{person} is listed twice for this certificate");
+                        return Err(Error::new(Exit::Usage, message, "give each person their own address, or names that differ")
                             .with_code(Code::PICKUP_DUPLICATE));
                     }
                     if !has_pickups {
@@ -122,7 +128,7 @@ impl Issuer<'_> {
         self.with_codes(&[row]).await?.pop().ok_or_else(mismatch)
     }
 
-    /// Makes a new code, which voids the old one. `email` corrects the address; `valid_for_ms` defaults to 30 days.
+    /// Makes a new code, which voids the old one. `email` corrects the address, or if empty removes it; `valid_for_ms` defaults to 30 days.
     ///
     /// # Errors
     /// As [`Issuer::pickup`]; [`Code::PICKUP_CLOSED`] once it is collected or revoked.

@@ -16,7 +16,7 @@ use super::{ExportedList, Issuer};
 use crate::{
     api::{
         Error, Exit, LogOrder, LogReply, LogState, PublishedList, Reply, Request, StatusListRow,
-        exports::ExportedLists,
+        exports::ExportedLists, issuer::pickup::SetStatusUrl,
     },
     client::{
         Client, mismatch,
@@ -69,6 +69,17 @@ pub(crate) enum Health {
 }
 
 impl Issuer<'_> {
+    /// Sets the URL below which status lists are published, and creates the first lists. Without a scheme, it is https. `None`
+    /// removes it. Credentials that were issued before keep their URL.
+    ///
+    /// # Errors
+    /// [`Code::STATUS_URL_INVALID`](crate::api::Code::STATUS_URL_INVALID);
+    /// [`Code::STATUS_URL_NEEDED`](crate::api::Code::STATUS_URL_NEEDED) for `None` while pickups with a status are open.
+    pub async fn set_status_url(&self, url: Option<&str>) -> Result<(), Error> {
+        let whole = |url: &str| if url.contains("://") { url.to_owned() } else { format!("https://{url}") };
+        self.client.call(&SetStatusUrl { url: url.map(str::trim).map(whole) }).await
+    }
+
     /// Signs every status list, and writes each as a file for a web server. A list is valid for 30 days.
     ///
     /// # Errors

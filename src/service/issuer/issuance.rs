@@ -22,10 +22,11 @@ use serde_json::{Map, Value, json};
 
 use super::register::{PURPOSES, name_of};
 use crate::{
-    api::{Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder},
+    api::{Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder},
     clock::now,
     home::{HomeError, IssuerSettings},
     service::{Answer, OpenHome, random_id},
+    settings,
     store::{IssuedRecord, Page, Place, Registered},
 };
 
@@ -185,6 +186,26 @@ impl OpenHome {
             valid_until: order.valid_for_ms.map(|ms| terms.at.plus_ms(ms)),
             status: terms.entries(),
         })
+    }
+
+    /// Sets or removes the URL of status lists. The first lists exist from then on, so they can be published before anything is issued.
+    pub(crate) fn set_status_url(&mut self, url: Option<String>) -> Result<(), Error> {
+        const KEY: &str = "issuer.status_url";
+        let Some(url) = url else {
+            if self.has_open_pickups_with_status()? {
+                let message = "certificates that are not collected yet need the status URL";
+                return Err(Error::new(Exit::Refused, message, "revoke them first").with_code(Code::STATUS_URL_NEEDED));
+            }
+            settings::unset(&self.home, KEY)?;
+            let series = self.store.issued.series(|| random_number().map_err(Error::from))?;
+            return Ok(self.store.issued.reserve(series.as_deref(), None)?);
+        };
+        let issuer = IssuerSettings { status_url: Some(url), ..self.home.config()?.issuer };
+        let base = status_base(&issuer).map_err(|e| e.with_code(Code::STATUS_URL_INVALID))?;
+        if let Some((place, page)) = self.terms(&issuer, Algorithm::EdDsa, Format::Jcs, true)?.place {
+            self.store.issued.reserve(page.series.as_deref(), Some((place.page, &page)))?;
+        }
+        Ok(settings::set(&self.home, KEY, &base)?)
     }
 
     /// Who signs with what, and where the status will stand.

@@ -62,7 +62,7 @@ impl OpenHome {
         award_revoked: bool,
     ) -> Result<(Verdict, PickupRecord, bool), Error> {
         let new = self.draft_pickup(certificate)?;
-        let mut earlier = self.store.pickups().of_person(&new.email, &new.batch)?;
+        let mut earlier = self.store.pickups().of_person(&new.name, &new.email, &new.batch)?;
         earlier.retain(|old| is_same_achievement(&old.achievement, &new.achievement));
         let mut barred = None;
         for old in &earlier {
@@ -167,6 +167,7 @@ impl OpenHome {
             achievement: filter.achievement.as_deref(),
             text: filter.text.as_deref(),
             stage,
+            without_email: filter.without_email,
             expired,
         };
         let most = filter.most.unwrap_or(ROWS_MAX).min(ROWS_MAX);
@@ -250,6 +251,17 @@ impl OpenHome {
         Ok(Handover::Issued(issued.text))
     }
 
+    /// Whether a pickup that can still be collected is to get a status.
+    pub(super) fn has_open_pickups_with_status(&self) -> Result<bool, Error> {
+        for stage in [Stage::Waiting, Stage::Restored] {
+            let query = PickupQuery { stage: Some(stage), ..PickupQuery::default() };
+            if self.store.pickups().list(&query, 0, u32::MAX.into())?.0.iter().any(|record| record.status) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     fn pickup_record(&self, number: u64) -> Result<PickupRecord, Error> {
         self.store.pickups().get(number)?.ok_or_else(|| {
             Error::new(
@@ -324,7 +336,7 @@ fn order(record: &PickupRecord, holder: Did) -> IssueOrder {
         registered: Registered {
             batch: Some(record.batch.clone()).filter(|batch| !batch.is_empty()),
             name: Some(record.name.clone()),
-            email: Some(record.email.clone()),
+            email: Some(record.email.clone()).filter(|email| !email.is_empty()),
         },
         ..IssueOrder::new(holder, record.skills.clone(), record.level)
     }
@@ -352,10 +364,11 @@ fn line(what: &str, text: &str) -> Result<String, Error> {
     Err(Error::new(Exit::Usage, fault, "correct it"))
 }
 
+/// An address, or none.
 fn email(text: &str) -> Result<String, Error> {
-    is_email(text.trim()).then(|| text.trim().to_lowercase()).ok_or_else(|| {
+    (text.trim().is_empty() || is_email(text.trim())).then(|| text.trim().to_lowercase()).ok_or_else(|| {
         let message = format!("`{}` is not an e-mail address", shown(text));
-        Error::new(Exit::Usage, message, "write one address in ASCII, such as ada@example.org")
+        Error::new(Exit::Usage, message, "write one address in ASCII, such as ada@example.org, or none")
             .with_code(Code::PICKUP_EMAIL)
     })
 }

@@ -9,12 +9,13 @@ use super::{
     parts::tag,
     publishing,
     recipients::{PLACE, address},
+    revocation,
     sent::Sent,
     site::{Answer, Outcome, Site},
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, IssuedRow, Standing, StatusListRow},
+    api::{Error, Exit, IssuedRow, Standing},
     client::issuer::status_lists::Health,
 };
 
@@ -37,19 +38,28 @@ pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Res
 
 /// The status lists and the transparency log, if the issuer has any.
 pub(super) async fn publication(site: &Site, language: Language, health: &[Health]) -> Result<Markup, Error> {
-    let issuer = site.client().issuer();
-    let (lists, log) = (issuer.status_lists(Format::Jcs, Vec::new()).await?, issuer.log_state().await.ok());
+    let log = site.client().issuer().log_state().await.ok();
+    let check = html! {
+        form.actions method="post" action="/awarded/look" { (check_button(language)) }
+        p { a href={ "/revocation?back=" (PLACE) } { (language.say("revocation-change")) } }
+    };
     Ok(html! {
-        (published(language, &lists, health))
+        (revocation::offer(site, language, PLACE)?)
+        (lists(site, language, health, &check).await?)
         @if let Some(log) = &log { (publishing::show_log(language, log)) }
     })
 }
 
-/// The lists that others read, each to be saved and put on the issuer's website.
-fn published(language: Language, lists: &[StatusListRow], health: &[Health]) -> Markup {
-    html! {
+pub(super) fn check_button(language: Language) -> Markup {
+    html! { button.slim { (language.say("lists-look")) } span.hint { (language.say("lists-look-why")) } }
+}
+
+/// The lists that others read, each to be saved and put on the issuer's website. `check` is the form that asks the website.
+pub(super) async fn lists(site: &Site, language: Language, health: &[Health], check: &Markup) -> Result<Markup, Error> {
+    let lists = site.client().issuer().status_lists(Format::Jcs, Vec::new()).await?;
+    Ok(html! {
         @if !lists.is_empty() {
-            section {
+            section.status-lists {
                 h2 { (language.say("lists")) }
                 p { (language.say("lists-why")) }
                 ul.panel.ruled-list {
@@ -67,13 +77,10 @@ fn published(language: Language, lists: &[StatusListRow], health: &[Health]) -> 
                         }
                     }
                 }
-                form.actions method="post" action="/awarded/look" {
-                    button.slim { (language.say("lists-look")) }
-                    span.hint { (language.say("lists-look-why")) }
-                }
+                (check)
             }
         }
-    }
+    })
 }
 
 fn table(language: Language, rows: &[IssuedRow]) -> Markup {

@@ -12,9 +12,13 @@ use knackmesh_protocol::limits::PAGE_BATCHES_MAX;
 use maud::{Markup, html};
 
 use super::{
-    certificates::PLACE,
+    super::frame,
+    certificates::{PLACE, YEARS},
     class_list::Draft,
-    dates, parts,
+    dates,
+    form::Form,
+    labels::{self, Labels, Wanted},
+    parts, revocation,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
@@ -85,8 +89,9 @@ impl Tables {
 }
 
 /// The template that a form stands for. Braces in it are braces: only the level can come from the table.
-fn template(sent: &Sent, has_status: bool) -> Result<Template, Error> {
-    let plain = |name: &str| sent.get(name).replace('{', "{{").replace('}', "}}");
+fn template(sent: &Sent, skills: &str, has_status: bool) -> Result<Template, Error> {
+    let escaped = |text: &str| text.replace('{', "{{").replace('}', "}}");
+    let plain = |name: &str| escaped(sent.get(name));
     let mut written = toml::Table::new();
     for (key, value) in [
         ("achievement", plain("badge")),
@@ -103,113 +108,149 @@ fn template(sent: &Sent, has_status: bool) -> Result<Template, Error> {
     };
     written.insert("level".to_owned(), level.into());
     let skill =
-        if sent.get("skill").is_empty() { format!("credential:{}", plain("badge")) } else { plain("skill") };
+        if skills.is_empty() { format!("credential:{}", plain("badge")) } else { escaped(skills) };
     written.insert("skills".to_owned(), vec![toml::Value::from(skill)].into());
     if !["", "none"].contains(&sent.get("valid")) {
         written.insert("expires".to_owned(), sent.get("valid").into());
     }
     written.insert("status".to_owned(), (has_status && !sent.get("cancel").is_empty()).into());
-    let wrong = |e: String| Error::new(Exit::Usage, e, "go back, and mend what is named");
+    let wrong = |e: String| Error::new(Exit::Usage, e, "correct the form");
     let text = toml::to_string(&written).map_err(|e| wrong(e.to_string()))?;
     Template::read(&text).map_err(|e| wrong(e.to_string()))
 }
 
 pub(crate) fn show(site: &Site, language: Language) -> Outcome {
-    let has_status = site.has_status_lists()?;
+    let mut form = Form::new(language);
+    for (field, value) in [("level", "3"), ("round", "1"), ("cancel", "1")] {
+        form.sent.set(field, value);
+    }
+    draw(site, &form, &[])
+}
+
+/// `faults` are those of the table's rows.
+fn draw(site: &Site, form: &Form, faults: &[Fault]) -> Outcome {
+    let (language, has_status) = (form.language, site.has_status_lists()?);
+    let levels = (1..=5_u8).map(|level| (level.to_string(), language.say(&format!("level-{level}"))));
+    let levels = levels.chain([("table".to_owned(), language.say("award-level-table"))]);
+    let years = YEARS.map(|years| (format!("{years}y"), language.with("certs-years", [("years", years.into())])));
+    let validity = [("none".to_owned(), language.say("award-no-end"))].into_iter().chain(years);
+    let choice = |name: &str, label: &str| {
+        html! { label.pick { input type="checkbox" name=(name) value="1" checked[!form.sent.get(name).is_empty()]; (language.say(label)) } }
+    };
+    let is_faulty = form.is_faulty("table");
     let title = language.say("award-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("award-how")) " " a href="/certificates/new" { (language.say("award-by-name")) } } }
-        form.flow method="post" action="/award" enctype="multipart/form-data" {
+        (form.summary())
+        (revocation::offer(site, language, "/award")?)
+        form.flow.class-form method="post" action="/award" enctype="multipart/form-data" {
             fieldset {
                 legend { (language.say("award-badge")) }
                 div.panel {
-                    div.field { label for="badge" { (language.say("award-name")) } input #badge name="badge" required; }
-                    div.field {
-                        label for="skill" { (language.say("award-skill")) }
-                        input #skill name="skill" data-suggest="/suggest?people=1" autocomplete="off";
-                    }
-                    div.field { label for="criteria" { (language.say("award-criteria")) } input #criteria name="criteria"; }
+                    (form.field("badge", "award-name").required())
+                    (labels::picker(form, "skill", "award-skill", Wanted::Either))
+                    (form.field("criteria", "award-criteria"))
                     div.line {
-                        div.field {
-                            label for="level" { (language.say("certs-level")) }
-                            select #level name="level" {
-                                (parts::levels(language, 3))
-                                option value="table" { (language.say("award-level-table")) }
-                            }
-                        }
-                        div.field {
-                            label for="valid" { (language.say("award-valid")) }
-                            select #valid name="valid" {
-                                option value="none" { (language.say("award-no-end")) }
-                                @for years in [1u8, 2, 3, 5] { option value={ (years) "y" } { (language.with("certs-years", [("years", years.into())])) } }
-                            }
-                        }
-                        div.field {
-                            label for="round" { (language.say("award-round")) }
-                            input #round name="round" value="1" aria-describedby="round-hint";
-                            span.hint #round-hint { (language.say("award-round-hint")) }
-                        }
+                        (form.field("level", "certs-level").options(levels))
+                        (form.field("valid", "award-valid").options(validity))
                     }
-                    @if has_status {
-                        label { input type="checkbox" name="cancel" value="1" checked; " " (language.say("award-cancel")) }
-                        label { input type="checkbox" name="award-revoked" value="1"; " " (language.say("award-revoked")) }
-                    } @else { p.hint { (language.say("award-no-cancel")) } }
+                    (form.field("round", "award-round").hint("award-round-hint"))
+                    @if has_status { (choice("cancel", "award-cancel")) (choice("award-revoked", "award-revoked")) }
                 }
             }
             fieldset {
                 legend { (language.say("award-people")) }
+                (form.at("table"))
+                @if !faults.is_empty() { ul { @for fault in faults { (row_fault(language, fault)) } } }
                 div.drop {
                     strong { (language.say("award-drop")) }
                     span.hint #kinds { (language.say("award-kinds")) }
-                    input type="file" name="table" required accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose")) aria-describedby="kinds";
+                    input #table type="file" name="table" required accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose"))
+                        aria-invalid=[is_faulty.then_some("true")] aria-describedby=(if is_faulty { "kinds table-fault" } else { "kinds" });
                     span role="status" {}
                 }
             }
             button.main-action { (language.say("award-check")) }
         }
     };
-    Screen::of(title, PLACE, body)
+    Screen::with_form(title, PLACE, form, body)
+}
+
+fn row_fault(language: Language, fault: &Fault) -> Markup {
+    let said = match fault.column.as_deref() {
+        _ if fault.message.starts_with("the same credential") => "award-fault-twice",
+        Some("did") => "award-fault-id",
+        Some("level") => "award-fault-level",
+        _ => "award-fault-other",
+    };
+    html! {
+        li {
+            @if let Some(line) = fault.line { (language.with("award-row", [("row", line.into())])) ": " }
+            (language.say(said))
+            (frame::technical(language, Some(&fault.message)))
+        }
+    }
 }
 
 /// Checks a table, and issues nothing.
 pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let template = template(&sent, site.has_status_lists()?)?;
-    let Some(file) = sent.files.first() else {
-        return Err(Error::new(Exit::Usage, "no table was chosen", "go back, and choose one"));
+    let mut form = Form::of(language, sent);
+    form.required("badge");
+    let typed = form.sent.get("skill").to_owned();
+    let mut checked = plan(site, &mut form, &typed).await;
+    let names_skill = |fault: &Fault| typed.split(';').any(|name| fault.message.contains(&format!("`{}`", name.trim())));
+    // A skill is part of an award's identity as it was typed, so only a name that the node does not know is replaced.
+    if !typed.is_empty() && checked.as_ref().is_err_and(|faults| faults.iter().any(names_skill)) {
+        let skills = Labels::new(site, language).read_all(&mut form, "skill", Wanted::Either);
+        let skills: Vec<String> = skills.iter().map(|picked| picked.id.to_string()).collect();
+        checked = plan(site, &mut form, &skills.join(";")).await;
+    }
+    let faults = match checked {
+        Ok(plan) => return Ok(Answer::Go(format!("/award/{}", site.tables().add(plan)))),
+        Err(faults) => faults,
     };
-    let bytes = file.bytes.clone();
-    let options =
-        BatchOptions { award_revoked: !sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
-    let roster = match site.work(move |_| Roster::read(template, &bytes, options)).await? {
-        Ok(roster) => roster,
-        Err(fault) => return faulty(language, &[fault]),
-    };
-    let number = match site.client().issuer().check_batch(&roster, drop).await? {
-        Ok(plan) => site.tables().add(plan),
-        Err(faults) => return faulty(language, &faults),
-    };
-    Ok(Answer::Go(format!("/award/{number}")))
+    if !faults.is_empty() {
+        let count = language.with("award-faults", [("faults", faults.len().into())]);
+        form.fault("table", format!("{count}. {}", language.say("award-faults-why")));
+    } else if !form.is_faulty("table") {
+        form.fault("table", language.say("certs-list-again"));
+    }
+    draw(site, &form, &faults)
 }
 
-fn faulty(language: Language, faults: &[Fault]) -> Outcome {
-    let title = language.with("award-faults", [("faults", faults.len().into())]);
-    let body = html! {
-        div.trouble role="alert" tabindex="-1" autofocus {
-            h1 { (title) }
-            p { (language.say("award-faults-why")) }
-            ul {
-                @for fault in faults {
-                    li {
-                        @if let Some(line) = fault.line { (language.with("award-row", [("row", line.into())])) ": " }
-                        @if let Some(column) = &fault.column { (column) ": " }
-                        span lang="en" { (fault.message) }
-                    }
-                }
-            }
-            a href="/award" { (language.say("award-again")) }
-        }
+/// The plan, or the faults of the table's rows. Any other fault is marked in the form.
+async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, Vec<Fault>> {
+    let language = form.language;
+    let Some(bytes) = form.sent.files.first().map(|file| file.bytes.clone()) else {
+        form.fault("table", language.say("certs-list-missing"));
+        return Err(Vec::new());
     };
-    Screen::of(language.with("trouble", [("what", title.clone().into())]), PLACE, body)
+    if form.has_faults() {
+        return Err(Vec::new());
+    }
+    let mark = |form: &mut Form, error: Error| {
+        form.error("", &error);
+        Vec::<Fault>::new()
+    };
+    let template = site.has_status_lists().and_then(|has_status| template(&form.sent, skills, has_status));
+    let template = template.map_err(|error| mark(form, error))?;
+    let options =
+        BatchOptions { award_revoked: !form.sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
+    let roster = site.work(move |_| Roster::read(template, &bytes, options)).await;
+    let roster = roster.map_err(|error| mark(form, error))?.map_err(|fault| {
+        form.fault("table", language.say("certs-list-unread"));
+        mark(form, Error::new(Exit::Usage, fault.message, ""))
+    })?;
+    if roster.table().texts("did").is_none() {
+        form.fault("table", language.say("award-fault-no-ids"));
+    }
+    if form.sent.get("level") == "table" && roster.table().texts("level").is_none() {
+        form.fault("level", language.say("award-fault-no-levels"));
+    }
+    if form.has_faults() {
+        return Err(Vec::new());
+    }
+    site.client().issuer().check_batch(&roster, drop).await.map_err(|error| mark(form, error))?
 }
 
 /// A table that was found good: all of it, before and after it is signed.
@@ -238,7 +279,7 @@ pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcom
             }
         } @else {
             div.head { h1 { (title) } p { (language.say("award-ready-why")) } }
-            @if let Some((first, _)) = table.plan.badges().next() { (reads(language, &first, &by)) }
+            @if let Some((first, _)) = table.plan.badges().next() { (reads(site, language, &first, &by)) }
         }
         (parts::notes(&language.say("award-notes"), &table.plan.notes()))
         (skipped(language, table.plan.skipped()))
@@ -258,12 +299,15 @@ pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcom
 }
 
 /// What whoever is shown the badge reads.
-fn reads(language: Language, order: &IssueOrder, by: &str) -> Markup {
+fn reads(site: &Site, language: Language, order: &IssueOrder, by: &str) -> Markup {
+    let labels = Labels::new(site, language);
+    let skills: Vec<String> =
+        order.skills.iter().map(|skill| labels.named(skill.trim_start_matches("credential:"))).collect();
     let until = order.valid_for_ms.map(|ms| dates::day(language, now().plus_ms(ms)));
     let facts = [
         ("award-name", order.achievement.clone().unwrap_or_default()),
         ("award-by", order.issuer_name.clone().unwrap_or_else(|| by.to_owned())),
-        ("award-skill", format!("{} ({})", order.skills.join(", "), parts::level(language, order.level))),
+        ("award-skill", format!("{} ({})", skills.join(", "), parts::level(language, order.level))),
         ("award-criteria", order.criteria.clone().unwrap_or_default()),
         ("award-until", until.unwrap_or_else(|| language.say("award-no-end"))),
         ("award-cancel", language.say(if order.status { "award-yes" } else { "award-no" })),

@@ -7,7 +7,7 @@ use super::{
     class_list, dates,
     form::Form,
     labels::{self, Labels, Wanted},
-    parts,
+    parts, revocation,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
@@ -28,7 +28,7 @@ use crate::{
 
 pub(super) const PLACE: &str = "/certificates";
 const CLASSES_A_PAGE: u64 = 20;
-const YEARS: [u64; 4] = [1, 2, 3, 5];
+pub(super) const YEARS: [u64; 4] = [1, 2, 3, 5];
 const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1000;
 
 /// The classes; without any, the form for the first.
@@ -124,6 +124,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let body = html! {
         div.head { h1 { (title) } p { (language.say("certs-how")) } }
         (form.summary())
+        (revocation::offer(site, language, "/certificates/new")?)
         form.flow.class-form method="post" action="/certificates/new" enctype="multipart/form-data" {
             @if is_unnamed {
                 fieldset {
@@ -180,7 +181,6 @@ pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outco
         .await?;
     match table {
         Some(Ok(table)) if !form.has_faults() => {
-            let class = Certificate { status: site.has_status_lists()?, ..class };
             let years = Some(form.sent.get("valid").to_owned()).filter(|valid| !valid.is_empty());
             match class_list::begin(site, class, years, table).await {
                 Ok(address) => return Ok(Answer::Go(address)),

@@ -9,7 +9,7 @@ use super::{
     certificates::PLACE,
     downloads,
     form::Form,
-    parts,
+    parts, revocation,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
@@ -101,7 +101,8 @@ impl List {
     }
 
     /// Fails on what no correction of a row can fix.
-    async fn check(self, site: &Site) -> Result<Draft, Error> {
+    async fn check(mut self, site: &Site) -> Result<Draft, Error> {
+        self.class.status = site.has_status_lists()?;
         let kept = self.people.iter().filter(|(_, is_out)| !is_out);
         let certificates = kept.map(|(person, _)| self.certificate(person)).collect();
         let plan = site.client().issuer().check_pickups(certificates, self.award_revoked).await?;
@@ -151,6 +152,11 @@ impl Draft {
             .count()
     }
 
+    /// Whether the person gets a new certificate, and has no address.
+    fn is_print_only(&self, at: usize) -> bool {
+        self.findings[at] == Finding::Good(Verdict::New) && self.list.people[at].0.email.is_empty()
+    }
+
     fn first_new(&self) -> Option<&Prepared> {
         self.plan.checked().iter().flatten().find(|one| one.verdict == Verdict::New)
     }
@@ -171,9 +177,12 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     let from = asked.parsed("from")?.unwrap_or(0);
     let has_revoked = list.award_revoked || draft.plan.count(Verdict::Revoked) > 0;
     let failures = draft.failures_kept();
+    let print_only = (0..draft.findings.len()).filter(|at| draft.is_print_only(*at)).count();
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
         @if failures > 0 { p.note.care { (language.with("certs-failed-rows", [("n", failures.into())])) } }
+        @if print_only > 0 { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
+        (revocation::offer(site, language, &format!("/certificates/list/{number}"))?)
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
             input type="hidden" name="count" value=(new);
             @if let Some(preview) = &preview {
@@ -191,7 +200,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
             @if has_revoked {
                 label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
             }
-            p.hint { (language.say("certs-private")) @if !list.class.status { " " (language.say("certs-no-status")) } }
+            p.hint { (language.say("certs-private")) }
             p.actions {
                 @if preview.is_some() {
                     button.main-action name="do" value="issue" { (language.with("certs-issue", [("n", new.into())])) }
@@ -233,10 +242,10 @@ fn columns(language: Language, list: &List) -> Markup {
     }
 }
 
-/// Rows with problems come first, then those of people who did not pass.
+/// Rows with problems come first, then those of people who did not pass, then those without an address.
 fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
     let mut order: Vec<usize> = (0..draft.findings.len()).collect();
-    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.has_failed(*at)));
+    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.has_failed(*at), !draft.is_print_only(*at)));
     let (all, has_dates) = (order.len(), draft.list.columns.date.is_some());
     let cells = [("name", "certs-name"), ("email", "certs-email"), ("date", "certs-date")];
     let cells = &cells[..if has_dates { 3 } else { 2 }];
@@ -290,6 +299,7 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
                         aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault.map(|_| format!("fault-{at}"))];
                     @if let Some(said) = fault { span.wrong id={ "fault-" (at) } { (language.say(said)) } }
                     @if let Some(remark) = remark.filter(|_| *cell == "name") { (parts::tag("none", &language.say(remark))) }
+                    @if *cell == "email" && draft.is_print_only(at) { (parts::tag("care", &language.say("certs-no-email"))) }
                     @if *cell == "name" && draft.has_failed(at) { (parts::tag("care", &language.say("certs-failed"))) }
                 }
             }

@@ -1,5 +1,7 @@
 //! Collect a certificate: its holder pastes the code.
 
+use std::sync::{Mutex, PoisonError};
+
 use maud::{Markup, html};
 
 use super::{
@@ -9,7 +11,10 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::{api::Error, client::issuer::CollectionState};
+use crate::{
+    api::Error,
+    client::{issuer::CollectionState, wallet::source::Fetching},
+};
 
 const PLACE: &str = "/profile";
 
@@ -91,6 +96,40 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
 pub(super) async fn forget(site: &Site, id: &str) -> Outcome {
     site.client().wallet().forget_collection(id).await?;
     Ok(Answer::Go("/collect".to_owned()))
+}
+
+/// The button that asks issuers whether they have revoked a certificate.
+pub(crate) fn refresh_offer(language: Language) -> Markup {
+    html! {
+        form.actions method="post" action="/badges/refresh" {
+            button.slim { (language.say("collect-refresh")) }
+            span.hint { (language.say("collect-refresh-why")) }
+        }
+    }
+}
+
+pub(super) async fn refresh(site: &Site, language: Language) -> Outcome {
+    let failures = Mutex::new(Vec::new());
+    let note = |event: Fetching<'_>| {
+        let failure = match event {
+            Fetching::Asking(_) => return,
+            Fetching::Problem(reason) => reason.to_owned(),
+            Fetching::Failed(error) => error.to_string(),
+        };
+        failures.lock().unwrap_or_else(PoisonError::into_inner).push(failure);
+    };
+    site.client().wallet().refresh(&note).await?;
+    let failures = failures.into_inner().unwrap_or_else(PoisonError::into_inner);
+    if failures.is_empty() {
+        return Ok(Answer::Go(format!("{PLACE}#certificates")));
+    }
+    let title = language.say("collect-refresh-failed");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("collect-refresh-failed-why")) } }
+        (frame::technical(language, Some(&failures.join("; "))))
+        p.actions { a.button.main-action href={ (PLACE) "#certificates" } { (language.say("collect-to-profile")) } }
+    };
+    Screen::of(title, PLACE, body)
 }
 
 /// A note for each code that waits for its issuer, or was refused meanwhile.

@@ -67,7 +67,7 @@ pub(super) async fn certificate(site: &Site, language: Language, number: u64) ->
 }
 
 pub(super) async fn email(site: &Site, language: Language, number: u64) -> Outcome {
-    let pickup = one(site, language, number).await?.filter(|pickup| pickup.code.is_some());
+    let pickup = one(site, language, number).await?.filter(|pickup| pickup.mailed_code().is_some());
     let Some(pickup) = pickup else { return Ok(Answer::Nothing) };
     let text = papers(site, language).await?.email(&pickup)?;
     Ok(Answer::File("message/rfc822", format!("{}.eml", stem(&pickup.row)), text.into_bytes()))

@@ -8,6 +8,7 @@ pub(super) mod collecting;
 mod downloads;
 mod publishing;
 mod recipients;
+mod revocation;
 
 use super::{dates, form, labels, parts, sent, site, words};
 
@@ -26,6 +27,10 @@ screens! { v:
     get "/recipients/{pickup}/print" => downloads::print(&v.site, v.language, v.number(1)).await,
     get "/recipients/{pickup}/certificate.html" => downloads::certificate(&v.site, v.language, v.number(1)).await,
     get "/recipients/{pickup}/message.eml" => downloads::email(&v.site, v.language, v.number(1)).await,
+    get "/revocation" => revocation::show(&v.site, v.language, v.sent).await,
+    post "/revocation" => revocation::save(&v.site, v.language, v.sent).await,
+    post "/revocation/check" => revocation::check(&v.site, v.language, v.sent).await,
+    post "/badges/refresh" => collecting::refresh(&v.site, v.language).await,
     get "/collect" => collecting::show(&v.site, form::Form::new(v.language)).await,
     post "/collect" => collecting::collect(&v.site, v.language, v.sent.get("code")).await,
     get "/collect/{code}" => collecting::result(&v.site, v.language, v.segment(1)).await,

@@ -31,7 +31,7 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         None => (None, None),
     };
     let (text, skip) = (asked.parsed("q")?, asked.parsed("from")?.unwrap_or(0));
-    Ok(PickupFilter { text, batch, achievement, state: None, skip, most: Some(ROWS_A_PAGE) })
+    Ok(PickupFilter { text, batch, achievement, state: None, without_email: false, skip, most: Some(ROWS_A_PAGE) })
 }
 
 /// This screen's address with the same search, and one more parameter.
@@ -104,6 +104,10 @@ async fn class(
         *total = site.client().issuer().pickups(&all).await?.total;
     }
     let ([waiting, expired, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
+    let print_only =
+        PickupFilter { text: None, state: Some(PickupState::Waiting), without_email: true, skip: 0, ..filter.clone() };
+    let print_only = site.client().issuer().pickups(&print_only).await?;
+    let has_emails = waiting > print_only.total;
     let reach = if waiting > 0 { Some(reach(site, language).await) } else { None };
     let part = |from: u64| [("from", (from + 1).into()), ("to", issued.min(from + PEOPLE_AN_ARCHIVE).into())];
     Ok(html! {
@@ -115,18 +119,29 @@ async fn class(
             }
         }
         section.panel.done[!asked.get("issued").is_empty()] aria-labelledby="send" {
-            h2 #send { (language.say(if waiting > 0 { "certs-send" } else { "certs-files" })) }
-            @if waiting > 0 { p { (language.say("certs-send-how")) } }
+            h2 #send { (language.say(if has_emails { "certs-send" } else { "certs-files" })) }
+            @if has_emails { p { (language.say("certs-send-how")) } }
             p.actions {
                 @for from in (0..issued).step_by(PEOPLE_AN_ARCHIVE as usize) {
                     a.button.main-action[from == 0] href={ "/recipients/certificates.zip?class=" (number) "&from=" (from) } download {
                         @if issued > PEOPLE_AN_ARCHIVE { (language.with("certs-zip-part", part(from))) } @else { (language.say("certs-zip")) }
                     }
                 }
-                @if waiting > 0 { a href={ "/recipients/mail-merge.csv?class=" (number) } download { (language.say("certs-csv")) } }
+                @if has_emails { a href={ "/recipients/mail-merge.csv?class=" (number) } download { (language.say("certs-csv")) } }
                 a href={ "/certificates/new?class=" (number) } { (language.say("certs-add-people")) }
             }
             @if let Some(reach) = reach { (reach) }
+        }
+        @if print_only.total > 0 {
+            div.note.care {
+                p { (language.with("certs-no-email-rows", [("n", print_only.total.into())])) }
+                ul {
+                    @for row in print_only.rows.iter().rev() {
+                        li { a href={ "/recipients/" (row.number) "/print" } { (language.with("certs-print-for", [("name", row.name.as_str().into())])) } }
+                    }
+                    @if print_only.total > ROWS_A_PAGE { li { (language.say("certs-no-email-more")) } }
+                }
+            }
         }
         @if expired + restored > 0 {
             form.note.care method="post" action="/recipients/renew" {
@@ -170,14 +185,14 @@ fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &S
                         tr role="row" {
                             th scope="row" role="rowheader" {
                                 a href={ "/recipients/" (row.number) } { (row.name) }
-                                small.recipient-email { (row.email) }
+                                small.recipient-email { (email(language, row)) }
                             }
                             @if !is_class { td role="cell" data-name=(language.say("award-name")) { (row.achievement) } }
                             td role="cell" data-name=(language.say("award-state")) { (state(language, row)) }
                             td role="cell" data-name=(language.say("certs-files")) {
                                 @let whose = html! { span.quiet { ": " (row.name) } };
                                 span.jump {
-                                    @if row.state == PickupState::Waiting {
+                                    @if row.state == PickupState::Waiting && !row.email.is_empty() {
                                         a href={ "/recipients/" (row.number) "/message.eml" } download { (language.say("certs-email")) (whose) }
                                     }
                                     @if row.state != PickupState::Revoked {
@@ -197,6 +212,10 @@ fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &S
             }
         }
     }
+}
+
+fn email(language: Language, row: &PickupRow) -> String {
+    if row.email.is_empty() { language.say("certs-no-email") } else { row.email.clone() }
 }
 
 fn state(language: Language, row: &PickupRow) -> Markup {
@@ -222,6 +241,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         form.sent.set("email", row.email.as_str());
     }
     let (is_waiting, is_revoked) = (row.state == PickupState::Waiting, row.state == PickupState::Revoked);
+    let has_email = !row.email.is_empty();
     let consequence = match (is_revoked, row.standing) {
         (false, None) => "certs-revoke-code",
         (false, Some(Standing::NoStatus)) => "certs-revoke-unseen",
@@ -233,20 +253,23 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
     let body = html! {
         div.head { h1 { (row.name) } p { a href={ "/recipients?class=" (number) } { (row.achievement) } } }
         (form.summary())
-        @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say("certs-resent")) } }
+        @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say(if has_email { "certs-resent" } else { "certs-resent-print" })) } }
         section.panel {
             dl.facts {
                 div { dt { (language.say("award-state")) } dd { (state(language, &row)) } }
-                div { dt { (language.say("certs-email")) } dd { (row.email) } }
+                div { dt { (language.say("certs-email")) } dd { (email(language, &row)) } }
                 @if is_waiting { div { dt { (language.say("certs-code-until")) } dd { (dates::day(language, row.code_expires)) } } }
             }
             @if row.state == PickupState::Restored { p.note.care { (language.say("certs-restored-why")) } }
             @if is_revoked {
                 p.note.care { (language.say(consequence)) }
+                @if row.standing == Some(Standing::Revoked) {
+                    p.actions { a.button.main-action href={ "/revocation?back=" (here) } { (language.say("revocation-publish")) } }
+                }
             } @else {
                 p.actions {
-                    @if is_waiting { a.button.main-action href={ (here) "/message.eml" } download { (language.say("certs-download-email")) } }
-                    a.button href={ (here) "/print" } { (language.say("certs-print")) }
+                    @if is_waiting && has_email { a.button.main-action href={ (here) "/message.eml" } download { (language.say("certs-download-email")) } }
+                    a.button.main-action[is_waiting && !has_email] href={ (here) "/print" } { (language.say("certs-print")) }
                     a href={ (here) "/certificate.html" } download { (language.say("certs-download")) }
                 }
             }
@@ -255,7 +278,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
             form.panel method="post" action=(here) {
                 h2 { (language.say("certs-resend")) }
                 p { (language.say("certs-resend-why")) }
-                (form.field("email", "certs-email").kind("email").required())
+                (form.field("email", "certs-email").kind("email").hint("certs-email-optional"))
                 button.main-action[!is_waiting] name="do" value="resend" { (language.say("certs-resend-now")) }
             }
         }
@@ -284,7 +307,7 @@ pub(super) async fn change(site: &Site, language: Language, number: u64, sent: S
     let issuer = site.client().issuer();
     let (field, done) = match sent.get("do") {
         "resend" => {
-            ("email", issuer.resend_pickup(number, sent.parsed("email")?, None).await.map(|_| "?resent=1"))
+            ("email", issuer.resend_pickup(number, Some(sent.get("email").to_owned()), None).await.map(|_| "?resent=1"))
         }
         "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
         _ => return Ok(Answer::Nothing),
