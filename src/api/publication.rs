@@ -1,5 +1,6 @@
 //! Publishing a summary, and the consent behind it.
 
+pub(crate) mod certified;
 pub(crate) mod consent;
 pub(crate) mod preview;
 pub(crate) mod report;

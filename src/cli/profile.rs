@@ -16,6 +16,7 @@ use crate::{
     api::{
         Error, Exit, ProfileReport,
         place::{self, Place, PlaceReport},
+        publication::certified::ChooseLevel,
     },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
@@ -74,6 +75,14 @@ pub struct Args {
     /// A claim to drop; may be repeated
     #[arg(long, value_name = "NAME")]
     drop: Vec<String>,
+
+    /// Publish your level of this skill without proof where its credential states a lower one; may be repeated
+    #[arg(long, value_name = "NAME")]
+    own_level: Vec<String>,
+
+    /// Publish the credential's level again, which is the default; may be repeated
+    #[arg(long, value_name = "NAME")]
+    certified_level: Vec<String>,
 }
 
 /// `SKILL=LEVEL`, or an occupation or credential, which needs no level.
@@ -143,6 +152,11 @@ impl Args {
             }
         };
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
+        for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
+            for skill in skills {
+                session.publication().choose_level(ChooseLevel { skill, own }).await?;
+            }
+        }
         let place = if place == before { place } else { session.wallet().set_place(place).await? };
         let report =
             Report { profile: &profile, place: (place != Place::default()).then(|| (&place).into()) };

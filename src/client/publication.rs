@@ -1,5 +1,6 @@
 //! Publishing and withdrawing the holder's summary, and the records of consent.
 
+mod certified;
 mod consent;
 pub(crate) mod review;
 

@@ -1,5 +1,6 @@
 //! Drafting a summary, and the record of consent.
 
+mod certified;
 pub(crate) mod consent;
 pub(crate) mod consent_record;
 pub(crate) mod draft;

@@ -76,6 +76,8 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse 
   for (const name of [/^Matches \d+ \(2 new\)/, "Contacted 2", "Interested 2", "Shortlist 1", "Closed 1"]) {
     await page.getByRole("link", { name }).waitFor();
   }
+  await page.getByText(/^Nurse, expert · /).first().waitFor();
+  await page.getByText("Infection Control on the Ward").first().waitFor();
   await look(page, "candidates");
   const stranger = await fetch(url);
   assert.equal(stranger.status, 401, "the link works once");

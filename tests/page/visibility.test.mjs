@@ -1,5 +1,6 @@
 // What the web UI says about being found, on a node that is alone.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 import { Home } from "./home.mjs";
 import { accessible, browser, enter, shot } from "./visit.mjs";
@@ -39,4 +40,28 @@ test("an unconnected profile is not called visible, and the draft stands apart f
   await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByRole("heading", { name: "Not visible yet" }).waitFor();
   assert.equal(published(), 2);
+
+  // A certificate keeps its title, and lowers her own level only if she agrees.
+  const [school, title] = [new Home(), "Wundexpertin für Hämatologie (ICW)"];
+  t.after(() => school.end());
+  const badge = join(school.folder, "badge.json");
+  school.run("issue", "--to", nurse.run("status").did, "--skill", "wound care", "--level", "2", "--achievement", title, "--out", badge);
+  nurse.run("import", badge);
+  assert.match(nurse.run("preview").left_out.join(), /your level 4 of carry out wound care: its credential states 2/);
+  await page.goto(new URL("/others-see", page.url()).href);
+  await page.getByText("your certificate says “basic”, you say “advanced”").waitFor();
+  await page.getByText(`Added: ${title}`).waitFor();
+  const card = () => page.locator("[aria-labelledby=shown] .candidate").innerText();
+  assert.match(await card(), /Basic: carry out wound care/);
+  await accessible(page);
+  await shot(page, "lower-level");
+  await page.getByRole("button", { name: /^Show “advanced” as self-declared/ }).click();
+  await page.getByRole("button", { name: /^Show “basic” with the certificate/ }).waitFor();
+  assert.ok((await card()).includes(title));
+  await page.getByRole("button", { name: "Publish my profile" }).click();
+  await page.getByRole("heading", { name: "Not visible yet" }).waitFor();
+  const levels = (/** @type {{level: number}[]} */ claims) => claims.map((claim) => claim.level).sort();
+  assert.deepEqual(levels(nurse.run("status").published.claims), [1, 3, 4]);
+  nurse.run("profile", "--certified-level", "wound care");
+  assert.deepEqual(levels(nurse.run("preview").content.claims), [1, 2, 3]);
 });

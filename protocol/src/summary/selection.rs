@@ -65,6 +65,14 @@ impl Selection {
         }
     }
 
+    /// Claims `skill` at the holder's own `level` and without backing, if its credential states a lower one.
+    pub fn prefer_own(&mut self, skill: &SkillId, level: Level) {
+        if let Some(claim) = self.claims.iter_mut().find(|c| c.skill == *skill && c.level < level) {
+            *claim = Claim::bare(skill.clone(), level);
+            self.openings.retain(|opening| opening.skill != *skill);
+        }
+    }
+
     /// States an area and hours. Each takes the room of one claim.
     pub fn set_place(&mut self, area: Option<Area>, hours: Option<Hours>) {
         let ids = area.map(Area::id).into_iter().chain(hours.map(Hours::id));

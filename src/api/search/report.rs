@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, rfc3339, schemas};
+use crate::api::{ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, publication::certified::title_among, rfc3339, schemas};
 
 /// The outcome of a query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -287,7 +287,14 @@ fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<Clai
         let claim = found.published.claims().iter().find(|claim| claim.skill == *skill)?;
         Some(claim.state.text().to_owned())
     };
-    let label = |skill: &SkillId| summary.content().label(skill, vocabulary);
+    let titles: Vec<String> = match &found.proof {
+        Proof::Presented(proven) => proven.credentials.iter().map(|(one, _)| one.title()).collect(),
+        _ => Vec::new(),
+    };
+    let label = |skill: &SkillId| match title_among(skill, titles.iter().map(String::as_str)) {
+        Some(title) => knackmesh_protocol::text::shown(title),
+        None => summary.content().label(skill, vocabulary),
+    };
     let own_level = |skill: &SkillId| match &found.proof {
         Proof::Presented(proven) => proven.leaves_level_open(skill),
         _ => false,

@@ -1,5 +1,6 @@
 //! The names of skills and occupations in the reader's language.
 
+mod everyday;
 mod picking;
 
 use std::{
@@ -58,7 +59,14 @@ impl<'s> Labels<'s> {
 
     /// The name of a skill, a licence or an occupation; the English one if there is no other.
     pub(crate) fn of(&self, id: &SkillId) -> String {
-        self.translated(id).unwrap_or_else(|| self.vocabulary.display_name(id).into_owned())
+        let name = self.translated(id).or_else(|| everyday::certificate_title(id));
+        name.unwrap_or_else(|| self.vocabulary.display_name(id).into_owned())
+    }
+
+    /// The same, with an occupation under its everyday title. For display only: a typed title may mean several.
+    pub(crate) fn everyday(&self, id: &SkillId) -> String {
+        let name = self.of(id);
+        everyday::job_title(&name).filter(|_| id.is_occupation()).map_or(name, str::to_owned)
     }
 
     /// The same for an English label or a URI. Any other text stays as it is.

@@ -23,7 +23,7 @@ use crate::{api::Error, clock::now, service::OpenHome, store::KeptCredential};
 /// What a credential states, and whether it verifies.
 #[derive(Debug)]
 pub(crate) struct Digest {
-    id: Id,
+    pub id: Id,
     pub tier: Result<Tier, Unusable>,
     pub skills: Vec<(SkillId, Option<Level>)>,
     /// The claim to hold a credential of this name.

@@ -8,7 +8,10 @@ use super::input::{Body, Page, query_parameters};
 use crate::{
     api::{
         ConsentRow, DeletionsReport, Error, PreviewReport,
-        publication::report::{PublishReport, WithdrawReport},
+        publication::{
+            certified::{ChooseLevel, LevelChoice},
+            report::{PublishReport, WithdrawReport},
+        },
         schemas,
     },
     client::{Client, publication::Publish},
@@ -40,6 +43,18 @@ pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Re
     let (Publication { lease_ms, present }, default) = (body, Publish::default());
     let publish = Publish { lease_ms: lease_ms.unwrap_or(default.lease_ms), present, ..default };
     client.publication().publish(publish).await
+}
+
+pub(super) async fn levels(client: Client) -> Result<Vec<LevelChoice>, Error> {
+    client.publication().level_choices().await
+}
+
+pub(super) async fn choose_level(
+    client: Client,
+    Body(choice): Body<ChooseLevel>,
+) -> Result<Vec<LevelChoice>, Error> {
+    client.publication().choose_level(choice).await?;
+    levels(client).await
 }
 
 pub(super) async fn withdraw(client: Client) -> Result<WithdrawReport, Error> {

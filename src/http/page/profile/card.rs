@@ -52,11 +52,16 @@ impl Backing {
     }
 }
 
-/// A claim's name in the reader's language, or `fallback` where the vocabulary lacks it.
+/// The titles of the owner's certificates, by the claims that name them.
+pub(crate) type Titles = BTreeMap<SkillId, String>;
+
+/// A claim's name in the reader's language, or `fallback` where that says more than the id.
 pub(super) fn name(site: &Site, language: Language, skill: &SkillId, fallback: String) -> String {
     let vocabulary = site.vocabulary();
-    let is_known = vocabulary.get(skill).is_some() || vocabulary.occupation(skill).is_some();
-    if is_known { Labels::new(site, language).of(skill) } else { fallback }
+    let is_known = vocabulary.get(skill).is_some()
+        || vocabulary.occupation(skill).is_some()
+        || licence::credential_name(skill).is_some_and(|name| name == fallback);
+    if is_known { Labels::new(site, language).everyday(skill) } else { fallback }
 }
 
 impl Card {
@@ -92,6 +97,16 @@ impl Card {
         Card::new(site, language, label, content.terms().clone(), claims).at(AreaAndHours::of(content))
     }
 
+    /// With certificates under the titles that their issuers wrote.
+    pub(crate) fn with_titles(mut self, titles: &Titles) -> Card {
+        for one in &mut self.skills {
+            if let Some(title) = titles.get(&one.skill) {
+                one.name.clone_from(title);
+            }
+        }
+        self
+    }
+
     pub(crate) fn at(self, area_and_hours: AreaAndHours) -> Card {
         Card { area_and_hours, ..self }
     }
@@ -122,15 +137,17 @@ impl Card {
     pub(crate) fn render(&self, language: Language) -> Markup {
         let modes: Vec<String> =
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
+        let available = |day| format!("{} {}", language.say("card-available"), day_text(day, language));
         let facts = [
-            ("card-languages", places::languages(language, &self.terms.languages)),
-            (
-                "card-country",
-                self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
-            ),
-            ("card-modes", modes.join(", ")),
-            ("card-available", self.terms.available.map(|day| day_text(day, language)).unwrap_or_default()),
+            self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
+            match places::languages(language, &self.terms.languages) {
+                spoken if spoken.is_empty() => spoken,
+                spoken => format!("{}: {spoken}", language.say("card-languages")),
+            },
+            modes.join(", "),
+            self.terms.available.map(available).unwrap_or_default(),
         ];
+        let facts: Vec<String> = facts.into_iter().filter(|fact| !fact.is_empty()).collect();
         // The headline has the first occupation; it is listed again only for its certificate.
         let is_said = self.occupations.first().is_some_and(|one| one.backing == Backing::SelfDeclared);
         let mut groups: BTreeMap<Backing, BTreeMap<Reverse<Option<Level>>, Vec<&str>>> = BTreeMap::new();
@@ -141,19 +158,23 @@ impl Card {
         html! {
             div.candidate {
                 @if !headline.is_empty() { p.headline { (headline) } }
-                @if !self.label.is_empty() { p.soft { (self.label) } }
-                dl.facts {
-                    @for (name, value) in facts.iter().filter(|(_, value)| !value.is_empty()) {
-                        div { dt { (language.say(name)) } dd { (value) } }
+                @if !self.label.is_empty() || !facts.is_empty() {
+                    p.soft {
+                        @if !self.label.is_empty() { b { (self.label) } @if !facts.is_empty() { " · " } }
+                        (facts.join(" · "))
                     }
-                    @for (backing, levels) in &groups {
-                        div {
-                            dt { (backing.say(language)) }
-                            dd {
-                                @for (Reverse(level), names) in levels {
-                                    p {
-                                        @if let Some(level) = level { b { (sentence(&parts::level(language, *level))) ": " } }
-                                        (names.join(" · "))
+                }
+                @if !groups.is_empty() {
+                    dl.facts {
+                        @for (backing, levels) in &groups {
+                            div {
+                                dt { (backing.say(language)) }
+                                dd {
+                                    @for (Reverse(level), names) in levels {
+                                        p {
+                                            @if let Some(level) = level { b { (sentence(&parts::level(language, *level))) ": " } }
+                                            (names.join(" · "))
+                                        }
                                     }
                                 }
                             }

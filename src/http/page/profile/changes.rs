@@ -22,7 +22,8 @@ pub(super) async fn read(
 ) -> Result<Vec<Change>, Error> {
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
-    let inputs = (&state.published, profile, place, status.credentials, now().unix_ms() / FRESH_MS);
+    let own_levels = site.client().publication().own_levels().await?;
+    let inputs = (&state.published, profile, place, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
     let key = blake3::hash(&serde_json::to_vec(&inputs).unwrap_or_default());
     let known = site.profile().changes.clone().filter(|(known, _)| *known == key);
     if let Some((_, changes)) = known {
@@ -55,7 +56,18 @@ pub(crate) async fn banner(
 }
 
 /// What each change is. Removed details are listed as long as employers can read them.
-pub(super) fn list(site: &Site, language: Language, state: &PublicationState, changes: &[Change]) -> Markup {
+pub(super) async fn list(
+    site: &Site,
+    language: Language,
+    state: &PublicationState,
+    changes: &[Change],
+) -> Result<Markup, Error> {
+    let claims = changes.iter().filter_map(|change| match change {
+        Change::Added(skill) | Change::Removed(skill) | Change::Altered(skill) => Some(skill.clone()),
+        _ => None,
+    });
+    let claims: Vec<_> = claims.collect();
+    let titles = site.client().publication().titles(claims).await?;
     let line = |change: &Change| {
         let (message, skill) = match change {
             Change::Added(skill) => ("changes-added", skill),
@@ -71,14 +83,15 @@ pub(super) fn list(site: &Site, language: Language, state: &PublicationState, ch
             Some(content) => content.label(skill, site.vocabulary()),
             None => skill.to_string(),
         };
-        language.with(message, [("name", card::name(site, language, skill, fallback).into())])
+        let name = titles.get(skill).cloned().unwrap_or_else(|| card::name(site, language, skill, fallback));
+        language.with(message, [("name", name.into())])
     };
-    html! {
+    Ok(html! {
         @if !changes.is_empty() {
             section.note.care aria-labelledby="changes" {
                 h2 #changes { (language.say("changes-title")) }
                 ul { @for change in changes { li { (line(change)) } } }
             }
         }
-    }
+    })
 }

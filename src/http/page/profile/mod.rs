@@ -3,6 +3,7 @@
 pub(super) mod card;
 pub(super) mod changes;
 mod editor;
+mod levels;
 pub(super) mod memory;
 mod overview;
 mod review;
@@ -25,6 +26,7 @@ screens! { v:
     get "/home" => visibility::show(&v.site, v.language).await,
     get "/others-see" => review::show(&v.site, v.language, v.sent).await,
     post "/others-see" => review::publish(&v.site, v.language, v.sent).await,
+    post "/others-see/level" => levels::choose(&v.site, &v.sent).await,
     get "/profile" => overview::show(&v.site, v.language, &v.sent).await,
     post "/profile" => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/profile/upload" => upload::show(v.language),

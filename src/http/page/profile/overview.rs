@@ -7,6 +7,7 @@ use super::{
     card, changes, dates, editor,
     form::Form,
     labels::{Labels, Wanted},
+    levels,
     parts::{self, Names},
     recognising,
     sent::Sent,
@@ -37,13 +38,20 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
     let (language, status) = (form.language, site.status().await?);
     let state = site.client().publication().state().await?;
     let unpublished = changes::read(site, &status, &state).await?;
+    let unpublished = changes::list(site, language, &state, &unpublished).await?;
+    // Before the first publication the preview says it, and this screen verifies only one page of certificates.
+    let levels = match state.published {
+        Some(_) => levels::choices(site, language, "").await?,
+        None => Markup::default(),
+    };
     let certificates =
         certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
     let title = language.say("nav-profile");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("profile-what")) } }
         @if !asked.get("saved").is_empty() { p role="status" { (parts::tag("good", &language.say("profile-saved"))) } }
-        (changes::list(site, language, &state, &unpublished))
+        (unpublished)
+        (levels)
         p.actions {
             a.button href="/others-see" { (language.say("profile-preview")) }
             a.button href="/profile/upload" { (language.say("upload-title")) }
@@ -76,6 +84,7 @@ async fn certificates(site: &Site, language: Language, skip: usize, total: usize
             }
             @if !rows.is_empty() {
                 ul.list { @for (row, (verdict, _)) in &judged { (certificate(site, language, row, &names, verdict)) } }
+                @if rows.iter().any(|row| row.checks.unrevoked != Check::NotApplicable) { (collecting::refresh_offer(language)) }
             }
             @if skip > 0 || end < total {
                 p.actions {

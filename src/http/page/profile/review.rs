@@ -9,9 +9,10 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    card::{self, Card},
+    card::{self, Card, Titles},
     changes, dates,
     form::Form,
+    levels,
     parts::{self, Names},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -44,8 +45,14 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         publication.review(sent.parsed("present")?, sent.all("show").map(str::to_owned).collect()).await?;
     let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
-    let card = |content: &Content| Card::of(site, language, label.clone(), content).render(language);
+    let drafted = preview.as_ref().map(|preview| preview.all.as_ref().unwrap_or(&preview.content));
+    let titles = publication.titles_in(&[drafted, state.published.as_ref()]).await?;
+    let card = |content: &Content| {
+        Card::of(site, language, label.clone(), content).with_titles(&titles).render(language)
+    };
     let unpublished = state.changes(preview.as_ref().map(|preview| &preview.content));
+    let changes = changes::list(site, language, &state, &unpublished).await?;
+    let levels = levels::choices(site, language, sent.get("step")).await?;
     let (title, what) = (
         language.say("review-title"),
         language.say(if state.published.is_some() { "review-what" } else { "review-unpublished" }),
@@ -53,7 +60,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let head = html! {
         @if sent.get("step").is_empty() { div.head { h1 { (title) } p { (what) } } } @else { (steps::head(language, 4, &title, &what)) }
         (form.summary())
-        (changes::list(site, language, &state, &unpublished))
+        (changes)
+        (levels)
     };
     let live = html! {
         @if let Some(content) = state.published.as_ref().filter(|_| !unpublished.is_empty()) {
@@ -91,7 +99,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                 div.flow {
                     section.shown aria-labelledby="shown" {
                         h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
-                        div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names)) }
+                        div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
                     }
                     @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
                     p { a href="/profile" { (language.say("review-edit")) } }
@@ -103,24 +111,25 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                 button.main-action { (language.say("review-publish")) }
                 span.soft { (language.say("review-publish-why")) }
             }
-            div { (selection(site, language, &preview)) (policy(language, preview.present)) (record(language, &preview)) }
+            div { (selection(site, language, &preview, &titles)) (policy(language, preview.present)) (record(language, &preview)) }
         }
         (live)
     };
     Screen::with_form(title, "/profile", form, body)
 }
 
-fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim) -> String {
-    card::name(site, language, claim.skill(), content.label(claim.skill(), site.vocabulary()))
+fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim, titles: &Titles) -> String {
+    let name = || card::name(site, language, claim.skill(), content.label(claim.skill(), site.vocabulary()));
+    titles.get(claim.skill()).cloned().unwrap_or_else(name)
 }
 
 /// The issuer and the month of each certificate, which are published too.
-fn issuers(site: &Site, language: Language, content: &Content, names: &Names) -> Markup {
+fn issuers(site: &Site, language: Language, content: &Content, names: &Names, titles: &Titles) -> Markup {
     html! {
         @for (claim, backing) in content.claims().iter().filter_map(|claim| Some((claim, claim.backing()?))) {
             p.hint {
                 (language.with("review-issuer", [
-                    ("name", claim_name(site, language, content, claim).into()),
+                    ("name", claim_name(site, language, content, claim, titles).into()),
                     ("who", names.of(language, backing.issuer.as_str()).into()),
                     ("month", backing.awarded.to_string().into()),
                 ]))
@@ -160,7 +169,7 @@ fn duration(form: &Form, status: &StatusReport) -> Markup {
 }
 
 /// Everything that could be published, with ticks at what is on the card.
-fn selection(site: &Site, language: Language, preview: &PreviewReport) -> Markup {
+fn selection(site: &Site, language: Language, preview: &PreviewReport, titles: &Titles) -> Markup {
     let all = preview.all.as_ref().unwrap_or(&preview.content);
     html! {
         details open[preview.all.is_some()] {
@@ -172,7 +181,7 @@ fn selection(site: &Site, language: Language, preview: &PreviewReport) -> Markup
                         @if !is_shown { input type="hidden" name="unseen" value=(claim.skill()); }
                         label {
                             input type="checkbox" name="show" value=(claim.skill()) checked[is_shown];
-                            span { b { (claim_name(site, language, all, claim)) } }
+                            span { b { (claim_name(site, language, all, claim, titles)) } }
                         }
                     }
                 }

@@ -97,7 +97,7 @@ fn line(
         }
         p {
             (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
-            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", row.purpose.clone().into())])) }
+            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::http::page::jobs::facts::purpose(&row.purpose, language).into())])) }
         }
         @if let Some(request) = request { (delivery(language, Some(&request.delivery()))) }
         @if !row.shown.is_empty() { ul.skills { @for name in &row.shown { li { (Labels::new(site, language).named(&shared(language, name))) } } } }

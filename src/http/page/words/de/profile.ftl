@@ -2,7 +2,6 @@ card-certificate = Nachweis
 card-on-request = Nachweis auf Anfrage
 card-self-declared = Eigene Angabe
 card-languages = Sprachen
-card-country = Land
 card-modes = Arbeitsort
 card-available = Verfügbar ab
 
@@ -114,6 +113,11 @@ changes-languages = Sprachen: Arbeitgeber sehen noch den alten Stand
 changes-modes = Arbeitsort: Arbeitgeber sehen noch den alten Stand
 changes-available = Eintrittsdatum: Arbeitgeber sehen noch den alten Stand
 
+profile-lower-level = { $name }: Ihr Nachweis nennt „{ $certified }“, Sie selbst nennen „{ $declared }“.
+profile-lower-is-certified = Ihr Profil zeigt „{ $certified }“ mit Nachweis. Das zählt bei der Suche mehr als eine eigene Angabe.
+profile-lower-is-own = Ihr Profil zeigt „{ $declared }“ als eigene Angabe. Der Titel des Nachweises bleibt aufgeführt.
+profile-lower-to-own = Stattdessen „{ $declared }“ als eigene Angabe zeigen
+profile-lower-to-certified = Stattdessen „{ $certified }“ mit Nachweis zeigen
 review-title = Das sehen Arbeitgeber
 review-what = Alle im Knack-Netzwerk können Ihr veröffentlichtes Profil lesen.
 review-unpublished = Noch ist nichts veröffentlicht. Danach können alle im Knack-Netzwerk diese Karte lesen.

@@ -2,7 +2,6 @@ card-certificate = Certificate
 card-on-request = Certificate on request
 card-self-declared = Self-declared
 card-languages = Languages
-card-country = Country
 card-modes = Workplace
 card-available = Available from
 
@@ -114,6 +113,11 @@ changes-languages = Languages: employers still see them as they were
 changes-modes = Workplace: employers still see it as it was
 changes-available = Start date: employers still see it as it was
 
+profile-lower-level = { $name }: your certificate says “{ $certified }”, you say “{ $declared }”.
+profile-lower-is-certified = Your profile shows “{ $certified }” with a certificate, which counts for more in searches than a self-declared level.
+profile-lower-is-own = Your profile shows “{ $declared }” as self-declared. The certificate's title is still listed.
+profile-lower-to-own = Show “{ $declared }” as self-declared instead
+profile-lower-to-certified = Show “{ $certified }” with the certificate instead
 review-title = Check what employers will see
 review-what = Everyone on the Knack network can read your published profile.
 review-unpublished = Nothing is published yet. Once you publish, everyone on the Knack network can read this card.

@@ -1,0 +1,76 @@
+//! What the owner's credentials mean for the profile: their titles, and levels below the owner's own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    skill::{Level, SkillId},
+    vocabulary::licence,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::api::{method::Method, schemas};
+
+/// Asks for the titles of the owner's credentials that these claims name.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetTitles(pub BTreeSet<SkillId>);
+
+impl Method for GetTitles {
+    const NAME: &'static str = "publication.titles";
+    type Output = BTreeMap<SkillId, String>;
+}
+
+/// Asks for every [`LevelChoice`].
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetLevelChoices;
+
+impl Method for GetLevelChoices {
+    const NAME: &'static str = "publication.level_choices";
+    type Output = Vec<LevelChoice>;
+}
+
+/// Asks for the skills whose self-declared level the owner prefers. It verifies nothing.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetOwnLevels;
+
+impl Method for GetOwnLevels {
+    const NAME: &'static str = "publication.own_levels";
+    type Output = BTreeSet<SkillId>;
+}
+
+/// Which level of a skill is published where its credential states a lower one than the profile.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ChooseLevel {
+    /// A skill of the profile, by name or URI.
+    pub skill: String,
+    /// The self-declared level, without proof; otherwise the credential's.
+    pub own: bool,
+}
+
+impl Method for ChooseLevel {
+    const NAME: &'static str = "publication.choose_level";
+    type Output = ();
+}
+
+/// A skill whose credential states a lower level than the profile.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct LevelChoice {
+    /// Its URI.
+    #[schemars(with = "String")]
+    pub skill: SkillId,
+    /// The level in the profile.
+    #[schemars(with = "schemas::Level")]
+    pub declared: Level,
+    /// The level that the credential states.
+    #[schemars(with = "schemas::Level")]
+    pub certified: Level,
+    /// Whether the declared level is published, without proof.
+    pub own: bool,
+}
+
+/// The one of `titles` that a claim to hold a credential names. The claim's id has lost capitals and accents.
+pub(crate) fn title_among<'t>(claim: &SkillId, titles: impl IntoIterator<Item = &'t str>) -> Option<&'t str> {
+    let is_named = licence::is_named_credential(claim);
+    titles.into_iter().find(|title| is_named && licence::credential_id(title).as_ref() == Some(claim))
+}
