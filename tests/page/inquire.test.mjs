@@ -123,11 +123,19 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   assert.ok(visits > 0);
   await person.getByText("Not checked", { exact: true }).waitFor();
   await look(person, "request");
+  // A certificate that she publishes after the request can go with the reply.
+  const [later, title] = [join(school.folder, "later.json"), "Fachkraft für Hämatologie"];
+  const named = ["--achievement", title, "--issuer-name", "Weser Nursing School", "--out", later];
+  school.run("issue", "--to", nurse.run("status").did, "--skill", "palliative care", "--level", "3", ...named);
+  nurse.run("import", later);
+  nurse.run("publish");
   await actions.do(person.getByRole("link", { name: "I'm interested" }).click());
   await actions.do(person.getByLabel("Your name").fill("Maren Petersen"));
   await actions.do(person.getByLabel("E-mail or phone").fill("maren@petersen.example"));
   await actions.do(person.getByLabel("CV", { exact: true }).setInputFiles(CV));
   await person.getByRole("checkbox", { name: /first aid.*Weser Nursing School \(not verified\)/i }).uncheck();
+  await person.getByRole("checkbox", { name: /^palliative care/ }).check();
+  assert.equal(await person.getByRole("checkbox").count(), 3, "a certificate's title needs no tick");
   await look(person, "reply");
   await actions.do(person.getByRole("button", { name: "Send my reply" }).click());
   await person.getByText("You replied").waitFor();
@@ -137,6 +145,9 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   await employer.getByRole("heading", { name: "Maren Petersen", level: 1 }).waitFor();
   await employer.getByText("maren@petersen.example").waitFor();
   await employer.getByRole("heading", { name: "Wound care, Weser Nursing School (not verified)" }).waitFor();
+  await employer.getByRole("heading", { name: `${title}, Weser Nursing School (not verified)` }).waitFor();
+  await employer.getByText("palliative care intermediate").waitFor();
+  assert.deepEqual(clinic.run("inquiry", "show", "1").presented.failures, []);
   const saving = employer.waitForEvent("download");
   await employer.getByRole("link", { name: "Download CV" }).click();
   const saved = await saving;

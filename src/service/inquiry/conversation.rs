@@ -20,6 +20,7 @@ use crate::{
         Code, Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, LetterRow,
         Promises, Reply, RulesReport,
         inquiry::{delivery::Delivery, details},
+        publication::certified::title_among,
     },
     clock::now,
     service::{Answer, OpenHome},
@@ -140,6 +141,17 @@ impl OpenHome {
         }
     }
 
+    /// The same; the claim to hold a credential is called as that one of `titles` is written.
+    pub(super) fn label_among<'t>(
+        &self,
+        skill: &SkillId,
+        thread: &Thread,
+        titles: impl IntoIterator<Item = &'t String>,
+    ) -> String {
+        let title = title_among(skill, titles.into_iter().map(String::as_str));
+        title.map_or_else(|| self.label(skill, thread), shown)
+    }
+
     pub(crate) fn thread(&self, number: u64) -> Result<Thread, Error> {
         self.store.inquiries.get(number)?.ok_or_else(|| {
             let message = format!("there is no inquiry {number}");
@@ -196,7 +208,7 @@ impl OpenHome {
             undeliverable: thread.undeliverable.clone(),
             recalled: thread.recalled,
             letters: thread.letters.iter().filter(|_| is_retained).map(letter).collect(),
-            showable: self.showable(thread),
+            showable: self.showable(thread)?,
             presented: self.presented(number, thread)?.filter(|_| is_retained),
         })
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     credential::{Checks, Credential, Known, Need, Shown, Verifier, presentation},
-    inquiry::Disclosure,
+    inquiry::{Disclosure, Proven},
     skill::Tier,
     text,
 };
@@ -61,6 +61,22 @@ impl OpenHome {
         Ok(Known { status_lists, ..Known::new() })
     }
 
+    /// The skills of verified credentials that back no claim of the summary: they were published after it.
+    fn unclaimed(&self, proven: &Proven, thread: &Thread) -> Vec<SkillRow> {
+        let mut rows = Vec::new();
+        for (at, (credential, checks)) in proven.credentials.iter().enumerate() {
+            let is_verified = checks.verdict(Shown::Presentation).verified && credential.issuer_did().is_some();
+            if is_verified && proven.claims.iter().all(|claim| claim.credential != at) {
+                rows.extend(credential.skills().iter().map(|achieved| {
+                    let skill = achieved.known_by(&self.vocabulary);
+                    let evidence = credential.tier() == Tier::Evidence;
+                    SkillRow { label: self.label(&skill, thread), skill, level: achieved.level, evidence }
+                }));
+            }
+        }
+        rows
+    }
+
     /// What the holder presented, verified now.
     pub(crate) fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Error> {
         let Some(summary) = &thread.summary else { return Ok(None) };
@@ -81,18 +97,26 @@ impl OpenHome {
                     proven.claims.iter().filter(|claim| proven.verified_claim(&claim.skill).is_some());
                 let skill = |claim: &knackmesh_protocol::inquiry::ProvenClaim| SkillRow {
                     skill: claim.skill.clone(),
-                    label: self.label(&claim.skill, thread),
+                    label: self.label_among(&claim.skill, thread, checks.iter().map(|row| &row.credential)),
                     level: claim.has_level.then_some(claim.level),
                     evidence: proven
                         .credentials
                         .get(claim.credential)
                         .is_some_and(|(c, _)| c.tier() == Tier::Evidence),
                 };
+                let mut skills: Vec<SkillRow> = skills.map(skill).collect();
+                for row in self.unclaimed(&proven, thread) {
+                    match skills.iter_mut().find(|known| known.skill == row.skill) {
+                        Some(known) if known.level < row.level => *known = row,
+                        Some(_) => {}
+                        None => skills.push(row),
+                    }
+                }
                 PresentedReport {
                     holder: proven.holder.to_string(),
                     verified: !checks.is_empty() && checks.iter().all(|row| row.verified),
                     recognised: !checks.is_empty() && checks.iter().all(|row| row.recognised),
-                    skills: skills.map(skill).collect(),
+                    skills,
                     checks,
                     failures: proven.failures(),
                     kept_until,

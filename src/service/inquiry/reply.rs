@@ -29,20 +29,35 @@ use crate::{
 
 impl OpenHome {
     /// What the owner could show an employer who waits for an answer.
-    pub(super) fn showable(&self, thread: &Thread) -> Vec<ShowableRow> {
-        let waits = !thread.sent && thread.state == Progress::Delivered;
+    pub(super) fn showable(&self, thread: &Thread) -> Result<Vec<ShowableRow>, Error> {
+        if thread.sent || thread.state != Progress::Delivered {
+            return Ok(Vec::new());
+        }
         let asked = thread.inquiry.body().skills();
         let row = |opening: &Opening| {
             let credential = self.credential(&opening.credential)?;
+            let title = shown(&credential.title());
             Some(ShowableRow {
                 skill: opening.skill.clone(),
-                label: self.label(&opening.skill, thread),
-                credential: shown(&credential.title()),
+                label: self.label_among(&opening.skill, thread, [&title]),
+                credential: title,
                 issuer: credential.issuer().to_string(),
                 asked: asked.contains(&opening.skill),
             })
         };
-        thread.openings.iter().filter(|_| waits).filter_map(row).collect()
+        Ok(self.current_openings(thread)?.iter().filter_map(row).collect())
+    }
+
+    /// The openings from the time of the request, and those of the claims that were backed and published since.
+    fn current_openings(&self, thread: &Thread) -> Result<Vec<Opening>, StoreError> {
+        let mut openings = thread.openings.clone();
+        openings.retain(|opening| self.credential(&opening.credential).is_some());
+        for later in self.store.published()?.publication.into_iter().flat_map(|one| one.openings) {
+            if openings.iter().all(|opening| opening.skill != later.skill) {
+                openings.push(later);
+            }
+        }
+        Ok(openings)
     }
 
     /// Stores the request that answers the owner's application, whatever the inbox's rules, and accepts it once.
@@ -65,12 +80,26 @@ impl OpenHome {
                 self.store.inquiries.adopt(&Thread::received(inquiry, openings, now()))?
             }
         };
-        self.accept(number, reply).map(|_| number)
+        // An application sends no more than its preview showed.
+        let thread = self.received(number)?;
+        let openings = thread.openings.clone();
+        self.accept_with(number, thread, &openings, reply).map(|_| number)
     }
 
     /// Accepts, and proves the skills named or, where none is, those asked for.
     pub(crate) fn accept(&mut self, number: u64, reply: &Acceptance) -> Result<InquiryReport, Error> {
-        let mut thread = self.received(number)?;
+        let thread = self.received(number)?;
+        let openings = self.current_openings(&thread)?;
+        self.accept_with(number, thread, &openings, reply)
+    }
+
+    fn accept_with(
+        &mut self,
+        number: u64,
+        mut thread: Thread,
+        openings: &[Opening],
+        reply: &Acceptance,
+    ) -> Result<InquiryReport, Error> {
         if matches!(thread.state, Progress::Accepted | Progress::Ended) {
             let hint = "write: `knack inquiry message N TEXT`";
             return Err(
@@ -82,9 +111,9 @@ impl OpenHome {
         }
         reply.check()?;
         let asked = thread.inquiry.body();
-        let has_proof = thread.openings.iter().any(|opening| asked.skills().contains(&opening.skill));
+        let has_proof = openings.iter().any(|opening| asked.skills().contains(&opening.skill));
         let (disclosure, mut data) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
-            let (disclosure, credentials) = self.disclose(&thread, &reply.share)?;
+            let (disclosure, credentials) = self.disclose(&thread, openings, &reply.share)?;
             (Some(Box::new(disclosure)), credentials)
         } else {
             (None, vec![NO_CREDENTIAL.to_owned()])
@@ -123,9 +152,14 @@ impl OpenHome {
     }
 
     /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
-    fn disclose(&mut self, thread: &Thread, share: &[String]) -> Result<(Disclosure, Vec<String>), Error> {
+    fn disclose(
+        &mut self,
+        thread: &Thread,
+        openings: &[Opening],
+        share: &[String],
+    ) -> Result<(Disclosure, Vec<String>), Error> {
         let asked = thread.inquiry.body();
-        let is_backed = |id: &SkillId| thread.openings.iter().any(|opening| opening.skill == *id);
+        let is_backed = |id: &SkillId| openings.iter().any(|opening| opening.skill == *id);
         let mut skills =
             share.iter().map(|name| self.own_claim(name, is_backed)).collect::<Result<Vec<_>, _>>()?;
         if skills.is_empty() {
@@ -137,14 +171,15 @@ impl OpenHome {
             known: self.knowledge.own(),
             vocabulary: &self.vocabulary,
         };
-        let answer =
-            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, &thread.openings);
+        let answer = answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
             let hint =
                 "name others with --share (`knack credential list` lists them), or show none with --bare";
             Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)
         })?;
+        // The employer's copy of the summary has no commitment to a later credential.
+        disclosure.openings.retain(|opening| thread.openings.contains(opening));
         let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
         disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
         let names = self.names_of(&credentials)?;

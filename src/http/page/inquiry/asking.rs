@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     credential::{Check, Credential},
     limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX, PURPOSE_BYTES_MAX},
+    vocabulary::licence,
 };
 use maud::{Markup, html};
 
@@ -207,7 +208,7 @@ pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Re
         && report.presented.as_ref().map_or(tracking.erased.is_none(), holds);
     Ok(html! {
         div.flow #answer data-live="news" {
-            div.row-head { div.head { h1 { (other) } p { (row.role) } } (inbox::state(language, row, tracking)) }
+            div.row-head { div.head { h1 { (other) } p { (language.with("answer-job", [("job", row.role.as_str().into())])) } } (inbox::state(language, row, tracking)) }
             @if is_waiting {
                 (inbox::delivery(language, tracking.latest.as_ref()))
                 div.note {
@@ -269,7 +270,7 @@ fn shown(
         section.panel aria-labelledby="proven" {
             div.row-head { h2 #proven { (language.say("answer-shown")) } (verdict) }
             ul.skills {
-                @for skill in &presented.skills {
+                @for skill in presented.skills.iter().filter(|row| !licence::is_named_credential(&row.skill)) {
                     li { (labels.named(&skill.label)) @if let Some(level) = skill.level { " " small { (parts::level(language, level)) } } }
                 }
             }

@@ -1,6 +1,6 @@
 //! The fields of a reply to a request, and of an application.
 
-use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
+use knackmesh_protocol::{limits::ATTACHMENT_BYTES_MAX, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{form::Form, names::Names, words::Language};
@@ -16,11 +16,30 @@ pub(crate) fn blank(language: Language, showable: &[ShowableRow]) -> Form {
     form
 }
 
+fn is_same_certificate(a: &ShowableRow, b: &ShowableRow) -> bool {
+    a.skill != b.skill && a.credential == b.credential && a.issuer == b.issuer
+}
+
+/// The rows to choose from. A certificate's title goes with any of its skills, so it rarely needs a row.
+fn offered(showable: &[ShowableRow]) -> Vec<&ShowableRow> {
+    let is_implied = |row: &ShowableRow| {
+        licence::is_named_credential(&row.skill)
+            && showable.iter().any(|other| {
+                is_same_certificate(row, other)
+                    && !licence::is_named_credential(&other.skill)
+                    && (other.asked || !row.asked)
+            })
+    };
+    showable.iter().filter(|row| !is_implied(row)).collect()
+}
+
 /// The fields, for a multipart form.
 pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names) -> Markup {
     let language = form.language;
     // A browser does not fill in a file again.
     let cv_hint = if form.has_faults() { "reply-cv-again" } else { "reply-cv-hint" };
+    let rows = offered(showable);
+    let has_several = rows.iter().any(|a| rows.iter().any(|b| is_same_certificate(a, b)));
     html! {
         div.flow {
             (form.field("name", "reply-name"))
@@ -31,9 +50,10 @@ pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names) -> Ma
                 fieldset.certificates #share {
                     legend { (language.say("reply-certificates")) }
                     p.hint { (language.say("reply-certificates-hint")) }
+                    @if has_several { p.hint { (language.say("reply-certificates-whole")) } }
                     (form.at("share"))
                     ul.keep {
-                        @for row in showable {
+                        @for row in &rows {
                             @let skill = row.skill.to_string();
                             li {
                                 label {
