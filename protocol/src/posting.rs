@@ -7,7 +7,7 @@
 use std::fmt::Write;
 
 use crate::{
-    id::NodeId,
+    id::{Id, NodeId},
     inquiry::Undertaking,
     place::{Hours, Town},
     terms::Availability,
@@ -36,12 +36,14 @@ pub struct Details {
     pub posted: Option<Timestamp>,
     /// The last day (UTC) on which it is open.
     pub closes: Option<Availability>,
-    /// The node that takes applications.
+    /// The node that takes applications and serves the text.
     pub node: Option<NodeId>,
     /// Where people reach the organisation, also about their data.
     pub contact: Option<String>,
     /// For how many days an application is kept.
     pub retention_days: Option<u32>,
+    /// The [digest](crate::advert::digest) of the advert's text.
+    pub text: Option<Id>,
 }
 
 impl Details {
@@ -63,6 +65,7 @@ impl Details {
                 "n" => details.node = value.parse().ok(),
                 "c" => details.contact = decode(value),
                 "r" => details.retention_days = value.parse().ok(),
+                "a" => details.text = value.parse().ok(),
                 _ => {}
             }
         }
@@ -81,6 +84,7 @@ impl Details {
             ("n", self.node.as_ref().map(ToString::to_string)),
             ("c", self.contact.as_deref().map(encode)),
             ("r", self.retention_days.map(|days| days.to_string())),
+            ("a", self.text.map(|digest| digest.to_string())),
         ];
         let mut url = format!("{page}{}{MARK}", if page.contains('#') { ';' } else { '#' });
         for (name, value) in fields {
@@ -170,6 +174,7 @@ mod tests {
                 node: Some(NodeId::of(&SecretKey::from_seed([1; 32]).public())),
                 contact: Some(name),
                 retention_days: Some(days),
+                text: Some(Id::of(page.as_bytes())),
                 ..Details::default()
             };
             let url = details.join(&Details::default().join(&page));
@@ -179,7 +184,7 @@ mod tests {
         }
 
         #[test]
-        fn any_fragment_is_read(fields in "(&[othpuncrx]=[0-9A-F%+é-]{0,12}){0,8}") {
+        fn any_fragment_is_read(fields in "(&[othpuncrax]=[0-9A-F%+é-]{0,12}){0,8}") {
             let url = format!("{NO_PAGE}#{MARK}{fields}");
             let (page, details) = Details::split(&url);
             prop_assert_eq!(page, NO_PAGE);

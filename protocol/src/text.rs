@@ -23,7 +23,7 @@ pub fn shown(text: &str) -> String {
 }
 
 /// Joiners (U+200C, U+200D) stay: Persian, Indic scripts and emoji are written with them.
-fn is_visible(c: char) -> bool {
+pub(crate) fn is_visible(c: char) -> bool {
     !c.is_control()
         && !matches!(c,
             '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}'

@@ -358,6 +358,9 @@ pub struct RequirementFit {
     pub skill: SkillId,
     /// Its name.
     pub label: String,
+    /// The URIs of skills that do as well.
+    #[schemars(with = "Vec<String>")]
+    pub alternatives: Vec<SkillId>,
     /// Null if the profile does not list it.
     pub met_by: Option<CandidateClaim>,
     /// If it is not listed: the most similar skill that is. It does not count as meeting the requirement.

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 pub use self::{
     advert::Advert,
     applications::{Applicant, ApplicationPreview, ApplicationRow, ApplicationState},
-    postings::{JobRow, OwnPosting, PostingOptions},
+    postings::{JobRow, OwnPosting, PostedAdvert, PostingOptions},
 };
 use crate::api::{Code, rfc3339};
 
@@ -44,6 +44,14 @@ impl Code {
     pub const POSTING_URL_INVALID: Code = Code::new("posting_url_invalid");
     /// The job is no longer posted.
     pub const POSTING_CLOSED: Code = Code::new("posting_closed");
+    /// The text of an advert is longer than a posting's may be.
+    pub const ADVERT_TOO_LONG: Code = Code::new("advert_too_long");
+    /// The job was posted without the text of its advert.
+    pub const ADVERT_NOT_POSTED: Code = Code::new("advert_not_posted");
+    /// The employer's node did not give the text that the posting names.
+    pub const ADVERT_CHANGED: Code = Code::new("advert_changed");
+    /// The employer's node, which keeps the text of the advert, was not reached.
+    pub const EMPLOYER_OFFLINE: Code = Code::new("employer_offline");
     /// The posting takes no applications through the network.
     pub const POSTING_EXTERNAL: Code = Code::new("posting_external");
     /// The posting or the profile is not what the applicant was shown.

@@ -84,7 +84,11 @@ impl Dated {
         };
         options.town = self.town.as_deref().map(crate::api::place::town).transpose()?.or(options.town);
         (options.closes, options.lease_ms) = (Some(closes), Some(lease_ms));
+        let has_text = !options.text.trim().is_empty();
         let posted = client(home).jobs().post_with(contents, options).await?;
+        if has_text {
+            screen.say("everybody can read the advert's text while your node runs");
+        }
         screen.say(&format!("it is renewed until {closes} while your node runs"));
         show_posted(&posted, screen)
     }

@@ -19,7 +19,7 @@ use super::{
     writing::{write_new, write_whole},
 };
 use crate::{
-    api::{Error, Exit},
+    api::{Code, Error, Exit},
     client::jobs::{PostingOptions, RoleEdit, RoleFile, roles::is_file_name},
     home::Home,
     taxonomies,
@@ -54,14 +54,17 @@ Examples:
         /// A job file or advert, an occupation, or a posted job
         #[arg(value_name = "ROLE")]
         role: String,
+        /// Print the advert of a posted job; it is fetched from the employer's node
+        #[arg(long)]
+        advert: bool,
     },
     /// Post a job to the network, for a limited time
     ///
     /// The posting contains your DID and the application URL. You do not learn who viewed it. A job replaces an
     /// earlier one with the same title.
     ///
-    /// With --until, an advert's town, pay and hours are posted too, and at most five skills are required. If your
-    /// organisation has a name and a contact, applications arrive as inquiries and no URL is needed.
+    /// With --until, an advert's text, town, pay and hours are posted too. If your organisation has a name and a
+    /// contact, applications arrive as inquiries and no URL is needed.
     #[command(after_help = "\
 Examples:
   knack job publish role.json --apply https://hospital.example/jobs/7 --for 7d
@@ -81,6 +84,12 @@ Examples:
         /// full-time, part-time or either
         #[arg(long, value_name = "HOURS", requires = "until")]
         hours: Option<Hours>,
+        /// Post the text of this file in place of the advert's
+        #[arg(long, value_name = "FILE", requires = "until")]
+        text: Option<PathBuf>,
+        /// Post no text
+        #[arg(long, requires = "until", conflicts_with = "text")]
+        no_text: bool,
     },
     /// List the posted jobs
     #[command(after_help = "Example:\n  knack job list")]
@@ -151,7 +160,7 @@ impl Args {
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
-            Action::Publish { role, apply, lease, dated, hours } => {
+            Action::Publish { role, apply, lease, dated, hours, text, no_text } => {
                 let (mut role, mut options) = match dated.until.is_some() && is_file_name(&role) {
                     true => read_advert(&role, home, &vocabulary, screen)?,
                     false => {
@@ -159,12 +168,20 @@ impl Args {
                     }
                 };
                 options.hours = hours.or(options.hours);
+                if let Some(file) = text {
+                    let (text, notes) = announced::input(&file)?.text()?;
+                    notes.iter().for_each(|note| screen.say(note));
+                    options.text = text;
+                } else if no_text {
+                    options.text.clear();
+                }
                 role.apply = apply.or(role.apply);
                 let role = role.role(&vocabulary)?;
                 warn(role.title(), screen);
                 return dated.post(vec![Announced::Role(Box::new(role))], options, lease, home, screen).await;
             }
-            Action::Show { role } => {
+            Action::Show { role, advert: true } => return show_advert(&role, home, screen).await,
+            Action::Show { role, .. } => {
                 let (_, role) = announced::role(home, &role, &vocabulary, screen).await?;
                 warn(&role.title, screen);
                 screen.show(&role, || print(&role, &vocabulary));
@@ -189,6 +206,18 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+async fn show_advert(named: &str, home: &Home, screen: &Screen) -> Outcome {
+    let knack = client(home);
+    let board = knack.jobs().board().await?;
+    let key = board.job(named)?.and_then(|job| board.key(job.notice)).ok_or_else(|| {
+        Error::new(Exit::Usage, format!("no posted job is called `{}`", shown(named)), "see `knack job list`")
+            .with_code(Code::POSTING_NOT_FOUND)
+    })?;
+    let advert = knack.jobs().posted_advert(key).await?;
+    screen.show(&advert, || data!("{}", advert.text));
+    Ok(ExitCode::SUCCESS)
 }
 
 fn read_advert(

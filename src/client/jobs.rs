@@ -2,6 +2,7 @@
 
 mod advert_facts;
 mod advert_reader;
+mod advert_text;
 pub(crate) mod adverts;
 mod applications;
 pub(crate) mod catalogue;
@@ -20,6 +21,7 @@ pub(crate) mod roles;
 
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
+pub(crate) use self::advert_facts::stated_pay;
 pub use self::{
     advert_facts::read_pay,
     inputs::Input,
@@ -33,7 +35,7 @@ pub use self::{
 use super::Client;
 pub use crate::api::jobs::{
     Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,
-    Posted, PostingOptions,
+    Posted, PostedAdvert, PostingOptions,
 };
 use crate::api::{Code, Error, Exit, Reply, Request, jobs::postings::ListPostings};
 

@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
+    advert::{self, GetAdvert},
+    extension,
     id::Id,
     key::PublicKey,
     limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
+    message::Refusal,
     notice::{Announced, Notice, NoticeItem, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
     posting::end_of,
@@ -58,9 +61,10 @@ impl Node {
     /// Posts jobs and courses with their details.
     pub(super) fn post_with_details(
         &mut self,
-        Post { contents, options }: Post,
+        Post { contents, mut options }: Post,
     ) -> Result<(Vec<Listing>, bool), Error> {
         let at = now();
+        options.text = advert::plain(&options.text);
         let left_ms = options.closes.map_or(u64::MAX, |day| end_of(day).since_ms(at));
         if left_ms == 0 {
             return Err(Error::new(
@@ -84,8 +88,28 @@ impl Node {
             let content = self.own.with_details(content, &options, organisation.as_ref(), posted)?;
             signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
         }
-        self.publish_notices(&own, &signed, at)?;
+        self.keep_advert(&own, &signed, &options.text)
+            .and_then(|()| self.publish_notices(&own, &signed, at))
+            .inspect_err(|_| self.own.store.undo())?;
         Ok((signed.iter().map(|notice| Listing::new(notice, true)).collect(), self.network.is_some()))
+    }
+
+    /// Stores the text of the postings that were just signed, in their transaction.
+    fn keep_advert(&self, own: &Own, signed: &[Signed<Notice>], text: &str) -> Result<(), Error> {
+        for posting in own.notices.iter().filter(|own| signed.contains(&own.notice)) {
+            if let Some(digest) = posting.details().text {
+                self.own.store.set_own_advert(&posting.key(), digest, posting.ends(), text)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The response to a request for the text of an own posting.
+    pub(super) fn answer_advert(&self, request: GetAdvert) -> Vec<u8> {
+        extension::response::<GetAdvert>(self.own.store.own_advert(request.digest, now()).map_err(|error| {
+            warn!(%error, "the text of a posting was not read");
+            Refusal::Busy
+        }))
     }
 
     /// Signs a new lease for each posting that is due, and says when the next one is.
@@ -201,7 +225,10 @@ impl Node {
 
     /// What the owner did is on the disk before anything follows from it.
     fn keep_notices(&mut self, own: &Own) -> Result<(), Error> {
-        let kept = self.own.store.set(SETTING, own).and_then(|()| self.own.store.flush());
+        let store = &self.own.store;
+        let with_text = own.notices.iter().filter(|own| own.details().text.is_some()).map(OwnNotice::key);
+        let kept = store.retain_own_adverts(&with_text.collect()).and_then(|()| store.set(SETTING, own));
+        let kept = kept.and_then(|()| self.own.store.flush());
         if kept.is_err() {
             self.own.store.undo();
         }

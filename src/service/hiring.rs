@@ -174,8 +174,10 @@ impl OpenHome {
 
     fn job_row(&self, number: u64, record: &Record, counts: StageCounts) -> SavedJob {
         let advert = &record.draft.advert;
-        let names =
-            |needs: &[Need]| needs.iter().map(|need| self.vocabulary.need_name(need.skill())).collect();
+        let name = |need: &Need| {
+            need.any_of().iter().map(|id| self.vocabulary.need_name(id)).collect::<Vec<_>>().join(" or ")
+        };
+        let names = |needs: &[Need]| needs.iter().map(name).collect();
         SavedJob {
             number,
             title: advert.title.clone(),

@@ -96,6 +96,101 @@ fn an_advert_is_read_with_its_facts_and_few_required_skills() {
 }
 
 #[test]
+fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
+    let (hospital, vocabulary) = (Knack::new("hospital"), Vocabulary::standard());
+    let read = |text: &str| {
+        let input = Input::new("advert.txt", text.as_bytes()).expect("a text");
+        let advert = client(&hospital).jobs().read_advert(&input, &vocabulary).expect("an advert");
+        let [required, preferred] = [&advert.required, &advert.preferred].map(|needs| {
+            let names = needs.iter().map(|need| need.any_of().iter().map(|id| vocabulary.label(id)).collect());
+            names.map(|names: Vec<&str>| names.join(" or ")).collect::<Vec<_>>()
+        });
+        (required, preferred, advert.pay.map(|pay| (pay.from / 100, pay.to / 100, pay.per)))
+    };
+    // Model-labelled. Each case: the advert, parts of the names of its musts and of its wishes, and its pay.
+    let cases: [(&str, &[&str], &[&str], _); 6] = [
+        (
+            "Electrician — Underhill Demo\nLeeds. £38,000 - £42,000 a year\n\nYou will need:\n\
+             • Level 3 electrical installation qualification (or a recognised equivalent).\n\
+             • 18th Edition wiring regulations certificate.\n\nWe would love it if you also had:\n\
+             • Solar PV installation experience (2+ years).\n• Full UK driving licence.\n",
+            &["Level 3 in Electrical Installation", "18th Edition"],
+            &["photovoltaic", "Driving licence"],
+            Some((38_000, 42_000, Per::Year)),
+        ),
+        (
+            "Sparky wanted, Bradford\nMust have 2391 and an ECS gold card. EV charger experience a bonus. £22 per hour.",
+            &["2391", "Gold Card"],
+            &["EV chargers"],
+            Some((22, 22, Per::Hour)),
+        ),
+        (
+            "Backend developer\n\nNice to have:\n- Terraform\n\nTo succeed in this team you must know:\n\
+             - Python, SQL, Docker, Kubernetes, Linux and Git\n\n£50,000 - £60,000\n",
+            &["Python", "SQL", "Docker", "Kubernetes", "Linux", "Git"],
+            &["Terraform"],
+            Some((50_000, 60_000, Per::Year)),
+        ),
+        (
+            "DevOps Engineer (m/w/d) in Frankfurt\nDein Profil\n\
+             - Abgeschlossene Ausbildung als Fachinformatiker oder Studium\n- Erfahrung mit Kubernetes und Terraform\n\
+             - AWS oder Azure\n- Sehr gute Deutschkenntnisse\n- Ansible von Vorteil\nWir bieten\n\
+             - 60.000 - 70.000 € brutto, Jobrad, 30 Tage Urlaub",
+            &["Kubernetes", "Amazon Web Services or Microsoft Azure"],
+            &["Ansible"],
+            Some((60_000, 70_000, Per::Year)),
+        ),
+        (
+            "Pflegefachkraft (m/w/d) in Bremen\n\nDas bringen Sie mit:\n- Sie haben Erfahrung in der Wundversorgung\n\n\
+             Schön wäre außerdem:\n- Kenntnisse in Erste Hilfe\n\nWir bieten\n- 3.900,- bis 4.600,- € brutto, 38 Std\n",
+            &["wound care"],
+            &["first aid"],
+            Some((3_900, 4_600, Per::Month)),
+        ),
+        (
+            "Project manager\n\nRequirements:\n- Jira\n- You have run projects of €50,000 to €90,000\n- Excel is a plus\n",
+            &["Jira"],
+            &["Excel"],
+            None,
+        ),
+    ];
+    let mut wrong = Vec::new();
+    for (text, musts, wishes, pay) in cases {
+        let found = read(text);
+        let has = |names: &[String], parts: &[&str]| {
+            parts.iter().all(|part| names.iter().any(|name| name.to_lowercase().contains(&part.to_lowercase())))
+        };
+        if !(has(&found.0, musts) && has(&found.1, wishes) && found.2 == pay) {
+            wrong.push((text.lines().next(), found));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn an_advert_is_fetched_from_its_employer_kept_and_replaced_by_an_edit() {
+    let (mut hospital, nurse) = offline_employer();
+    let show = ["job", "show", JOB, "--advert"];
+    assert!(nurse.run(&show).stderr.contains("is offline"));
+
+    join(&mut hospital, &nurse);
+    assert_eq!(nurse.json(&show)["text"], ADVERT.trim());
+    let file = hospital.file("text.txt");
+    fs::write(&file, "a".repeat(40_000)).expect("written");
+    let refused = hospital.run(&["job", "publish", "welder", "--until", "2099-01-01", "--text", &file]);
+    assert!(refused.stderr.contains("shorten its text"), "{refused:?}");
+
+    fs::write(&file, "Nights\u{202e} only.\r\n").expect("written");
+    post(&hospital, &["--text", &file]);
+    until("she reads the new text", || nurse.run(&show).stdout.contains("Nights only.").then_some(()));
+    hospital.stop();
+    assert_eq!(nurse.json(&show)["text"], "Nights only.");
+
+    post(&hospital, &["--no-text"]);
+    assert!(hospital.run(&show).stderr.contains("without its advert"));
+}
+
+#[test]
 fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
     let (mut hospital, mut nurse) = offline_employer();
     assert!(!nurse.json(&["job", "list"]).to_string().contains("knack=1"));

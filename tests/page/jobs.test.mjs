@@ -186,6 +186,8 @@ test("a nurse who is not published applies, and the employer reads it under Mess
   await press(employer, "Review the job");
   assert.equal(await employer.getByLabel("Pay").inputValue(), "EUR 3,900 to 4,600 a month");
   await employer.getByLabel("Hours").selectOption("Part time");
+  const advert = employer.getByRole("textbox", { name: "Job advert" });
+  await advert.fill(`${await advert.inputValue()}\nFree <b>parking</b>.`);
   await look(employer, "announce-advert");
   await press(employer, "Post this job");
 
@@ -204,6 +206,14 @@ test("a nurse who is not published applies, and the employer reads it under Mess
   await page.getByRole("heading", { name: "Not on your profile" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /did:|knack=1|knack\.invalid/);
   await look(page, "job");
+  await hospital.down();
+  await press(page, "Read the advert");
+  await page.getByText("The employer's computer is offline").waitFor();
+  await look(page, "job-offline");
+  await hospital.up(...nurse.listen);
+  await press(page, "Read the advert");
+  await page.getByText("Free <b>parking</b>.").waitFor();
+  await look(page, "job-advert");
   await actions.do(page.getByRole("link", { name: "I'm interested" }).click());
   await actions.do(page.getByLabel("Your name").fill("Maren Okafor"));
   await actions.do(page.getByLabel("E-mail or phone").fill("maren.okafor@example.org"));
@@ -229,6 +239,9 @@ test("a nurse who is not published applies, and the employer reads it under Mess
   await shot(messages, "job-application-received");
   await page.reload();
   await page.getByRole("link", { name: "Open the conversation" }).waitFor();
+  await go(german, (await page.getByRole("link", { name: "Open the conversation" }).getAttribute("href")) ?? "");
+  await german.getByText("3.900 bis 4.600 EUR im Monat").waitFor();
+  assert.doesNotMatch((await german.locator("main").textContent()) ?? "", /job application|a month/);
 });
 
 test("an attestor signs what was ticked of recorded work, and it counts as evidence", async () => {

@@ -36,7 +36,7 @@ const TRADE_NAMES: [(&str, &str); 4] = [
     ),
     ("CPC", "hgv lgv pcv lorry tachograph tacho haulage bus truck"),
     ("ILS", "nurse clinical patient paramedic"),
-    ("2391", "electrician electrical"),
+    ("2391", "electrician electrical sparky"),
 ];
 
 /// How a skill was recognised. Of two mentions of the same words the earlier source wins.

@@ -143,6 +143,20 @@ pub fn extract(text: &str, genre: Genre, linker: &mut Linker, vocabulary: &Vocab
     read(text, genre, Some(linker), vocabulary)
 }
 
+/// The clauses of an advert that are about the work, without their negated words, each with its importance. For callers
+/// that look up skills in a language of their own.
+pub fn advert_clauses(text: &str) -> Vec<(String, Importance)> {
+    let outline = Outline::of(text, Genre::Advert);
+    let is_english = outline.language == "en";
+    let all = outline.sentences.iter().flat_map(|sentence| clauses::split(sentence, Genre::Advert, is_english));
+    all.map(|clause| {
+        let denied = clause.denied.iter().position(|is_denied| *is_denied);
+        let end = denied.map_or(clause.text.len(), |at| clause.words[at].at.start);
+        (clause.text[..end].to_owned(), clause.importance)
+    })
+    .collect()
+}
+
 /// As [`extract`], for callers that have no linker. One is built on first use and kept; no result depends on earlier texts.
 pub(crate) fn extract_alone(text: &str, genre: Genre, vocabulary: &Vocabulary) -> Extraction {
     static LINKER: LazyLock<Mutex<Linker>> = LazyLock::new(Mutex::default);

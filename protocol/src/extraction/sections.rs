@@ -247,8 +247,10 @@ fn announced(text: &str, current: Section, genre: Genre) -> Section {
         _ if genre == Genre::Advert && (cues.has("pitch") || cues.has("boilerplate")) && named.is_none() => {
             Section::Unrelated
         }
-        _ if genre == Genre::Advert && cues.has("optional") => Section::Preferred,
+        _ if genre == Genre::Advert && (cues.has("optional") || cues.has("wishes")) => Section::Preferred,
         Some((_, section)) if genre == Genre::Advert && current != Section::Preferred => *section,
+        // Other lead-ins below `Desirable` only divide that section.
+        _ if genre == Genre::Advert && current == Section::Preferred && cues.has("insists") => Section::Skills,
         _ if current.counts() || cues.has("employer") => current,
         _ => Section::Work,
     }

@@ -126,7 +126,7 @@ fn follows_offer(clause: &Clause<'_>, at: usize) -> bool {
 
 /// How many of the first mentions are alternatives: `A, B or C`, `such as A and B`. At least 1.
 fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize {
-    let or = if is_english { "or" } else { "oder ou o of oppure lub sau" };
+    let or = if is_english { "or oder" } else { "oder bzw ou o of oppure lub sau" };
     let mut lead_in = clause.words[..mentions[0].span().start].iter().rev().take(2);
     let are_examples = mentions[0].source <= Source::Homonym
         && lead_in.any(|word| word.is_in("such e.g like qualification"));

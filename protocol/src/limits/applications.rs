@@ -1,4 +1,4 @@
-//! Bounds of applications to posted jobs.
+//! Bounds of applications to posted jobs, and of their adverts.
 
 limits! {
     /// Applications that an employer's home holds. Half of `INQUIRIES_MAX`, so that a flood leaves room for its own inquiries.
@@ -9,4 +9,8 @@ limits! {
     APPLICATIONS_WAITING_MAX: usize = 100;
     /// How long an application is retried.
     APPLICATION_DELIVERY_MS: u64 = 2_592_000_000;
+    /// The text of a posted job: about ten pages.
+    ADVERT_TEXT_BYTES_MAX: usize = 32_768;
+    /// Texts of others' postings that a home keeps. The oldest makes room.
+    FETCHED_ADVERTS_MAX: usize = 200;
 }

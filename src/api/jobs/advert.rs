@@ -25,9 +25,9 @@ pub struct Advert {
     pub hours: Option<Hours>,
     /// The last day for applications.
     pub closes: Option<Availability>,
-    /// The advert's text.
+    /// The advert's text. It is public while the job is posted.
     pub text: String,
-    /// What candidates must have; at most five when the advert is read.
+    /// What candidates must have: what the advert requires, and its main duties up to five in all.
     pub required: Vec<Need>,
     /// What is welcome besides.
     pub preferred: Vec<Need>,

@@ -1,6 +1,7 @@
 //! Postings with their details: posting, renewing and listing them.
 
 use knackmesh_protocol::{
+    id::Id,
     key::{Did, PublicKey},
     notice::{Announced, Notice},
     place::{Hours, Town},
@@ -30,6 +31,19 @@ pub struct PostingOptions {
     pub lease_ms: Option<u64>,
     /// The posting to edit. Otherwise one with the same title and town is replaced.
     pub replaces: Option<PublicKey>,
+    /// The text of a job's advert, which the node gives to everybody who asks; empty for none.
+    #[serde(default)]
+    pub text: String,
+}
+
+/// The advert of a posted job.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct PostedAdvert {
+    /// The job title.
+    pub title: String,
+    /// The text that the posting was signed with, as plain text.
+    pub text: String,
 }
 
 /// One of the home's own postings.
@@ -197,4 +211,25 @@ impl Method for ListPostings {
     const NAME: &'static str = "list_postings";
     /// `None` stands for a node that lacks the method.
     type Output = Option<Vec<Listing>>;
+}
+
+/// Asks for the text of an own posting, or one that was fetched, by its digest.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct GetStoredAdvert(pub Id);
+
+impl Method for GetStoredAdvert {
+    const NAME: &'static str = "get_stored_advert";
+    type Output = Option<String>;
+}
+
+/// Keeps a text that was fetched and checked against its digest.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StoreAdvert {
+    pub digest: Id,
+    pub text: String,
+}
+
+impl Method for StoreAdvert {
+    const NAME: &'static str = "store_advert";
+    type Output = ();
 }

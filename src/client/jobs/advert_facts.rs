@@ -8,6 +8,7 @@ use knackmesh_protocol::{
 };
 
 use super::money::{currencies, has, price};
+use crate::service::jobs::applicants::pay_text;
 
 const PERIODS: [(Per, &str); 4] = [
     (Per::Hour, "hour hourly hr h ph stunde std stundenlohn"),
@@ -22,6 +23,10 @@ const RANGE_WORDS: &str = "to and bis und - – —";
 const PERIOD_WORDS: usize = 5;
 /// A salary in one of these currencies from this many cents is annual unless it says otherwise.
 const ANNUAL_FROM: (&str, u64) = ("EUR GBP USD CHF CAD AUD", 1_800_000);
+/// A larger amount is no salary unless its line says so.
+const UNNAMED_MAX: u64 = 30_000_000;
+/// German adverts leave out the period of a monthly salary: `3.900 - 4.600 € brutto`.
+const MONTHLY_GROSS: std::ops::Range<u64> = 150_000..1_200_000;
 
 const CLOSING_CUES: [&str; 5] = ["apply", "application", "closing", "deadline", "bewerb"];
 const CLOSING_WORDS: &str =
@@ -57,7 +62,7 @@ pub(super) fn title(headline: &str, town: Option<Town>) -> String {
         false => word,
     });
     let title = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ").replace(" ,", ",");
-    let cut = [", ", " - ", " – ", " | "].into_iter().filter_map(|mark| title.find(mark)).min();
+    let cut = [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| title.find(mark)).min();
     let title = cut.map(|at| &title[..at]).filter(|head| titles::is_title(head)).unwrap_or(&title);
     let is_town = |name: &str| town.is_some() && place::find(name).found() == town;
     title.rsplit_once(" in ").filter(|(_, name)| is_town(name)).map_or(title, |(head, _)| head).to_owned()
@@ -67,7 +72,7 @@ pub(super) fn title(headline: &str, town: Option<Town>) -> String {
 pub fn read_pay(text: &str) -> Option<Pay> {
     let mut first = None;
     for line in text.lines() {
-        let line = line.replace("p.a.", "pa");
+        let line = line.replace("p.a.", "pa").replace("p. a.", "pa").replace(",-", "").replace(",–", "");
         let tokens = tokens(&line);
         let is_named = tokens.iter().any(|token| has(PAY_WORDS, &token.to_lowercase()));
         let Some(pay) = (0..tokens.len()).find_map(|at| pay_at(&tokens, at, is_named)) else { continue };
@@ -78,6 +83,11 @@ pub fn read_pay(text: &str) -> Option<Pay> {
         first = first.or(Some(pay));
     }
     first
+}
+
+/// The pay in a request, if the client worded it. What a person typed may say more than a [`Pay`] holds.
+pub(crate) fn stated_pay(text: &str) -> Option<Pay> {
+    read_pay(text).filter(|pay| pay_text(pay) == text)
 }
 
 /// Numbers with their inner marks, words, and single signs.
@@ -139,10 +149,17 @@ fn pay_at(tokens: &[&str], at: usize, is_named: bool) -> Option<Pay> {
     let (from, to) = (read(&low)?, read(high)?);
     let period =
         |word: &&str| PERIODS.iter().find(|(_, names)| has(names, &word.to_lowercase())).map(|(per, _)| *per);
-    let stated =
-        tokens[high.end..].iter().take(PERIOD_WORDS).chain(tokens[..at].iter().rev().take(PERIOD_WORDS));
-    let is_annual = is_named && has(ANNUAL_FROM.0, currency.as_str()) && from >= ANNUAL_FROM.1;
-    let per = stated.into_iter().find_map(period).or(is_annual.then_some(Per::Year))?;
+    // A period after another number belongs to that: `brutto, 38 Std`.
+    let after = tokens[high.end..].iter().take_while(|token| !token.starts_with(|c: char| c.is_ascii_digit()));
+    let stated = after.take(PERIOD_WORDS).chain(tokens[..at].iter().rev().take(PERIOD_WORDS));
+    let is_next = |word: &str| tokens[high.end..].iter().take(2).any(|token| token.eq_ignore_ascii_case(word));
+    let opens_line = from < to && !tokens[..at].iter().any(|token| token.starts_with(char::is_alphanumeric));
+    let is_salary = is_named || (to <= UNNAMED_MAX && (opens_line || is_next("brutto") || is_next("gross")));
+    let is_annual = is_salary && has(ANNUAL_FROM.0, currency.as_str()) && from >= ANNUAL_FROM.1;
+    let is_monthly =
+        is_next("brutto") && currency.as_str() == "EUR" && from < to && [from, to].iter().all(|one| MONTHLY_GROSS.contains(one));
+    let usual = is_annual.then_some(Per::Year).or(is_monthly.then_some(Per::Month));
+    let per = stated.into_iter().find_map(period).or(usual)?;
     (0 < from && from <= to).then_some(Pay { currency, from, to, per })
 }
 

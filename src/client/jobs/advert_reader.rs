@@ -1,7 +1,7 @@
 //! From a job advert to a draft of the job, with a few required skills and the rest preferred.
 
 use knackmesh_protocol::{
-    extraction::{Extraction, Genre, Importance, extract},
+    extraction::{Extraction, Genre, Importance, advert_clauses, extract},
     growth::Need,
     limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
     linking::Linker,
@@ -26,7 +26,7 @@ use crate::{
     taxonomies::german,
 };
 
-/// More required skills than this leave almost nobody.
+/// Duties count as required only up to this many requirements: more leave almost nobody.
 const REQUIRED_MAX: usize = 5;
 /// Words are compared by so many letters, which makes `nurse` and `nursing` one.
 const STEM_LETTERS: usize = 4;
@@ -72,7 +72,7 @@ impl Jobs<'_> {
         let advert = self.read_advert(input, vocabulary)?;
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
         let noted = Noted { role: advert.role_file(vocabulary), notes: advert.unread, is_guess: false };
-        Ok((noted, PostingOptions { town, hours, closes, ..PostingOptions::default() }))
+        Ok((noted, PostingOptions { town, hours, closes, text: advert.text, ..PostingOptions::default() }))
     }
 }
 
@@ -184,13 +184,29 @@ fn proposals(found: &Extraction, text: &str) -> Vec<Asked> {
         let level = one.level.filter(|_| !licence::is_exact(&one.skill)).unwrap_or(Level::MIN);
         all.push(Asked { any_of, level, importance: one.importance });
     }
-    let german_names = if found.language == "de" { german::skills_in(text) } else { Vec::new() };
-    for mention in german_names {
-        if !mention.id.is_occupation() {
-            all.push(Asked { any_of: vec![mention.id], level: Level::MIN, importance: Importance::Duty });
+    let clauses = if found.language == "de" { advert_clauses(text) } else { Vec::new() };
+    let is_new = |id: &SkillId| found.skills.iter().all(|one| one.skill != *id && !one.alternatives.contains(id));
+    for (clause, importance) in clauses {
+        for any_of in german_choices(&clause).into_iter().filter(|any_of| any_of.iter().any(is_new)) {
+            all.push(Asked { any_of, level: Level::MIN, importance });
         }
     }
     all
+}
+
+/// The skills that a German clause names. Those that only `oder` separates are alternatives.
+fn german_choices(clause: &str) -> Vec<Vec<SkillId>> {
+    let (mut choices, mut rest) = (Vec::<Vec<SkillId>>::new(), clause);
+    for mention in german::skills_in(clause).into_iter().filter(|mention| !mention.id.is_occupation()) {
+        let (between, after) = rest.split_once(mention.words.as_str()).unwrap_or(("", rest));
+        let is_alternative = matches!(between.trim(), "oder" | "oder in" | "oder mit" | "bzw." | "und/oder");
+        match choices.last_mut().filter(|_| is_alternative) {
+            Some(any_of) => any_of.push(mention.id),
+            None => choices.push(vec![mention.id]),
+        }
+        rest = after;
+    }
+    choices
 }
 
 /// Profiles state languages apart from skills. A short name such as `Go` is a language's code by chance.
@@ -229,7 +245,9 @@ fn divide(mut asked: Vec<Asked>, advert: &mut Advert, vocabulary: &Vocabulary) {
     });
     for Asked { mut any_of, level, importance } in asked {
         let mut left_out = any_of.split_off(any_of.len().min(NEED_SKILLS_MAX));
-        let is_required = importance != Importance::Preferred && advert.required.len() < REQUIRED_MAX;
+        // What the advert requires stays required. One need of a role is its occupation.
+        let most = if importance == Importance::Required { ROLE_NEEDS_MAX - 1 } else { REQUIRED_MAX };
+        let is_required = importance != Importance::Preferred && advert.required.len() < most;
         let list = if is_required { &mut advert.required } else { &mut advert.preferred };
         if list.len() < ROLE_NEEDS_MAX {
             list.extend(Need::new(any_of.remove(0), any_of, level, Tier::Claimed));

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::debug;
 
-use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs};
+use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs, postings::closed};
 use crate::api::{
     Code, Error, Exit,
     inquiry::details::Acceptance,
@@ -140,14 +140,7 @@ impl Jobs<'_> {
 
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role), Error> {
         let board = self.board().await?;
-        let job = board.job_by_key(posting).ok_or_else(|| {
-            Error::new(
-                Exit::Refused,
-                "this job is no longer posted",
-                "list the posted jobs: `knack job matches`",
-            )
-            .with_code(Code::POSTING_CLOSED)
-        })?;
+        let job = board.job_by_key(posting).ok_or_else(closed)?;
         let details = board.details(job.notice);
         let terms = details.application_terms().filter(|_| job.notice.vouched && !job.notice.own);
         let (node, terms) = terms.ok_or_else(|| {

@@ -33,7 +33,7 @@ impl Jobs<'_> {
     ///
     /// # Errors
     /// [`Code::ORGANISATION_NEEDED`] when a posting has neither a page nor a contact; [`Code::CLOSING_DATE_PASSED`];
-    /// [`Code::POSTING_URL_INVALID`]; and as for [`Jobs::post`].
+    /// [`Code::POSTING_URL_INVALID`]; [`Code::ADVERT_TOO_LONG`]; and as for [`Jobs::post`].
     pub async fn post_with(
         &self,
         contents: Vec<Announced>,
@@ -43,7 +43,8 @@ impl Jobs<'_> {
         Ok(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced })
     }
 
-    /// Posts a job that takes applications until its closing date, or for 30 days. `replaces` names the posting to edit.
+    /// Posts a job with its text. It takes applications until its closing date, or for 30 days. `replaces` names the
+    /// posting to edit.
     ///
     /// # Errors
     /// As for [`Advert::role`] and [`Jobs::post_with`].
@@ -53,7 +54,7 @@ impl Jobs<'_> {
         replaces: Option<PublicKey>,
     ) -> Result<OwnPosting, Error> {
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
-        let options = PostingOptions { town, hours, closes, replaces, lease_ms: None };
+        let options = PostingOptions { town, hours, closes, replaces, lease_ms: None, text: advert.text.clone() };
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()

@@ -29,7 +29,7 @@ use super::{
     report::{DemandReport, GapReport, label_through},
 };
 use crate::api::{
-    Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
+    Code, Error, Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
     jobs::postings::Listing,
 };
 
@@ -301,6 +301,11 @@ impl Application {
     pub async fn present(&self, home: impl Answering) -> Result<ShownRow, Refusal> {
         show(home, self.order.clone()).await
     }
+}
+
+pub(super) fn closed() -> Error {
+    Error::new(Exit::Refused, "this job is no longer posted", "list the posted jobs: `knack job matches`")
+        .with_code(Code::POSTING_CLOSED)
 }
 
 async fn show(mut home: impl Answering, order: ShowOrder) -> Result<ShownRow, Refusal> {

@@ -85,6 +85,7 @@ impl<'a> Criteria<'a> {
             RequirementFit {
                 skill: need.skill().clone(),
                 label: self.vocabulary.need_name(need.skill()),
+                alternatives: need.any_of()[1..].to_vec(),
                 met_by: credit
                     .and_then(|credit| claims.iter().find(|claim| claim.skill == credit.held.skill))
                     .cloned(),

@@ -1,7 +1,10 @@
 //! The jobs and courses that a home has posted, and their keys.
 
 use knackmesh_protocol::{
+    advert,
+    id::Id,
     key::{PublicKey, SecretKey},
+    limits::ADVERT_TEXT_BYTES_MAX,
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
     signed::Signed,
@@ -50,7 +53,11 @@ impl OwnNotice {
 
     /// A posting with a closing date is open until then, even if its lease ran out while the node was stopped.
     pub fn is_open(&self, at: Timestamp) -> bool {
-        at < self.details().end().unwrap_or(self.notice.body().expires())
+        at < self.ends()
+    }
+
+    pub fn ends(&self) -> Timestamp {
+        self.details().end().unwrap_or(self.notice.body().expires())
     }
 
     /// The middle of its lease, if its closing date is after the end of that.
@@ -95,6 +102,14 @@ impl OpenHome {
             details.retention_days = Some(RETENTION_DAYS);
         }
         let title = shown(content.title());
+        if options.text.len() > ADVERT_TEXT_BYTES_MAX {
+            let message = format!("{title}: the advert has more than {ADVERT_TEXT_BYTES_MAX} bytes");
+            return Err(Error::new(Exit::Usage, message, "shorten its text").with_code(Code::ADVERT_TOO_LONG));
+        }
+        if !options.text.is_empty() {
+            details.node = Some(self.identity.node_id.clone());
+            details.text = Some(advert::digest(&options.text));
+        }
         let website = organisation.and_then(|own| stated(&own.website));
         let page = content.page().map(str::to_owned).or(website);
         let Some(page) = page.or_else(|| details.contact.as_ref().map(|_| NO_PAGE.to_owned())) else {
@@ -107,6 +122,13 @@ impl OpenHome {
             Error::new(Exit::Usage, format!("{title}: {e}, with the posting's details"), hint)
                 .with_code(Code::POSTING_URL_INVALID)
         })
+    }
+
+    pub(crate) fn stored_advert(&self, digest: Id) -> Result<Option<String>, StoreError> {
+        match self.store.own_advert(digest, now())? {
+            Some(text) => Ok(Some(text)),
+            None => self.store.fetched_advert(digest),
+        }
     }
 
     pub(crate) fn own_notices(&self) -> Result<Own, StoreError> {

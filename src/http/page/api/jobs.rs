@@ -12,7 +12,7 @@ use crate::{
     },
     client::{
         Client,
-        jobs::{ApplicationRow, Input, JobRow, OwnPosting},
+        jobs::{ApplicationRow, Input, JobRow, OwnPosting, PostedAdvert},
     },
     taxonomies,
 };
@@ -27,6 +27,8 @@ pub(super) struct NewPosting {
     advert: String,
     /// The closing date, as `YYYY-MM-DD`; by default the advert's, else in 30 days.
     until: Option<String>,
+    /// The text that everybody can read; by default the advert, and empty for none.
+    text: Option<String>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -68,6 +70,10 @@ pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
     Ok(rows)
 }
 
+pub(super) async fn advert(client: Client, Body(key): Body<PostingKey>) -> Result<PostedAdvert, Error> {
+    client.jobs().posted_advert(key.posting).await
+}
+
 pub(super) async fn postings(client: Client) -> Result<Vec<OwnPosting>, Error> {
     client.jobs().own_postings().await
 }
@@ -80,6 +86,7 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
         tokio::task::spawn_blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await;
     let mut advert = read.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))??;
     advert.closes = until.or(advert.closes);
+    advert.text = new.text.unwrap_or(advert.text);
     client.jobs().post_advert(&advert, None).await
 }
 

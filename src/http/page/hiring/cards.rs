@@ -4,6 +4,7 @@ use knackmesh_protocol::{growth::has_levels, place::Town};
 use maud::{Markup, html};
 
 use super::{
+    requirements::fit_name,
     card::{Backing, Card},
     labels::Labels,
     parts,
@@ -59,8 +60,8 @@ impl Cards<'_> {
         let name = |fit: &RequirementFit| {
             let backed = fit.met_by.as_ref().map(backing).filter(|backing| *backing != Backing::SelfDeclared);
             match backed.map(|backing| backing.say(language)).or_else(|| self.similar(fit)) {
-                Some(remark) => format!("{} ({remark})", labels.of(&fit.skill)),
-                None => labels.of(&fit.skill),
+                Some(remark) => format!("{} ({remark})", fit_name(language, labels, fit)),
+                None => fit_name(language, labels, fit),
             }
         };
         let names = |fits: &[RequirementFit], is_met: bool| {
@@ -98,7 +99,7 @@ impl Cards<'_> {
         let first = people.first().map(|person| person.profile);
         let has_preferred = first.is_some_and(|profile| !profile.preferred.is_empty());
         let columns: Vec<String> =
-            first.iter().flat_map(|profile| &profile.required).map(|fit| labels.of(&fit.skill)).collect();
+            first.iter().flat_map(|profile| &profile.required).map(|fit| fit_name(language, labels, fit)).collect();
         html! {
             div.panel role="region" tabindex="0" aria-label=(language.say("hire-comparison")) {
                 table.table.comparison {
@@ -134,7 +135,7 @@ impl Cards<'_> {
                                 }
                                 @if has_preferred {
                                     @let met = profile.preferred.iter().filter(|fit| fit.met_by.is_some());
-                                    @let names: Vec<String> = met.map(|fit| labels.of(&fit.skill)).collect();
+                                    @let names: Vec<String> = met.map(|fit| fit_name(language, labels, fit)).collect();
                                     td data-name=(language.say("hire-preferred")) {
                                         @if names.is_empty() { span.soft { (language.say("hire-not-listed")) } } @else { (names.join(", ")) }
                                     }

@@ -9,7 +9,7 @@ use super::{
     facts,
     form::Form,
     labels::{self, Labels, Wanted},
-    places,
+    places, requirements,
     site::{Outcome, Screen, Site},
     to_job,
     words::Language,
@@ -25,8 +25,7 @@ use crate::{
 pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcome {
     let JobDraft { advert, distance_km } = site.client().hiring().draft(number).await?;
     let (labels, mut form) = (Labels::new(site, language), Form::new(language));
-    let lines =
-        |needs: &[Need]| needs.iter().map(|need| labels.of(need.skill())).collect::<Vec<_>>().join("\n");
+    let lines = |needs: &[Need]| requirements::names(language, labels, needs).join("\n");
     let values = [
         ("title", Some(advert.title.clone())),
         ("occupation", advert.occupation.as_ref().map(|id| labels.of(id))),
@@ -79,14 +78,8 @@ fn screen(number: u64, saved: &Advert, form: &Form) -> Outcome {
 pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
     let saved = site.client().hiring().draft(number).await?.advert;
     let labels = Labels::new(site, form.language);
-    let mut needs = |field: &str| -> Vec<Need> {
-        let picked = labels.read_all(&mut form, field, Wanted::Skill).into_iter();
-        // A skill that stays keeps the alternatives that were read with it.
-        let former = || saved.required.iter().chain(&saved.preferred);
-        let need =
-            |id| former().find(|need| *need.skill() == id).cloned().unwrap_or_else(|| Advert::need(id));
-        picked.map(|picked| need(picked.id)).collect()
-    };
+    let former = [&saved.required[..], &saved.preferred[..]].concat();
+    let mut needs = |field: &str| requirements::read(&mut form, field, labels, &former);
     let (required, mut preferred) = (needs("required"), needs("preferred"));
     preferred.retain(|need| !required.contains(need));
     let pay = read_pay(form.sent.get("pay"));
@@ -126,12 +119,14 @@ fn closing_date(form: &mut Form) -> Option<Availability> {
 }
 
 fn mark(form: &mut Form, error: &Error) {
-    form.error(if error.code == Code::CLOSING_DATE_PASSED { "closes" } else { "" }, error);
+    let other = if error.code == Code::ADVERT_TOO_LONG { "text" } else { "" };
+    form.error(if error.code == Code::CLOSING_DATE_PASSED { "closes" } else { other }, error);
 }
 
 pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -> Outcome {
     let (advert, mut form) = (site.client().hiring().draft(number).await?.advert, Form::new(language));
     form.sent.set("closes", advert.closes.map(|day| day.to_string()).unwrap_or_default());
+    form.sent.set("text", advert.text.as_str());
     posting_screen(site, number, &advert, &form).await
 }
 
@@ -151,11 +146,11 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                 h2 #public { (language.say("hire-public")) }
                 (job_facts(language, &employer, advert))
                 @for (name, needs) in [("hire-required", &advert.required), ("hire-preferred", &advert.preferred)] {
-                    @let names: Vec<String> = needs.iter().map(|need| labels.of(need.skill())).collect();
+                    @let names = requirements::names(language, labels, needs);
                     @if !names.is_empty() { dl.facts { div { dt { (language.say(name)) } dd { (names.join(", ")) } } } }
                 }
+                (form.field("text", "hire-advert").hint("announce-text-hint").lines(12))
             }
-            p.hint { (language.say("hire-post-no-text")) }
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
             p.actions {
                 button.main-action { (title) }
@@ -169,9 +164,20 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
 pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
     let hiring = site.client().hiring();
     let (mut draft, closes) = (hiring.draft(number).await?, closing_date(&mut form));
+    let saved = draft.clone();
+    draft.advert.closes = closes;
+    // A form that did not show the text must not publish it.
+    if form.sent.all("text").next().is_none() {
+        form.sent.set("text", draft.advert.text.as_str());
+        return posting_screen(site, number, &draft.advert, &form).await;
+    }
+    let text = form.sent.get("text").replace("\r\n", "\n");
+    if text != saved.advert.text.trim() {
+        draft.advert.text = text;
+    }
     if !form.has_faults() {
         let posted = async {
-            if std::mem::replace(&mut draft.advert.closes, closes) != closes {
+            if draft != saved {
                 hiring.edit(number, draft.clone()).await?;
             }
             hiring.post(number).await

@@ -7,6 +7,7 @@ mod editing;
 pub(super) mod finding;
 mod pipeline;
 mod points;
+mod requirements;
 mod results;
 mod saved;
 mod shortlist;

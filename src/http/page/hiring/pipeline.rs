@@ -10,7 +10,7 @@ use super::{
     form::Form,
     labels::Labels,
     parts::{Names, tag},
-    points, saved,
+    points, requirements, saved,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     to_job,
@@ -112,7 +112,7 @@ fn head(
     posting: Option<&OwnPosting>,
 ) -> Markup {
     let labels = Labels::new(site, language);
-    let required: Vec<String> = draft.advert.required.iter().map(|need| labels.of(need.skill())).collect();
+    let required = requirements::names(language, labels, &draft.advert.required);
     html! {
         div.job-head {
             div.row-head {

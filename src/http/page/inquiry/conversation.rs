@@ -4,7 +4,7 @@ use knackmesh_protocol::{headers::Headers, letter::lines, limits::LETTER_TEXT_BY
 use maud::{Markup, html};
 
 use super::{
-    super::{labels::Labels, places},
+    super::{jobs::facts, labels::Labels, places},
     answering, asking, dates,
     form::Form,
     frame, inbox,
@@ -59,7 +59,7 @@ impl Conversation<'_> {
             ("request-employer", employer),
             ("request-place", place),
             ("request-hours", hours),
-            ("request-pay", pay),
+            ("request-pay", facts::request_pay(&pay, language)),
         ];
         html! {
             dl.facts {
@@ -79,7 +79,7 @@ impl Conversation<'_> {
         let (language, report) = (self.form.language, self.report);
         let skills: Vec<String> = report.row.skills.iter().map(|skill| labels.named(skill)).collect();
         let facts = [
-            ("asks-purpose", report.row.purpose.clone()),
+            ("asks-purpose", facts::purpose(&report.row.purpose, language)),
             ("asks-skills", skills.join(", ")),
             ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
             ("ask-contact", report.contact.clone()),

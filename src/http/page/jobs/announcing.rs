@@ -98,7 +98,7 @@ pub(super) fn options(form: &mut Form) -> PostingOptions {
         form.required("closes");
     }
     let (town, hours) = (places::read_town(form, "town"), places::read_hours(form, "hours"));
-    PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, replaces: None }
+    PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, ..PostingOptions::default() }
 }
 
 pub(super) fn day(form: &mut Form, field: &str) -> Option<Availability> {
@@ -120,7 +120,8 @@ pub(super) fn page(form: &mut Form, field: &str) -> Option<String> {
 /// Marks the field that a refusal to post is about.
 pub(super) fn refused(form: &mut Form, page: &str, error: &Error) {
     let is_page = [Code::ORGANISATION_NEEDED, Code::POSTING_URL_INVALID].contains(&error.code);
-    let other = if error.code == Code::CLOSING_DATE_PASSED { "closes" } else { "" };
+    let fields = [(Code::CLOSING_DATE_PASSED, "closes"), (Code::ADVERT_TOO_LONG, "text")];
+    let other = fields.iter().find(|(code, _)| *code == error.code).map_or("", |(_, field)| *field);
     form.error(if is_page { page } else { other }, error);
 }
 

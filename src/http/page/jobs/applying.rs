@@ -76,6 +76,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
         Err(error) => return Err(error),
     };
     let form = form.unwrap_or_else(|| reply::blank(language, &preview.showable));
+    let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
     let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
     let body = html! {
         (head)
@@ -87,7 +88,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 input type="hidden" name="seen" value=(preview.seen);
                 (reply::fields(&form, &preview.showable, &names))
                 h3 { (language.say("apply-profile")) }
-                (Card::of(site, language, String::new(), &preview.content).render(language))
+                (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))
                 p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
                 div.actions {
                     button.main-action { (language.say("apply-send")) }

@@ -71,6 +71,7 @@ fn filled(language: Language, role: &RoleFile, options: &PostingOptions) -> Form
         ("languages", Some(places::languages(language, &terms.languages))),
         ("available", terms.available.map(|day| day.to_string())),
         ("apply", role.apply.clone()),
+        ("text", Some(options.text.clone())),
     ];
     for (field, value) in values {
         form.sent.set(field, value.unwrap_or_default());
@@ -86,7 +87,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let is_warned = excluding(sent.get("title")).is_none() || role.title == sent.get("title");
     let is_final = sent.get("what") == "announce" && is_warned && sent.get("skill").is_empty();
     let mut form = Form::of(language, sent);
-    let options = announcing::options(&mut form);
+    let options = PostingOptions { text: form.sent.get("text").to_owned(), ..announcing::options(&mut form) };
     edit_needs(site, &mut role, &mut form);
     edit_facts(&mut role, &mut form, &options);
     if is_final && !form.has_faults() {
@@ -181,6 +182,7 @@ fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String]) -> Outcome 
                 }
                 (form.field("pay", "job-pay-label").hint("announce-pay-hint"))
                 (places::languages_field(form, "languages", "places-languages"))
+                (form.field("text", "hire-advert").hint("announce-text-hint").lines(10))
                 h3 { (language.say("job-asks")) }
                 ul.wanted {
                     @for (at, line) in role.must.iter().chain(&role.nice).enumerate() {

@@ -2,14 +2,22 @@
 
 use knackmesh_protocol::{
     place::Town,
+    posting,
     role::{Cost, Currency, Pay, Per},
     summary::Terms,
     terms::Availability,
 };
 
 use super::{places, words::Language};
+use crate::{
+    api::InviteOrder,
+    client::{
+        jobs::{read_pay, stated_pay},
+        search::Query,
+    },
+};
 
-/// `EUR 3,900 to 4,600 a month`. [`read_pay`](crate::client::jobs::read_pay) reads it back.
+/// `EUR 3,900 to 4,600 a month`. [`read_pay`] reads it back.
 pub(crate) fn pay_text(pay: &Pay, language: Language) -> String {
     let period = language.say(match pay.per {
         Per::Hour => "job-pay-hour",
@@ -24,6 +32,25 @@ pub(crate) fn pay_text(pay: &Pay, language: Language) -> String {
         name,
         [("currency", currency.into()), ("from", from.into()), ("to", to.into()), ("period", period.into())],
     )
+}
+
+/// The pay in a request. It is translated if Knack worded it, in whichever language; what a person typed stays.
+pub(crate) fn request_pay(text: &str, language: Language) -> String {
+    let is_worded = |pay: &Pay| Language::ALL.into_iter().any(|other| pay_text(pay, other) == text);
+    let pay = stated_pay(text).or_else(|| read_pay(text).filter(is_worded));
+    pay.map_or_else(|| text.to_owned(), |pay| pay_text(&pay, language))
+}
+
+/// The purpose of a request. It is translated if it is one of Knack's own; what a person typed stays.
+pub(crate) fn purpose(text: &str, language: Language) -> String {
+    const USUAL: &str = "ask-purpose-usual";
+    match text {
+        posting::PURPOSE => language.say("job-purpose-application"),
+        InviteOrder::PURPOSE => language.say("job-purpose-hiring"),
+        Query::PURPOSE => language.say("job-purpose-recruitment"),
+        _ if Language::ALL.into_iter().any(|other| other.say(USUAL) == text) => language.say(USUAL),
+        _ => text.to_owned(),
+    }
 }
 
 pub(super) fn cost_text(cost: &Cost, language: Language) -> String {
@@ -65,7 +92,17 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
-    use crate::client::jobs::read_pay;
+
+    #[test]
+    fn what_knack_worded_is_translated_and_what_was_typed_stays() {
+        let german = |text| request_pay(text, Language::German);
+        for text in ["3,900 EUR to 4,600 EUR a month", "EUR 3,900 to 4,600 a month"] {
+            assert_eq!(german(text), "3.900 bis 4.600 EUR im Monat");
+        }
+        assert_eq!(german("EUR 3,900 a month plus tips"), "EUR 3,900 a month plus tips");
+        assert_eq!(purpose("job application", Language::German), "Bewerbung");
+        assert_eq!(purpose("a survey", Language::German), "a survey");
+    }
 
     #[test]
     fn pay_is_read_back_in_both_languages() {

@@ -6,13 +6,17 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     growth::{By, Coverage, State},
+    id::Id,
+    key::PublicKey,
     role::{Currency, Role},
     text::shown,
 };
 use maud::{Markup, html};
 
 use super::{
-    applying, cards, dates, facts, growing,
+    applying, cards, dates, facts,
+    form::Form,
+    growing,
     labels::Labels,
     list::PLACE,
     parts::Names,
@@ -32,6 +36,9 @@ use crate::{
 struct Computed {
     title: String,
     id: String,
+    key: PublicKey,
+    /// The digest of the advert's text, if it was posted with one.
+    text: Option<Id>,
     page: Option<String>,
     takes_applications: bool,
     head: Markup,
@@ -40,7 +47,8 @@ struct Computed {
     file: Option<Application>,
 }
 
-pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
+pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
+    let (language, asked) = (form.language, std::mem::take(&mut form.sent));
     let (market, names) = (site.client().jobs().market().await?, Names::read(site).await?);
     let computed = site.work(move |site| {
         compute(site, language, &market, &names, &asked).ok_or_else(|| {
@@ -59,15 +67,49 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     };
     let page =
         html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
+    let advert = match job.text {
+        Some(digest) => advert(language, job.key, site.client().jobs().stored_advert(digest).await?.as_deref()),
+        None => Markup::default(),
+    };
     let body = html! {
         (job.head)
+        (form.summary())
+        (advert)
         @if !job.takes_applications { (page) (file) }
         (job.gap)
         @if job.takes_applications && (job.page.is_some() || job.file.is_some()) {
             details { summary { (language.say("apply-otherwise")) } div.flow { (page) (file) } }
         }
     };
-    Screen::of(job.title, PLACE, body)
+    Screen::with_form(job.title, PLACE, &form, body)
+}
+
+/// Asks the employer's node for the advert.
+pub(super) async fn fetch_advert(site: &Site, language: Language, sent: Sent) -> Outcome {
+    let Ok(key) = sent.get("key").parse::<PublicKey>() else { return Ok(Answer::Nothing) };
+    let Err(error) = site.client().jobs().posted_advert(key).await else {
+        return Ok(Answer::Go(format!("/job?key={key}#advert")));
+    };
+    let mut form = Form::of(language, sent);
+    form.error("", &error);
+    show(site, form).await
+}
+
+/// The advert, or the button that fetches it.
+fn advert(language: Language, key: PublicKey, text: Option<&str>) -> Markup {
+    html! {
+        section.panel aria-labelledby="advert" {
+            h2 #advert { (language.say("job-advert")) }
+            @if let Some(text) = text {
+                p.job-advert dir="auto" { (text) }
+            } @else {
+                form.flow method="post" action="/job/advert" {
+                    p.soft { (language.say("job-advert-how")) }
+                    p { button name="key" value=(key) { (language.say("job-advert-read")) } }
+                }
+            }
+        }
+    }
 }
 
 fn compute(
@@ -91,15 +133,19 @@ fn compute(
     Some(Computed {
         title: shown(&row.title),
         id: job.notice.id.to_string(),
+        key: row.key,
+        text: details.text,
         page: job.notice.page().map(shown),
         takes_applications,
         head: html! {
             div.head { h1 { (shown(&row.title)) } p { (cards::employer(language, &row, names)) } }
             div.panel {
                 (fact_list(language, &row, job.role, until))
-                p.soft {
-                    (language.say("job-full-advert"))
-                    @if let Some(page) = job.notice.page().map(shown) { " " code { (page) } }
+                @if details.text.is_none() {
+                    p.soft {
+                        (language.say("job-full-advert"))
+                        @if let Some(page) = job.notice.page().map(shown) { " " code { (page) } }
+                    }
                 }
                 @if let Some(application) = application { hr; (applying::standing(language, application)) }
                 @if takes_applications && !has_applied {

@@ -1,0 +1,57 @@
+//! Reading the advert of a posted job, which its employer's node keeps.
+
+use std::time::Duration;
+
+use knackmesh_protocol::{advert::GetAdvert, id::Id, key::PublicKey};
+
+use super::{Jobs, PostedAdvert, postings::closed};
+use crate::api::{
+    Code, Error, Exit,
+    jobs::postings::{GetStoredAdvert, StoreAdvert},
+};
+
+/// How long the employer's node is waited for.
+const PATIENCE: Duration = Duration::from_secs(10);
+
+impl Jobs<'_> {
+    /// The advert of a posted job. The first call asks the employer's node, which can tell that this node asked. The text is
+    /// checked against the signed posting, and kept.
+    ///
+    /// # Errors
+    /// [`Code::POSTING_CLOSED`], [`Code::ADVERT_NOT_POSTED`], [`Code::EMPLOYER_OFFLINE`], [`Code::ADVERT_CHANGED`]; when no
+    /// node runs for this home.
+    pub async fn posted_advert(&self, posting: PublicKey) -> Result<PostedAdvert, Error> {
+        let board = self.board().await?;
+        let job = board.job_by_key(posting).ok_or_else(closed)?;
+        let (title, details) = (job.role.title().to_owned(), board.details(job.notice));
+        let (digest, node) = details.text.zip(details.node).ok_or_else(|| {
+            Error::new(Exit::Refused, "this job was posted without its advert", "ask the employer for it")
+                .with_code(Code::ADVERT_NOT_POSTED)
+        })?;
+        if let Some(text) = self.stored_advert(digest).await? {
+            return Ok(PostedAdvert { title, text });
+        }
+        let request = GetAdvert::new(digest);
+        let answer = match tokio::time::timeout(PATIENCE, self.client.extension(node, Vec::new(), &request)).await {
+            Ok(Err(error)) if error.code == Code::PEER_UNREACHABLE => return Err(offline()),
+            Ok(answer) => answer?,
+            Err(_) => return Err(offline()),
+        };
+        let text = answer.and_then(|text| request.accept(&text)).ok_or_else(|| {
+            Error::new(Exit::Refused, "the employer has changed or withdrawn this advert", "try again in a few minutes")
+                .with_code(Code::ADVERT_CHANGED)
+        })?;
+        self.client.call(&StoreAdvert { digest, text: text.clone() }).await?;
+        Ok(PostedAdvert { title, text })
+    }
+
+    /// The text with this digest, if the home has it. Nobody is asked.
+    pub(crate) async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
+        self.client.call_if_known(&GetStoredAdvert(digest)).await
+    }
+}
+
+fn offline() -> Error {
+    Error::new(Exit::Network, "the employer's node, which keeps the advert, is offline", "try again later")
+        .with_code(Code::EMPLOYER_OFFLINE)
+}

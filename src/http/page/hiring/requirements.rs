@@ -1,0 +1,65 @@
+//! Requirements with their alternatives, as they are shown and typed: `AWS or Azure`.
+
+use knackmesh_protocol::{
+    growth::Need,
+    limits::NEED_SKILLS_MAX,
+    skill::{Level, SkillId, Tier},
+};
+
+use super::{
+    form::Form,
+    labels::{Labels, Wanted},
+    words::Language,
+};
+use crate::client::hiring::RequirementFit;
+
+fn joined<'s>(language: Language, labels: Labels<'_>, skills: impl Iterator<Item = &'s SkillId>) -> String {
+    let or = |first: String, next: String| format!("{first} {}", language.with("grow-or", [("others", next.into())]));
+    skills.map(|id| labels.of(id)).reduce(or).unwrap_or_default()
+}
+
+pub(super) fn names(language: Language, labels: Labels<'_>, needs: &[Need]) -> Vec<String> {
+    needs.iter().map(|need| joined(language, labels, need.any_of().iter())).collect()
+}
+
+pub(super) fn fit_name(language: Language, labels: Labels<'_>, fit: &RequirementFit) -> String {
+    joined(language, labels, std::iter::once(&fit.skill).chain(&fit.alternatives))
+}
+
+/// Reads a field with a requirement a line. One that was there before keeps its level.
+pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, former: &[Need]) -> Vec<Need> {
+    let (typed, shown) = (form.sent.get(field).to_owned(), names(form.language, labels, former));
+    let mut needs: Vec<Need> = Vec::new();
+    for line in typed.lines().map(str::trim) {
+        if let Some(at) = shown.iter().position(|name| name == line) {
+            needs.push(former[at].clone());
+            continue;
+        }
+        let parts: Vec<&str> = line.split(" or ").flat_map(|part| part.split(" oder ")).collect();
+        // The name of one skill may hold the word too.
+        if parts.len() > 1 && labels.resolve(line, Wanted::Skill).is_err() {
+            match alternatives(form.language, labels, &parts) {
+                Ok(need) => needs.push(need),
+                Err(sentence) => form.fault(field, sentence),
+            }
+        } else {
+            form.sent.set(field, line);
+            needs.extend(labels.read_all(form, field, Wanted::Skill).into_iter().map(|one| Need::of(one.id)));
+        }
+    }
+    form.sent.set(field, typed);
+    let mut distinct: Vec<Need> = Vec::new();
+    for need in needs {
+        if distinct.iter().all(|known| known.any_of() != need.any_of()) {
+            distinct.push(need);
+        }
+    }
+    distinct
+}
+
+fn alternatives(language: Language, labels: Labels<'_>, names: &[&str]) -> Result<Need, String> {
+    let too_many = || language.with("hire-alternatives-count", [("most", NEED_SKILLS_MAX.into())]);
+    let picked = names.iter().map(|name| labels.resolve(name, Wanted::Skill).map(|one| one.id));
+    let mut skills = picked.collect::<Result<Vec<_>, _>>()?;
+    Need::new(skills.remove(0), skills, Level::MIN, Tier::Claimed).map_err(|_| too_many())
+}
