@@ -29,7 +29,7 @@ pub(super) fn split(sentence: &Sentence, genre: Genre, is_english: bool) -> Vec<
         let words = words::split(text);
         let cues = Cues::of(&words);
         let is_wish = words.first().is_some_and(|word| word.is_in(WISHES))
-            || words.last().is_some_and(|word| word.is_in("plus advantage preferably ideally"));
+            || words.last().is_some_and(|word| word.is_in("plus advantage bonus preferably ideally"));
         let importance = match sentence.section {
             _ if genre != Genre::Advert => Importance::Duty,
             _ if is_wish || cues.has("optional") => Importance::Preferred,
