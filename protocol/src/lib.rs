@@ -68,4 +68,5 @@ pub mod pickup;
 
 pub mod peer;
 
+pub mod advert;
 pub mod application;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
+    advert::GetAdvert,
     application::Apply,
     extension::Envelope,
     message::{Refusal, Response},
@@ -88,6 +89,9 @@ impl Node {
             }
             <Apply as knackmesh_protocol::extension::Extension>::NAME => {
                 Some(self.application(from, envelope))
+            }
+            <GetAdvert as knackmesh_protocol::extension::Extension>::NAME => {
+                Some(self.answer_advert(envelope.open()?))
             }
             _ => None,
         }

@@ -5,6 +5,7 @@
 //! sled, has what other nodes publish ([`Items`]); a damaged one is made anew. What is kept was checked before, so reading decodes
 //! without verifying again.
 
+mod adverts;
 mod applications;
 mod archive;
 mod attachments;
@@ -94,6 +95,7 @@ const FORM: Form = Form {
             saved_jobs::TABLES,
             attachments::TABLES,
             names::TABLES,
+            adverts::TABLES,
             applications::TABLES,
             pickups::TABLES,
         ],

@@ -186,6 +186,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
 
     let (mut own, mut theirs) = (Script::of(&home), Script::of(&clinic));
     own.call("post", "place", &json!({ "travel_km": null }));
+    own.call("post", "levels", &json!({ "skill": "rust", "own": false }));
     own.call("post", "publish", &json!({}));
     own.call("post", "rules", &json!({ "from": "anyone", "a_day": 5 }));
     until("the clinic finds the person", || {
@@ -293,6 +294,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
     let posting = json!({ "posting": theirs.call("post", "postings", &json!({ "advert": advert }))["key"] });
     assert_eq!(theirs.get("postings")[0]["title"], "Paramedic");
     until("the job is known", || own.get("jobs").get(0).cloned());
+    assert_eq!(own.call("post", "jobs/advert", &posting)["text"], advert.trim());
     clinic.stop();
     assert_eq!(own.call("post", "applications", &posting)["state"], "waiting");
     assert_eq!(own.get("applications"), home.json(&["job", "applications"]));

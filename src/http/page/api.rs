@@ -67,6 +67,9 @@ operations! {
     POST "/collect", Publish => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
     GET "/preview", Read => publication::preview, "The publication as a stranger would see it, as `knack preview`";
+    GET "/levels", Read => publication::levels, "Skills whose credential states a lower level than the profile";
+    POST "/levels", Publish => publication::choose_level,
+        "Choose which of the two is published, as `knack profile --own-level`";
     GET "/consent", Read => publication::consent,
         "At most 256 consent records, as `knack consent list`";
     GET "/seen-by", Read => publication::seen_by, "The recipients of credentials, as `knack consent recipients`";
@@ -80,6 +83,7 @@ operations! {
     GET "/jobs", Read => jobs::list, "At most 256 posted jobs: near ones first, then the best matches";
     GET "/postings", Read => jobs::postings, "The open postings of this home";
     GET "/applications", Read => jobs::applications, "Applications of this home, as `knack job applications`";
+    POST "/jobs/advert", Query => jobs::advert, "Fetch the advert of a posted job, as `knack job show --advert`";
     POST "/postings", Publish => jobs::post, "Post a job from its advert, as `knack job publish --until`";
     POST "/postings/withdraw", Publish => jobs::withdraw, "Withdraw a posting, and list those that are left";
     POST "/applications", Publish => jobs::apply, "Apply for a posted job, as `knack job apply --send`";

@@ -215,6 +215,10 @@ impl OpenHome {
         for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
             selection.add_name(original, &self.identity.view);
         }
+        let own_levels = self.own_levels()?;
+        for (skill, level) in bare.iter().filter(|(skill, _)| own_levels.contains(skill)) {
+            selection.prefer_own(skill, *level);
+        }
         selection.set_place(place.area(), place.hours);
         let mut all = selection.clone();
         all.truncate();
@@ -254,6 +258,7 @@ impl OpenHome {
         };
         // Both `publish` and `preview` report this list.
         attached.left_out.extend(excess);
+        attached.left_out.extend(self.lowered(&content, &bare));
         if outranked > 0 {
             attached.left_out.push(format!(
                 "{outranked} more credentials: others back the same or better claims; choose with `--show`"
