@@ -3,11 +3,11 @@
 //! Each open file and connection takes a descriptor. Some systems begin with 256 (macOS), fewer than a node has connections when strangers fill them all; then
 //! neither the store nor the index could open a file, and the node would stop. So a program takes what it is allowed to take.
 
-use std::{fs::File, io};
+use std::{fs::File, io, path::Path};
 
 use knackmesh_protocol::limits;
 use rustix::{
-    fs::{FlockOperation, flock},
+    fs::{FlockOperation, flock, statvfs},
     process::{Resource, Rlimit, getrlimit, setrlimit},
     termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr},
 };
@@ -48,6 +48,12 @@ pub fn lock(file: &File) -> io::Result<bool> {
         Err(rustix::io::Errno::WOULDBLOCK) => Ok(false),
         Err(e) => Err(e.into()),
     }
+}
+
+/// The free and the total bytes of the disk that has `path`; `None` where the system does not say.
+pub(crate) fn disk_space(path: &Path) -> Option<(u64, u64)> {
+    let disk = statvfs(path).ok()?;
+    Some((disk.f_bavail.saturating_mul(disk.f_frsize), disk.f_blocks.saturating_mul(disk.f_frsize)))
 }
 
 /// Reads something from a terminal without showing what is typed.

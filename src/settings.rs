@@ -1,4 +1,6 @@
-//! Changes of `config.toml`: one key at a time, whatever else its owner wrote there stays as it is.
+//! Changes of a settings file: one key at a time, whatever else its owner wrote there stays as it is.
+
+use std::path::PathBuf;
 
 use toml_edit::{Array, DocumentMut, Item, Value};
 
@@ -20,11 +22,7 @@ pub enum SettingError {
 /// # Errors
 /// When there is no such key, the value does not fit it, or the file cannot be read or written.
 pub fn set(home: &Home, key: &str, value: &str) -> Result<(), SettingError> {
-    let value = value.parse::<Value>().unwrap_or_else(|_| Value::from(value));
-    // Text that looks like a number or a date is tried as text where it does not fit otherwise.
-    let as_text = Value::from(value.to_string().trim().trim_matches('"'));
-    change(home, |settings| place(settings, key, value.clone()))
-        .or_else(|refused| change(home, |settings| place(settings, key, as_text)).map_err(|_| refused))
+    SettingsFile::config(home).set(key, value)
 }
 
 /// Sets a key back to its default. One that is not there stays so.
@@ -32,17 +30,7 @@ pub fn set(home: &Home, key: &str, value: &str) -> Result<(), SettingError> {
 /// # Errors
 /// When the file cannot be read or written.
 pub fn unset(home: &Home, key: &str) -> Result<(), SettingError> {
-    change(home, |settings| {
-        let (table, name) = key.rsplit_once('.').unwrap_or(("", key));
-        let mut at = Some(settings.as_item_mut());
-        for part in table.split('.').filter(|part| !part.is_empty()) {
-            at = at.and_then(|item| item.get_mut(part));
-        }
-        if let Some(table) = at.and_then(Item::as_table_like_mut) {
-            table.remove(name);
-        }
-        Ok(())
-    })
+    SettingsFile::config(home).unset(key)
 }
 
 /// Adds addresses to those that the node joins the network by.
@@ -50,7 +38,7 @@ pub fn unset(home: &Home, key: &str) -> Result<(), SettingError> {
 /// # Errors
 /// When the file cannot be read or written.
 pub fn add_bootstrap(home: &Home, addresses: &[String]) -> Result<(), SettingError> {
-    change(home, |settings| {
+    SettingsFile::config(home).change(|settings| {
         let list = settings.entry("bootstrap").or_insert_with(|| Item::Value(Array::new().into()));
         let list = list.as_array_mut().ok_or("`bootstrap` is no list")?;
         for address in addresses {
@@ -84,23 +72,60 @@ fn place(settings: &mut DocumentMut, key: &str, value: Value) -> Result<(), Stri
     Ok(())
 }
 
-/// Writes the settings anew, if the program can read what comes out.
-fn change(
-    home: &Home,
-    edit: impl FnOnce(&mut DocumentMut) -> Result<(), String>,
-) -> Result<(), SettingError> {
-    let path = home.settings();
-    let text = match std::fs::read_to_string(&path) {
-        Ok(text) => text,
-        Err(e) if e.kind() == std::io::ErrorKind::NotFound => String::new(),
-        Err(e) => return Err(HomeError::Io(path, e).into()),
-    };
-    let mut settings: DocumentMut =
-        text.parse().map_err(|e| SettingError::Refused(format!("{}: {e}", path.display())))?;
-    edit(&mut settings).map_err(SettingError::Refused)?;
-    let text = settings.to_string();
-    toml::from_str::<Config>(&text).map_err(|e| SettingError::Refused(e.message().to_owned()))?;
-    Ok(write_new(&path, text.as_bytes())?)
+/// A file of settings.
+pub(crate) struct SettingsFile {
+    pub path: PathBuf,
+    /// Whether the program can read a text of it.
+    pub check: fn(&str) -> Result<(), toml::de::Error>,
+}
+
+impl SettingsFile {
+    /// `config.toml`.
+    pub fn config(home: &Home) -> Self {
+        SettingsFile { path: home.settings(), check: |text| toml::from_str::<Config>(text).map(drop) }
+    }
+
+    pub fn set(&self, key: &str, value: &str) -> Result<(), SettingError> {
+        let value = value.parse::<Value>().unwrap_or_else(|_| Value::from(value));
+        // Text that looks like a number or a date is tried as text where it does not fit otherwise.
+        let as_text = Value::from(value.to_string().trim().trim_matches('"'));
+        self.change(|settings| place(settings, key, value))
+            .or_else(|refused| self.change(|settings| place(settings, key, as_text)).map_err(|_| refused))
+    }
+
+    pub fn unset(&self, key: &str) -> Result<(), SettingError> {
+        // An empty `hub.toml` would make the home a hub.
+        if !self.path.exists() {
+            return Ok(());
+        }
+        self.change(|settings| {
+            let (table, name) = key.rsplit_once('.').unwrap_or(("", key));
+            let mut at = Some(settings.as_item_mut());
+            for part in table.split('.').filter(|part| !part.is_empty()) {
+                at = at.and_then(|item| item.get_mut(part));
+            }
+            if let Some(table) = at.and_then(Item::as_table_like_mut) {
+                table.remove(name);
+            }
+            Ok(())
+        })
+    }
+
+    /// Writes the settings anew, if the program can read what comes out.
+    fn change(&self, edit: impl FnOnce(&mut DocumentMut) -> Result<(), String>) -> Result<(), SettingError> {
+        let path = &self.path;
+        let text = match std::fs::read_to_string(path) {
+            Ok(text) => text,
+            Err(e) if e.kind() == std::io::ErrorKind::NotFound => String::new(),
+            Err(e) => return Err(HomeError::Io(path.clone(), e).into()),
+        };
+        let mut settings: DocumentMut =
+            text.parse().map_err(|e| SettingError::Refused(format!("{}: {e}", path.display())))?;
+        edit(&mut settings).map_err(SettingError::Refused)?;
+        let text = settings.to_string();
+        (self.check)(&text).map_err(|e| SettingError::Refused(e.message().to_owned()))?;
+        Ok(write_new(path, text.as_bytes())?)
+    }
 }
 
 #[cfg(test)]

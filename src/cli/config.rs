@@ -3,14 +3,19 @@
 use std::process::ExitCode;
 
 use clap::Subcommand;
+use serde::Serialize;
 
 use super::{Outcome, Screen};
-use crate::{home::Home, settings};
+use crate::{
+    home::{Config, Home},
+    hub_settings::HubSettings,
+    settings::SettingsFile,
+};
 
 /// Show or change the settings of this home
 ///
 /// Settings are stored in `config.toml` in the home folder, which you can also edit directly. A node reads them at
-/// startup.
+/// startup. Keys that begin with `hub.` are stored in `hub.toml`, which makes the home a hub.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -41,22 +46,48 @@ enum Order {
     },
 }
 
+#[derive(Serialize)]
+struct Shown {
+    #[serde(flatten)]
+    config: Config,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hub: Option<HubSettings>,
+}
+
 impl Args {
     pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
         // A home that is not set up has no settings.
         home.keys()?;
-        match &self.order {
-            Order::Show => {}
-            Order::Set { key, value } => settings::set(home, key, value)?,
-            Order::Unset { key } => settings::unset(home, key)?,
-        }
-        let config = home.config()?;
-        screen.show(&config, || match self.order {
-            Order::Show => data!("{}", toml::to_string(&config).unwrap_or_default().trim_end()),
-            Order::Set { .. } | Order::Unset { .. } => {
-                screen.say(&format!("changed {}; restart the node to apply it", home.settings().display()));
+        let was_hub = HubSettings::path(home).exists();
+        let changed = match &self.order {
+            Order::Show => None,
+            Order::Set { key, value } => {
+                let (file, key) = locate(home, key);
+                file.set(key, value)?;
+                Some(file.path)
             }
+            Order::Unset { key } => {
+                let (file, key) = locate(home, key);
+                file.unset(key)?;
+                Some(file.path)
+            }
+        };
+        let shown = Shown { config: home.config()?, hub: HubSettings::load(home)?.map(HubSettings::redacted) };
+        if !was_hub && shown.hub.is_some() {
+            screen.say("this home is now a hub; delete hub.toml to undo that");
+        }
+        screen.show(&shown, || match &changed {
+            None => data!("{}", toml::to_string(&shown).unwrap_or_default().trim_end()),
+            Some(path) => screen.say(&format!("changed {}; restart the node to apply it", path.display())),
         });
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// The file that has a key, and the key's name there.
+fn locate<'a>(home: &Home, key: &'a str) -> (SettingsFile, &'a str) {
+    match key.strip_prefix("hub.") {
+        Some(key) => (HubSettings::file(home), key),
+        None => (SettingsFile::config(home), key),
     }
 }

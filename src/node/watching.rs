@@ -8,7 +8,7 @@ use super::{Node, requests::Wait};
 use crate::{
     api::{
         BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, NetworkReport, PeerRow, ReachabilityRow,
-        Reply,
+        Reply, hub::operation::HubStatus,
     },
     network::{self, Snapshot},
     service::Answer,
@@ -41,6 +41,9 @@ impl Node {
         let own = metrics_of(&self.condition_of(snapshot), running);
         let mut text = counted.strip_suffix(END).unwrap_or(&counted).to_owned();
         text.push_str(&own);
+        if let Some(server) = &self.hub_server {
+            write_hub_metrics(&mut text, &server.status(&self.own.store, self.network.is_some())?);
+        }
         text.push_str(END);
         Ok(Reply::Metrics(text))
     }
@@ -121,16 +124,38 @@ fn network_report(snapshot: Snapshot, clock: Option<ClockDifference>) -> Network
     }
 }
 
+fn write_figure(text: &mut String, name: &str, kind: &str, help: &str, values: &[(&str, u64)]) {
+    let suffix = if kind == "counter" { "_total" } else { "" };
+    // Writing to a string cannot fail.
+    let _ = write!(text, "# HELP knack_{name} {help}.\n# TYPE knack_{name} {kind}\n");
+    for (labels, value) in values {
+        let _ = writeln!(text, "knack_{name}{suffix}{labels} {value}");
+    }
+}
+
+fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
+    for (name, help, value) in [
+        ("hub_mailboxes", "Open mailboxes", hub.mailboxes),
+        ("hub_mailboxes_max", "The quota of mailboxes", hub.mailboxes_max),
+        ("hub_series", "Members whose leases are deposited", hub.series),
+        ("hub_messages", "Stored messages", hub.messages),
+        ("hub_bytes", "Bytes of stored messages", hub.bytes),
+        ("hub_bytes_max", "The quota of bytes", hub.bytes_max),
+        ("hub_disk_error", "Whether the disk is full or refuses writes", u64::from(hub.disk_error.is_some())),
+    ] {
+        write_figure(text, name, "gauge", help, &[("", value)]);
+    }
+    write_figure(text, "hub_requests", "counter", "Requests to the hub", &[("", hub.requests)]);
+    let labels: Vec<_> = hub.denials.keys().map(|reason| format!("{{reason=\"{reason}\"}}")).collect();
+    let denials: Vec<_> = labels.iter().map(String::as_str).zip(hub.denials.values().copied()).collect();
+    write_figure(text, "hub_denials", "counter", "Requests that the hub denied", &denials);
+}
+
 /// The node's own figures, without an end.
 fn metrics_of(report: &ConditionReport, searches_running: usize) -> String {
     let mut text = String::new();
     let mut figure = |name: &str, kind: &str, help: &str, values: &[(&str, u64)]| {
-        let suffix = if kind == "counter" { "_total" } else { "" };
-        // Writing to a string cannot fail.
-        let _ = write!(text, "# HELP knack_{name} {help}.\n# TYPE knack_{name} {kind}\n");
-        for (labels, value) in values {
-            let _ = writeln!(text, "knack_{name}{suffix}{labels} {value}");
-        }
+        write_figure(&mut text, name, kind, help, values);
     };
     let count = |n: usize| n as u64;
     figure("summaries", "gauge", "Summaries held", &[("", count(report.summaries))]);

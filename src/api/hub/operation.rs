@@ -1,0 +1,103 @@
+//! Running a hub: its status, invitations, and what its HTTPS server and its mail loop ask of the node.
+
+use std::{collections::BTreeMap, net::IpAddr};
+
+use knackmesh_protocol::{hub::storage::StorageError, key::PublicKey, time::Timestamp};
+use serde::{Deserialize, Serialize};
+
+use crate::api::{Error, Exit, method::methods};
+
+/// How the hub of this home stands.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct HubStatus {
+    /// Its identity.
+    pub peer_id: String,
+    /// Whether its node runs.
+    pub running: bool,
+    /// The multiaddresses that it gives to members, while it runs.
+    pub addresses: Vec<String>,
+    /// Open mailboxes.
+    pub mailboxes: u64,
+    /// Their quota.
+    pub mailboxes_max: u64,
+    /// Members whose leases are deposited.
+    pub series: u64,
+    /// Employers who joined with a code.
+    pub employers: u64,
+    /// Stored messages.
+    pub messages: u64,
+    /// Their bytes.
+    pub bytes: u64,
+    /// The quota of those.
+    pub bytes_max: u64,
+    /// Bytes of the store on disk.
+    pub store_bytes: u64,
+    /// Requests since the node started.
+    pub requests: u64,
+    /// Those that were denied, by reason: `busy`, `full`, `code` and so on.
+    pub denials: BTreeMap<String, u64>,
+    /// Why the disk takes no more messages.
+    pub disk_error: Option<String>,
+}
+
+/// An invitation code. The hub stores only its hash.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Invitation {
+    /// The code.
+    pub code: String,
+    /// How many can join with it.
+    pub uses: u32,
+    /// Until when.
+    pub expires: Timestamp,
+    /// Whether it admits employers instead of members.
+    pub for_employers: bool,
+}
+
+/// An e-mail that the hub wants sent.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct DueMail {
+    /// Names it until the next list of due e-mails.
+    pub number: u64,
+    pub address: String,
+    pub language: String,
+    pub kind: MailKind,
+    /// For the link "Hide me"; empty in a confirmation.
+    pub hide_token: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum MailKind {
+    Confirmation { code: String },
+    Waiting,
+    SeriesEnds { at: Timestamp },
+}
+
+/// What a "Hide me" token stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum HideState {
+    Unknown,
+    Findable,
+    Hidden,
+}
+
+methods! {
+    /// Applies `hub.toml`.
+    ReloadHub "hub.reload" {} -> ();
+    GetHubStatus "hub.server_status" {} -> HubStatus;
+    CreateInvitation "hub.create_invitation" { uses: u32, valid_ms: u64, for_employers: bool } -> Invitation;
+    RemoveMailbox "hub.remove_mailbox" { member: PublicKey } -> ();
+    /// A request that came over HTTP. The output is the response, in hexadecimal too.
+    AnswerRequest "hub.answer_request" { request_hex: String, from: IpAddr } -> String;
+    ListDueMails "hub.list_due_mails" {} -> Vec<DueMail>;
+    SettleMail "hub.settle_mail" { number: u64, is_sent: bool } -> ();
+    CheckHideToken "hub.check_hide_token" { token: String } -> HideState;
+    UseHideToken "hub.use_hide_token" { token: String } -> HideState;
+}
+
+impl From<StorageError> for Error {
+    fn from(error: StorageError) -> Self {
+        Error::new(Exit::Failed, error.to_string(), "check the hub's disk with `knack doctor`")
+    }
+}

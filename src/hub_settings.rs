@@ -1,0 +1,221 @@
+//! `hub.toml`: the operator's settings. A home that has this file is a hub.
+
+use std::{
+    fs, io,
+    net::{Ipv6Addr, SocketAddr},
+    path::PathBuf,
+};
+
+use knackmesh_protocol::limits::{HUB_BYTES_DEFAULT, HUB_MAILBOXES_DEFAULT, HUB_TEXT_BYTES_MAX};
+use serde::{Deserialize, Serialize, de::Error as _};
+
+use crate::{
+    home::{Home, HomeError, write_new},
+    mail::MailSettings,
+    settings::{SettingError, SettingsFile},
+};
+
+/// What `hub.toml` says.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct HubSettings {
+    /// The name that members see.
+    pub name: String,
+    /// Where the operator is reached.
+    pub contact: String,
+    /// The origin of the HTTPS server, such as `https://guild.example`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub url: Option<String>,
+    /// Who gets a mailbox.
+    pub members: Members,
+    /// Who can find and contact the members.
+    pub audience: Audience,
+    /// How much the hub stores.
+    pub quotas: Quotas,
+    /// The HTTPS server. Without it, the hub is reached over libp2p alone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub https: Option<HttpsSettings>,
+    /// How e-mail notifications leave. Without it, there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mail: Option<MailSettings>,
+}
+
+/// Who gets a mailbox.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Members {
+    /// Whoever asks.
+    #[default]
+    Anyone,
+    /// Whoever has an invitation code.
+    Invited,
+}
+
+/// Who can find and contact a hub's members.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Audience {
+    /// Every node of the network.
+    #[default]
+    Network,
+    /// Members and employers who joined with a code.
+    Members,
+}
+
+/// What `hub.toml` says under `[quotas]`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct Quotas {
+    /// The number of mailboxes.
+    pub mailboxes: usize,
+    /// The bytes of all stored messages.
+    pub bytes: u64,
+}
+
+impl Default for Quotas {
+    fn default() -> Self {
+        Quotas { mailboxes: HUB_MAILBOXES_DEFAULT, bytes: HUB_BYTES_DEFAULT }
+    }
+}
+
+/// What `hub.toml` says under `[https]`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct HttpsSettings {
+    /// Where the server listens.
+    pub listen: SocketAddr,
+    /// Whether a reverse proxy ends TLS, so that the server speaks plain HTTP.
+    pub behind_proxy: bool,
+    /// A certificate chain in PEM, instead of one from ACME.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cert: Option<PathBuf>,
+    /// The private key of that certificate, in PEM.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub key: Option<PathBuf>,
+    /// The URL of the ACME directory that the certificate is ordered from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub acme_directory: Option<String>,
+    /// The root certificate of that directory's own server, in PEM.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub acme_ca: Option<PathBuf>,
+}
+
+impl Default for HttpsSettings {
+    fn default() -> Self {
+        HttpsSettings {
+            listen: SocketAddr::from((Ipv6Addr::UNSPECIFIED, 443)),
+            behind_proxy: false,
+            cert: None,
+            key: None,
+            acme_directory: None,
+            acme_ca: None,
+        }
+    }
+}
+
+impl HubSettings {
+    /// The file's name in the home.
+    pub const FILE: &str = "hub.toml";
+
+    /// The file of a home.
+    pub fn path(home: &Home) -> PathBuf {
+        home.dir().join(Self::FILE)
+    }
+
+    /// The settings of a home; `None` if it is no hub.
+    ///
+    /// # Errors
+    /// When the file is damaged or cannot be read.
+    pub fn load(home: &Home) -> Result<Option<Self>, HomeError> {
+        let path = Self::path(home);
+        match fs::read_to_string(&path) {
+            Ok(text) => Self::parse(&text).map(Some).map_err(|e| HomeError::Config(path, e)),
+            Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(e) => Err(HomeError::Io(path, e)),
+        }
+    }
+
+    /// Writes the settings, which makes the home a hub.
+    ///
+    /// # Errors
+    /// When a setting is out of bounds, or the file cannot be written.
+    pub fn save(&self, home: &Home) -> Result<(), SettingError> {
+        self.check().map_err(SettingError::Refused)?;
+        let text = toml::to_string(self).map_err(|e| SettingError::Refused(e.to_string()))?;
+        Ok(write_new(&Self::path(home), text.as_bytes())?)
+    }
+
+    /// The file, for changing one key.
+    pub(crate) fn file(home: &Home) -> SettingsFile {
+        SettingsFile { path: Self::path(home), check: |text| Self::parse(text).map(drop) }
+    }
+
+    /// The host of the URL.
+    pub fn domain(&self) -> Option<&str> {
+        let (_, authority) = self.url.as_deref()?.split_once("://")?;
+        let without_port = authority.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
+        Some(without_port.map_or(authority, |(host, _)| host))
+    }
+
+    /// The same settings without the login at the mail relay, for showing.
+    pub(crate) fn redacted(mut self) -> Self {
+        if let Some(url) = self.mail.as_mut().and_then(|mail| mail.smtp.as_mut())
+            && let Some((scheme, rest)) = url.split_once("://")
+            && let Some((_, host)) = rest.rsplit_once('@')
+        {
+            *url = format!("{scheme}://***@{host}");
+        }
+        self
+    }
+
+    fn parse(text: &str) -> Result<Self, toml::de::Error> {
+        let settings: Self = toml::from_str(text)?;
+        settings.check().map_err(toml::de::Error::custom)?;
+        Ok(settings)
+    }
+
+    fn check(&self) -> Result<(), String> {
+        let url = self.url.as_deref();
+        for (key, text) in [("name", &*self.name), ("contact", &*self.contact), ("url", url.unwrap_or_default())] {
+            if text.len() > HUB_TEXT_BYTES_MAX || text.contains(char::is_control) {
+                return Err(format!("`{key}` has at most {HUB_TEXT_BYTES_MAX} bytes, without control characters"));
+            }
+        }
+        match url.is_none_or(is_origin) {
+            true => Ok(()),
+            false => Err("`url` is an origin without a path, such as https://guild.example".to_owned()),
+        }
+    }
+}
+
+fn is_origin(url: &str) -> bool {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-.:[]".contains(c);
+    let authority = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
+    authority.is_some_and(|authority| !authority.is_empty() && authority.chars().all(is_plain))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn legal_settings_are_read_as_they_were_written(name in ".{0,40}", url in "https?://[a-c.:/@0-9]{0,12}") {
+            let settings = HubSettings { name, url: Some(url), ..HubSettings::default() };
+            let read = HubSettings::parse(&toml::to_string(&settings).unwrap()).ok();
+            prop_assert!(read.as_ref().is_none_or(|read| !read.domain().unwrap().contains(['/', '@'])));
+            prop_assert_eq!(read, settings.check().is_ok().then_some(settings));
+        }
+    }
+}

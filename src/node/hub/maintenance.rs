@@ -1,0 +1,150 @@
+//! A hub's periodic work, in steps short enough for requests to be answered between them.
+
+use std::{net::IpAddr, time::Duration};
+
+use knackmesh_protocol::{
+    hub::{rules::Work, storage::StorageError},
+    key::PublicKey,
+    limits::ADDRESSES_MAX,
+};
+use tokio::time::Instant;
+use tracing::debug;
+
+use crate::{
+    clock::now,
+    network::{self, Audience},
+    node::Node,
+};
+
+/// Deposits or expired rows in one step.
+const STEP: usize = 100;
+
+/// The longest pause, which also follows a failure. The clock, the disk and the node's addresses can change unannounced.
+const PAUSE_MAX: Duration = Duration::from_secs(10);
+
+impl Node {
+    /// When the hub has work next.
+    pub(in crate::node) fn hub_due_at(&self) -> Option<Instant> {
+        let server = self.hub_server.as_ref().filter(|_| self.network.is_some())?;
+        [Some(server.due_at), server.scrub_at, server.mails.next_deadline()].into_iter().flatten().min()
+    }
+
+    /// Does one step of what is due.
+    pub(in crate::node) async fn maintain_hub(&mut self) {
+        if self.hub_due_at().is_none_or(|at| at > Instant::now()) {
+            return;
+        }
+        self.give_up_confirmations().await;
+        let Some(server) = &mut self.hub_server else { return };
+        if server.scrub_at.take_if(|at| *at <= Instant::now()).is_some()
+            && let Err(error) = self.own.store.flush_erased()
+        {
+            debug!(%error, "deleted messages are still in the write-ahead log");
+            server.scrub_at = Some(Instant::now() + PAUSE_MAX);
+        }
+        server.measure_disk(&self.own.home);
+        if server.addresses_at <= Instant::now() {
+            self.refresh_hub_addresses().await;
+        }
+        // The server has logged why a step failed.
+        let pause = self.hub_step().await.unwrap_or(PAUSE_MAX);
+        if let Some(server) = &mut self.hub_server {
+            server.due_at = Instant::now() + pause;
+        }
+    }
+
+    /// Returns the pause until the next step. One kind of work does not hold up the others when it fails.
+    async fn hub_step(&mut self) -> Result<Duration, StorageError> {
+        let mut result = self.end_series_of_other_audience().and(self.announce_due_leases());
+        for work in [Work::Expiry, Work::Relays, Work::Probes] {
+            if self.pause_before(work)? == Duration::ZERO {
+                result = result.and(match work {
+                    Work::Relays => self.send_due_relays().await,
+                    Work::Probes => self.send_due_probes().await,
+                    _ => self.expire_rows(),
+                });
+            }
+        }
+        result?;
+        let all = [Work::Leases, Work::Expiry, Work::Relays, Work::Probes];
+        all.into_iter().try_fold(PAUSE_MAX, |pause, work| Ok(pause.min(self.pause_before(work)?)))
+    }
+
+    fn pause_before(&self, work: Work) -> Result<Duration, StorageError> {
+        let Some(server) = &self.hub_server else { return Ok(PAUSE_MAX) };
+        // The end of a request makes room, and the next step due.
+        if matches!(work, Work::Relays | Work::Probes) && server.outgoing.room() == 0 {
+            return Ok(PAUSE_MAX);
+        }
+        Ok(server.hub.next_at(&self.own.store.mailboxes(), work)?.map_or(PAUSE_MAX, |at| at.until(now())))
+    }
+
+    fn expire_rows(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        server.transact(&self.own.store, |hub, table| hub.expire(table, now(), STEP)).map(drop)
+    }
+
+    /// One lookup, unless the operator has changed the audience.
+    fn end_series_of_other_audience(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        let decision = server.decide(&self.own.store, |hub, table| hub.settle_audience(table, now()))?;
+        self.carry_out_effects(decision.value);
+        decision.saved
+    }
+
+    fn announce_due_leases(&mut self) -> Result<(), StorageError> {
+        let Some(mut server) = self.hub_server.take() else { return Ok(()) };
+        let ceiling = |view: &PublicKey| self.withdrawn_ceiling(view);
+        let decision = server.decide(&self.own.store, |hub, table| hub.announcements(table, now(), &ceiling, STEP));
+        let is_public = !server.hub.settings().members_only;
+        self.hub_server = Some(server);
+        let decision = decision?;
+        for lease in &decision.value {
+            self.announce_lease(lease, is_public);
+        }
+        decision.saved
+    }
+
+    pub(super) async fn refresh_hub_addresses(&mut self) {
+        let (Some(network), Some(server)) = (&self.network, &mut self.hub_server) else { return };
+        server.addresses_at = Instant::now() + PAUSE_MAX;
+        if let Ok(snapshot) = network.snapshot().await {
+            server.hub.settings_mut().address.addresses = advertised(snapshot.listen, server.settings.domain());
+        }
+    }
+}
+
+/// The addresses that members are given: the hub's ports under its domain, then its most public addresses.
+fn advertised(mut listen: Vec<String>, domain: Option<&str>) -> Vec<String> {
+    let widest = listen.iter().filter_map(|address| network::audience(address)).max();
+    listen.retain(|address| network::audience(address) == widest);
+    let is_name = |host: &&str| host.trim_matches(['[', ']']).parse::<IpAddr>().is_err();
+    let domain = domain.filter(is_name).filter(|_| widest != Some(Audience::Machine));
+    let named = listen.iter().filter(|_| widest != Some(Audience::Relayed)).filter_map(|address| {
+        let transport = address.splitn(4, '/').nth(3)?;
+        Some(format!("/dns/{}/{transport}", domain?))
+    });
+    let mut addresses = Vec::new();
+    for address in named.chain(listen.iter().cloned()) {
+        if addresses.len() < ADDRESSES_MAX && !addresses.contains(&address) {
+            addresses.push(address);
+        }
+    }
+    addresses
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn members_are_given_the_domain_and_the_most_public_addresses() {
+        let listen = |hosts: &[&str]| hosts.iter().map(|host| format!("/ip4/{host}/tcp/4001")).collect::<Vec<_>>();
+        assert_eq!(
+            advertised(listen(&["127.0.0.1", "10.0.0.7", "10.0.0.8"]), Some("guild.example")),
+            ["/dns/guild.example/tcp/4001", "/ip4/10.0.0.7/tcp/4001", "/ip4/10.0.0.8/tcp/4001"]
+        );
+        assert_eq!(advertised(listen(&["127.0.0.1"]), Some("guild.example")), listen(&["127.0.0.1"]));
+        assert_eq!(advertised(listen(&["10.0.0.7"]), Some("10.0.0.7")), listen(&["10.0.0.7"]));
+    }
+}

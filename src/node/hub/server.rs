@@ -1,0 +1,349 @@
+//! A node as a hub: carries requests to the hub's state machine, and its decisions to the store and the network.
+//!
+//! What a request changed is on disk before its response leaves. As at the holder's own node, a withdrawal is the exception: a full
+//! disk must not keep anybody listed.
+
+use std::{net::IpAddr, time::Duration};
+
+use knackmesh_protocol::{
+    extension::{self, Envelope},
+    hub::{
+        HubAddress,
+        request::{Denial, Request, Response},
+        rules::{Effect, Hub, Next, Outcome, Settings},
+        series::Tombstones,
+        storage::StorageError,
+        withdrawals,
+    },
+    id::NodeId,
+    key::PublicKey,
+    limits::{HUB_DISK_RESERVE_BYTES, MESSAGE_BYTES_MAX},
+    message::{self, Refusal},
+    peer::{Contact, Group, Input},
+    wire,
+};
+use tokio::time::Instant;
+use tracing::{debug, info, warn};
+
+use super::{audience::gate, forwarding::Outgoing, mails::Mails};
+use crate::{
+    api::{
+        Error,
+        hub::operation::{AnswerRequest, HubStatus},
+        method::{encode, not_understood},
+    },
+    clock::now,
+    descriptors,
+    home::{Home, HomeError},
+    hub_settings::{Audience, HubSettings, Members},
+    network,
+    node::{Node, NodeError, methods::Sender},
+    service::OpenHome,
+    store::{Mailboxes, Store},
+};
+
+/// How long deleted rows may stay in the write-ahead log.
+const SCRUB_AFTER: Duration = Duration::from_secs(2);
+
+/// The hub that a node runs.
+pub(in crate::node) struct Server {
+    pub(super) hub: Hub,
+    pub(super) settings: HubSettings,
+    pub(super) outgoing: Outgoing,
+    pub(super) mails: Mails,
+    /// When periodic work is due.
+    pub(super) due_at: Instant,
+    /// When the write-ahead log is emptied, if anything was written.
+    pub(super) scrub_at: Option<Instant>,
+    /// When the hub's own addresses are looked at again.
+    pub(super) addresses_at: Instant,
+    /// Why the last transaction failed.
+    disk_error: Option<String>,
+    /// Requests that were denied for that reason.
+    unsaved: u64,
+}
+
+/// What the state machine decided, and whether the disk took it.
+pub(super) struct Decision<T> {
+    pub value: T,
+    pub saved: Result<(), StorageError>,
+}
+
+/// Who waits for a response.
+pub(in crate::node) enum Requester {
+    Peer(network::ReplyTo),
+    Http(Sender),
+}
+
+impl Server {
+    fn new(own: &OpenHome, settings: HubSettings) -> Self {
+        let address = HubAddress::of(own.identity.node_id.clone());
+        let mut server = Server {
+            hub: Hub::new(own.identity.node.clone(), Settings::new(address)),
+            settings: HubSettings::default(),
+            outgoing: Outgoing::default(),
+            mails: Mails::default(),
+            due_at: Instant::now(),
+            // A killed process may have left some.
+            scrub_at: Some(Instant::now() + SCRUB_AFTER),
+            addresses_at: Instant::now(),
+            disk_error: None,
+            unsaved: 0,
+        };
+        server.configure(settings);
+        server.measure_disk(&own.home);
+        // The peer itself holds leases back until its neighbours have told it their tombstones.
+        server.hub.resume();
+        server
+    }
+
+    fn configure(&mut self, settings: HubSettings) {
+        let mail = settings.mail.as_ref().map(|mail| mail.validate());
+        if let Some(Err(error)) = &mail {
+            warn!(%error, "the hub offers no e-mail notifications");
+        }
+        let rules = self.hub.settings_mut();
+        rules.name.clone_from(&settings.name);
+        rules.contact.clone_from(&settings.contact);
+        rules.address.url.clone_from(&settings.url);
+        rules.members_only = settings.audience == Audience::Members;
+        rules.invited_only = rules.members_only || settings.members == Members::Invited;
+        rules.mail = matches!(mail, Some(Ok(())));
+        (rules.mailboxes_max, rules.bytes_max) = (settings.quotas.mailboxes, settings.quotas.bytes);
+        (self.settings, self.due_at, self.addresses_at) = (settings, Instant::now(), Instant::now());
+    }
+
+    /// Keeps room on the disk for withdrawals and acknowledgements.
+    pub(super) fn measure_disk(&mut self, home: &Home) {
+        let is_low = |(free, total): (u64, u64)| free < HUB_DISK_RESERVE_BYTES.min(total / 20);
+        self.hub.settings_mut().is_disk_low = descriptors::disk_space(home.dir()).is_some_and(is_low);
+    }
+
+    /// One call of the state machine, in one transaction.
+    pub(super) fn decide<T>(
+        &mut self,
+        store: &Store,
+        call: impl FnOnce(&mut Hub, &mut Mailboxes) -> Result<T, StorageError>,
+    ) -> Result<Decision<T>, StorageError> {
+        let mut table = store.mailboxes();
+        let value = call(&mut self.hub, &mut table).inspect_err(|error| self.note_disk_error(error))?;
+        let is_changed = table.is_changed();
+        let saved = table.commit().map_err(StorageError::from);
+        match &saved {
+            Ok(()) if is_changed => {
+                if self.disk_error.take().is_some() {
+                    info!("the hub's disk takes writes again");
+                }
+                self.due_at = Instant::now();
+            }
+            Ok(()) => {}
+            Err(error) => self.note_disk_error(error),
+        }
+        // Also after a failure: emptying the log may be what makes room.
+        if is_changed {
+            self.scrub_at.get_or_insert_with(|| Instant::now() + SCRUB_AFTER);
+        }
+        Ok(Decision { value, saved })
+    }
+
+    /// The same, where only a durable decision counts.
+    pub(super) fn transact<T>(
+        &mut self,
+        store: &Store,
+        call: impl FnOnce(&mut Hub, &mut Mailboxes) -> Result<T, StorageError>,
+    ) -> Result<T, StorageError> {
+        let Decision { value, saved } = self.decide(store, call)?;
+        saved.map(|()| value)
+    }
+
+    pub(super) fn has_disk_error(&self) -> bool {
+        self.disk_error.is_some()
+    }
+
+    fn note_disk_error(&mut self, error: &StorageError) {
+        if self.disk_error.replace(error.to_string()).is_none() {
+            warn!(%error, "the hub denies what it cannot store");
+        }
+    }
+
+    fn handle(&mut self, store: &Store, from: &Contact, bytes: &[u8]) -> (Next, Vec<Effect>) {
+        let needs_no_disk = |outcome: &Outcome| {
+            matches!(outcome.next, Next::Respond(Response::Messages { .. } | Response::Withdrawn(_)))
+        };
+        let outcome = match self.decide(store, |hub, table| hub.handle(table, now(), from, bytes)) {
+            Ok(Decision { value, saved }) => (saved.is_ok() || needs_no_disk(&value)).then_some(value),
+            Err(_) => self.hub.withdrawal_without_storage(now(), bytes),
+        };
+        self.unsaved += u64::from(outcome.is_none());
+        outcome.map_or((Next::Respond(Response::Denied(Denial::Busy)), Vec::new()), |o| (o.next, o.effects))
+    }
+
+    pub(in crate::node) fn status(&self, store: &Store, running: bool) -> Result<HubStatus, Error> {
+        let (counted, rules) = (self.hub.statistics(&store.mailboxes())?, self.hub.settings());
+        let mut status = HubStatus {
+            peer_id: rules.address.node.to_string(),
+            running,
+            addresses: rules.address.addresses.clone(),
+            mailboxes: counted.mailboxes,
+            mailboxes_max: rules.mailboxes_max as u64,
+            series: counted.series,
+            employers: counted.employers,
+            messages: counted.messages,
+            bytes: counted.bytes,
+            bytes_max: rules.bytes_max,
+            store_bytes: store.size_bytes(),
+            requests: counted.requests,
+            denials: counted.denials.iter().map(|(reason, count)| ((*reason).to_owned(), *count)).collect(),
+            disk_error: self.disk_error.clone(),
+        };
+        if self.unsaved > 0 {
+            *status.denials.entry("busy".to_owned()).or_default() += self.unsaved;
+        }
+        if rules.is_disk_low {
+            status.disk_error.get_or_insert_with(|| "the disk is almost full".to_owned());
+        }
+        Ok(status)
+    }
+}
+
+impl Node {
+    /// Makes the node a hub if its home has `hub.toml`.
+    pub(in crate::node) fn load_hub(&mut self) -> Result<(), HomeError> {
+        if let Some(settings) = HubSettings::load(&self.own.home)? {
+            self.apply_hub_settings(settings);
+        }
+        Ok(())
+    }
+
+    pub(super) fn apply_hub_settings(&mut self, settings: HubSettings) {
+        let members_only = settings.audience == Audience::Members;
+        match &mut self.hub_server {
+            Some(server) => server.configure(settings),
+            None => self.hub_server = Some(Server::new(&self.own, settings)),
+        }
+        // A running hub keeps its audience.
+        if self.network.is_none() {
+            self.peer.set_members_only(members_only);
+        }
+    }
+
+    /// Answers the body of the extension `hub`, or of `POST /hub/1`.
+    pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
+        let Some(server) = &mut self.hub_server else { return };
+        let (mut next, effects) = server.handle(&self.own.store, from, bytes);
+        for effect in effects {
+            match effect {
+                Effect::Withdraw { tombstones, is_member: false } => {
+                    if !self.take_from_stranger(from, tombstones) {
+                        next = Next::Respond(Response::Denied(Denial::Busy));
+                    }
+                }
+                effect => self.carry_out_effects(vec![effect]),
+            }
+        }
+        match next {
+            Next::Respond(response) => self.respond_as_hub(requester, response).await,
+            Next::Forward { to, request } => self.forward_request(to, request, requester).await,
+            Next::Locate(node) => self.locate_node(node, requester).await,
+            Next::SendCode { address, language, code } => {
+                self.queue_confirmation(address, language, code, requester).await;
+            }
+        }
+    }
+
+    pub(in crate::node) async fn answer_hub_over_http(
+        &mut self,
+        params: AnswerRequest,
+        sender: Sender,
+    ) -> Result<(), NodeError> {
+        let request = self.require_running_hub().and_then(|()| {
+            let bytes = wire::unhex(&params.request_hex).filter(|bytes| bytes.len() <= MESSAGE_BYTES_MAX);
+            bytes.zip(contact_at(params.from)).ok_or_else(|| not_understood("no request to a hub"))
+        });
+        match request {
+            Ok((bytes, from)) => self.answer_hub(&from, &bytes, Requester::Http(sender)).await,
+            // A client that hung up does not want the answer.
+            Err(error) => drop(sender.send(Err(error))),
+        }
+        Ok(())
+    }
+
+    pub(super) async fn respond_as_hub(&mut self, requester: Requester, response: Response) {
+        match requester {
+            Requester::Peer(to) => self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await,
+            Requester::Http(sender) => drop(sender.send(encode(&wire::hex(&wire::encode(&response))))),
+        }
+    }
+
+    pub(in crate::node) async fn respond_to_peer(&mut self, to: network::ReplyTo, bytes: Vec<u8>) {
+        if let Err(error) = self.send(network::Command::Respond { to, bytes }).await {
+            debug!(%error, "a request is not answered");
+        }
+    }
+
+    /// Seals what a searcher of an earlier release sends to a member. `None` for a request that is the peer's.
+    pub(in crate::node) fn answer_unsealed(&mut self, from: &Contact, bytes: &[u8]) -> Option<Vec<u8>> {
+        let server = self.hub_server.as_mut().filter(|_| Hub::is_unsealed(bytes))?;
+        let identity = &self.own.identity;
+        let own = [identity.view.public(), identity.root.public(), identity.node.public()];
+        match server.transact(&self.own.store, |hub, table| hub.unsealed(table, now(), from, bytes, &own)) {
+            Ok(answer) => {
+                let (response, effects) = answer?;
+                self.carry_out_effects(effects);
+                Some(response.encode())
+            }
+            Err(_) => {
+                server.unsaved += 1;
+                Some(message::Response::Refused(Refusal::Busy).encode())
+            }
+        }
+    }
+
+    pub(super) fn carry_out_effects(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
+            match effect {
+                Effect::Withdraw { tombstones, .. } => self.take_tombstones(&tombstones),
+                Effect::Closed(view) => self.stop_announcing(&view),
+                // The commit has made periodic work due, and the mail loop polls.
+                Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
+            }
+        }
+    }
+
+    /// Lets a search through to the peer of a members-only hub, if its sender may search.
+    pub(in crate::node) fn gate_input(&mut self, input: &Input) {
+        let Some(server) = &mut self.hub_server else { return };
+        let store = &self.own.store;
+        gate(&mut self.peer, input, |node| {
+            let charged = server.decide(store, |hub, table| hub.charge_find(table, now(), node));
+            charged.is_ok_and(|decision| decision.value.is_ok())
+        });
+    }
+
+    /// Deletes the deposited leases that a tombstone from the network covers. If the disk refuses, that happens when the next is due.
+    pub(super) fn hub_saw_withdrawal(&mut self, view: PublicKey, ceiling: u64) {
+        if let Some(server) = &mut self.hub_server {
+            let _ = server.transact(&self.own.store, |hub, table| hub.withdrawn(table, now(), &view, ceiling));
+        }
+    }
+
+    /// Treats a withdrawal without a mailbox as a neighbour's offer, so that it is bounded by party. False if there is no room.
+    fn take_from_stranger(&mut self, from: &Contact, tombstones: Tombstones) -> bool {
+        let offer = Envelope::decode(&extension::request(&withdrawals::Request::Offer(vec![tombstones])));
+        let response = offer.ok().and_then(|offer| self.answer_withdrawals(from, &offer)).unwrap_or_default();
+        // `NotKept`: a members-only hub passes nothing on, and has nothing of that view.
+        matches!(
+            extension::read_response::<withdrawals::Request>(&response),
+            Ok(withdrawals::Response::Taken) | Err(Refusal::NotKept)
+        )
+    }
+}
+
+/// An HTTP client as a party. Its bytes are no peer id, so it cannot pass for an admitted node.
+fn contact_at(address: IpAddr) -> Option<Contact> {
+    let (group, bytes) = match address.to_canonical() {
+        IpAddr::V4(ip) => (Group::v4(ip.octets()), ip.octets().to_vec()),
+        IpAddr::V6(ip) => (Group::v6(ip.octets()), ip.octets().to_vec()),
+    };
+    Some(Contact { node: NodeId::from_bytes(bytes)?, group })
+}

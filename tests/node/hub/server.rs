@@ -1,0 +1,305 @@
+//! What a real hub has acknowledged is not lost, whatever else it is sent.
+
+use std::{env, fs, io, path::Path, process::Command};
+
+use knackmesh::{
+    network::{self, Event, Network, NetworkConfig},
+    node::now,
+};
+use knackmesh_protocol::{
+    extension,
+    hub::{
+        request::{Action, Challenge, Denial, Order, Request, Response},
+        sealed::{Body, Sealed},
+        series::Tombstones,
+        signing::Plan,
+    },
+    id::NodeId,
+    inquiry::{Inquiry, Nonce, Undertaking},
+    key::SecretKey,
+    letter::Invitation,
+    limits::{MAILBOX_MESSAGES_MAX, SERIES_DEFAULT_MS, STRANGER_MESSAGES_PER_MAILBOX},
+    message,
+    signed::Signed,
+    skill::Level,
+    summary::{Content, Summary, Terms},
+    vocabulary::Vocabulary,
+};
+use tokio::{runtime::Runtime, sync::mpsc};
+
+use super::fixture;
+use crate::{
+    harness::{Knack, finish, text, until},
+    people::skill,
+};
+
+/// Names the folder for a small disk, in a test process that has its own mount namespace.
+const DISK: &str = "KNACK_TEST_DISKS";
+
+const SECRET: &str = "night shifts on the cardiac ward";
+
+fn key(number: u16) -> SecretKey {
+    SecretKey::from_seed(*blake3::hash(&number.to_le_bytes()).as_bytes())
+}
+
+fn member() -> SecretKey {
+    key(0)
+}
+
+/// A message for the member in a conversation.
+fn sealed(conversation: &SecretKey, bytes: Vec<u8>) -> Sealed {
+    Sealed::new(conversation, member().public(), conversation.public(), Vec::new(), Body::Request(bytes)).expect("sealed")
+}
+
+/// A node on loopback that sends one request at a time to a hub.
+struct Caller {
+    network: Network,
+    events: mpsc::Receiver<Event>,
+    runtime: Runtime,
+    hub: NodeId,
+    address: String,
+    challenge: Option<Challenge>,
+}
+
+impl Caller {
+    fn new(hub: &Knack, seed: u8) -> Self {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        let config = NetworkConfig { key_seed: [seed; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
+        let (network, events) = runtime.block_on(Network::start(config)).expect("a network");
+        let address = fixture::address(hub);
+        let hub = address.rsplit('/').next().and_then(|id| id.parse().ok()).expect("a peer id");
+        Caller { network, events, runtime, hub, address, challenge: None }
+    }
+
+    fn send(&mut self, bytes: Vec<u8>) -> Vec<u8> {
+        let (peer, addresses) = (self.hub.clone(), vec![self.address.clone()]);
+        self.runtime.block_on(async {
+            self.network.send(network::Command::Request { token: 1, peer, addresses, bytes }).await.expect("sent");
+            loop {
+                if let Event::Response { result, .. } = self.events.recv().await.expect("an event") {
+                    return result.expect("a response");
+                }
+            }
+        })
+    }
+
+    fn ask(&mut self, bytes: Vec<u8>) -> Response {
+        extension::read_response::<Request>(&self.send(bytes)).expect("a hub's response")
+    }
+
+    fn sign(&mut self, signer: &SecretKey, action: Action) -> Vec<u8> {
+        let challenge = self.challenge.unwrap_or_else(|| match self.ask(extension::request(&Request::Info)) {
+            Response::Info(info) => info.challenge,
+            other => panic!("{other:?}"),
+        });
+        self.challenge = Some(challenge);
+        extension::request(&Request::Order(Order::sign(signer, self.hub.clone(), challenge, action).expect("it fits")))
+    }
+
+    fn order(&mut self, signer: &SecretKey, action: Action) -> Response {
+        let bytes = self.sign(signer, action);
+        self.ask(bytes)
+    }
+
+    fn put(&mut self, conversation: &SecretKey, message: &Sealed) -> Response {
+        self.order(conversation, Action::Put { member: member().public(), message: message.clone() })
+    }
+
+    /// Opens the member's mailbox and deposits a series; returns its first lease and what withdraws it.
+    fn publish(&mut self) -> (Signed<Summary>, Tombstones) {
+        let open = Action::Open { code: String::new(), node: self.network.node_id().clone() };
+        assert!(matches!(self.order(&member(), open), Response::Mailbox(_)));
+        let claims = [(skill(), Level::MAX)];
+        let (content, _) =
+            Content::draft(&[], &claims, Terms::default(), &Vocabulary::sample(), &member()).expect("a draft");
+        let plan = Plan::new(content, vec![self.hub.clone()], now().plus_ms(SERIES_DEFAULT_MS));
+        let mut series = plan.sign(&member(), now()).expect("a series");
+        let (leases, tombstones) = (series.leases.remove(0), series.tombstones);
+        let first = leases.all()[0].clone();
+        let deposit = Action::Deposit { leases, tombstones: tombstones.clone(), standby_for: None };
+        assert!(matches!(self.order(&member(), deposit), Response::Mailbox(_)));
+        (first, tombstones)
+    }
+
+    fn fetch(&mut self) -> Vec<Sealed> {
+        match self.order(&member(), Action::Fetch { member: member().public() }) {
+            Response::Messages { messages, .. } => messages.into_iter().map(|stored| stored.message).collect(),
+            other => panic!("{other:?}"),
+        }
+    }
+
+    /// Fetches and acknowledges until the mailbox is empty.
+    fn drain(&mut self) -> Vec<Sealed> {
+        let mut all = Vec::new();
+        loop {
+            let messages = self.fetch();
+            if messages.is_empty() {
+                return all;
+            }
+            let ids = messages.iter().map(Sealed::id).collect();
+            assert_eq!(self.order(&member(), Action::Acknowledge { member: member().public(), ids }), Response::Done);
+            all.extend(messages);
+        }
+    }
+
+    fn withdraw(&mut self, hub: &Knack, tombstones: Tombstones) {
+        hub.knows(1);
+        assert!(matches!(self.order(&member(), Action::Withdraw(tombstones)), Response::Withdrawn(_)));
+        hub.knows(0);
+    }
+}
+
+fn holds(folder: &Path, needle: &[u8]) -> bool {
+    fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).any(|path| match path.is_dir() {
+        true => holds(&path, needle),
+        false => fs::read(&path).is_ok_and(|bytes| bytes.windows(needle.len()).any(|window| window == needle)),
+    })
+}
+
+#[test]
+fn oversized_and_forged_requests_a_flood_and_a_kill_lose_no_acknowledged_message() {
+    let mut hub = fixture::hub("hub");
+    let mut caller = Caller::new(&hub, 1);
+    let (_, tombstones) = caller.publish();
+    let first = sealed(&key(1), SECRET.into());
+    assert_eq!(caller.put(&key(1), &first), Response::Done);
+
+    let mut stranger = Caller::new(&hub, 2);
+    assert_eq!(stranger.put(&key(2), &sealed(&key(2), vec![0; 100_000])), Response::Denied(Denial::TooLarge));
+    let delete = || Action::Acknowledge { member: member().public(), ids: vec![first.id()] };
+    stranger.order(&key(2), delete());
+    // The stranger's signature under the member's name.
+    let mut forged = stranger.sign(&key(2), delete());
+    let at = forged.windows(32).position(|bytes| bytes == key(2).public().as_bytes()).expect("the signer");
+    forged[at..at + 32].copy_from_slice(member().public().as_bytes());
+    assert_eq!(stranger.ask(forged), Response::Denied(Denial::Illegal));
+
+    // More than strangers have room for, from many parties and beyond the daily limit of each.
+    let parties = MAILBOX_MESSAGES_MAX / 2 / STRANGER_MESSAGES_PER_MAILBOX + 2;
+    for party in 10..10 + u8::try_from(parties).expect("few") {
+        let mut flooder = Caller::new(&hub, party);
+        for number in 0..=STRANGER_MESSAGES_PER_MAILBOX {
+            let conversation = key(u16::from(party) * 100 + number as u16);
+            let junk = Sealed::from_bytes(conversation.seed().repeat(128)).expect("a size class");
+            flooder.put(&conversation, &junk);
+        }
+    }
+    let late = sealed(&key(3), SECRET.into());
+    assert_eq!(stranger.put(&key(3), &late), Response::Done);
+    let status = hub.json(&["hub", "status"]).to_string();
+    assert!(status.contains("too_large") && status.contains("illegal"), "{status}");
+    Caller::new(&hub, 1).withdraw(&hub, tombstones);
+
+    hub.kill();
+    assert!(!holds(hub.home(), SECRET.as_bytes()));
+    assert!(holds(hub.home(), &first.as_bytes()[..32]));
+    fixture::start_hub(&mut hub);
+    let fetched = Caller::new(&hub, 1).drain();
+    assert!(fetched.contains(&first) && fetched.contains(&late));
+    assert!(fetched.len() <= MAILBOX_MESSAGES_MAX / 2);
+    until("the message has left the files", || (!holds(hub.home(), &first.as_bytes()[..32])).then_some(()));
+    hub.knows(0);
+}
+
+#[test]
+fn an_inquiry_of_an_earlier_release_is_sealed_on_arrival() {
+    let hub = fixture::hub("hub");
+    let mut caller = Caller::new(&hub, 1);
+    let (lease, _) = caller.publish();
+    let undertaking = Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: "jobs@clinic.example".to_owned() };
+    let inquiry =
+        Inquiry::new(key(1).public(), &lease, vec![skill()], undertaking, Nonce([1; 32]), now(), now().plus_ms(5000));
+    let inquiry = inquiry.expect("an inquiry");
+    let node = caller.network.node_id().clone();
+    let invitation = Invitation { node: node.clone(), role: "Nurse".into(), text: SECRET.into(), organisation: None };
+    let inviting = inquiry.clone().inviting(invitation, now().plus_ms(86_400_000)).expect("an invitation");
+    let [searching, bytes] = [inquiry, inviting].map(|one| message::Request::Inquire(Signed::sign(one, &key(1))).encode());
+    for request in [searching, bytes.clone()] {
+        assert_eq!(caller.send(request), message::Response::Received.encode());
+    }
+    let bodies: Vec<_> = caller.fetch().iter().map(|one| one.open(&member()).expect("for the member").body).collect();
+    assert_eq!(bodies, [Body::Unsealed { node, bytes }]);
+    assert!(!holds(hub.home(), SECRET.as_bytes()));
+}
+
+#[test]
+fn a_full_disk_takes_no_message_loses_none_and_lets_a_member_withdraw() {
+    let Ok(disk) = env::var(DISK) else { return rerun_with_own_mounts() };
+    finish(Command::new("mount").args(["-t", "tmpfs", "-o", "size=24m", "tmpfs", &disk])).ok();
+    let mut hub = Knack::within("hub", &format!("{disk}/home"));
+    fixture::start_hub(&mut hub);
+    let mut caller = Caller::new(&hub, 1);
+    let (_, tombstones) = caller.publish();
+    let mut acknowledged = vec![sealed(&key(1), SECRET.into())];
+    assert_eq!(caller.put(&key(1), &acknowledged[0]), Response::Done);
+    hub.knows(1);
+
+    let filler = Path::new(&disk).join("filler");
+    let mut file = fs::File::create(&filler).expect("a file");
+    let refused = (2..5).find_map(|number| {
+        // The hub frees some room when it empties its write-ahead log.
+        io::copy(&mut io::repeat(0), &mut file).expect_err("the disk is full");
+        let message = sealed(&key(number), vec![1; 60_000]);
+        match caller.put(&key(number), &message) {
+            Response::Done => acknowledged.push(message),
+            Response::Denied(Denial::Busy | Denial::Full) => return Some((key(number), message)),
+            other => panic!("{other:?}"),
+        }
+        None
+    });
+    let (conversation, refused) = refused.expect("a denial");
+    assert_eq!(caller.fetch(), acknowledged);
+    caller.withdraw(&hub, tombstones);
+
+    drop(file);
+    fs::remove_file(filler).expect("removed");
+    until("the hub takes messages again", || (caller.put(&conversation, &refused) == Response::Done).then_some(()));
+    acknowledged.push(refused);
+    hub.stop();
+    fixture::start_hub(&mut hub);
+    assert_eq!(Caller::new(&hub, 1).drain(), acknowledged);
+    let status = Caller::new(&hub, 2).order(&member(), Action::Status);
+    assert!(matches!(&status, Response::Mailbox(mailbox) if mailbox.series == 0), "{status:?}");
+}
+
+fn rerun_with_own_mounts() {
+    let disk = tempfile::tempdir().expect("a folder");
+    let probe = Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disk.path()).output();
+    if !probe.is_ok_and(|output| output.status.success()) {
+        return eprintln!("skipped: no mount namespace (unshare -rm)");
+    }
+    let mut test = Command::new("unshare");
+    test.arg("-rm").arg(env::current_exe().expect("this test")).arg("hub::server::a_full_disk");
+    let report = finish(test.env(DISK, disk.path())).stdout;
+    assert!(report.contains("1 passed"), "{report}");
+}
+
+#[test]
+fn settings_make_a_home_a_hub_and_its_quota_and_metrics_follow_them() {
+    let mut hub = Knack::new("hub");
+    hub.run(&["config", "unset", "hub.name"]).ok();
+    assert!(hub.json(&["config", "show"])["hub"].is_null());
+    for (key, value) in [("hub.url", "https://guild.example/path"), ("hub.members", "all"), ("hub.nmae", "Guild")] {
+        assert_eq!(hub.run(&["config", "set", key, value]).code, Some(2), "{key}");
+    }
+    hub.run(&["config", "set", "hub.quotas.mailboxes", "1"]).ok();
+    hub.run(&["config", "set", "hub.mail.smtp", "smtp://user:hunter2@127.0.0.1:1"]).ok();
+    let shown = hub.run(&["config", "show"]).ok().stdout;
+    assert!(shown.contains("mailboxes = 1\n") && !shown.contains("hunter2"), "{shown}");
+    assert_eq!(text(&hub.json(&["config", "show"])["hub"]["members"]), "anyone");
+
+    fixture::start_hub(&mut hub);
+    let mut caller = Caller::new(&hub, 1);
+    caller.publish();
+    let open = Action::Open { code: String::new(), node: caller.network.node_id().clone() };
+    assert_eq!(caller.order(&key(1), open), Response::Denied(Denial::Full));
+    let client = knackmesh::Client::open(hub.home()).expect("a home");
+    let metrics = caller.runtime.block_on(client.admin().metrics()).expect("metrics");
+    for line in ["knack_hub_mailboxes 1\n", "knack_hub_denials_total{reason=\"full\"} 1\n"] {
+        assert!(metrics.contains(line), "{metrics}");
+    }
+    hub.knows(1);
+    caller.runtime.block_on(client.hub().remove(member().public())).expect("removed");
+    hub.knows(0);
+    assert_eq!(caller.order(&member(), Action::Status), Response::Denied(Denial::NotMember));
+}
