@@ -23,21 +23,22 @@ pub struct Args {
     qr: bool,
 }
 
+/// A QR code for a terminal.
+pub(super) fn qr_code(text: &str) -> Result<String, Error> {
+    let code = QrCode::new(text)
+        .map_err(|e| Error::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr"))?;
+    // Terminals are dark more often than not: light modules are drawn.
+    Ok(code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build())
+}
+
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let report = client(home).admin().invite().await?;
-        let code = match self.qr {
-            true => Some(QrCode::new(&report.invite).map_err(|e| {
-                Error::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr")
-            })?),
-            false => None,
-        };
+        let code = self.qr.then(|| qr_code(&report.invite)).transpose()?;
         screen.show(&report, || {
             data!("{}", report.invite);
             if let Some(code) = &code {
-                // Terminals are dark more often than not: light modules are drawn.
-                let light = (Dense1x2::Light, Dense1x2::Dark);
-                data!("{}", code.render::<Dense1x2>().dark_color(light.1).light_color(light.0).build());
+                data!("{code}");
             }
             match report.audience {
                 Audience::Machine => screen.say("this works only on this machine: the node listens on loopback"),

@@ -6,7 +6,7 @@ use super::{
     Outcome, Screen, client,
     secret::{passphrase, words},
 };
-use crate::home::Home;
+use crate::{home::Home, hub_settings::HubSettings};
 
 /// Restore a home from a backup, on any computer
 ///
@@ -50,7 +50,11 @@ impl Args {
         screen.show(&report, || {
             data!("{}", report.did);
             screen.say(&format!("{} has {} credentials and {} issued", report.home, report.credentials, report.issued));
-            screen.say("nothing is published from here: `knack up`, then `knack publish`");
+            if HubSettings::path(home).exists() {
+                screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
+            } else {
+                screen.say("nothing is published from here: `knack up`, then `knack publish`");
+            }
             if report.credentials > 0 {
                 screen.say("a backup holds no status lists: run `knack credential list --fetch` before you publish revocable credentials");
             }

@@ -1,11 +1,15 @@
 //! Connections: so many at once, over TCP, or over TLS with a certificate of the moment.
 
 use std::{
+    collections::HashMap,
     future::{Ready, ready},
     io,
-    net::{SocketAddr, TcpListener},
+    net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener},
     pin::Pin,
-    sync::Arc,
+    sync::{
+        Arc, Mutex, MutexGuard, PoisonError,
+        atomic::{AtomicU64, Ordering},
+    },
     task::{Context, Poll},
     time::Duration,
 };
@@ -21,14 +25,32 @@ use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use tokio::{
     io::{AsyncRead, AsyncWrite, ReadBuf},
     net::TcpStream,
-    sync::{OwnedSemaphorePermit, Semaphore},
+    time::Sleep,
 };
+
+use crate::certificates;
 
 /// How long a client may take over what it has to say first.
 const HEAD_TIMEOUT: Duration = Duration::from_millis(API_HEAD_TIMEOUT_MS);
 
 /// How long requests that are being answered may go on once a server stops.
 const GRACE: Duration = Duration::from_secs(5);
+
+/// The read buffer of a connection that serves one request, which bounds the request's head.
+const ONE_REQUEST_BUFFER_BYTES: usize = 32 * 1024;
+
+/// The connections that a server takes.
+#[derive(Clone, Debug)]
+pub(super) struct Capacity {
+    /// How many at once.
+    pub connections: usize,
+    /// How many of those from one address group. This machine is in no group.
+    pub per_group: usize,
+    /// With a lifetime, a connection serves one request, and is closed when that takes longer.
+    pub lifetime: Option<Duration>,
+    /// Counts those that found no room.
+    pub refused: Arc<AtomicU64>,
+}
 
 /// A server at work.
 #[derive(Debug)]
@@ -40,8 +62,24 @@ pub(super) struct Serving {
 impl Serving {
     /// Serves `router` until [`Serving::run_until`] ends it.
     pub(super) fn new(listener: TcpListener, tls: Option<RustlsConfig>, router: Router) -> Self {
+        let capacity = Capacity {
+            connections: API_CONNECTIONS_MAX,
+            per_group: API_CONNECTIONS_MAX,
+            lifetime: None,
+            refused: Arc::default(),
+        };
+        Serving::with_capacity(listener, tls, router, capacity)
+    }
+
+    /// As [`Serving::new`], for another number of clients.
+    pub(super) fn with_capacity(
+        listener: TcpListener,
+        tls: Option<RustlsConfig>,
+        router: Router,
+        capacity: Capacity,
+    ) -> Self {
         let handle = Handle::new();
-        Serving { task: tokio::spawn(serve(listener, tls, router, handle.clone())), handle }
+        Serving { task: tokio::spawn(serve(listener, tls, router, capacity, handle.clone())), handle }
     }
 
     /// Serves until `signal` resolves, then lets the requests that are being answered end.
@@ -66,17 +104,22 @@ async fn serve(
     listener: TcpListener,
     tls: Option<RustlsConfig>,
     router: Router,
+    capacity: Capacity,
     handle: Handle<SocketAddr>,
 ) -> io::Result<()> {
+    let serves_one_request = capacity.lifetime.is_some();
     // The two servers are of different types, and what they have in common has no name that can be written here.
     macro_rules! run {
         ($server:expr) => {{
             let mut server = $server.http1_only().first_request_timeout(HEAD_TIMEOUT).handle(handle);
             server.http_builder().http1().header_read_timeout(HEAD_TIMEOUT);
-            server.serve(router.into_make_service()).await
+            if serves_one_request {
+                server.http_builder().http1().keep_alive(false).max_buf_size(ONE_REQUEST_BUFFER_BYTES);
+            }
+            server.serve(router.into_make_service_with_connect_info::<SocketAddr>()).await
         }};
     }
-    let counted = Counted(Arc::new(Semaphore::new(API_CONNECTIONS_MAX)));
+    let counted = Counted { capacity, counts: Arc::default() };
     let server = axum_server::from_tcp(listener)?;
     match tls {
         None => run!(server.acceptor(counted)),
@@ -94,8 +137,7 @@ async fn serve(
 pub(super) fn self_signed(names: Vec<String>) -> io::Result<RustlsConfig> {
     let made = rcgen::generate_simple_self_signed(names).map_err(io::Error::other)?;
     let key = PrivateKeyDer::from(PrivatePkcs8KeyDer::from(made.key_pair.serialize_der()));
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let mut config = rustls::ServerConfig::builder_with_provider(provider)
+    let mut config = rustls::ServerConfig::builder_with_provider(certificates::provider())
         .with_safe_default_protocol_versions()
         .map_err(io::Error::other)?
         .with_no_client_auth()
@@ -107,7 +149,61 @@ pub(super) fn self_signed(names: Vec<String>) -> io::Result<RustlsConfig> {
 
 /// Takes connections while there is room, and closes the others.
 #[derive(Clone, Debug)]
-struct Counted(Arc<Semaphore>);
+struct Counted {
+    capacity: Capacity,
+    counts: Arc<Mutex<Counts>>,
+}
+
+/// The open connections.
+#[derive(Debug, Default)]
+struct Counts {
+    all: usize,
+    by_group: HashMap<IpAddr, usize>,
+}
+
+/// One connection in [`Counts`], until it is dropped.
+#[derive(Debug)]
+struct Permit {
+    counts: Arc<Mutex<Counts>>,
+    group: IpAddr,
+}
+
+fn lock(counts: &Mutex<Counts>) -> MutexGuard<'_, Counts> {
+    counts.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// The IPv4 /24 or IPv6 /48 of an address.
+fn group_of(address: IpAddr) -> IpAddr {
+    match address.to_canonical() {
+        IpAddr::V4(address) => Ipv4Addr::from_bits(address.to_bits() & (u32::MAX << 8)).into(),
+        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & (u128::MAX << 80)).into(),
+    }
+}
+
+impl Counted {
+    fn admit(&self, address: IpAddr) -> Option<Permit> {
+        let (group, mut counts) = (group_of(address), lock(&self.counts));
+        let is_crowded = !address.to_canonical().is_loopback()
+            && counts.by_group.get(&group).is_some_and(|count| *count >= self.capacity.per_group);
+        if is_crowded || counts.all >= self.capacity.connections {
+            self.capacity.refused.fetch_add(1, Ordering::Relaxed);
+            return None;
+        }
+        counts.all += 1;
+        *counts.by_group.entry(group).or_default() += 1;
+        Some(Permit { counts: self.counts.clone(), group })
+    }
+}
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        let mut counts = lock(&self.counts);
+        counts.all -= 1;
+        if let Some(count @ 2..) = counts.by_group.remove(&self.group) {
+            counts.by_group.insert(self.group, count - 1);
+        }
+    }
+}
 
 impl<S> Accept<TcpStream, S> for Counted {
     type Stream = Held;
@@ -115,8 +211,13 @@ impl<S> Accept<TcpStream, S> for Counted {
     type Future = Ready<io::Result<(Held, S)>>;
 
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
-        let permit = self.0.clone().try_acquire_owned().map_err(io::Error::other);
-        ready(permit.map(|permit| (Held { stream, _permit: permit }, service)))
+        let permit = stream.peer_addr().and_then(|remote| {
+            self.admit(remote.ip()).ok_or_else(|| io::Error::other("too many connections"))
+        });
+        ready(permit.map(|permit| {
+            let deadline = self.capacity.lifetime.map(|lifetime| Box::pin(tokio::time::sleep(lifetime)));
+            (Held { stream, deadline, _permit: permit }, service)
+        }))
     }
 }
 
@@ -124,7 +225,18 @@ impl<S> Accept<TcpStream, S> for Counted {
 #[derive(Debug)]
 struct Held {
     stream: TcpStream,
-    _permit: OwnedSemaphorePermit,
+    deadline: Option<Pin<Box<Sleep>>>,
+    _permit: Permit,
+}
+
+impl Held {
+    /// Fails once the deadline has passed, and has the task woken then.
+    fn check_deadline(&mut self, cx: &mut Context<'_>) -> io::Result<()> {
+        match self.deadline.as_mut().map(|deadline| deadline.as_mut().poll(cx)) {
+            Some(Poll::Ready(())) => Err(io::ErrorKind::TimedOut.into()),
+            _ => Ok(()),
+        }
+    }
 }
 
 impl AsyncRead for Held {
@@ -133,12 +245,14 @@ impl AsyncRead for Held {
         cx: &mut Context<'_>,
         buf: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
+        self.check_deadline(cx)?;
         Pin::new(&mut self.stream).poll_read(cx, buf)
     }
 }
 
 impl AsyncWrite for Held {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
+        self.check_deadline(cx)?;
         Pin::new(&mut self.stream).poll_write(cx, buf)
     }
 
@@ -148,5 +262,28 @@ impl AsyncWrite for Held {
 
     fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         Pin::new(&mut self.stream).poll_shutdown(cx)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_address_group_cannot_take_every_connection() {
+        let capacity = Capacity { connections: 3, per_group: 2, lifetime: None, refused: Arc::default() };
+        let counted = Counted { capacity, counts: Arc::default() };
+        let admit = |address: [u8; 4]| counted.admit(address.into());
+        let mut held = vec![admit([192, 0, 2, 1]), admit([192, 0, 2, 2])];
+        assert!(admit([192, 0, 2, 3]).is_none());
+        assert!(counted.admit(Ipv4Addr::new(192, 0, 2, 3).to_ipv6_mapped().into()).is_none());
+        held.push(admit([198, 51, 100, 1]));
+        assert!(held.iter().all(Option::is_some));
+        assert!(admit([203, 0, 113, 1]).is_none());
+        assert_eq!(counted.capacity.refused.load(Ordering::Relaxed), 3);
+        held.clear();
+        assert!(lock(&counted.counts).by_group.is_empty());
+        let local = [[127, 0, 0, 1]; 3].map(admit);
+        assert!(local.iter().all(Option::is_some));
     }
 }

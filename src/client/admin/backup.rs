@@ -8,7 +8,7 @@ use std::{
     time::Instant,
 };
 
-use knackmesh_protocol::key::SecretKey;
+use knackmesh_protocol::{key::SecretKey, limits::PAGE_BODY_BYTES_MAX};
 use tempfile::NamedTempFile;
 
 use super::{Admin, BackupReport, LOCK_POLL, RestoreReport, did};
@@ -18,6 +18,7 @@ use crate::{
     client::{PATIENCE, connection::FolderLock, mismatch, writing::PARTIAL},
     clock::now,
     home::{Home, HomeError},
+    hub_settings::HubSettings,
     node::random_number,
     store::{Store, StoreError, unpack},
 };
@@ -50,8 +51,12 @@ impl Admin<'_> {
         Err(Error::new(Exit::Failed, message, "name another file, or remove this one first"))
     }
 
-    /// The same backup in memory, for a download.
+    /// The same backup in memory, for a download. A hub's may be larger than the memory, or than the web UI can restore.
     pub(crate) async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
+        if is_hub(self.client.home()?) && self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64 {
+            let message = format!("this hub holds more than the {} MiB of a download", PAGE_BODY_BYTES_MAX >> 20);
+            return Err(Error::new(Exit::Refused, message, "write the backup to a file: `knack node backup FILE`"));
+        }
         let in_memory = |plain: &Path, phrase| {
             let mut sealed = NamedTempFile::new().map_err(no_room)?;
             backup::seal(plain, sealed.as_file_mut(), phrase).map_err(no_room)?;
@@ -75,8 +80,15 @@ impl Admin<'_> {
             )
             .with_code(Code::PASSPHRASE_TOO_SHORT));
         }
-        let Reply::Archived { path, credentials, issued } = self.client.request(Request::Archive).await?
-        else {
+        let archived = self.client.request(Request::Archive).await.map_err(|error| {
+            if !self.client.home().is_ok_and(is_hub) {
+                return error;
+            }
+            // The node answers nothing while it copies its store, and a command waits only so long.
+            let hint = format!("{}; a hub with gigabytes of messages has to be stopped for its backup", error.hint);
+            Error { hint, ..error }
+        });
+        let Reply::Archived { path, credentials, issued } = archived? else {
             return Err(mismatch());
         };
         let phrase = passphrase.to_owned();
@@ -206,11 +218,15 @@ fn check_stopped(home: &Home) -> Result<(), Error> {
     Err(Error::new(Exit::Failed, message, hint))
 }
 
+fn is_hub(home: &Home) -> bool {
+    HubSettings::path(home).exists()
+}
+
 /// Makes room in a home in which nothing was done yet, and refuses to replace another.
 fn vacate(home: &Home) -> Result<(), Error> {
     if home.is_kept() {
         check_stopped(home)?;
-        if !Store::open(home)?.is_blank()? {
+        if is_hub(home) || !Store::open(home)?.is_blank()? {
             return Err(
                 Error::from(HomeError::Occupied(home.dir().to_owned())).with_code(Code::HOME_NOT_BLANK)
             );

@@ -45,11 +45,11 @@ pub fn of_node(condition: &Result<ConditionReport, Refusal>) -> Vec<CheckRow> {
     checks
 }
 
-fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
+pub(crate) fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
     CheckRow { check: check.to_owned(), state, found: found.into(), hint: hint.into() }
 }
 
-fn good(check: &str, found: impl Into<String>) -> CheckRow {
+pub(crate) fn good(check: &str, found: impl Into<String>) -> CheckRow {
     row(check, State::Good, found, "")
 }
 
@@ -112,7 +112,7 @@ fn disk(dir: &Path) -> CheckRow {
 }
 
 /// By the system's own `df`, which knows about quotas and mounts.
-fn free_bytes(dir: &Path) -> Option<u64> {
+pub(crate) fn free_bytes(dir: &Path) -> Option<u64> {
     let output = Command::new("df").arg("-Pk").arg(dir).output().ok()?;
     let text = String::from_utf8(output.stdout).ok()?;
     let free: u64 = text.lines().nth(1)?.split_whitespace().nth(3)?.parse().ok()?;

@@ -1,0 +1,129 @@
+//! `knack hub invite`, `status`, `remove` and `test-mail`.
+
+use std::{process::ExitCode, time::Duration};
+
+use knackmesh_protocol::key::PublicKey;
+use serde_json::json;
+
+use crate::{
+    api::hub::site::InvitationLink,
+    cli::{Outcome, Screen, client, invite::qr_code, lasting_ms, screen::{counted, instant}},
+    home::Home,
+    hub_settings::HubSettings,
+};
+
+/// Print an invitation link for the hub that you run
+///
+/// One link serves many people, so that you cannot tell who is behind a mailbox. The hub need not be running.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack hub invite --uses 500 --for 30d --qr
+  knack hub invite --employer --uses 1")]
+pub struct Invite {
+    /// How many people may use it
+    #[arg(long, value_name = "N", default_value_t = 500, value_parser = clap::value_parser!(u32).range(1..))]
+    uses: u32,
+
+    /// How long it is valid
+    #[arg(long = "for", value_name = "DURATION", default_value = "30d", value_parser = lasting_ms)]
+    valid_ms: u64,
+
+    /// Invite employers to search a members-only hub; they get no mailbox
+    #[arg(long)]
+    employer: bool,
+
+    /// Print it as a QR code as well
+    #[arg(long)]
+    qr: bool,
+}
+
+impl Invite {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let valid_for = Duration::from_millis(self.valid_ms);
+        let link = client(home).hub().invite_by_link(self.uses, valid_for, self.employer).await?;
+        screen.show(&link, || print_invitation(&link, self.qr, screen));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+pub(super) fn print_invitation(link: &InvitationLink, with_qr_code: bool, screen: &Screen) {
+    data!("{}", link.link);
+    match with_qr_code.then(|| qr_code(&link.link)) {
+        Some(Ok(code)) => data!("{code}"),
+        Some(Err(error)) => screen.say(&error.message),
+        None => {}
+    }
+    let invitation = &link.invitation;
+    let kind = if invitation.for_employers { "employer" } else { "member" };
+    let people = counted(invitation.uses as usize, kind);
+    screen.say(&format!("this link admits {people} until {}", instant(invitation.expires)));
+    let verb = if invitation.for_employers { "join" } else { "use" };
+    screen.say(&format!("they paste it into the web UI, or run `knack hub {verb} LINK`"));
+}
+
+/// Show the hub that you run, or else the hubs that you use
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  knack hub status\n  knack hub status --json")]
+pub struct Status {}
+
+impl Status {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let Some(settings) = HubSettings::load(home)? else { return super::member::list(home, screen).await };
+        let status = client(home).hub().status().await?;
+        screen.show(&status, || {
+            let line = |name: &str, value: &str| data!("{name:<12} {value}");
+            line("hub", if status.running { "running" } else { "not running" });
+            line("peer id", &status.peer_id);
+            settings.url.iter().chain(&status.addresses).for_each(|address| line("address", address));
+            line("mailboxes", &format!("{} of {}", status.mailboxes, status.mailboxes_max));
+            line("findable", &status.series.to_string());
+            line("employers", &status.employers.to_string());
+            line("messages", &format!("{}, in {} of {} MiB", status.messages, status.bytes >> 20, status.bytes_max >> 20));
+            line("on disk", &format!("{} MiB", status.store_bytes >> 20));
+            status.denials.iter().for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
+            status.disk_error.iter().for_each(|error| line("disk error", error));
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Delete a mailbox from the hub that you run
+///
+/// Its messages and its e-mail address are deleted with it, and the hub stops announcing the member's profile. With a
+/// valid invitation the member can join again.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  knack hub remove did:key:z6Mk...")]
+pub struct Remove {
+    /// The member's pseudonym, as their `knack status` shows it
+    #[arg(value_name = "MAILBOX")]
+    mailbox: PublicKey,
+}
+
+impl Remove {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        client(home).hub().remove(self.mailbox).await?;
+        screen.show(&json!({ "removed": self.mailbox.to_string() }), || data!("removed {}", self.mailbox));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Send a test e-mail with the mail settings of the hub that you run
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  knack hub test-mail office@guild.example")]
+pub struct TestMail {
+    /// The recipient
+    #[arg(value_name = "ADDRESS")]
+    address: String,
+}
+
+impl TestMail {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        client(home).hub().test_mail(&self.address).await?;
+        screen.show(&json!({ "sent_to": self.address }), || {
+            data!("sent to {}", self.address);
+            screen.say("check that it arrives, and not as spam");
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}

@@ -1,0 +1,153 @@
+//! `knack hub set-up`.
+
+use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
+
+use super::operator::print_invitation;
+use crate::{
+    api::hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
+    cli::{Outcome, Screen, client},
+    home::Home,
+    hub_settings::Audience,
+    mail::MailSettings,
+};
+
+/// Set up a hub for your members, with HTTPS
+///
+/// Creates the home, chooses fixed ports, writes a systemd service file, and prints the first invitation link. `knack
+/// up` then serves the hub, and gets its certificate from Let's Encrypt unless you choose otherwise; this accepts their
+/// terms (https://letsencrypt.org/repository/). Run it again to change an option: the others, the keys and the
+/// mailboxes stay.
+#[derive(Debug, clap::Args)]
+#[allow(rustdoc::bare_urls)]
+#[command(after_help = "\
+Examples:
+  knack hub set-up guild.example --contact office@guild.example
+  knack hub set-up guild.example --members-only
+  knack hub set-up guild.example --smtp smtps://USER:PASSWORD@mail.example --mail-from hub@guild.example
+  knack hub set-up guild.example --cert fullchain.pem --key privkey.pem
+  knack hub set-up guild.example --behind-proxy")]
+pub struct Args {
+    /// A domain that points to this machine, with :PORT unless HTTPS is on port 443
+    #[arg(value_name = "DOMAIN")]
+    domain: String,
+
+    /// Your e-mail address, shown publicly and given to the certificate authority; required the first time
+    #[arg(long, value_name = "EMAIL")]
+    contact: Option<String>,
+
+    /// The name that members see [default: the domain]
+    #[arg(long)]
+    name: Option<String>,
+
+    /// Let only members and invited employers find the members
+    #[arg(long)]
+    members_only: bool,
+
+    /// Let the whole network find the members (the default; undoes --members-only)
+    #[arg(long, conflicts_with = "members_only")]
+    public: bool,
+
+    /// The SMTP relay for notifications
+    #[arg(long, value_name = "URL", requires = "mail_from")]
+    smtp: Option<String>,
+
+    /// The sender of notifications
+    #[arg(long, value_name = "ADDRESS", requires = "smtp")]
+    mail_from: Option<String>,
+
+    /// Get the certificate from Let's Encrypt (the default; undoes the options below)
+    #[arg(long, group = "certificate")]
+    lets_encrypt: bool,
+
+    /// Get the certificate from another ACME authority, and accept its terms
+    #[arg(long, value_name = "URL", group = "certificate")]
+    acme_directory: Option<String>,
+
+    /// A PEM file with the authorities to trust for --acme-directory
+    #[arg(long, value_name = "FILE", requires = "acme_directory", conflicts_with_all = ["lets_encrypt", "cert", "behind_proxy"])]
+    acme_ca: Option<PathBuf>,
+
+    /// Use your own certificate chain (PEM); it is reloaded when it changes
+    #[arg(long, value_name = "FILE", group = "certificate", requires = "key")]
+    cert: Option<PathBuf>,
+
+    /// The private key of --cert (PEM)
+    #[arg(long, value_name = "FILE", requires = "cert", conflicts_with_all = ["lets_encrypt", "acme_directory", "behind_proxy"])]
+    key: Option<PathBuf>,
+
+    /// Serve plain HTTP on loopback for a reverse proxy, which must add X-Forwarded-For
+    #[arg(long, group = "certificate")]
+    behind_proxy: bool,
+
+    /// Where the web server listens [default: port 443 of every address; behind a proxy 127.0.0.1:8080]
+    #[arg(long, value_name = "ADDRESS:PORT")]
+    listen: Option<SocketAddr>,
+
+    /// The node's TCP and UDP port [default: 4001, or the port of an existing home]
+    #[arg(long)]
+    port: Option<u16>,
+}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let report = client(home).hub().set_up(&self.options()).await?;
+        screen.show(&report, || {
+            screen.say(&format!("the hub {} is set up in {}", report.url, report.home));
+            if let Some(invitation) = &report.invitation {
+                print_invitation(invitation, true, screen);
+            }
+            next_steps(&report).iter().for_each(|line| screen.say(line));
+        });
+        report.warnings.iter().for_each(|warning| screen.say(&format!("warning: {warning}")));
+        Ok(ExitCode::SUCCESS)
+    }
+
+    fn options(self) -> SetUp {
+        let certificate = match (self.acme_directory, self.cert.zip(self.key)) {
+            (Some(directory), _) => Some(CertificateSource::Acme { directory, ca: self.acme_ca }),
+            (None, Some((cert, key))) => Some(CertificateSource::Files { cert, key }),
+            (None, None) if self.behind_proxy => Some(CertificateSource::Proxy),
+            (None, None) => self.lets_encrypt.then(CertificateSource::lets_encrypt),
+        };
+        SetUp {
+            domain: self.domain,
+            contact: self.contact,
+            name: self.name,
+            audience: self.members_only.then_some(Audience::Members).or(self.public.then_some(Audience::Network)),
+            mail: self.smtp.zip(self.mail_from).map(|(url, from)| MailSettings::smtp(url, from)),
+            certificate,
+            listen: self.listen,
+            port: self.port,
+            program: std::env::current_exe().ok(),
+        }
+    }
+}
+
+fn next_steps(report: &SetUpReport) -> Vec<String> {
+    let SetUpReport { url, listen, port, .. } = report;
+    let mut lines = vec![match &report.certificate {
+        CertificateSource::Acme { directory, .. } if directory == LETS_ENCRYPT => {
+            "starting the hub orders a certificate from Let's Encrypt, and accepts their terms: https://letsencrypt.org/repository/"
+                .to_owned()
+        }
+        CertificateSource::Acme { directory, .. } => {
+            format!("starting the hub orders a certificate, and accepts the terms that {directory} names as `termsOfService`")
+        }
+        CertificateSource::Files { cert, .. } => format!("the hub reloads {} when it changes", cert.display()),
+        CertificateSource::Proxy => format!("have your proxy pass {url} to http://{listen} and add X-Forwarded-For"),
+    }];
+    lines.push(match report.certificate {
+        CertificateSource::Proxy => format!("open port {port} (TCP and UDP) in the firewall"),
+        _ => format!("open the ports {} (TCP) and {port} (TCP and UDP) in the firewall", listen.port()),
+    });
+    if report.needs_restart {
+        lines.push("restart the running hub: `sudo systemctl restart knackmesh-hub`, or `knack down` and `knack up`".to_owned());
+    } else {
+        let file = report.service_file.replace('\'', r"'\''");
+        lines.push("start it with `knack up`, or as a service, which may use port 443:".to_owned());
+        lines.push(format!("  sudo install -m 644 '{file}' /etc/systemd/system/"));
+        lines.push("  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned());
+    }
+    lines.push("then check it with `knack doctor`; `knack hub invite` prints another invitation".to_owned());
+    lines
+}

@@ -1,0 +1,80 @@
+//! A hub's public web site: requests of members, its description, and a few pages. The owner's web UI is never served here.
+
+mod frame;
+mod hiding;
+mod pages;
+mod requests;
+
+use std::{future::pending, sync::Arc};
+
+use axum::{
+    Router,
+    routing::{get, post},
+};
+use knackmesh_protocol::limits::HUB_HTTP_BUFFERED_BYTES_MAX;
+use tokio::sync::Semaphore;
+
+use super::public::PublicServer;
+use crate::{
+    api::{
+        Error, Exit,
+        hub::site::{JOIN_PATH, REQUEST_PATH, WELL_KNOWN_PATH},
+    },
+    client::Client,
+    home::Home,
+    hub_settings::HubSettings,
+};
+
+/// What every route has.
+#[derive(Clone)]
+struct State {
+    client: Client,
+    /// As they were at the start, like the node's audience.
+    settings: Arc<HubSettings>,
+    /// A permit for each byte of large request bodies.
+    buffer: Arc<Semaphore>,
+}
+
+/// The web site of a home, which has one if its `hub.toml` has `[https]`.
+pub(crate) struct HubSite(Option<PublicServer>);
+
+impl HubSite {
+    /// Starts to serve. `client` asks the running node.
+    pub fn start(home: &Home, client: Client) -> Result<Self, Error> {
+        let Some(settings) = HubSettings::load(home)?.map(Arc::new) else { return Ok(HubSite(None)) };
+        let Some(https) = &settings.https else { return Ok(HubSite(None)) };
+        let domain = settings.domain().ok_or_else(|| {
+            Error::new(Exit::Usage, "hub.toml has [https] but no `url`", "run `knack hub set-up DOMAIN`")
+        })?;
+        let buffer = Arc::new(Semaphore::new(HUB_HTTP_BUFFERED_BYTES_MAX));
+        let state = State { client, settings: settings.clone(), buffer };
+        PublicServer::start(home, domain, &settings.contact, https, router(state)).map(Some).map(HubSite)
+    }
+
+    /// Keeps the certificate current, and tells `say` what happens. Never ends.
+    pub async fn maintain(&mut self, say: impl Fn(&str)) {
+        let Some(server) = &mut self.0 else { return pending().await };
+        say(&format!("the hub's web server listens on {}", server.address));
+        server.maintain(say).await;
+    }
+
+    /// Lets the requests that are being answered end.
+    pub async fn stop(&mut self) {
+        if let Some(server) = self.0.take() {
+            server.stop().await;
+        }
+    }
+}
+
+fn router(state: State) -> Router {
+    Router::new()
+        .route(REQUEST_PATH, post(requests::answer))
+        .route(WELL_KNOWN_PATH, get(requests::describe))
+        .route("/", get(pages::welcome))
+        .route(JOIN_PATH, get(pages::join))
+        .route("/privacy", get(pages::privacy))
+        .route("/style.css", get(frame::stylesheet))
+        .merge(hiding::routes())
+        .fallback(pages::not_found)
+        .with_state(state)
+}

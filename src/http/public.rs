@@ -1,0 +1,220 @@
+//! A server for the public internet: HTTPS with a certificate that stays current, or plain HTTP behind a proxy. It logs no addresses.
+
+mod renewal;
+
+use std::{
+    io,
+    net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener},
+    sync::{
+        Arc,
+        atomic::{AtomicU64, Ordering},
+    },
+    time::Duration,
+};
+
+use axum::{
+    Extension, Router,
+    extract::{ConnectInfo, FromRequestParts, State},
+    http::{HeaderMap, HeaderValue, StatusCode, header, request::Parts},
+    middleware::map_response_with_state,
+    response::Response,
+};
+use knackmesh_protocol::limits::{HUB_HTTP_TIMEOUT_MS, PUBLIC_CONNECTIONS_MAX, PUBLIC_CONNECTIONS_PER_GROUP_MAX};
+
+use self::renewal::Renewal;
+use super::{
+    guard,
+    listener::{Capacity, Serving},
+};
+use crate::{
+    api::{
+        Error, Exit,
+        hub::site::{CertificateSource, SiteCondition},
+    },
+    home::Home,
+    hub_settings::HttpsSettings,
+};
+
+/// Nothing but the server's own stylesheet and forms.
+const CONTENT_SECURITY_POLICY: &str =
+    "default-src 'none'; style-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+/// How often the count of those who were turned away is written down.
+const REPORT_INTERVAL: Duration = Duration::from_secs(5);
+
+/// A public server that listens.
+pub(super) struct PublicServer {
+    pub address: SocketAddr,
+    home: Home,
+    serving: Serving,
+    renewal: Renewal,
+    turned_away: Arc<AtomicU64>,
+}
+
+impl PublicServer {
+    /// Serves `router` for `domain`. `contact` is the e-mail address of the ACME account.
+    pub fn start(
+        home: &Home,
+        domain: &str,
+        contact: &str,
+        https: &HttpsSettings,
+        router: Router,
+    ) -> Result<Self, Error> {
+        let source = CertificateSource::of(https)?;
+        let (renewal, tls) = Renewal::new(home, domain, contact, &source)?;
+        let listener = bind(https.listen).map_err(|e| cannot_listen(https.listen, &e))?;
+        let address = listener.local_addr().map_err(|e| cannot_listen(https.listen, &e))?;
+        let turned_away = Arc::new(AtomicU64::new(0));
+        let router = router
+            .layer(Extension(BehindProxy(source == CertificateSource::Proxy)))
+            .layer(map_response_with_state(turned_away.clone(), finish));
+        let capacity = Capacity {
+            connections: PUBLIC_CONNECTIONS_MAX,
+            per_group: PUBLIC_CONNECTIONS_PER_GROUP_MAX,
+            lifetime: Some(Duration::from_millis(HUB_HTTP_TIMEOUT_MS)),
+            refused: turned_away.clone(),
+        };
+        let serving = Serving::with_capacity(listener, tls, router, capacity);
+        Ok(PublicServer { address, home: home.clone(), serving, renewal, turned_away })
+    }
+
+    /// Keeps the certificate current and [`SiteCondition`] up to date, and tells `say` what happens. Never ends.
+    pub async fn maintain(&mut self, say: impl Fn(&str)) {
+        let (mut condition, mut saved) = (SiteCondition::default(), None);
+        let mut ticks = tokio::time::interval(REPORT_INTERVAL);
+        loop {
+            tokio::select! {
+                event = self.renewal.next() => match event {
+                    Ok(news) => {
+                        say(news);
+                        condition.certificate_error = None;
+                    }
+                    Err(reason) => {
+                        say(&format!("no new certificate: {reason}; see `knack doctor`"));
+                        condition.certificate_error = Some(reason);
+                    }
+                },
+                _ = ticks.tick() => condition.turned_away = self.turned_away.load(Ordering::Relaxed),
+            }
+            if saved.as_ref() != Some(&condition) {
+                match condition.save(&self.home) {
+                    Ok(()) => saved = Some(condition.clone()),
+                    Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
+                }
+            }
+        }
+    }
+
+    /// Lets the requests that are being answered end.
+    pub async fn stop(self) {
+        if let Err(error) = self.serving.run_until(async {}).await {
+            tracing::warn!(%error, "the web server failed");
+        }
+    }
+}
+
+/// `[::]` means every address, also on a machine without IPv6.
+fn bind(address: SocketAddr) -> io::Result<TcpListener> {
+    let listener = TcpListener::bind(address).or_else(|e| {
+        let is_refused = matches!(e.kind(), io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied);
+        if address.ip() == Ipv6Addr::UNSPECIFIED && !is_refused {
+            TcpListener::bind((Ipv4Addr::UNSPECIFIED, address.port()))
+        } else {
+            Err(e)
+        }
+    })?;
+    listener.set_nonblocking(true)?;
+    Ok(listener)
+}
+
+fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
+    let hint = match error.kind() {
+        io::ErrorKind::PermissionDenied => {
+            "start it with the service file that `knack hub set-up` wrote, which may use ports below 1024"
+        }
+        io::ErrorKind::AddrInUse => {
+            "stop the server that has this port, or put the hub behind it: `knack hub set-up DOMAIN --behind-proxy`"
+        }
+        _ => "name another address: `knack hub set-up DOMAIN --listen ADDRESS:PORT`",
+    };
+    Error::new(Exit::Failed, format!("the web server cannot listen on {address}: {error}"), hint)
+}
+
+/// Adds the headers of every response, and counts those that turn somebody away.
+async fn finish(State(turned_away): State<Arc<AtomicU64>>, mut response: Response) -> Response {
+    if response.status() == StatusCode::SERVICE_UNAVAILABLE {
+        turned_away.fetch_add(1, Ordering::Relaxed);
+    }
+    let headers = response.headers_mut();
+    guard::seal(headers);
+    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(CONTENT_SECURITY_POLICY));
+    headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
+    response
+}
+
+#[derive(Clone, Copy)]
+struct BehindProxy(bool);
+
+/// The client's IP address, for rate limits.
+pub(super) struct ClientAddress(pub IpAddr);
+
+impl<S: Sync> FromRequestParts<S> for ClientAddress {
+    type Rejection = (StatusCode, &'static str);
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Self::Rejection> {
+        let address = match parts.extensions.get::<BehindProxy>() {
+            // Without the header everybody would count as this machine, which has no limits.
+            Some(BehindProxy(true)) => forwarded_for(&parts.headers),
+            _ => parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|remote| remote.0.ip()),
+        };
+        let missing = (StatusCode::BAD_REQUEST, "the proxy must add the client's address to X-Forwarded-For\n");
+        address.map(|address| ClientAddress(address.to_canonical())).ok_or(missing)
+    }
+}
+
+/// The last entry, which the proxy added. The client may have written all before it.
+fn forwarded_for(headers: &HeaderMap) -> Option<IpAddr> {
+    let line = headers.get_all("x-forwarded-for").iter().next_back()?;
+    let entry = line.as_bytes().rsplit(|byte| *byte == b',').next()?;
+    let entry = std::str::from_utf8(entry).ok()?.trim();
+    entry.parse::<IpAddr>().ok().or_else(|| entry.parse::<SocketAddr>().ok().map(|address| address.ip()))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use axum::http::Request;
+    use proptest::{prelude::*, test_runner::RngSeed};
+
+    use super::*;
+
+    fn address(is_behind_proxy: bool, forwarded: &[&str]) -> Option<IpAddr> {
+        let request = Request::builder()
+            .extension(BehindProxy(is_behind_proxy))
+            .extension(ConnectInfo(SocketAddr::from(([127, 0, 0, 1], 1))));
+        let request = forwarded.iter().fold(request, |request, line| request.header("x-forwarded-for", *line));
+        let (mut parts, ()) = request.body(()).unwrap().into_parts();
+        futures::executor::block_on(ClientAddress::from_request_parts(&mut parts, &())).ok().map(|found| found.0)
+    }
+
+    #[test]
+    fn the_header_counts_only_behind_a_proxy_and_is_required_there() {
+        assert_eq!(address(false, &["192.0.2.1"]), Some([127, 0, 0, 1].into()));
+        assert_eq!(address(true, &["192.0.2.1:4711"]), Some([192, 0, 2, 1].into()));
+        assert_eq!(address(true, &[]), None);
+        assert_eq!(address(true, &["192.0.2.1, unknown"]), None);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 64, rng_seed: RngSeed::Fixed(37), ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_client_cannot_choose_its_address(claimed in "[ -~]{0,40}", real: [u8; 4]) {
+            let real = IpAddr::from(real);
+            let (appended, own_line) = (format!("{claimed}, {real}"), real.to_string());
+            prop_assert_eq!(address(true, &[appended.as_str()]), Some(real));
+            prop_assert_eq!(address(true, &[claimed.as_str(), own_line.as_str()]), Some(real));
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! Keeping a public server's certificate current: by ACME, or by reading its files again.
+
+use std::{
+    future::pending,
+    io,
+    path::PathBuf,
+    sync::{Arc, PoisonError, RwLock},
+    time::Duration,
+};
+
+use async_trait::async_trait;
+use axum_server::tls_rustls::RustlsConfig;
+use futures::StreamExt;
+use rustls::{
+    ClientConfig, ServerConfig,
+    server::{ClientHello, ResolvesServerCert},
+    sign::CertifiedKey,
+};
+use rustls_acme::{AccountCache, AcmeConfig, AcmeState, CertCache, EventError, EventOk, acme::ACME_TLS_ALPN_NAME};
+use tokio::time::{Instant, Interval, MissedTickBehavior};
+
+use crate::{
+    api::{Error, Exit, hub::site::CertificateSource},
+    certificates::{self, AcmeFiles, ServerCertificate},
+    home::Home,
+};
+
+/// How often certificate files are checked for a change.
+const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
+/// The pauses after failed orders. Authorities allow only a few failed validations an hour.
+const ORDER_PAUSES: [Duration; 4] =
+    [Duration::from_secs(60), Duration::from_secs(240), Duration::from_secs(960), Duration::from_secs(3600)];
+
+/// What happened to the certificate, or why there is no new one.
+type Event = Result<&'static str, String>;
+
+pub(super) enum Renewal {
+    Acme(Box<Orders>),
+    Files(Box<Reloads>),
+    /// Nothing is renewed; the reason, if it is a fault, is reported once.
+    Idle(Option<String>),
+}
+
+impl Renewal {
+    /// The renewal, and the TLS settings that follow it. Nothing is ordered before [`Renewal::next`].
+    pub fn new(
+        home: &Home,
+        domain: &str,
+        contact: &str,
+        source: &CertificateSource,
+    ) -> Result<(Self, Option<RustlsConfig>), Error> {
+        match source {
+            CertificateSource::Proxy => Ok((Renewal::Idle(None), None)),
+            CertificateSource::Files { cert, key } => {
+                let current = Arc::new(Current(RwLock::new(ServerCertificate::read(cert, key, domain)?.key)));
+                let mut ticks = tokio::time::interval(RELOAD_INTERVAL);
+                ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+                let tls = tls(current.clone(), None)?;
+                let (cert, key, domain) = (cert.clone(), key.clone(), domain.to_owned());
+                let reloads = Reloads { cert, key, domain, current, ticks, error: None };
+                Ok((Renewal::Files(Box::new(reloads)), Some(tls)))
+            }
+            CertificateSource::Acme { directory, ca } => {
+                let mut config = AcmeConfig::new([domain]).directory(directory);
+                if contact.contains('@') {
+                    config = config.contact_push(format!("mailto:{contact}"));
+                }
+                if let Some(ca) = ca {
+                    let client = ClientConfig::builder_with_provider(certificates::provider())
+                        .with_safe_default_protocol_versions()
+                        .map_err(tls_failure)?
+                        .with_root_certificates(certificates::read_authorities(ca)?)
+                        .with_no_client_auth();
+                    config = config.client_tls_config(Arc::new(client));
+                }
+                let state = config.cache(AcmeFiles::new(home, domain, directory)).state();
+                let tls = tls(state.resolver(), Some(ACME_TLS_ALPN_NAME))?;
+                let renewal = match source.obstacle(domain) {
+                    Some(reason) => Renewal::Idle(Some(reason)),
+                    None => Renewal::Acme(Box::new(Orders { state, failures: 0, resume: Instant::now() })),
+                };
+                Ok((renewal, Some(tls)))
+            }
+        }
+    }
+
+    /// Works until something has happened. Safe to cancel.
+    pub async fn next(&mut self) -> Event {
+        match self {
+            Renewal::Acme(orders) => orders.next().await,
+            Renewal::Files(reloads) => reloads.next().await,
+            Renewal::Idle(reason) => match reason.take() {
+                Some(reason) => Err(reason),
+                None => pending().await,
+            },
+        }
+    }
+}
+
+fn tls(resolver: Arc<dyn ResolvesServerCert>, challenge: Option<&[u8]>) -> Result<RustlsConfig, Error> {
+    let mut config = ServerConfig::builder_with_provider(certificates::provider())
+        .with_safe_default_protocol_versions()
+        .map_err(tls_failure)?
+        .with_no_client_auth()
+        .with_cert_resolver(resolver);
+    config.alpn_protocols = vec![b"http/1.1".to_vec()];
+    config.alpn_protocols.extend(challenge.map(<[u8]>::to_vec));
+    Ok(RustlsConfig::from_config(Arc::new(config)))
+}
+
+fn tls_failure(error: rustls::Error) -> Error {
+    Error::new(Exit::Failed, format!("TLS cannot be set up: {error}"), "report this")
+}
+
+/// Orders a certificate when there is none, and when two thirds of its life have passed.
+pub(super) struct Orders {
+    state: AcmeState<io::Error>,
+    failures: usize,
+    resume: Instant,
+}
+
+impl Orders {
+    async fn next(&mut self) -> Event {
+        tokio::time::sleep_until(self.resume).await;
+        loop {
+            match self.state.next().await {
+                Some(Ok(EventOk::CertCacheStore)) => {
+                    self.failures = 0;
+                    return Ok("obtained a new certificate");
+                }
+                Some(Ok(EventOk::DeployedCachedCert)) => return Ok("using the saved certificate"),
+                Some(Ok(EventOk::DeployedNewCert | EventOk::AccountCacheStore)) => {}
+                Some(Err(error)) => {
+                    if matches!(error, EventError::Order(_) | EventError::NewCertParse(_)) {
+                        self.resume = Instant::now() + ORDER_PAUSES[self.failures.min(ORDER_PAUSES.len() - 1)];
+                        self.failures += 1;
+                    }
+                    return Err(error.to_string());
+                }
+                None => pending::<()>().await,
+            }
+        }
+    }
+}
+
+#[async_trait]
+impl CertCache for AcmeFiles {
+    type EC = io::Error;
+
+    async fn load_cert(&self, _domains: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
+        self.pem()
+    }
+
+    async fn store_cert(&self, _domains: &[String], _directory: &str, pem: &[u8]) -> io::Result<()> {
+        self.save_pem(pem)
+    }
+}
+
+#[async_trait]
+impl AccountCache for AcmeFiles {
+    type EA = io::Error;
+
+    async fn load_account(&self, _contact: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
+        self.account()
+    }
+
+    async fn store_account(&self, _contact: &[String], _directory: &str, key: &[u8]) -> io::Result<()> {
+        self.save_account(key)
+    }
+}
+
+/// Follows certificate files. While they are unusable, such as between the two writes of a renewal, the last good pair is served.
+pub(super) struct Reloads {
+    cert: PathBuf,
+    key: PathBuf,
+    domain: String,
+    current: Arc<Current>,
+    ticks: Interval,
+    /// What was reported last, if it was a fault.
+    error: Option<String>,
+}
+
+impl Reloads {
+    async fn next(&mut self) -> Event {
+        loop {
+            self.ticks.tick().await;
+            match ServerCertificate::read(&self.cert, &self.key, &self.domain).map_err(|e| e.to_string()) {
+                Ok(read) if self.error.is_some() || read.key.cert != self.current.get().cert => {
+                    *self.current.0.write().unwrap_or_else(PoisonError::into_inner) = read.key;
+                    self.error = None;
+                    return Ok("reloaded the certificate");
+                }
+                Err(reason) if self.error.as_ref() != Some(&reason) => {
+                    self.error = Some(reason.clone());
+                    return Err(reason);
+                }
+                Ok(_) | Err(_) => {}
+            }
+        }
+    }
+}
+
+/// The certificate that is served.
+#[derive(Debug)]
+struct Current(RwLock<Arc<CertifiedKey>>);
+
+impl Current {
+    fn get(&self) -> Arc<CertifiedKey> {
+        self.0.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+}
+
+impl ResolvesServerCert for Current {
+    fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        Some(self.get())
+    }
+}
