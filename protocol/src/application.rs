@@ -75,15 +75,45 @@ pub fn private_summary(
     node: NodeId,
     now: Timestamp,
 ) -> Result<Signed<Summary>, PublishError> {
+    sign_private(content, view, 0, node, now)
+}
+
+/// The same for a member of `hub`, which forwards the application. Its sequence tells the employer to write to the mailbox.
+///
+/// # Errors
+/// When the content is too large.
+pub fn member_summary(
+    content: Content,
+    view: &SecretKey,
+    hub: NodeId,
+    now: Timestamp,
+) -> Result<Signed<Summary>, PublishError> {
+    sign_private(content, view, MEMBER_SEQUENCE, hub, now)
+}
+
+const MEMBER_SEQUENCE: u64 = 1;
+
+fn sign_private(
+    content: Content,
+    view: &SecretKey,
+    sequence: u64,
+    node: NodeId,
+    now: Timestamp,
+) -> Result<Signed<Summary>, PublishError> {
     let issued = now.minus_ms(LEASE_MAX_MS);
     let consent =
         Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, LEASE_MIN_MS)?, view);
-    Ok(Signed::sign(Summary::new(&consent, 0, Reach::Direct(node), issued)?, view))
+    Ok(Signed::sign(Summary::new(&consent, sequence, Reach::Direct(node), issued)?, view))
 }
 
 /// Whether a summary was signed for an application. It was never public, so it is erased with the application.
 pub fn is_private(summary: &Summary) -> bool {
-    summary.sequence() == 0 && summary.expires().since_ms(summary.issued()) == LEASE_MIN_MS
+    summary.sequence() <= MEMBER_SEQUENCE && summary.expires().since_ms(summary.issued()) == LEASE_MIN_MS
+}
+
+/// Whether a summary is that of an application which a hub forwarded for its member.
+pub fn is_of_member(summary: &Summary) -> bool {
+    is_private(summary) && summary.sequence() == MEMBER_SEQUENCE
 }
 
 #[cfg(test)]

@@ -36,6 +36,20 @@ use crate::{
     home::Home,
 };
 
+/// The holder's agreement to an answer that the hub can read.
+#[derive(Debug, clap::Args)]
+struct Unsealed {
+    /// Send it although your hub can read it; needed only if the sender's version cannot seal messages
+    #[arg(long)]
+    unsealed: bool,
+}
+
+impl Unsealed {
+    async fn record(&self, home: &Home, number: u64) -> Result<(), Error> {
+        client(home).inquiry().allow_unsealed_if(self.unsealed, number).await
+    }
+}
+
 /// Says why an item is still queued, if one is.
 fn note_pending(dispatch: &Dispatch, screen: &Screen) {
     if let Some(pending) = dispatch.pending {
@@ -53,6 +67,7 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 
 /// Lists inquiries.
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
+    client(home).hub().fetch_soon().await;
     let rows = client(home).inquiry().list(sent).await?;
     let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
     let has_received = sent && rows.is_empty() && !client(home).inquiry().list(false).await?.is_empty();
@@ -102,6 +117,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
     for row in rows {
         let news = if row.news { " (new)" } else { "" };
         let delivery = tracked.of(row.number).latest.as_ref().map(|delivery| format!("; {delivery}"));
+        let unsealed = if tracked.of(row.number).details.unsealed { "; the hub could read this" } else { "" };
         lines.add_row([
             row.number.to_string(),
             name(row, tracked.of(row.number)).unwrap_or_else(|| short(&row.with)),
@@ -113,7 +129,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
                 _ => row.skills.join(", "),
             },
             instant(row.reply_by),
-            format!("{}{news}{}", row.state, delivery.unwrap_or_default()),
+            format!("{}{news}{}{unsealed}", row.state, delivery.unwrap_or_default()),
         ]);
     }
     data!("{lines}");
@@ -121,6 +137,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
 
 /// Shows one inquiry.
 async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
+    client(home).hub().fetch_soon().await;
     let report = client(home).inquiry().show(number, false).await?;
     let tracked = client(home).inquiry().track(vec![number]).await?;
     let tracking = tracked.of(number);
@@ -138,6 +155,9 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
         (None, None) => data!("with       {}", row.with),
     }
     tracking.details.website_check.iter().for_each(|check| data!("website    {check}"));
+    if tracking.details.unsealed {
+        data!("unsealed   the hub could read this: the sender's version cannot seal messages");
+    }
     data!("role       {}", row.role);
     data!("purpose    {}", row.purpose);
     data!("skills     {}", row.skills.join(", "));
@@ -198,7 +218,7 @@ fn print_cv(row: &InquiryRow, tracking: &Tracking) {
     let Some(cv) = &tracking.details.cv else { return };
     let state = match (&cv.delivery, row.sent) {
         (Delivery::Delivered { .. }, true) => format!("save it: `knack inquiry cv {}`", row.number),
-        (Delivery::Queued, true) => "still arriving".to_owned(),
+        (Delivery::Queued | Delivery::AtHub { .. }, true) => "still arriving".to_owned(),
         (Delivery::Failed { reason }, _) => format!("it did not arrive: {reason}"),
         (delivery, false) => delivery.to_string(),
     };

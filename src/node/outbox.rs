@@ -1,7 +1,8 @@
 //! Delivering what people write: each parcel is kept in the home until the other node has taken it, and is tried again whenever that
 //! node is connected, and from time to time.
 //!
-//! Parcels for one node leave one at a time, oldest first. That order needs neither clocks nor counters.
+//! Parcels for one node leave one at a time, oldest first. That order needs neither clocks nor counters. Those that go
+//! through a hub are left to [`super::hub::exchange`].
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,15 +18,16 @@ use knackmesh_protocol::{
     message::{Acknowledgement, Refusal as Refused, Request, Response},
     peer::{Change, Contact, Output},
     signed::Signed,
+    time::Timestamp,
 };
 use tokio::time::Instant;
 use tracing::{debug, warn};
 
-use super::{Node, NodeError};
+use super::{Node, NodeError, hub::exchange::Exchange};
 use crate::{
     clock::now,
     network::{self, RequestFailure},
-    service::inquiry::{conversation::comes_from, delivery::TIMED_OUT},
+    service::inquiry::{conversation::comes_from, delivery::TIMED_OUT, routing::Way},
     store::{Askers, Deletion, Joined, Parcel, StoreError},
 };
 
@@ -39,6 +41,7 @@ const AGAIN_MAX: Duration = Duration::from_secs(600);
 /// Parcels that are on their way at once.
 const AT_ONCE_MAX: usize = 16;
 
+pub(super) const TOO_LARGE: &str = "it is too large";
 const TOO_OLD: &str = "their version of knack is too old to understand it";
 
 /// What is to be delivered.
@@ -47,6 +50,10 @@ pub(super) struct Post {
     waiting: BTreeMap<u64, Waiting>,
     /// Whether the home was looked through.
     is_known: bool,
+    /// Whether the disk refused the outcome of a delivery.
+    is_unrecorded: bool,
+    /// What goes through hubs.
+    pub exchange: Exchange,
 }
 
 struct Waiting {
@@ -79,6 +86,7 @@ impl Post {
 
     /// A node is connected: what is for it need not wait.
     pub fn hurry(&mut self, node: &NodeId) {
+        self.exchange.connected(node);
         for waiting in self.waiting.values_mut().filter(|waiting| waiting.to == *node) {
             (waiting.at, waiting.tries) = (Instant::now(), 0);
         }
@@ -98,11 +106,12 @@ impl Node {
         }
         if std::mem::take(&mut self.own.has_posted) || !self.post.is_known {
             self.post.is_known = true;
-            for (number, to) in self.own.store.inquiries.parcels()? {
-                let Some(to) = NodeId::from_bytes(to) else { continue };
+            self.post.exchange.changed();
+            for (number, _) in self.own.store.inquiries.parcels()? {
                 if self.post.waiting.contains_key(&number) {
                     continue;
                 }
+                let Some(Parcel { to, .. }) = self.direct_parcel(number) else { continue };
                 // An older parcel that is backing off would hold up the new one.
                 self.post.hurry(&to);
                 let is_ordered = !matches!(self.request_in(number), Some(Request::Withdraw(_)));
@@ -111,21 +120,17 @@ impl Node {
             }
         }
         while let Some(number) = self.post.due() {
-            let parcel = self.own.store.inquiries.parcel(number).unwrap_or_else(|error| {
-                warn!(%error, number, "a queued message cannot be read, and stays in the outbox");
-                None
-            });
-            let Some(Parcel { to, request, until, .. }) = parcel.filter(|parcel| self.is_wanted(parcel))
-            else {
+            let Some(parcel) = self.direct_parcel(number).filter(|parcel| self.is_wanted(parcel)) else {
                 self.post.waiting.remove(&number);
                 continue;
             };
-            if until <= now() {
-                self.settle_parcel(number, Some(TIMED_OUT));
+            if parcel.until <= now() {
+                self.expire_parcel(number, &parcel);
                 continue;
             }
+            let Parcel { to, request, .. } = parcel;
             if let Some(waiting) = self.post.waiting.get_mut(&number) {
-                waiting.is_on_its_way = true;
+                (waiting.to, waiting.is_on_its_way) = (to.clone(), true);
             }
             let token = PARCEL | number;
             let command =
@@ -135,25 +140,75 @@ impl Node {
         self.confer().await
     }
 
+    /// A parcel that goes to a node directly, addressed to that node.
+    fn direct_parcel(&self, number: u64) -> Option<Parcel> {
+        let read = || -> Result<Option<Parcel>, crate::api::Error> {
+            let Some(parcel) = self.own.store.inquiries.parcel(number)? else { return Ok(None) };
+            Ok(match self.own.way(&parcel)? {
+                Way::Direct(to) => Some(Parcel { to, ..parcel }),
+                _ => None,
+            })
+        };
+        read().unwrap_or_else(|error| {
+            warn!(%error, number, "a queued message cannot be read, and stays in the outbox");
+            None
+        })
+    }
+
+    /// Gives up a parcel whose time is over. A searcher's has not failed if a hub took it: members send no read receipts.
+    pub(super) fn expire_parcel(&mut self, number: u64, parcel: &Parcel) {
+        let store = &self.own.store;
+        let drop_if_taken = || -> Result<(), StoreError> {
+            let Some((inquiry, thread)) = store.inquiries.of_inquiry(parcel.inquiry)? else { return Ok(()) };
+            let (journal, item) = (store.inquiries.journal(inquiry)?, parcel.item());
+            if thread.sent && (journal.at_hub.contains_key(&item) || journal.arrived.contains_key(&item)) {
+                store.inquiries.drop_parcel(number)?;
+            }
+            store.flush()
+        };
+        if let Err(error) = drop_if_taken() {
+            warn!(%error, "the end of a delivery was not recorded");
+            self.own.store.undo();
+        }
+        self.settle_parcel(number, Some(TIMED_OUT));
+    }
+
     /// What the other node said to a parcel.
     pub(super) fn delivered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
         let number = token & !PARCEL;
         if matches!(result, Err(RequestFailure::TooLong)) {
-            return self.settle_parcel(number, Some("it is too large"));
+            return self.settle_parcel(number, Some(TOO_LARGE));
         }
         let bytes = result.unwrap_or_default();
         // The responses to a part and to a last message are the same.
         if extension::read_response::<Signed<Part>>(&bytes).is_ok() && self.take_receipt(number) {
             return;
         }
-        let response = Response::decode(&bytes).ok();
+        self.take_response(number, &bytes, now());
+    }
+
+    /// The same for a parcel that the other node fetched from a hub `at` some time; for a file, its last part. False when
+    /// the disk refused to record it.
+    pub(super) fn parcel_fetched(&mut self, number: u64, bytes: &[u8], at: Timestamp) -> bool {
+        self.post.is_unrecorded = false;
+        if extension::read_response::<Signed<Part>>(bytes).is_ok() && self.request_in(number).is_none() {
+            self.record_outcome(number, Ok(at));
+        } else {
+            self.take_response(number, bytes, at);
+        }
+        !self.post.is_unrecorded
+    }
+
+    fn take_response(&mut self, number: u64, bytes: &[u8], at: Timestamp) {
+        let response = Response::decode(bytes).ok();
         let request = self.request_in(number);
         let is_inquiry = matches!(request, Some(Request::Inquire(_)));
         let needs_signature = matches!(request, Some(Request::Recall(_) | Request::Withdraw(_)));
         match response {
-            Some(Response::Received) => {
-                self.settle_parcel(number, needs_signature.then_some("their node did not sign a deletion"));
+            Some(Response::Received) if needs_signature => {
+                self.settle_parcel(number, Some("their node did not sign a deletion"));
             }
+            Some(Response::Received) => self.record_outcome(number, Ok(at)),
             Some(Response::Disclosed(disclosure)) if is_inquiry => {
                 if let Err(error) = self.presented_at_once(number, &disclosure) {
                     warn!(%error, "a presentation was not saved");
@@ -217,14 +272,17 @@ impl Node {
     /// Answers a part of a candidate's file.
     pub(super) fn take_part(&mut self, envelope: &Envelope) -> Option<Vec<u8>> {
         let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal())?;
-        let part = part.body();
+        Some(extension::response::<Signed<Part>>(self.keep_part(part.body())))
+    }
+
+    pub(super) fn keep_part(&mut self, part: &Part) -> Result<(), Refused> {
         let taken = self.own.store.inquiries.take_part(part);
         let result =
             self.commit_incoming(taken).and_then(|is_taken| is_taken.then_some(()).ok_or(Refused::NotKept));
         if result.is_ok() && part.offset + part.bytes.len() == part.file.size {
             self.tell_change();
         }
-        Some(extension::response::<Signed<Part>>(result))
+        result
     }
 
     /// Answers an employer's last message alike whether or not its inquiry was kept.
@@ -232,10 +290,15 @@ impl Node {
         if let Err(refusal) = self.peer.take_turn(now(), from) {
             return Some(Response::Refused(refusal).encode());
         }
-        let taken = self.own.store.inquiries.take_last_message(&envelope.open()?, now());
+        let result = self.keep_last_message(&envelope.open()?);
+        Some(extension::response::<Signed<Letter>>(result))
+    }
+
+    pub(super) fn keep_last_message(&mut self, letter: &Signed<Letter>) -> Result<(), Refused> {
+        let taken = self.own.store.inquiries.take_last_message(letter, now());
         let result = self.commit_incoming(taken);
         self.tell_change();
-        Some(extension::response::<Signed<Letter>>(result))
+        result
     }
 
     /// Makes durable what another node sent. If the disk refuses, that node tries again later.
@@ -251,12 +314,17 @@ impl Node {
     }
 
     /// A parcel is delivered, or given up for a reason.
-    fn settle_parcel(&mut self, number: u64, why_not: Option<&str>) {
+    pub(super) fn settle_parcel(&mut self, number: u64, why_not: Option<&str>) {
+        self.record_outcome(number, why_not.map_or(Ok(now()), Err));
+    }
+
+    fn record_outcome(&mut self, number: u64, outcome: Result<Timestamp, &str>) {
         self.post.waiting.remove(&number);
+        let why_not = outcome.err();
         let store = &self.own.store;
         let settle = || -> Result<(), StoreError> {
             let Some(parcel) = store.inquiries.parcel(number)? else { return Ok(()) };
-            store.inquiries.settle(number, &parcel, why_not.map_or(Ok(now()), Err))?;
+            store.inquiries.settle(number, &parcel, outcome)?;
             if let Some(mut asked) = store.consents.deletion(parcel.inquiry, &parcel.to)? {
                 asked.trouble = why_not.map(str::to_owned);
                 store.consents.ask(parcel.inquiry, &parcel.to, &asked)?;
@@ -269,13 +337,14 @@ impl Node {
         if let Err(error) = settle() {
             // It is delivered again, which the other node notices.
             warn!(%error, "a delivery was not recorded");
+            self.post.is_unrecorded = true;
             self.own.store.undo();
         }
         self.tell_change();
     }
 
     /// Whether what a parcel is about is still known here: a withdrawal that something newer has replaced is not.
-    fn is_wanted(&self, parcel: &Parcel) -> bool {
+    pub(super) fn is_wanted(&self, parcel: &Parcel) -> bool {
         let store = &self.own.store;
         let is_letter = store.inquiries.of_inquiry(parcel.inquiry).is_ok_and(|found| found.is_some());
         let is_survey = |all: Vec<Joined>| all.iter().any(|one| one.survey.id() == parcel.inquiry);
@@ -307,6 +376,7 @@ impl Node {
             }
             Err(error) => {
                 warn!(%error, "a deletion was not recorded; the request will be repeated");
+                self.post.is_unrecorded = true;
                 self.own.store.undo();
                 false
             }

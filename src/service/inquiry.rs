@@ -7,3 +7,4 @@ mod organisation;
 pub(crate) mod presented;
 mod reply;
 mod request;
+pub(crate) mod routing;

@@ -458,6 +458,7 @@ impl Inquiries {
                 }
             }
         }
+        self.tidy_routes(now)?;
         self.delete_orphans()
     }
 

@@ -13,6 +13,9 @@ use super::{Inquiries, StoreError};
 pub(crate) struct Journal {
     /// When each item reached its recipient: the inquiry, and letters in both directions.
     pub arrived: BTreeMap<Id, Timestamp>,
+    /// When a hub first took each outgoing item.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub at_hub: BTreeMap<Id, Timestamp>,
     /// Why an outgoing item was given up.
     pub failed: BTreeMap<Id, String>,
     /// When the other party was last heard from.

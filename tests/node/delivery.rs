@@ -4,6 +4,7 @@ use std::{env, fs, io, path::Path, process::Command};
 
 use crate::{
     harness::{Knack, finish, text, until, visitor::Visitor},
+    hub::{fixture, mailbox::wait_for_hub},
     pair::{CONTACT, INQUIRE, back_up, join, publish, restore, sees, shifted_clock},
 };
 
@@ -33,6 +34,7 @@ conditions! {
     full_disk: Condition::FullDisk,
     other_side_offline: Condition::Offline,
     lease_just_ended: Condition::LeaseEnded,
+    through_a_hub: Condition::Hub,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -52,6 +54,8 @@ enum Condition {
     FullDisk,
     Offline,
     LeaseEnded,
+    /// The two are never online together.
+    Hub,
 }
 
 /// Names the folder for small disks, in a test process that has its own mount namespace.
@@ -79,25 +83,38 @@ fn check(condition: Condition) {
         &firm.file("badge.json"),
     ]);
     firm.json(&["status-list", "export", "--out", &firm.file("lists")]);
-    publish(
-        &mut firm,
-        &mut candidate,
-        &["--for", if condition == Condition::LeaseEnded { "20s" } else { "1h" }],
-    );
+    let hub = (condition == Condition::Hub).then(|| fixture::hub("hub"));
+    match &hub {
+        Some(hub) => publish_at(hub, &mut firm, &mut candidate),
+        None if condition == Condition::LeaseEnded => publish(&mut firm, &mut candidate, &["--for", "20s"]),
+        None => publish(&mut firm, &mut candidate, &["--for", "1h"]),
+    }
     for operation in OPERATIONS {
         eprintln!("{operation:?} under {condition:?}");
         let (sender, receiver) = match operation {
             Operation::Inquire | Operation::Revoke => (&mut firm, &mut candidate),
             _ => (&mut candidate, &mut firm),
         };
-        Case { operation, sender, receiver }.run(condition);
+        Case { operation, sender, receiver, hub: hub.as_ref() }.run(condition);
     }
+}
+
+/// Publishes the candidate at a hub, lets the firm find her there, and leaves both offline.
+fn publish_at(hub: &Knack, firm: &mut Knack, candidate: &mut Knack) {
+    fixture::start_member(candidate);
+    candidate.json(&["hub", "use", &fixture::address(hub)]);
+    candidate.json(&["publish"]);
+    candidate.stop();
+    fixture::start_employer(firm, hub);
+    until("the firm finds the candidate", || firm.finds("rust").pop());
+    firm.stop();
 }
 
 struct Case<'a> {
     operation: Operation,
     sender: &'a mut Knack,
     receiver: &'a mut Knack,
+    hub: Option<&'a Knack>,
 }
 
 impl Case<'_> {
@@ -115,6 +132,7 @@ impl Case<'_> {
                 self.restart();
             }
             Condition::FullDisk => self.on_full_disk(),
+            Condition::Hub => self.in_turns(),
             Condition::Offline => self.while_offline(|_| {}),
             Condition::LeaseEnded if self.operation == Operation::Inquire => {
                 self.while_offline(|firm| firm.knows(0))
@@ -173,6 +191,34 @@ impl Case<'_> {
         meanwhile(self.sender);
         join(self.receiver, self.sender);
         self.confirm();
+    }
+
+    fn in_turns(&mut self) {
+        let hub = self.hub.expect("a hub");
+        let start = |node: &mut Knack| match node.name.as_str() {
+            "firm" => fixture::start_employer(node, hub),
+            _ => fixture::start_member(node),
+        };
+        start(self.sender);
+        self.send();
+        match self.operation {
+            Operation::Inquire => wait_for_hub(self.sender, &["inquiries"], "/0"),
+            Operation::Accept | Operation::Message => wait_for_hub(self.sender, &["inbox"], "/0"),
+            Operation::Erase => wait_for_hub(self.sender, &["withdraw", "status"], ""),
+            Operation::Revoke | Operation::Withdraw => {}
+        }
+        self.sender.stop();
+        start(self.receiver);
+        until("it takes effect at the other party", || self.has_arrived().then_some(()));
+        // Listing waits for the fetch, which ends with the receipts.
+        self.receiver.json(&["inquiries"]);
+        self.receiver.stop();
+        // A member sends no read receipts.
+        if self.operation != Operation::Inquire {
+            start(self.sender);
+            self.confirm();
+            self.sender.stop();
+        }
     }
 
     fn restart(&mut self) {

@@ -11,9 +11,9 @@ use crate::{
     letter::{Letter, Tidings},
     limits::{
         BUDGETS_MAX, EXTENSION_BYTES_PER_REQUEST, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST,
-        LETTERS_EVERY_MS,
+        LETTERS_EVERY_MS, MAILBOX_MESSAGE_TTL_MS,
     },
-    message::{Acknowledgement, Refusal, Response},
+    message::{Acknowledgement, Refusal, Request, Response},
     recall::Recall,
     signed::Signed,
     time::Timestamp,
@@ -30,17 +30,38 @@ impl Peer {
         inquiry: &Signed<Inquiry>,
     ) -> Result<(), Refusal> {
         self.take_turn(now, from)?;
-        let asked = inquiry.body();
         // This depends on the inquiry and the clock alone, so it reveals nothing about the holder.
-        if !asked.is_current(now) {
+        if !inquiry.body().is_current(now) {
             return Err(Refusal::NotCurrent);
         }
-        if asked.view() == self.view() && self.had_consented(asked.issued()) {
-            let party = Party::of(from).number();
-            let inquiry = Box::new(inquiry.clone());
-            self.outputs.push(Output::Persist(Change::Invited { inquiry, party, at: now }));
-        }
+        let change = self.invitation(now, Party::of(from).number(), inquiry);
+        self.outputs.extend(change.map(Output::Persist));
         Ok(())
+    }
+
+    /// The response to a request that was fetched from a mailbox, and what must be durable before it leaves.
+    ///
+    /// The hub has applied the rate limits, and named the `party`. An invitation is kept even if its deadline passed while it
+    /// waited there, and nothing is presented.
+    pub fn answer_fetched(&self, now: Timestamp, party: u64, request: Request) -> (Response, Option<Change>) {
+        match request {
+            Request::Inquire(inquiry) if inquiry.body().invitation().is_some() => {
+                let (asked, reply_by) = (inquiry.body(), inquiry.body().reply_by());
+                match asked.is_current(now.min(reply_by)) && now < reply_by.plus_ms(MAILBOX_MESSAGE_TTL_MS) {
+                    true => (Response::Received, self.invitation(now, party, &inquiry)),
+                    false => (Response::Refused(Refusal::NotCurrent), None),
+                }
+            }
+            Request::Letter { letter, disclosure } => self.incoming_letter(now, letter, disclosure),
+            Request::Recall(recall) => self.incoming_recall(now, recall),
+            _ => (Response::Refused(Refusal::Malformed), None),
+        }
+    }
+
+    fn invitation(&self, now: Timestamp, party: u64, inquiry: &Signed<Inquiry>) -> Option<Change> {
+        let asked = inquiry.body();
+        (asked.view() == self.view() && self.had_consented(asked.issued()))
+            .then(|| Change::Invited { inquiry: Box::new(inquiry.clone()), party, at: now })
     }
 
     /// Whether a lease may have been running at `issued`, by the seeker's clock, and was not withdrawn since.
@@ -63,12 +84,24 @@ impl Peer {
         if let Err(refusal) = self.take_turn(now, from) {
             return Response::Refused(refusal);
         }
+        let (response, change) = self.incoming_letter(now, letter, disclosure);
+        self.outputs.extend(change.map(Output::Persist));
+        response
+    }
+
+    fn incoming_letter(
+        &self,
+        now: Timestamp,
+        letter: Box<Signed<Letter>>,
+        disclosure: Option<Box<Disclosure>>,
+    ) -> (Response, Option<Change>) {
         if [self.view(), self.identity.root.public()].contains(&letter.body().to()) {
-            self.outputs.push(Output::Persist(Change::Letter { letter, disclosure, at: now }));
-        } else if *letter.body().tidings() != Tidings::Ended {
-            return Response::Refused(Refusal::NotKept);
+            (Response::Received, Some(Change::Letter { letter, disclosure, at: now }))
+        } else if *letter.body().tidings() == Tidings::Ended {
+            (Response::Received, None)
+        } else {
+            (Response::Refused(Refusal::NotKept), None)
         }
-        Response::Received
     }
 
     /// Has what a holder presented deleted, and signs that.
@@ -76,12 +109,17 @@ impl Peer {
         if let Err(refusal) = self.take_turn(now, from) {
             return Response::Refused(refusal);
         }
+        let (response, change) = self.incoming_recall(now, recall);
+        self.outputs.extend(change.map(Output::Persist));
+        response
+    }
+
+    fn incoming_recall(&self, now: Timestamp, recall: Signed<Recall>) -> (Response, Option<Change>) {
         if ![self.identity.root.public(), self.identity.node.public()].contains(&recall.body().seeker) {
-            return Response::Refused(Refusal::NotKept);
+            return (Response::Refused(Refusal::NotKept), None);
         }
         let word = Acknowledgement { node: self.identity.node.public(), tombstone: recall.id(), at: now };
-        self.outputs.push(Output::Persist(Change::Recalled { recall, at: now }));
-        Response::Deleted(Signed::sign(word, &self.identity.node))
+        (Response::Deleted(Signed::sign(word, &self.identity.node)), Some(Change::Recalled { recall, at: now }))
     }
 
     /// Charges an [extension](crate::extension) of so many bytes to the sender's rate limit for requests.

@@ -8,14 +8,25 @@ use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::details::{JobDetails, WebsiteCheck};
-use crate::api::{DeletionRow, InquiryRow, method::Method, rfc3339, schemas};
+use crate::api::{
+    Code, DeletionRow, InquiryRow,
+    method::{Method, methods},
+    rfc3339, schemas,
+};
 
 /// The delivery state of an outgoing item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub(crate) enum Delivery {
+    /// It is on this machine alone.
     Queued,
-    /// The other node acknowledged it. Earlier releases did not record when.
+    /// A hub keeps it until the other party fetches it.
+    AtHub {
+        #[serde(with = "rfc3339")]
+        #[schemars(with = "schemas::DateTime")]
+        at: Timestamp,
+    },
+    /// The other node acknowledged it, or fetched it from a hub. Earlier releases did not record when.
     Delivered {
         #[serde(with = "rfc3339::optional")]
         #[schemars(with = "Option<schemas::DateTime>")]
@@ -30,18 +41,37 @@ impl fmt::Display for Delivery {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Delivery::Queued => f.write_str("queued, not delivered yet"),
+            Delivery::AtHub { .. } => f.write_str("at the hub"),
             Delivery::Delivered { .. } => f.write_str("delivered"),
             Delivery::Failed { reason } => write!(f, "failed: {reason}"),
         }
     }
 }
 
+/// When a hub last took an erasure request, by the node that is asked.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
+
+methods! {
+    ListErasuresAtHub "list_erasures_at_hub" {} -> ErasuresAtHub;
+    /// Lets the hub read the answers to an inquiry that reached it unsealed.
+    AllowUnsealed "allow_unsealed" { number: u64 } -> ();
+}
+
+impl Code {
+    /// The hub could read the answer, and the holder has not agreed to that.
+    pub const ANSWER_UNSEALED: Code = Code::new("answer_unsealed");
+    /// The employer's version cannot receive a CV.
+    pub const CV_UNSUPPORTED: Code = Code::new("cv_unsupported");
+}
+
 impl DeletionRow {
-    pub(crate) fn delivery(&self) -> Delivery {
+    pub(crate) fn delivery(&self, at_hub: &ErasuresAtHub) -> Delivery {
+        let at_hub = at_hub.0.get(&self.node).filter(|at| self.what == "presented" && **at >= self.since);
         match (self.confirmed, &self.trouble) {
             (at @ Some(_), _) => Delivery::Delivered { at },
             (None, Some(reason)) => Delivery::Failed { reason: reason.clone() },
-            (None, None) => Delivery::Queued,
+            (None, None) => at_hub.map_or(Delivery::Queued, |at| Delivery::AtHub { at: *at }),
         }
     }
 }
@@ -74,6 +104,9 @@ pub(crate) struct Details {
     /// The CV that follows the acceptance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cv: Option<Cv>,
+    /// The sender's version cannot seal messages, so the hub could read this inquiry, and can read the answers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unsealed: bool,
 }
 
 /// A CV that was sent or received.
@@ -147,7 +180,7 @@ impl Tracked {
             latest: None,
             letters: Vec::new(),
             erased: None,
-            details: Details { name: None, job: None, website_check: None, cv: None },
+            details: Details { name: None, job: None, website_check: None, cv: None, unsealed: false },
         };
         self.0.get(&number).unwrap_or(&NOTHING)
     }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
 
-use super::{answered, attachment, written};
+use super::{Unsealed, answered, attachment, written};
 use crate::{
     api::{DisclosedRow, Occasion},
     cli::{Outcome, Screen, client},
@@ -52,11 +52,15 @@ pub struct Args {
     /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
+
+    #[command(flatten)]
+    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Args { number, share, bare, name, cv, contact, message } = self;
+        self.unsealed.record(home, self.number).await?;
+        let Args { number, share, bare, name, cv, contact, message, .. } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
         let reply = Acceptance {
             name: name.unwrap_or_default(),

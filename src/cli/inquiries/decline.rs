@@ -1,6 +1,6 @@
 //! `knack inquiry decline`.
 
-use super::{answered, written};
+use super::{Unsealed, answered, written};
 use crate::{
     cli::{Outcome, Screen, client},
     home::Home,
@@ -21,10 +21,14 @@ pub struct Args {
     /// Notify the sender, with this reason
     #[arg(long, value_name = "TEXT", value_parser = written)]
     reason: Option<String>,
+
+    #[command(flatten)]
+    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        self.unsealed.record(home, self.number).await?;
         let report = client(home).inquiry().decline(self.number, self.reason.as_deref()).await?;
         answered(home, screen, &report).await
     }

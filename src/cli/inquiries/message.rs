@@ -1,6 +1,6 @@
 //! `knack inquiry message`.
 
-use super::{answered, written};
+use super::{Unsealed, answered, written};
 use crate::{
     cli::{Outcome, Screen, client},
     home::Home,
@@ -8,7 +8,7 @@ use crate::{
 
 /// Send a message after an inquiry was accepted
 ///
-/// The message is sent encrypted from your node to theirs, and stays in the outbox until their node is reachable.
+/// The message is sent encrypted to their node or a hub's mailbox, and stays in the outbox until that is reachable.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack inquiry message 3 'Does Tuesday at ten suit you?'")]
 pub struct Args {
@@ -19,10 +19,14 @@ pub struct Args {
     /// The message
     #[arg(value_name = "TEXT", value_parser = written)]
     text: String,
+
+    #[command(flatten)]
+    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        self.unsealed.record(home, self.number).await?;
         let report = client(home).inquiry().write(self.number, &self.text).await?;
         answered(home, screen, &report).await
     }

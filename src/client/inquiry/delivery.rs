@@ -7,7 +7,10 @@ use knackmesh_protocol::id::Id;
 use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
-    inquiry::delivery::{AcknowledgeEvent, Delivery, Event, ListEvents, Track, Tracked, Tracking},
+    inquiry::delivery::{
+        AcknowledgeEvent, AllowUnsealed, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents, Track,
+        Tracked, Tracking,
+    },
 };
 
 /// How long the other node is waited for before an item is reported as queued.
@@ -33,12 +36,31 @@ impl Inquiries<'_> {
         self.client.call_if_known(&Track(numbers)).await
     }
 
+    /// Which erasure requests wait at a hub.
+    pub(crate) async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
+        self.client.call_if_known(&ListErasuresAtHub {}).await
+    }
+
+    /// Agrees that the hub can read the answers to an inquiry whose sender's version cannot seal messages. For any other
+    /// inquiry it changes nothing.
+    ///
+    /// # Errors
+    /// When there is no such inquiry.
+    pub async fn allow_unsealed(&self, number: u64) -> Result<(), Error> {
+        self.client.call(&AllowUnsealed { number }).await
+    }
+
+    /// The same, if the owner has said so.
+    pub(crate) async fn allow_unsealed_if(&self, is_allowed: bool, number: u64) -> Result<(), Error> {
+        if is_allowed { self.allow_unsealed(number).await } else { Ok(()) }
+    }
+
     /// Waits for the delivery of inquiries that were just sent, and updates their states.
     pub(crate) async fn await_sent(&self, rows: &mut [InquiryRow]) -> Result<Dispatch, Error> {
         let dispatch = self.await_delivery(rows.iter().map(|row| row.number).collect()).await?;
         for row in rows {
             row.state = match dispatch.tracked.of(row.number).latest {
-                Some(Delivery::Delivered { .. }) => InquiryState::Waiting,
+                Some(Delivery::AtHub { .. } | Delivery::Delivered { .. }) => InquiryState::Waiting,
                 Some(Delivery::Failed { .. }) => InquiryState::Undeliverable,
                 Some(Delivery::Queued) | None => row.state,
             };

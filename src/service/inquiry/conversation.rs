@@ -300,6 +300,7 @@ impl OpenHome {
             (_, Some(invitation)) if !thread.sent => invitation.node.clone(),
             _ => return Err(Error::new(Exit::Failed, "the inquiry names no node", "nothing was sent")),
         };
+        self.prepare_answer(thread)?;
         let until = now().plus_ms(LETTER_DELIVERY_MS);
         Ok(self.post(&Parcel { to, request, inquiry: thread.inquiry.id(), until })?)
     }

@@ -54,12 +54,17 @@ impl OpenHome {
             let at = journal.arrived.get(&id).copied();
             let is_answered =
                 id == thread.inquiry.id() && thread.state != Progress::Underway && journal.heard.is_some();
+            let at_hub = journal.at_hub.get(&id).map(|at| Delivery::AtHub { at: *at });
+            // A member sends no read receipts, so a searcher's item that is at the hub cannot time out.
+            let can_time_out = !thread.sent || at_hub.is_none();
             match (queued.0.get(&id), journal.failed.get(&id).or(unattributed)) {
                 _ if at.is_some() || is_answered => Delivery::Delivered { at },
-                (Some(until), _) if *until <= now() => Delivery::Failed { reason: TIMED_OUT.to_owned() },
-                (Some(_), _) => Delivery::Queued,
+                (Some(until), _) if can_time_out && *until <= now() => {
+                    Delivery::Failed { reason: TIMED_OUT.to_owned() }
+                }
+                (Some(_), _) => at_hub.unwrap_or(Delivery::Queued),
                 (None, Some(reason)) => Delivery::Failed { reason: reason.clone() },
-                (None, None) => Delivery::Delivered { at },
+                (None, None) => at_hub.unwrap_or(Delivery::Delivered { at }),
             }
         };
         let own = if thread.sent { asked.seeker() } else { asked.view() };
@@ -86,6 +91,7 @@ impl OpenHome {
             job: job.filter(|job| *job != JobDetails::default()),
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
+            unsealed: self.is_unsealed(thread)?,
         };
         Ok(Tracking { latest, letters, erased: journal.erased, details })
     }

@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     follow_up::{File, Part, safe_name},
     inquiry::{Disclosure, Inquiry},
     letter::Tidings,
-    limits::LOG_PROOFS_MAX,
+    limits::{ATTACHMENT_PART_BYTES, LOG_PROOFS_MAX},
     message::Request as PeerRequest,
     peer::{Answering, Wallet},
     signed::Signed,
@@ -26,6 +26,10 @@ use crate::{
     },
     store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread},
 };
+
+fn part_in(parcel: &Parcel) -> Option<Signed<Part>> {
+    Envelope::decode(&parcel.request).ok()?.open()
+}
 
 impl OpenHome {
     /// What the owner could show an employer who waits for an answer.
@@ -77,6 +81,7 @@ impl OpenHome {
             None => {
                 let published = self.store.published()?.publication.map(|publication| publication.openings);
                 let openings = openings.or(published).unwrap_or_default();
+                self.await_conversation_key(inquiry)?;
                 self.store.inquiries.adopt(&Thread::received(inquiry, openings, now()))?
             }
         };
@@ -110,6 +115,10 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
         }
         reply.check()?;
+        if reply.cv.is_some() && self.is_unsealed(&thread)? {
+            let message = "the sender's version of knack cannot receive a CV";
+            return Err(Error::new(Exit::Refused, message, "accept without one").with_code(Code::CV_UNSUPPORTED));
+        }
         let asked = thread.inquiry.body();
         let has_proof = openings.iter().any(|opening| asked.skills().contains(&opening.skill));
         let (disclosure, mut data) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
@@ -203,13 +212,28 @@ impl OpenHome {
         Ok(extension::request(&Signed::sign(part, &self.identity.view)))
     }
 
+    /// How many requests a parcel stands for: one, or for a file the parts from the parcel's own on.
+    pub(crate) fn requests_in(parcel: &Parcel) -> usize {
+        part_in(parcel)
+            .map_or(1, |part| (part.body().file.size - part.body().offset).div_ceil(ATTACHMENT_PART_BYTES))
+    }
+
+    /// One of those requests.
+    pub(crate) fn request_of(&self, parcel: &Parcel, index: usize) -> Result<Vec<u8>, StoreError> {
+        match (part_in(parcel), self.store.inquiries.of_inquiry(parcel.inquiry)?) {
+            (Some(first), Some((number, _))) => {
+                let offset = first.body().offset + index * ATTACHMENT_PART_BYTES;
+                self.part_request(number, &first.body().file, offset)
+            }
+            _ => Ok(parcel.request.clone()),
+        }
+    }
+
     /// Replaces the delivered part in a parcel by the next one. False when the parcel holds nothing more to send.
     pub(crate) fn advance_parcel(&self, queued: u64) -> Result<bool, StoreError> {
         let inquiries = &self.store.inquiries;
         let Some(parcel) = inquiries.parcel(queued)? else { return Ok(false) };
-        let sent =
-            Envelope::decode(&parcel.request).ok().and_then(|envelope| envelope.open::<Signed<Part>>());
-        let (Some(sent), Some((number, _))) = (sent, inquiries.of_inquiry(parcel.inquiry)?) else {
+        let (Some(sent), Some((number, _))) = (part_in(&parcel), inquiries.of_inquiry(parcel.inquiry)?) else {
             return Ok(false);
         };
         let (file, next) = (&sent.body().file, sent.body().offset + sent.body().bytes.len());

@@ -156,7 +156,9 @@ impl OpenHome {
             has_news: false,
             ..Thread::received(&inquiry, Vec::new(), now)
         };
-        Ok((self.store.inquiries.send(&thread)?, inquiry))
+        let number = self.store.inquiries.send(&thread)?;
+        self.update_route(number, &thread, None)?;
+        Ok((number, inquiry))
     }
 
     /// The states of inquiries. Unknown numbers are left out.

@@ -1,7 +1,7 @@
 //! The applicant's side: an application waits in the home until the employer answers it with an inquiry, which is accepted.
 
 use knackmesh_protocol::{
-    application::{Applied, Apply, private_summary},
+    application::{Applied, Apply, member_summary, private_summary},
     id::{Id, NodeId},
     key::PublicKey,
     limits::{APPLICATION_DELIVERY_MS, APPLICATIONS_WAITING_MAX},
@@ -86,7 +86,11 @@ impl OpenHome {
             }
             *name = skill.to_string();
         }
-        let summary = private_summary(content, &self.identity.view, self.identity.node_id.clone(), now())
+        let summary = match self.used_hubs()?.into_iter().next() {
+            Some(first) => member_summary(content, &self.identity.view, first.hub.node, now()),
+            None => private_summary(content, &self.identity.view, self.identity.node_id.clone(), now()),
+        };
+        let summary = summary
             .map_err(|e| Error::new(Exit::Refused, e.to_string(), "leave some claims out of your profile"))?;
         let Vacancy { posting, title, by, organisation, node, terms } = vacancy;
         let apply = Apply::new(posting, title.clone(), terms, summary);

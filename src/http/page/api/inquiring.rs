@@ -80,6 +80,9 @@ pub(super) struct Yes {
     name: String,
     /// It is sent after the acceptance.
     cv: Option<Attachment>,
+    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
+    #[serde(default)]
+    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -88,6 +91,9 @@ pub(super) struct End {
     number: u64,
     /// A last message. It also reaches a candidate who has not answered.
     message: Option<String>,
+    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
+    #[serde(default)]
+    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -103,6 +109,9 @@ pub(super) struct No {
     number: u64,
     /// Without one, nobody is told.
     reason: Option<String>,
+    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
+    #[serde(default)]
+    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -110,6 +119,9 @@ pub(super) struct No {
 pub(super) struct Message {
     number: u64,
     text: String,
+    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
+    #[serde(default)]
+    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -150,6 +162,7 @@ pub(super) async fn received(client: Client) -> Result<Inquiries, Error> {
 }
 
 async fn list(client: &Client, sent: bool) -> Result<Inquiries, Error> {
+    client.hub().start_fetching().await;
     let rows = client.inquiry().list(sent).await?;
     let tracked = client.inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
     Ok(rows.into_iter().map(|row| tracked.attach(row.number, row)).collect())
@@ -160,6 +173,7 @@ pub(super) async fn show(
     client: Client,
     Path(Number { number }): Path<Number>,
 ) -> Result<Conversation, Error> {
+    client.hub().start_fetching().await;
     let report = client.inquiry().show(number, true).await?;
     Ok(client.inquiry().track(vec![number]).await?.attach(number, report))
 }
@@ -172,7 +186,8 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message, name, cv } = yes;
+    let Yes { number, share, bare, contact, message, name, cv, unsealed } = yes;
+    client.inquiry().allow_unsealed_if(unsealed, number).await?;
     let reply = Acceptance { name, contact, text: message, cv, share, bare };
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
@@ -211,14 +226,17 @@ pub(super) async fn check_website(
 }
 
 pub(super) async fn decline(client: Client, Body(no): Body<No>) -> Result<Conversation, Error> {
+    client.inquiry().allow_unsealed_if(no.unsealed, no.number).await?;
     answered(&client, client.inquiry().decline(no.number, no.reason.as_deref()).await?).await
 }
 
 pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Result<Conversation, Error> {
+    client.inquiry().allow_unsealed_if(message.unsealed, message.number).await?;
     answered(&client, client.inquiry().write(message.number, &message.text).await?).await
 }
 
 pub(super) async fn end(client: Client, Body(end): Body<End>) -> Result<Conversation, Error> {
+    client.inquiry().allow_unsealed_if(end.unsealed, end.number).await?;
     answered(&client, client.inquiry().end_with(end.number, end.message.as_deref()).await?).await
 }
 

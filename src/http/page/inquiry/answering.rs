@@ -5,7 +5,7 @@ use maud::{Markup, html};
 pub(crate) use super::rules::rules;
 use super::{
     super::labels::Labels,
-    conversation::Conversation,
+    conversation::{Conversation, mark, unsealed_tick},
     dates,
     form::Form,
     inbox,
@@ -46,7 +46,10 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
         div.split {
             div.flow {
                 section.panel aria-label=(language.say("request-job")) { (conversation.job()) }
-                @if row.state == InquiryState::Waiting { (choices(form, row.number)) }
+                @if tracking.details.unsealed {
+                    p.note.care { strong { (language.say("unsealed-mark")) } " " (language.say("unsealed-why")) }
+                }
+                @if row.state == InquiryState::Waiting { (choices(form, row.number, tracking.details.unsealed)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
                 (conversation.messages())
                 (conversation.ending())
@@ -60,7 +63,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
     }
 }
 
-fn choices(form: &Form, number: u64) -> Markup {
+fn choices(form: &Form, number: u64, is_unsealed: bool) -> Markup {
     let language = form.language;
     html! {
         form.flow method="post" action="/inbox" {
@@ -72,11 +75,12 @@ fn choices(form: &Form, number: u64) -> Markup {
             }
             p.hint { (language.say("request-no-hint")) }
         }
-        details open[form.is_faulty("reason")] {
+        details open[form.is_faulty("reason") || form.is_faulty("unsealed")] {
             summary { (language.say("request-reason")) }
-            form.line.two method="post" action="/inbox" {
+            form.flow[is_unsealed].line[!is_unsealed].two[!is_unsealed] method="post" action="/inbox" {
                 input type="hidden" name="number" value=(number);
                 (form.field("reason", "request-reason-text").required())
+                @if is_unsealed { (unsealed_tick(form)) }
                 button name="do" value="decline" { (language.say("request-reason-send")) }
             }
         }
@@ -96,7 +100,7 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
     if !form.has_faults() {
         match inquiries.reply(number, reply).await {
             Ok(_) => return Ok(Answer::Go(format!("/inbox/{number}"))),
-            Err(error) => form.error("", &error),
+            Err(error) => mark(&mut form, "", &error),
         }
     }
     reply_screen(site, inquiries.show(number, true).await?, &form).await
@@ -108,6 +112,8 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
     report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
     let other = inbox::who(language, &report.row, &names, Some(&JobDetails::read(&report.text).0.employer));
     let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));
+    let tracked = site.client().inquiry().track(vec![report.row.number]).await?;
+    let is_unsealed = tracked.of(report.row.number).details.unsealed;
     let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("reply-how")) } }
@@ -119,6 +125,7 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
                     h2 #shown { (language.with("reply-to", [("who", other.into())])) }
                     (reply::fields(form, &report.showable, &names))
                 }
+                @if is_unsealed { p.note.care { (language.say("unsealed-why")) } (unsealed_tick(form)) }
                 p.actions {
                     button.main-action name="do" value="accept" { (language.say("reply-send")) }
                     a href={ "/inbox/" (report.row.number) } { (language.say("reply-back")) }

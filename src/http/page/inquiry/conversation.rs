@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryReport, InquiryState, LetterRow,
+        Code, Error, Exit, InquiryReport, InquiryState, LetterRow,
         inquiry::delivery::{Delivery, Tracking},
     },
     client::inquiry::JobDetails,
@@ -35,6 +35,7 @@ pub(super) struct Conversation<'c> {
 /// Shows a conversation, and marks it as read.
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (inquiries, language) = (site.client().inquiry(), form.language);
+    site.client().hub().start_fetching().await;
     let report = inquiries.show(number, false).await?;
     let (tracked, names) = (inquiries.track(vec![number]).await?, Names::read(site).await?);
     let tracking = tracked.of(number);
@@ -112,6 +113,7 @@ impl Conversation<'_> {
                     form.flow method="post" action="/inbox" {
                         input type="hidden" name="number" value=(self.report.row.number);
                         (self.form.field("text", "letter-text").lines(3).required())
+                        @if self.form.is_faulty("unsealed") { (unsealed_tick(self.form)) }
                         p.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } }
                     }
                 }
@@ -153,8 +155,8 @@ impl Conversation<'_> {
                     a.button.slim href={ "/inbox/" (row.number) "/cv" } { (language.say("letter-cv-download")) }
                 }
                 (Delivery::Delivered { .. }, false) => {}
-                (Delivery::Queued, true) => { p.hint data-queued { (language.say("letter-cv-arriving")) } }
-                (Delivery::Queued, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
+                (Delivery::Queued | Delivery::AtHub { .. }, true) => { p.hint data-queued { (language.say("letter-cv-arriving")) } }
+                (Delivery::Queued | Delivery::AtHub { .. }, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
                 (Delivery::Failed { reason }, is_employer) => {
                     p { (tag("bad", &language.say("letter-cv-failed"))) }
                     @if !is_employer { p { (language.say("letter-cv-failed-why")) } }
@@ -182,6 +184,25 @@ impl Conversation<'_> {
     }
 }
 
+/// The holder's agreement to an answer that the hub can read.
+pub(super) fn unsealed_tick(form: &Form) -> Markup {
+    html! {
+        div {
+            (form.at("unsealed"))
+            label.pick {
+                input #unsealed type="checkbox" name="unsealed" value="yes" checked[!form.sent.get("unsealed").is_empty()];
+                (form.language.say("unsealed-agree"))
+            }
+        }
+    }
+}
+
+/// Marks the field that an error of an answer is about.
+pub(super) fn mark(form: &mut Form, field: &str, error: &Error) {
+    let fields = [(Code::ANSWER_UNSEALED, "unsealed"), (Code::CV_UNSUPPORTED, "cv")];
+    form.error(fields.iter().find(|(code, _)| *code == error.code).map_or(field, |(_, field)| *field), error);
+}
+
 /// A text of several lines that somebody else wrote.
 fn written(text: &str) -> Markup {
     html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (line) } } } } }
@@ -205,6 +226,7 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
     let incomplete = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
     let number: u64 = sent.get("number").parse().map_err(|_| incomplete())?;
     let (inquiries, action) = (site.client().inquiry(), sent.get("do").to_owned());
+    inquiries.allow_unsealed_if(!sent.get("unsealed").is_empty(), number).await?;
     let (mut form, mut to) = (Form::of(language, sent), format!("/inbox/{number}"));
     let (field, result) = match action.as_str() {
         "accept" => return answering::send_reply(site, number, form).await,
@@ -230,6 +252,6 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
         _ => return Err(incomplete()),
     };
     let Err(error) = result else { return Ok(Answer::Go(to)) };
-    form.error(field, &error);
+    mark(&mut form, field, &error);
     show(site, number, &form).await
 }

@@ -33,6 +33,7 @@ fn section(row: &InquiryRow) -> (u8, &'static str) {
 }
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    site.client().hub().start_fetching().await;
     let inquiries = site.client().inquiry();
     let mut rows = [inquiries.list(false).await?, inquiries.list(true).await?].concat();
     rows.sort_by_key(|row| (section(row), !row.news, Reverse(row.number)));
@@ -90,16 +91,20 @@ fn line(language: Language, row: &InquiryRow, tracking: &Tracking, names: &Names
             @for fact in facts.filter(|fact| !fact.is_empty()) { " · " (fact) }
         }
         (delivery(language, if tracking.is_queued() { Some(&Delivery::Queued) } else { tracking.latest.as_ref() }))
+        @if details.unsealed { p { (tag("care", &language.say("unsealed-mark"))) } }
         @if has_lost_cv { p { (tag("bad", &language.say("letter-cv-failed"))) } }
     }
 }
 
-/// Whether an outgoing item is queued, delivered or failed.
+/// Whether an outgoing item is queued, at the hub, delivered or failed.
 pub(crate) fn delivery(language: Language, delivery: Option<&Delivery>) -> Markup {
     html! {
         @match delivery {
             Some(Delivery::Queued) => {
                 p.hint data-queued { b { (language.say("delivery-queued")) } " " (language.say("delivery-queued-why")) }
+            }
+            Some(Delivery::AtHub { .. }) => {
+                p.hint { b { (language.say("delivery-at-hub")) } " " (language.say("delivery-at-hub-why")) }
             }
             Some(Delivery::Delivered { .. }) => { p.hint { (language.say("delivery-delivered")) } }
             Some(Delivery::Failed { reason }) => {

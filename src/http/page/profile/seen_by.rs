@@ -31,13 +31,15 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
     let (given, past): (Vec<_>, Vec<_>) =
         rows.iter().copied().partition(|row| row.state == ConsentState::Given);
+    let at_hub = site.client().inquiry().erasures_at_hub().await?;
     let gap = publication.unrecorded_since().await?;
     let title = language.say("seen-title");
+    let audience = if publication.state().await?.members_only { "seen-members" } else { "seen-public" };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
         p.narrow {
             @match published_until {
-                Some(until) => { (language.with("seen-public", [("until", dates::moment(language, until).into())])) " " a href="/others-see" { (language.say("profile-preview")) } }
+                Some(until) => { (language.with(audience, [("until", dates::moment(language, until).into())])) " " a href="/others-see" { (language.say("profile-preview")) } }
                 None => { (language.say("seen-not-public")) }
             }
         }
@@ -58,7 +60,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
             @if !rows.is_empty() {
-                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(site, language, row, &names, &deletions)) } } } }
+                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(site, language, row, &names, &deletions, &at_hub)) } } } }
             }
         }
         @if all.len() > skip + rows.len() { p { a.button href={ "/seen-by?from=" (skip + AT_ONCE) } { (language.say("seen-older")) } } }
@@ -78,6 +80,7 @@ fn line(
     row: &ConsentRow,
     names: &Names,
     deletions: &DeletionsReport,
+    at_hub: &crate::api::inquiry::delivery::ErasuresAtHub,
 ) -> Markup {
     let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
     let request =
@@ -99,7 +102,7 @@ fn line(
             (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
             @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::http::page::jobs::facts::purpose(&row.purpose, language).into())])) }
         }
-        @if let Some(request) = request { (delivery(language, Some(&request.delivery()))) }
+        @if let Some(request) = request { (delivery(language, Some(&request.delivery(at_hub)))) }
         @if !row.shown.is_empty() { ul.skills { @for name in &row.shown { li { (Labels::new(site, language).named(&shared(language, name))) } } } }
         @if !row.contact.is_empty() { p.hint { (language.say("seen-contact")) ": " (row.contact) } }
         form.actions method="post" action="/seen-by" {

@@ -24,7 +24,14 @@ state-refused = Sie haben abgelehnt
 state-ended = Beendet
 state-erased = Daten gelöscht
 delivery-queued = Wartet auf Versand
-delivery-queued-why = (bis beide Computer online sind)
+delivery-queued-why = (auf diesem Computer, bis der andere Computer oder der Hub erreichbar ist)
+delivery-at-hub = Beim Hub
+delivery-at-hub-why = (wird abgeholt, sobald die andere Seite online ist)
+unsealed-mark = Der Hub konnte mitlesen
+unsealed-why = Dieser Arbeitgeber nutzt eine ältere Version, die Nachrichten nicht für Sie allein verschlüsseln kann. Ihr Hub kann auch Ihre Antworten lesen.
+unsealed-agree = Meine Antworten senden, obwohl mein Hub sie lesen kann
+error-answer-unsealed = Ihr Hub könnte diese Antwort lesen. Setzen Sie das Häkchen, um sie trotzdem zu senden.
+error-cv-unsupported = Dieser Arbeitgeber nutzt eine ältere Version, die keinen Lebenslauf empfangen kann. Senden Sie Ihre Antwort ohne ihn.
 delivery-delivered = Zugestellt
 delivery-failed = Nicht zugestellt
 

@@ -24,7 +24,14 @@ state-refused = You declined
 state-ended = Ended
 state-erased = Data deleted
 delivery-queued = Waiting to send
-delivery-queued-why = (until both computers are online)
+delivery-queued-why = (on this computer, until their computer or the hub is reached)
+delivery-at-hub = At the hub
+delivery-at-hub-why = (they get it when they are next online)
+unsealed-mark = The hub could read this
+unsealed-why = This employer uses an older version, which cannot encrypt messages for you alone. Your hub can read your answers too.
+unsealed-agree = Send my answers although my hub can read them
+error-answer-unsealed = Your hub could read this answer. Tick the box to send it anyway.
+error-cv-unsupported = This employer uses an older version, which cannot receive a CV. Send your reply without one.
 delivery-delivered = Delivered
 delivery-failed = Not delivered
 

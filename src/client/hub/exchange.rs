@@ -1,0 +1,208 @@
+//! Exchanging messages with hubs: the owner's mailboxes, and the conversations with members whom the owner asked.
+//!
+//! Every step can be repeated, so a kill at any point loses nothing: a message is acknowledged only once it is durable, and a
+//! parcel stays in the outbox until it is answered.
+
+mod schedule;
+
+use std::{collections::BTreeSet, time::Duration};
+
+use futures::{StreamExt, stream::FuturesUnordered};
+use knackmesh_protocol::{
+    hub::{
+        request::{Action, Response},
+        sealed::conversation_key,
+    },
+    key::SecretKey,
+};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tracing::{debug, warn};
+
+use self::schedule::{Progress, Schedule, Visit};
+use super::Hubs;
+use crate::{
+    api::{
+        Code, Error,
+        hub::exchange::{
+            AwaitSignals, Channel, Encoded, FetchNow, ListChannels, NoteFetched, NoteParcel, SealParcel, Signals,
+            TakeMessages,
+        },
+    },
+    client::{Client, mismatch},
+};
+
+/// How often the channels are read although nothing was signalled: deadlines pass.
+const LIST_INTERVAL: Duration = Duration::from_secs(60);
+
+/// How long a command waits for a fetch before it shows what the home has.
+const FETCH_WAIT: Duration = Duration::from_secs(2);
+
+/// Fetches in one visit, so that a hub that always has more keeps nothing from being sent.
+const FETCHES_IN_A_ROW: usize = 64;
+
+impl Hubs<'_> {
+    /// Fetches at all hubs now, and waits briefly for that. Without a running node it does nothing.
+    pub(crate) async fn fetch_soon(&self) {
+        // What comes later is shown the next time.
+        let _ = timeout(FETCH_WAIT, self.fetch_now(true)).await;
+    }
+
+    /// The same without waiting.
+    pub(crate) async fn start_fetching(&self) {
+        self.fetch_now(false).await;
+    }
+
+    async fn fetch_now(&self, waits: bool) {
+        let Ok(home) = self.client.home() else { return };
+        if let Err(error) = Client::of_socket(home).call(&FetchNow { waits }).await {
+            debug!(%error, "nothing is fetched");
+        }
+    }
+
+    /// Sends and fetches for as long as it is polled. Each hub is visited for one channel at a time.
+    pub(crate) async fn exchange_messages(self) {
+        let (mut schedule, mut visits) = (Schedule::default(), FuturesUnordered::new());
+        let (mut signals, mut reported, mut list_at) = (Signals::default(), 0, Instant::now());
+        let mut next_signals = Box::pin(self.signals_after(signals));
+        loop {
+            if list_at <= Instant::now() {
+                list_at = Instant::now() + LIST_INTERVAL;
+                match self.client.call(&ListChannels {}).await {
+                    Ok(channels) => schedule.update(channels, Instant::now()),
+                    Err(error) => debug!(%error, "the channels to hubs were not read"),
+                }
+            }
+            visits.extend(schedule.start_due(Instant::now()).into_iter().map(|visit| self.visit(visit)));
+            if reported != signals.asked && schedule.has_fetched() {
+                reported = signals.asked;
+                if let Err(error) = self.client.call(&NoteFetched { asked: reported }).await {
+                    debug!(%error, "the end of a fetch was not reported");
+                }
+            }
+            tokio::select! {
+                Some(visit) = visits.next() => schedule.finish(visit, Instant::now()),
+                new = &mut next_signals => {
+                    if new.changed != signals.changed {
+                        list_at = Instant::now();
+                    }
+                    if new.asked != signals.asked {
+                        schedule.fetch_all(Instant::now());
+                    }
+                    if new.connected != signals.connected {
+                        schedule.retry_soon();
+                    }
+                    signals = new;
+                    next_signals.set(self.signals_after(signals));
+                }
+                () = sleep_until(schedule.next_at().map_or(list_at, |at| at.min(list_at))) => {}
+            }
+        }
+    }
+
+    async fn signals_after(self, seen: Signals) -> Signals {
+        loop {
+            match self.client.call(&AwaitSignals { seen }).await {
+                Ok(signals) => return signals,
+                Err(error) => debug!(%error, "the node sends no signals"),
+            }
+            sleep(LIST_INTERVAL).await;
+        }
+    }
+
+    /// Fetches, then sends. The visit comes back with what it has achieved.
+    async fn visit(self, mut visit: Visit) -> Visit {
+        if let Err(error) = self.exchange(&mut visit).await {
+            debug!(%error, hub = %visit.channel.hub.node, "a hub is tried again later");
+            visit.has_failed = true;
+            visit.is_hub_down = is_down(&error);
+        }
+        visit
+    }
+
+    async fn exchange(&self, visit: &mut Visit) -> Result<(), Error> {
+        let keys = self.client.home()?.keys()?;
+        let key = visit.channel.inquiry.map_or(keys.view, |inquiry| conversation_key(&keys.root, inquiry));
+        let mut result = Ok(());
+        if visit.fetches {
+            match self.fetch_messages(&visit.channel, &key).await {
+                Ok(has_received) => visit.was_active |= has_received,
+                Err(error) if is_down(&error) => return Err(error),
+                Err(error) => result = Err(error),
+            }
+        }
+        // A conversation that the hub refuses holds up only itself.
+        let mut stalled = BTreeSet::new();
+        for (number, inquiry) in &visit.channel.parcels {
+            let progress = visit.progress.entry(*number).or_default();
+            if progress.is_complete || stalled.contains(inquiry) {
+                continue;
+            }
+            match self.leave_parcel(&visit.channel, &key, *number, progress).await {
+                Ok(()) => visit.was_active = true,
+                Err(error) if is_down(&error) => return Err(error),
+                Err(error) => {
+                    warn!(%error, hub = %visit.channel.hub.node, "a hub has not taken a message; it stays queued");
+                    stalled.insert(*inquiry);
+                    result = Err(error);
+                }
+            }
+        }
+        result
+    }
+
+    /// Takes in what waits, answers it and acknowledges it. Returns whether anything came.
+    async fn fetch_messages(&self, channel: &Channel, key: &SecretKey) -> Result<bool, Error> {
+        let (hub, member) = (&channel.hub, channel.member);
+        for round in 0..FETCHES_IN_A_ROW {
+            let Response::Messages { messages, more } = self.order(hub, key, Action::Fetch { member }).await? else {
+                return Err(mismatch());
+            };
+            if messages.is_empty() {
+                return Ok(round > 0);
+            }
+            let ids = messages.iter().map(|stored| stored.message.id()).collect();
+            let messages = messages.iter().map(Encoded::of).collect();
+            let take = TakeMessages { hub: hub.node.clone(), inquiry: channel.inquiry, messages };
+            for receipt in self.client.call(&take).await? {
+                self.order(hub, key, receipt.decode()?).await?;
+            }
+            self.order(hub, key, Action::Acknowledge { member, ids }).await?;
+            if !more {
+                break;
+            }
+        }
+        Ok(true)
+    }
+
+    /// Leaves a parcel at a hub, from where the last attempt stopped.
+    async fn leave_parcel(
+        &self,
+        channel: &Channel,
+        key: &SecretKey,
+        number: u64,
+        progress: &mut Progress,
+    ) -> Result<(), Error> {
+        while !progress.is_complete {
+            let seal = SealParcel { number, hub: channel.hub.node.clone(), step: progress.steps };
+            let Some((action, steps)) = self.client.call(&seal).await? else { break };
+            let is_too_large = match self.order(&channel.hub, key, action.decode()?).await {
+                Ok(_) => false,
+                Err(error) if error.code == Code::HUB_TOO_LARGE => true,
+                Err(error) => return Err(error),
+            };
+            if is_too_large || progress.steps + 1 >= steps {
+                self.client.call(&NoteParcel { number, is_too_large }).await?;
+                progress.is_complete = true;
+            }
+            progress.steps += 1;
+        }
+        progress.is_complete = true;
+        Ok(())
+    }
+}
+
+/// Whether an error concerns every channel of the hub.
+fn is_down(error: &Error) -> bool {
+    [Code::HUB_UNREACHABLE, Code::HUB_IDENTITY, Code::PEER_UNREACHABLE, Code::PEER_BUSY, Code::PEER_OUTDATED]
+        .contains(&error.code)
+}

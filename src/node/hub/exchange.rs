@@ -1,0 +1,280 @@
+//! The node's part in sending through hubs: what is to be sent and fetched where, sealing it, and waking the client's loop.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use knackmesh_protocol::{
+    hub::{
+        request::Action,
+        sealed::{Body, Sealed, conversation_key},
+    },
+    id::{Id, NodeId},
+    key::PublicKey,
+    message::{self, Item, Request},
+    peer::Change,
+    signed::Signed,
+    summary::Summary,
+};
+use tokio::time::Instant;
+use tracing::warn;
+
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hub::exchange::{Channel, Encoded, NoteParcel, SealParcel, Signals},
+        method::encode,
+    },
+    clock::now,
+    network,
+    node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
+    service::{OpenHome, inquiry::routing::Way},
+};
+
+/// How often all sent inquiries are compared with the summaries that the node holds.
+const FOLLOW_INTERVAL: Duration = Duration::from_secs(300);
+
+/// How often a member's record is looked up in the DHT, and how many are at a time.
+const LOOK_UP_INTERVAL: Duration = Duration::from_secs(3600);
+const LOOK_UPS_AT_ONCE: usize = 16;
+
+/// What the node remembers for the exchange with hubs.
+#[derive(Default)]
+pub(in crate::node) struct Exchange {
+    signals: Signals,
+    listeners: Vec<Sender>,
+    /// Who waits for a fetch, with the value of `Signals::asked` that it raised.
+    askers: Vec<(u64, Sender)>,
+    /// The hubs of all channels.
+    hubs: BTreeSet<NodeId>,
+    /// The views from which something can still come.
+    watched: BTreeSet<PublicKey>,
+    /// Their summaries from the DHT, until the routes have followed them.
+    found: BTreeMap<PublicKey, Signed<Summary>>,
+    followed: Option<Instant>,
+    looked_up: BTreeMap<PublicKey, Instant>,
+}
+
+impl Exchange {
+    /// The outbox, a route or a membership has changed.
+    pub fn changed(&mut self) {
+        self.signals.changed += 1;
+        self.wake();
+    }
+
+    pub fn connected(&mut self, node: &NodeId) {
+        if self.hubs.contains(node) {
+            self.signals.connected += 1;
+            self.wake();
+        }
+    }
+
+    /// Notices a record of the DHT that may say where a member is now.
+    pub fn found(&mut self, values: &[Vec<u8>]) {
+        for item in values.iter().filter_map(|value| Item::decode(value).ok()) {
+            let Item::Summary(summary) = item else { continue };
+            let (view, sequence) = (summary.body().view(), summary.body().sequence());
+            let is_newest = self.found.get(&view).is_none_or(|held| held.body().sequence() < sequence);
+            if is_newest && self.watched.contains(&view) {
+                self.found.insert(view, summary);
+                self.follow_soon();
+            }
+        }
+    }
+
+    fn follow_soon(&mut self) {
+        self.followed = None;
+        self.changed();
+    }
+
+    fn wake(&mut self) {
+        for listener in self.listeners.drain(..) {
+            // A client that hung up does not want the answer.
+            let _ = listener.send(encode(&self.signals));
+        }
+    }
+}
+
+impl Node {
+    /// Notices a change that can send a conversation another way.
+    pub(in crate::node) fn note_for_routes(&mut self, change: &Change) {
+        match change {
+            Change::Keep(item) if self.post.exchange.watched.contains(&item.view()) => {
+                self.post.exchange.follow_soon();
+            }
+            Change::Publication { .. } => self.own.has_posted = true,
+            _ => {}
+        }
+    }
+
+    /// Answers when the signals differ from `seen`.
+    pub(in crate::node) fn await_signals(&mut self, seen: Signals, sender: Sender) -> Result<(), NodeError> {
+        if self.network.is_none() {
+            let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");
+            let _ = sender.send(Err(error.with_code(Code::NODE_STOPPED)));
+            return Ok(());
+        }
+        let exchange = &mut self.post.exchange;
+        exchange.listeners.push(sender);
+        if seen != exchange.signals {
+            exchange.wake();
+        }
+        Ok(())
+    }
+
+    pub(in crate::node) fn fetch_now(&mut self, waits: bool, sender: Sender) -> Result<(), NodeError> {
+        let exchange = &mut self.post.exchange;
+        let has_channels = !exchange.hubs.is_empty();
+        if has_channels {
+            exchange.signals.asked += 1;
+            exchange.wake();
+        }
+        if waits && has_channels {
+            exchange.askers.push((exchange.signals.asked, sender));
+        } else {
+            let _ = sender.send(encode(&()));
+        }
+        Ok(())
+    }
+
+    /// Answers those who waited for the fetch that has ended.
+    pub(in crate::node) fn note_fetched(&mut self, asked: u64) -> Result<(), Error> {
+        for (_, sender) in self.post.exchange.askers.extract_if(.., |(raised, _)| *raised <= asked) {
+            let _ = sender.send(encode(&()));
+        }
+        Ok(())
+    }
+
+    /// Everything that is to be sent or fetched. Parcels whose time is over are given up on the way.
+    pub(in crate::node) async fn channels(&mut self) -> Result<Vec<Channel>, Error> {
+        if self.post.exchange.followed.is_none_or(|at| at.elapsed() >= FOLLOW_INTERVAL) {
+            self.post.exchange.followed = Some(Instant::now());
+            let followed = self.follow_members();
+            if let Err(error) = self.own.commit(followed) {
+                warn!(%error, "the routes of conversations were not updated");
+                // Nothing has changed, and the next attempt must not begin at once.
+                self.own.has_posted = false;
+            }
+        }
+        let (memberships, routes) = (self.own.memberships()?, self.own.store.inquiries.searcher_routes()?);
+        let mut parcels: BTreeMap<(Option<Id>, NodeId), Vec<(u64, Id)>> = BTreeMap::new();
+        let outbox = match memberships.is_empty() && routes.is_empty() {
+            true => Vec::new(),
+            false => self.own.store.inquiries.outbox()?,
+        };
+        for (number, parcel) in outbox {
+            let (inquiry, hubs) = match self.own.way(&parcel)? {
+                Way::Direct(_) => continue,
+                Way::Put(route) => (Some(route.inquiry), route.all_hubs().into_iter().map(|hub| hub.node).collect()),
+                Way::Reply { hubs, .. } => (None, hubs),
+                Way::Relay(hub) => (None, vec![hub]),
+                Way::Held => (None, Vec::new()),
+            };
+            if parcel.until <= now() {
+                self.expire_parcel(number, &parcel);
+            } else if self.is_wanted(&parcel) {
+                for hub in hubs {
+                    parcels.entry((inquiry, hub)).or_default().push((number, parcel.inquiry));
+                }
+            }
+        }
+        let view = self.peer.view();
+        let own = memberships.into_iter().map(|one| (one.hub, view, None, true, true));
+        let sent = routes.iter().flat_map(|route| {
+            let (is_open, is_expected) = (now() < route.open_until, now() < route.until);
+            route.all_hubs().into_iter().map(move |hub| (hub, route.view, Some(route.inquiry), is_open, is_expected))
+        });
+        let mut channels = Vec::new();
+        for (hub, member, inquiry, is_open, is_expected) in own.chain(sent) {
+            let parcels = parcels.remove(&(inquiry, hub.node.clone())).unwrap_or_default();
+            if is_expected || !parcels.is_empty() {
+                channels.push(Channel { hub, member, inquiry, is_open, parcels });
+            }
+        }
+        self.post.exchange.hubs = channels.iter().map(|channel| channel.hub.node.clone()).collect();
+        self.look_up_members(&channels).await?;
+        Ok(channels)
+    }
+
+    /// Lets every sent inquiry follow the newest summary of its view.
+    fn follow_members(&mut self) -> Result<(), Error> {
+        let (found, mut watched) = (std::mem::take(&mut self.post.exchange.found), BTreeSet::new());
+        for (number, thread) in self.own.store.inquiries.all(true)? {
+            let view = thread.other();
+            let held = self.shelf.items.summary(&view)?;
+            let newest = held.iter().chain(found.get(&view)).map(Signed::body).max_by_key(|one| one.sequence());
+            if self.own.update_route(number, &thread, newest)? {
+                watched.insert(view);
+            }
+        }
+        self.post.exchange.looked_up.retain(|view, _| watched.contains(view));
+        self.post.exchange.watched = watched;
+        Ok(())
+    }
+
+    /// Asks the DHT for the records of members: this node may hold only some of the network's summaries.
+    async fn look_up_members(&mut self, channels: &[Channel]) -> Result<(), NodeError> {
+        if self.peer.peers().is_empty() || self.is_hub_member() {
+            return Ok(());
+        }
+        let looked_up = &self.post.exchange.looked_up;
+        let sent = channels.iter().filter(|channel| channel.inquiry.is_some());
+        let mut due: Vec<_> = sent.map(|channel| (looked_up.get(&channel.member).copied(), channel.member)).collect();
+        due.retain(|(at, _)| at.is_none_or(|at| at.elapsed() >= LOOK_UP_INTERVAL));
+        due.sort_unstable();
+        due.dedup();
+        for (_, view) in due.into_iter().take(LOOK_UPS_AT_ONCE) {
+            self.post.exchange.looked_up.insert(view, Instant::now());
+            self.post.exchange.watched.insert(view);
+            let token = self.next_command;
+            self.next_command += 1;
+            self.send(network::Command::GetRecord { token, key: message::record_key(&view) }).await?;
+        }
+        Ok(())
+    }
+
+    pub(in crate::node) fn seal_parcel(&mut self, params: &SealParcel) -> Result<Option<(Encoded, usize)>, Error> {
+        let SealParcel { number, hub, step } = params;
+        let Some(parcel) = self.own.store.inquiries.parcel(*number)? else { return Ok(None) };
+        let (identity, requests) = (&self.own.identity, OpenHome::requests_in(&parcel));
+        let (action, steps) = match self.own.way(&parcel)? {
+            Way::Put(route) => {
+                let (key, body) = (conversation_key(&identity.root, route.inquiry), Body::Request(parcel.request));
+                let sealed = Sealed::new(&identity.root, route.view, key.public(), Vec::new(), body);
+                (sealed.map(|message| Action::Put { member: route.view, message }), 1)
+            }
+            Way::Reply { hubs, searcher, conversations } if hubs.contains(hub) => {
+                let Some(&conversation) = conversations.get(step / requests) else { return Ok(None) };
+                let request = self.own.request_of(&parcel, step % requests)?;
+                let erasure = matches!(Request::decode(&request), Ok(Request::Recall(_)));
+                let used = self.own.used_hubs()?.into_iter().map(|one| one.hub).collect();
+                let sealed = Sealed::new(&identity.view, searcher, conversation, used, Body::Request(request));
+                let reply = |message| Action::Reply { conversation, message, erasure };
+                (sealed.map(reply), requests * conversations.len())
+            }
+            Way::Relay(by) if by == *hub && *step < requests => {
+                let request = self.own.request_of(&parcel, *step)?;
+                (Ok(Action::Relay { to: parcel.to, request }), requests)
+            }
+            _ => return Ok(None),
+        };
+        match action {
+            Ok(action) => Ok(Some((Encoded::of(&action), steps))),
+            Err(error) => {
+                self.settle_parcel(*number, Some(&error.to_string()));
+                Ok(None)
+            }
+        }
+    }
+
+    pub(in crate::node) fn note_parcel(&mut self, params: &NoteParcel) -> Result<(), Error> {
+        if params.is_too_large {
+            self.settle_parcel(params.number, Some(TOO_LARGE));
+        } else if let Some(parcel) = self.own.store.inquiries.parcel(params.number)? {
+            self.own.note_at_hub(&parcel)?;
+            self.tell_change();
+        }
+        Ok(())
+    }
+}
