@@ -11,6 +11,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    id::NodeId,
     key::PublicKey,
     limits::{CONSENT_BYTES_MAX, LEASE_MAX_MS, LEASE_MIN_MS},
     signed::Statement,
@@ -90,13 +91,21 @@ pub enum Audience {
     Network,
 }
 
+/// The audience on the wire. [`Audience`] is released and exhaustive, so it cannot name a hub.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Scope {
+    Network,
+    Members(NodeId),
+}
+
 /// A consent record, signed by the view's key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Draft", deny_unknown_fields)]
 pub struct Consent {
     view: PublicKey,
     purpose: Purpose,
-    audience: Audience,
+    audience: Scope,
     present: Present,
     content: Content,
     issued: Timestamp,
@@ -108,7 +117,7 @@ pub struct Consent {
 struct Draft {
     view: PublicKey,
     purpose: Purpose,
-    audience: Audience,
+    audience: Scope,
     present: Present,
     content: Content,
     issued: Timestamp,
@@ -138,17 +147,26 @@ impl Consent {
         now: Timestamp,
         lease_ms: u64,
     ) -> Result<Self, ConsentError> {
-        let (purpose, audience) = (Purpose::Recruitment, Audience::Network);
+        let (purpose, audience) = (Purpose::Recruitment, Scope::Network);
         if !(LEASE_MIN_MS..=LEASE_MAX_MS).contains(&lease_ms) {
             return Err(ConsentError::Lease);
         }
         let expires = now.plus_ms(lease_ms);
         let consent: Consent =
             Draft { view, purpose, audience, present, content, issued: now, expires }.try_into()?;
-        if wire::encode(&consent).len() > CONSENT_BYTES_MAX {
-            return Err(ConsentError::TooLarge);
-        }
-        Ok(consent)
+        consent.within_bound()
+    }
+
+    /// The same consent, for those alone whom a members-only hub admits.
+    ///
+    /// # Errors
+    /// When the record would be too large to be signed.
+    pub fn for_members_of(self, hub: NodeId) -> Result<Self, ConsentError> {
+        Consent { audience: Scope::Members(hub), ..self }.within_bound()
+    }
+
+    fn within_bound(self) -> Result<Self, ConsentError> {
+        if wire::encode(&self).len() > CONSENT_BYTES_MAX { Err(ConsentError::TooLarge) } else { Ok(self) }
     }
 
     /// The view that consents.
@@ -166,9 +184,17 @@ impl Consent {
         self.purpose
     }
 
-    /// To whom.
+    /// To whom, unless [`Consent::members_of`] narrows it to one hub.
     pub fn audience(&self) -> Audience {
-        self.audience
+        Audience::Network
+    }
+
+    /// The members-only hub whose members and admitted employers alone may see the content; `None` for the whole network.
+    pub fn members_of(&self) -> Option<&NodeId> {
+        match &self.audience {
+            Scope::Network => None,
+            Scope::Members(hub) => Some(hub),
+        }
     }
 
     /// Everything that may be published.

@@ -5,6 +5,9 @@
 //! that were signed. What is signed is `"knackmesh/1 " + DOMAIN + 0x00 + body`, so that no statement can
 //! be passed off as one of another kind. The id is blake3 of the body.
 //!
+//! A *restricted* statement is signed under a domain that also names a hub. Its envelope says so, and without that mark the
+//! signature does not verify.
+//!
 //! Specification: `spec/signed.md`.
 
 use std::sync::Arc;
@@ -12,7 +15,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, de::DeserializeOwned};
 
 use crate::{
-    id::Id,
+    id::{Id, NodeId},
     key::{
         PublicKey, SecretKey, Signature,
         batch::{self, Unverified},
@@ -32,6 +35,11 @@ pub trait Statement: Serialize + DeserializeOwned {
 
     /// The key that must have signed.
     fn signer(&self) -> PublicKey;
+
+    /// The hub to whose members this statement can be restricted; `None` for kinds that are never restricted.
+    fn audience_hub(&self) -> Option<&NodeId> {
+        None
+    }
 
     /// Reads a body that this node verified before it kept it. One with signatures inside need not verify them again.
     ///
@@ -53,6 +61,7 @@ struct Inner<T> {
     bytes: Vec<u8>,
     id: Id,
     signature: Signature,
+    restricted: bool,
 }
 
 impl<T> Clone for Signed<T> {
@@ -78,6 +87,8 @@ struct Envelope {
     #[serde(with = "wire::bytes")]
     body: Vec<u8>,
     signature: Signature,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    restricted: bool,
 }
 
 /// An envelope that is only written.
@@ -87,6 +98,8 @@ struct EnvelopeOf<'a> {
     #[serde(with = "wire::bytes")]
     body: &'a [u8],
     signature: &'a Signature,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    restricted: bool,
 }
 
 impl<T: Statement> Signed<T> {
@@ -95,11 +108,18 @@ impl<T: Statement> Signed<T> {
     /// # Panics
     /// When `key` is not the signer that `body` names, or the body is over its bound: our own mistake.
     pub fn sign(body: T, key: &SecretKey) -> Self {
+        Signed::sign_for(body, key, false)
+    }
+
+    /// Signs `body`, for everybody or for the members of its [`Statement::audience_hub`].
+    pub(crate) fn sign_for(body: T, key: &SecretKey, restricted: bool) -> Self {
+        let hub = body.audience_hub().filter(|_| restricted);
+        assert_eq!(hub.is_some(), restricted, "a {} cannot be restricted", T::DOMAIN);
         assert_eq!(body.signer(), key.public(), "signing {} with another's key", T::DOMAIN);
         let bytes = wire::encode(&body);
         assert!(bytes.len() <= T::BYTES_MAX, "a {} of {} bytes", T::DOMAIN, bytes.len());
-        let signature = key.sign(&signing_input::<T>(&bytes));
-        Signed::over(body, bytes, signature)
+        let signature = key.sign(&signing_input::<T>(hub, &bytes));
+        Signed::over(body, bytes, signature, restricted)
     }
 
     /// Decodes and verifies an envelope.
@@ -119,8 +139,13 @@ impl<T: Statement> Signed<T> {
 
 impl<T> Signed<T> {
     /// Only for a signature that was made or verified.
-    fn over(body: T, bytes: Vec<u8>, signature: Signature) -> Self {
-        Signed(Arc::new(Inner { body, id: Id::of(&bytes), bytes, signature }))
+    fn over(body: T, bytes: Vec<u8>, signature: Signature, restricted: bool) -> Self {
+        Signed(Arc::new(Inner { body, id: Id::of(&bytes), bytes, signature, restricted }))
+    }
+
+    /// Whether it is signed for the members of one hub, and must not be passed on.
+    pub fn is_restricted(&self) -> bool {
+        self.0.restricted
     }
 
     /// The statement.
@@ -170,13 +195,23 @@ pub(crate) fn verify_all<T: Statement>(
 pub(crate) struct Stated<T> {
     body: T,
     input: Vec<u8>,
+    /// Bytes of the signing input before the body.
+    prefix_len: usize,
     signature: Signature,
+    restricted: bool,
 }
 
 impl<T: Statement> Stated<T> {
     fn read(envelope: Envelope) -> Result<Self, SignedError> {
-        let body = wire::decode(&envelope.body, T::BYTES_MAX)?;
-        Ok(Stated { body, input: signing_input::<T>(&envelope.body), signature: envelope.signature })
+        let Envelope { body: bytes, signature, restricted } = envelope;
+        let body: T = wire::decode(&bytes, T::BYTES_MAX)?;
+        let hub = body.audience_hub().filter(|_| restricted);
+        if restricted && hub.is_none() {
+            let reason = format!("a {} cannot be restricted", T::DOMAIN);
+            return Err(WireError::Illegal { kind: "Envelope", reason }.into());
+        }
+        let input = signing_input::<T>(hub, &bytes);
+        Ok(Stated { body, prefix_len: input.len() - bytes.len(), input, signature, restricted })
     }
 
     fn unverified(&self) -> Unverified<'_> {
@@ -190,16 +225,16 @@ impl<T: Statement> Stated<T> {
 
     /// Only for one whose signature was verified.
     fn into_signed(self) -> Signed<T> {
-        let Stated { body, mut input, signature } = self;
-        input.drain(..prefix_len::<T>());
-        Signed::over(body, input, signature)
+        let Stated { body, mut input, prefix_len, signature, restricted } = self;
+        input.drain(..prefix_len);
+        Signed::over(body, input, signature, restricted)
     }
 }
 
 impl<T: Statement> Serialize for Stated<T> {
     fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
-        let body = self.input.get(prefix_len::<T>()..).unwrap_or_default();
-        EnvelopeOf { body, signature: &self.signature }.serialize(s)
+        let body = self.input.get(self.prefix_len..).unwrap_or_default();
+        EnvelopeOf { body, signature: &self.signature, restricted: self.restricted }.serialize(s)
     }
 }
 
@@ -214,15 +249,16 @@ pub(crate) struct Kept<T>(pub Signed<T>);
 
 impl<'de, T: Statement> Deserialize<'de> for Kept<T> {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
-        let Envelope { body: bytes, signature } = Envelope::deserialize(d)?;
+        let Envelope { body: bytes, signature, restricted } = Envelope::deserialize(d)?;
         let body = T::decode_kept(&bytes).map_err(de::Error::custom)?;
-        Ok(Kept(Signed::over(body, bytes, signature)))
+        Ok(Kept(Signed::over(body, bytes, signature, restricted)))
     }
 }
 
 impl<T: Statement> Serialize for Signed<T> {
     fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
-        EnvelopeOf { body: &self.0.bytes, signature: &self.0.signature }.serialize(s)
+        let Inner { bytes, signature, restricted, .. } = &*self.0;
+        EnvelopeOf { body: bytes, signature, restricted: *restricted }.serialize(s)
     }
 }
 
@@ -237,15 +273,13 @@ pub fn peek_id(envelope: &[u8]) -> Option<Id> {
     wire::decode_kept::<Envelope>(envelope).ok().map(|e| Id::of(&e.body))
 }
 
-/// Bytes of a signing input before the body.
-fn prefix_len<T: Statement>() -> usize {
-    PREFIX.len() + T::DOMAIN.len() + 1
-}
-
-fn signing_input<T: Statement>(body: &[u8]) -> Vec<u8> {
-    let mut input = Vec::with_capacity(body.len() + prefix_len::<T>());
+fn signing_input<T: Statement>(hub: Option<&NodeId>, body: &[u8]) -> Vec<u8> {
+    let mut input = Vec::with_capacity(PREFIX.len() + T::DOMAIN.len() + 1 + body.len());
     input.extend_from_slice(PREFIX);
     input.extend_from_slice(T::DOMAIN.as_bytes());
+    if let Some(hub) = hub {
+        input.extend_from_slice(format!(" for {hub}").as_bytes());
+    }
     input.push(0);
     input.extend_from_slice(body);
     input

@@ -520,7 +520,7 @@ impl Summary {
     /// one of the view.
     ///
     /// # Errors
-    /// When the consent does not cover `now`, or the whole is too large.
+    /// When the consent does not cover `now` or is for another hub, or the whole is too large.
     pub fn new(
         consent: &Signed<Consent>,
         sequence: u64,
@@ -528,7 +528,7 @@ impl Summary {
         now: Timestamp,
     ) -> Result<Self, SummaryError> {
         let (id, consent) = (consent.id(), consent.body());
-        if !consent.covers(now) {
+        if !consent.covers(now) || consent.members_of().is_some_and(|hub| hub != reach.node()) {
             return Err(SummaryError::NoConsent);
         }
         let summary = Summary::try_from(SummaryDraft {
@@ -545,6 +545,14 @@ impl Summary {
             return Err(SummaryError::TooLarge);
         }
         Ok(summary)
+    }
+
+    /// Signs it for the audience that its consent names: restricted if that is the members of a hub.
+    ///
+    /// # Panics
+    /// When `view` is not the key of its view.
+    pub fn sign(self, consent: &Consent, view: &SecretKey) -> Signed<Summary> {
+        Signed::sign_for(self, view, consent.members_of().is_some())
     }
 
     /// The pseudonym: the key of this view.
@@ -599,6 +607,10 @@ impl Statement for Summary {
 
     fn signer(&self) -> PublicKey {
         self.view
+    }
+
+    fn audience_hub(&self) -> Option<&NodeId> {
+        Some(self.reach.node())
     }
 }
 

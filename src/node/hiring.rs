@@ -73,7 +73,8 @@ impl Node {
         // A node that indexes only a part of the network keeps the other matches until the network stops naming them.
         let was_answered = outcome.as_ref().is_some_and(|outcome| outcome.coverage.answered > 0);
         for former in self.own.matched_summaries(number)? {
-            leads.extend(self.shelf.summary(&former.body().view()).or((!was_answered).then_some(former)));
+            let is_kept = !was_answered || self.peer.awaits_hub_of(&former);
+            leads.extend(self.shelf.summary(&former.body().view()).or(is_kept.then_some(former)));
         }
         leads.extend(outcome.into_iter().flat_map(|outcome| outcome.results).map(|found| found.summary));
         leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
@@ -110,7 +111,7 @@ impl Node {
             Change::Keep(Item::Tombstone(tombstone)) => {
                 let store = &self.own.store;
                 let forget = || -> Result<(), StoreError> {
-                    if store.saved_jobs().forget(&tombstone.body().view())? {
+                    if store.saved_jobs().forget(&tombstone.body().view(), tombstone.body().ceiling())? {
                         store.flush_erased()
                     } else {
                         Ok(())

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{
     Admission, Change, Contact, Lent, Output, Peer, Rejection, Verdict,
+    audience::is_restricted,
     catalogue::Left,
     party::{Party, Rate},
     room::Origin,
@@ -137,6 +138,9 @@ impl Peer {
         item: &Item,
         source: &Source<'_>,
     ) -> Result<Admission, Rejection> {
+        if !self.may_hold(item, source.party.is_none()) {
+            return Err(Rejection::Full);
+        }
         if let Item::Summary(summary) = item
             && !self.is_kept_here(now, summary, source)
         {
@@ -186,8 +190,11 @@ impl Peer {
         }
         let Ok(item) = lent.item(bytes) else { return Verdict::Reject };
         // On another topic it would be known by the time that it comes on its own, and go no further there.
-        if item.topic() != topic {
+        if item.topic() != topic || is_restricted(&item) {
             return Verdict::Reject;
+        }
+        if self.is_members_only() {
+            return Verdict::Ignore;
         }
         match self.admit(now, &item, &Source::told(party, lent)) {
             // What is kept elsewhere is read by nobody here, and forwarded by those who read it.
@@ -203,6 +210,9 @@ impl Peer {
 
     /// A record is kept when it stands under its own view's key and is the newest known of it, also where the index keeps it not.
     pub(super) fn record_offered(&mut self, now: Timestamp, key: Vec<u8>, value: Vec<u8>, lent: &Lent<'_>) {
+        if self.is_members_only() {
+            return;
+        }
         let Ok(item) = lent.item(&value) else { return };
         // Anybody may put a record, through anybody: it is charged to its view.
         let source = Source::told(Party::view(&item.view()), lent);

@@ -4,7 +4,7 @@ use super::{Lent, Peer};
 use crate::{
     cell::Cell,
     limits::LEADS_BYTES_MAX,
-    message::{Envelope, Leads, Refusal, Response},
+    message::{Envelope, Leads, Refusal, Replica, Response},
     query::Query,
     time::Timestamp,
 };
@@ -43,7 +43,8 @@ impl Peer {
             matched: count(nominated.matched),
             held: count(self.summaries()),
             reconciled: self.reconciled(),
-            replica: self.replica,
+            // A members-only hub has nothing of the network at large.
+            replica: if self.is_members_only() { Replica::None } else { self.replica },
             cell: described,
         })
     }

@@ -184,7 +184,7 @@ impl Snapshot {
 }
 
 /// Our own storage is sealed and our frames are within bounds, so the library has no reason to refuse them.
-pub(super) fn storage_of(items: impl Iterator<Item = (Timestamp, Id)>) -> NegentropyStorageVector {
+pub(crate) fn storage_of(items: impl Iterator<Item = (Timestamp, Id)>) -> NegentropyStorageVector {
     let mut storage = NegentropyStorageVector::new();
     for (expires, id) in items {
         let inserted = storage.insert(expires.unix_ms(), negentropy::Id::from_byte_array(id.0));
@@ -285,7 +285,7 @@ impl Peer {
 
     /// Opens the sessions that are due.
     pub(super) fn tend_sessions(&mut self, now: Timestamp) {
-        if self.connected.is_empty() {
+        if self.connected.is_empty() || self.is_members_only() {
             self.sessions.periodic = None;
             self.sessions.running.clear();
             self.sessions.due.clear();

@@ -515,7 +515,7 @@ impl Peer {
                 return;
             }
         };
-        let views = self.take_leads(now, search, &leads, lent);
+        let views = self.take_leads(now, search, &contact.node, &leads, lent);
         search.coverage.answered += usize::from(skip == 0);
         search.coverage.largest_index = search.coverage.largest_index.max(leads.held as usize);
         let (query, limit) = (search.specification.query.clone(), search.leads_limit());

@@ -9,20 +9,13 @@
 //! What a verification lacks, of a presentation or of a published proof, is to be obtained ([`Output::Obtain`]), within bounds
 //! for the search and for each holder, since holders choose what their credentials make needed.
 
+mod gathering;
 mod judging;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rand_core::Rng;
-
 use self::judging::{Asked, provable, verdict, why_withheld};
-use super::{
-    CommandId, Coverage, Failure, Lent, Output, Peer, Pending, Reply,
-    admission::Source,
-    catalogue::Holding,
-    party::Party,
-    routing::{HEDGE_MS, Routing},
-};
+use super::{CommandId, Coverage, Failure, Lent, Output, Peer, Pending, Reply, routing::Routing};
 use crate::{
     consent::Present,
     credential::Need,
@@ -31,13 +24,13 @@ use crate::{
     key::{Did, PublicKey, SecretKey},
     limits::{
         LEADS_MAX, SEARCH_DEADLINE_MAX_MS, SEARCH_INQUIRIES_MAX, SEARCH_LEADS_MAX, SEARCH_NEEDS_MAX,
-        SEARCH_NEEDS_PER_HOLDER_MAX, SEARCH_PEERS_MAX, SEARCHES_MAX,
+        SEARCH_NEEDS_PER_HOLDER_MAX, SEARCHES_MAX,
     },
-    message::{Envelope, Item, Leads, Replica, Request, Response},
+    message::{Request, Response},
     published::Published,
     query::Query,
     ranking::{self, Score, ScoreStatement, Standing},
-    signed::{self, Signed},
+    signed::Signed,
     summary::Summary,
     time::Timestamp,
 };
@@ -171,6 +164,8 @@ pub(super) struct Search {
     has_asked_connected: bool,
     /// When those connected who have not answered are given up; never where the own index is no full one.
     silent_at: Option<Timestamp>,
+    /// Joined hubs that have not answered. Nobody else knows their members, so their silence does not end the gathering early.
+    hubs_awaited: BTreeSet<NodeId>,
     seed: [u8; 32],
     /// What is obtained for this search, each thing once.
     lacks: BTreeMap<Need, Lack>,
@@ -189,11 +184,15 @@ impl Search {
     pub fn wake_at(&self) -> Timestamp {
         match self.phase {
             Phase::Gathering { until } => {
-                let hedges = [self.routing.wake_at(), self.silent_at];
+                let hedges = [self.routing.wake_at(), self.gives_up_at()];
                 hedges.into_iter().flatten().fold(until, Timestamp::min)
             }
             Phase::Proving => self.deadline,
         }
+    }
+
+    fn gives_up_at(&self) -> Option<Timestamp> {
+        self.silent_at.filter(|_| self.hubs_awaited.is_empty())
     }
 
     pub fn is_gathering(&self) -> bool {
@@ -272,6 +271,7 @@ impl Peer {
             known: BTreeMap::new(),
             has_asked_connected: false,
             silent_at: None,
+            hubs_awaited: BTreeSet::new(),
             coverage: Coverage { held: self.summaries(), replica: self.replica, ..Coverage::default() },
             routing: Routing::default(),
             seed: [0; 32],
@@ -281,118 +281,13 @@ impl Peer {
         let own = lent.index.nominate(&search.specification.query, search.leads_wanted(), now);
         search.coverage.matched = own.matched;
         own.summaries.into_iter().filter(|s| s.body().is_current(now)).for_each(|s| search.offer(s));
+        self.ask_joined_hubs(id, &mut search);
         self.begin_routing(now, id, &mut search, lent);
         if search.routing.is_over() {
             self.ask_connected(now, id, &mut search);
         }
         search.seed = self.random();
         self.searches.insert(id, Box::new(search));
-    }
-
-    /// Asks the nodes that are connected, whatever they keep.
-    fn ask_connected(&mut self, now: Timestamp, id: CommandId, search: &mut Search) {
-        let request = Request::find(search.specification.query.clone(), search.leads_limit());
-        search.has_asked_connected = true;
-        let mut asked: Vec<NodeId> = self.connected.iter().cloned().collect();
-        // Which of too many are asked is chance: an id that sorts first is no advantage.
-        while asked.len() > SEARCH_PEERS_MAX {
-            let at = self.rng.next_u32() as usize % asked.len();
-            asked.swap_remove(at);
-        }
-        search.coverage.asked += asked.len();
-        search.waiting += asked.len();
-        search.silent_at = (self.replica == Replica::Full).then(|| now.plus_ms(HEDGE_MS));
-        for node in asked {
-            self.send(node, &request, Pending::Find { search: id });
-        }
-    }
-
-    /// Leads from another node. Those we hold are not verified again; new ones are admitted like any other item.
-    pub(super) fn leads(
-        &mut self,
-        now: Timestamp,
-        id: CommandId,
-        response: Result<Response, Failure>,
-        lent: &Lent<'_>,
-    ) {
-        // Who answers after the gathering has been counted as not reached in time.
-        if !self.searches.get(&id).is_some_and(|search| search.is_gathering()) {
-            return;
-        }
-        let Some(mut search) = self.searches.remove(&id) else { return };
-        search.waiting = search.waiting.saturating_sub(1);
-        search.silent_at = search.silent_at.map(|_| now.plus_ms(HEDGE_MS));
-        match response {
-            Ok(Response::Leads(leads)) => {
-                search.coverage.answered += 1;
-                search.coverage.largest_index = search.coverage.largest_index.max(leads.held as usize);
-                search.coverage.full_replicas += usize::from(leads.replica == Replica::Full);
-                self.take_leads(now, &mut search, &leads, lent);
-            }
-            Ok(_) => search.coverage.refused += 1,
-            Err(_) => search.coverage.unreachable += 1,
-        }
-        self.searches.insert(id, search);
-    }
-
-    /// Takes those leads that match, and says whom the others named.
-    pub(super) fn take_leads(
-        &mut self,
-        now: Timestamp,
-        search: &mut Search,
-        leads: &Leads,
-        lent: &Lent<'_>,
-    ) -> BTreeSet<PublicKey> {
-        let (mut named, summaries) = self.admit_leads(now, search, leads, lent);
-        for summary in summaries {
-            let stated = ranking::stated(summary.body(), lent.trust);
-            let query = &search.specification.query;
-            if ranking::matches(query, summary.body(), &stated, lent.vocabulary) {
-                named.insert(summary.body().view());
-                search.offer(summary);
-            }
-        }
-        named
-    }
-
-    /// Whom of the leads the search has already, and the summaries of the others. Those that we do not hold are verified together.
-    fn admit_leads(
-        &mut self,
-        now: Timestamp,
-        search: &Search,
-        leads: &Leads,
-        lent: &Lent<'_>,
-    ) -> (BTreeSet<PublicKey>, Vec<Signed<Summary>>) {
-        let (mut named, mut summaries) = (BTreeSet::new(), Vec::new());
-        let (mut new, mut unverified) = (Vec::new(), Vec::<&[u8]>::new());
-        for Envelope(envelope) in leads.summaries.iter().take(LEADS_MAX) {
-            let id = signed::peek_id(envelope);
-            if let Some(view) = id.and_then(|id| search.known.get(&id)) {
-                named.insert(*view);
-                continue;
-            }
-            // Held, but perhaps only since the own index was asked.
-            match id.and_then(|id| self.catalogue.holding(&id)) {
-                Some(Holding::Summary(view)) => summaries.extend(lent.index.summary(&view)),
-                _ => {
-                    let verified = lent.index.verified_lead(envelope);
-                    if verified.is_none() {
-                        unverified.push(envelope);
-                    }
-                    new.push(verified);
-                }
-            }
-        }
-        let mut decoded = signed::decode_all(&unverified).into_iter();
-        let new = new.into_iter().filter_map(|verified| verified.or_else(|| decoded.next()?.ok()));
-        let new: Vec<Item> = new.map(Item::Summary).collect();
-        let admitted = self.admit_all(now, &new, &Source::told(Party::SEARCHES, lent));
-        for (item, admission) in new.into_iter().zip(admitted) {
-            if let (Item::Summary(summary), Ok(_)) = (item, admission) {
-                summaries.push(summary);
-            }
-        }
-        (named, summaries)
     }
 
     pub(super) fn tend_searches(&mut self, now: Timestamp, lent: &Lent<'_>) {
@@ -411,7 +306,7 @@ impl Peer {
             }
             let gathered = self.searches.get(&id).is_some_and(|s| match s.phase {
                 Phase::Gathering { until } => {
-                    let is_silent = s.waiting == 0 || s.silent_at.is_some_and(|at| at <= now);
+                    let is_silent = s.waiting == 0 || s.gives_up_at().is_some_and(|at| at <= now);
                     (is_silent && s.routing.is_over()) || until <= now
                 }
                 Phase::Proving => false,

@@ -1,0 +1,148 @@
+//! Gathering leads from connected nodes and joined hubs.
+
+use std::collections::BTreeSet;
+
+use rand_core::Rng;
+
+use super::Search;
+use crate::{
+    id::NodeId,
+    key::PublicKey,
+    limits::{LEADS_MAX, SEARCH_PEERS_MAX},
+    message::{Envelope, Item, Leads, Replica, Request, Response},
+    peer::{
+        CommandId, Failure, Lent, Peer, Pending, admission::Source, catalogue::Holding, party::Party,
+        routing::HEDGE_MS,
+    },
+    ranking,
+    signed::{self, Signed},
+    summary::Summary,
+    time::Timestamp,
+};
+
+impl Peer {
+    /// Asks every joined hub, connected or not.
+    pub(super) fn ask_joined_hubs(&mut self, id: CommandId, search: &mut Search) {
+        search.hubs_awaited = self.audience.begin_asking();
+        let hubs = search.hubs_awaited.iter().cloned().collect();
+        self.ask_for_leads(id, search, hubs);
+    }
+
+    fn ask_for_leads(&mut self, id: CommandId, search: &mut Search, nodes: Vec<NodeId>) {
+        let request = Request::find(search.specification.query.clone(), search.leads_limit());
+        search.coverage.asked += nodes.len();
+        search.waiting += nodes.len();
+        for node in nodes {
+            self.send(node.clone(), &request, Pending::Find { search: id, node });
+        }
+    }
+
+    /// Asks the nodes that are connected, whatever they keep.
+    pub(super) fn ask_connected(&mut self, now: Timestamp, id: CommandId, search: &mut Search) {
+        search.has_asked_connected = true;
+        let mut asked: Vec<NodeId> = self.connected.iter().filter(|node| !self.has_joined(node)).cloned().collect();
+        // Which of too many are asked is chance: an id that sorts first is no advantage.
+        while asked.len() > SEARCH_PEERS_MAX {
+            let at = self.rng.next_u32() as usize % asked.len();
+            asked.swap_remove(at);
+        }
+        search.silent_at = (self.replica == Replica::Full).then(|| now.plus_ms(HEDGE_MS));
+        self.ask_for_leads(id, search, asked);
+    }
+
+    /// Leads from another node. Those we hold are not verified again; new ones are admitted like any other item.
+    pub(in crate::peer) fn leads(
+        &mut self,
+        now: Timestamp,
+        id: CommandId,
+        from: &NodeId,
+        response: Result<Response, Failure>,
+        lent: &Lent<'_>,
+    ) {
+        // Who answers after the gathering has been counted as not reached in time.
+        if !self.searches.get(&id).is_some_and(|search| search.is_gathering()) {
+            return;
+        }
+        let Some(mut search) = self.searches.remove(&id) else { return };
+        search.waiting = search.waiting.saturating_sub(1);
+        search.silent_at = search.silent_at.map(|_| now.plus_ms(HEDGE_MS));
+        search.hubs_awaited.remove(from);
+        match response {
+            Ok(Response::Leads(leads)) => {
+                search.coverage.answered += 1;
+                search.coverage.largest_index = search.coverage.largest_index.max(leads.held as usize);
+                search.coverage.full_replicas += usize::from(leads.replica == Replica::Full);
+                self.audience.note_answer(from);
+                self.take_leads(now, &mut search, from, &leads, lent);
+            }
+            Ok(_) => search.coverage.refused += 1,
+            Err(_) => search.coverage.unreachable += 1,
+        }
+        self.searches.insert(id, search);
+    }
+
+    /// Takes those leads that match, and says whom the others named.
+    pub(in crate::peer) fn take_leads(
+        &mut self,
+        now: Timestamp,
+        search: &mut Search,
+        from: &NodeId,
+        leads: &Leads,
+        lent: &Lent<'_>,
+    ) -> BTreeSet<PublicKey> {
+        let (mut named, summaries) = self.admit_leads(now, search, from, leads, lent);
+        for summary in summaries {
+            let stated = ranking::stated(summary.body(), lent.trust);
+            let query = &search.specification.query;
+            if ranking::matches(query, summary.body(), &stated, lent.vocabulary) {
+                named.insert(summary.body().view());
+                search.offer(summary);
+            }
+        }
+        named
+    }
+
+    /// Whom of the leads the search has already, and the summaries of the others. Those that we do not hold are verified together.
+    fn admit_leads(
+        &mut self,
+        now: Timestamp,
+        search: &Search,
+        from: &NodeId,
+        leads: &Leads,
+        lent: &Lent<'_>,
+    ) -> (BTreeSet<PublicKey>, Vec<Signed<Summary>>) {
+        let (mut named, mut summaries) = (BTreeSet::new(), Vec::new());
+        let (mut new, mut unverified) = (Vec::new(), Vec::<&[u8]>::new());
+        for Envelope(envelope) in leads.summaries.iter().take(LEADS_MAX) {
+            let id = signed::peek_id(envelope);
+            if let Some(view) = id.and_then(|id| search.known.get(&id)) {
+                named.insert(*view);
+                continue;
+            }
+            // Held, but perhaps only since the own index was asked.
+            match id.and_then(|id| self.catalogue.holding(&id)) {
+                Some(Holding::Summary(view)) => summaries.extend(lent.index.summary(&view)),
+                _ => {
+                    let verified = lent.index.verified_lead(envelope);
+                    if verified.is_none() {
+                        unverified.push(envelope);
+                    }
+                    new.push(verified);
+                }
+            }
+        }
+        let mut decoded = signed::decode_all(&unverified).into_iter();
+        let new = new.into_iter().filter_map(|verified| verified.or_else(|| decoded.next()?.ok()));
+        let (unkept, new): (Vec<_>, Vec<_>) =
+            new.partition(|summary| summary.is_restricted() || self.is_members_only());
+        summaries.extend(unkept.into_iter().filter(|summary| self.accept_unkept_lead(now, from, summary)));
+        let new: Vec<Item> = new.into_iter().map(Item::Summary).collect();
+        let admitted = self.admit_all(now, &new, &Source::told(Party::SEARCHES, lent));
+        for (item, admission) in new.into_iter().zip(admitted) {
+            if let (Item::Summary(summary), Ok(_)) = (item, admission) {
+                summaries.push(summary);
+            }
+        }
+        (named, summaries)
+    }
+}

@@ -1,0 +1,46 @@
+//! The members-only hubs that an employer has joined.
+
+use knackmesh_protocol::{hub::HubAddress, id::NodeId, text::shown, time::Timestamp};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::api::{method::methods, rfc3339, schemas};
+
+/// A hub that has admitted this node as an employer's. Every search asks it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct JoinedHub {
+    /// Its peer id.
+    pub node: String,
+    /// The name that its operator gave it; may be empty.
+    pub name: String,
+    /// Its multiaddresses.
+    pub addresses: Vec<String>,
+    /// When it was joined.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub joined: Timestamp,
+}
+
+/// A joined hub as it is stored.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Admission {
+    pub hub: HubAddress,
+    pub name: String,
+    pub joined: Timestamp,
+}
+
+impl From<Admission> for JoinedHub {
+    fn from(Admission { hub, name, joined }: Admission) -> Self {
+        JoinedHub { node: hub.node.to_string(), name: shown(&name), addresses: hub.addresses, joined }
+    }
+}
+
+methods! {
+    /// The joined hubs, oldest first.
+    ListJoinedHubs "list_joined_hubs" {} -> Vec<Admission>;
+    /// Remembers a hub that has admitted this node, and connects to it.
+    AddJoinedHub "add_joined_hub" { admission: Admission } -> ();
+    /// Forgets a joined hub.
+    RemoveJoinedHub "remove_joined_hub" { node: NodeId } -> ();
+}

@@ -1,0 +1,65 @@
+//! `knack hub join`.
+
+use std::process::ExitCode;
+
+use crate::{
+    api::hub::employer::JoinedHub,
+    cli::{Outcome, Screen, client},
+    home::Home,
+};
+
+/// Join a members-only hub as an employer, to find its members
+///
+/// Takes the invitation that the hub's operator made for employers. From then on every search and every saved job asks
+/// that hub too, and its operator sees what you search for. Without an invitation, lists the hubs that you have joined.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack hub join https://guild.example/join#employer-CODE
+  knack hub join
+  knack hub join --leave 12D3KooW...")]
+pub struct Args {
+    /// The invitation
+    #[arg(value_name = "LINK|ADDRESS#CODE")]
+    invitation: Vec<String>,
+    /// Stop asking this hub: its peer id or name
+    #[arg(long, value_name = "HUB", conflicts_with = "invitation")]
+    leave: Option<String>,
+}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let client = client(home);
+        if let Some(hub) = &self.leave {
+            let left = client.hub().leave_joined(hub).await?;
+            screen.show(&left, || {
+                data!("left: {}", label(&left));
+                screen.say("a running node may still ask it until you restart it");
+            });
+        } else if self.invitation.is_empty() {
+            let hubs = client.hub().joined().await?;
+            screen.show(&hubs, || {
+                for hub in &hubs {
+                    data!("{}", label(hub));
+                }
+                if hubs.is_empty() {
+                    screen.say("no hub is joined: `knack hub join LINK` takes an invitation for employers");
+                }
+            });
+        } else {
+            let progress = screen.progress("asking the hub");
+            let joined = client.hub().join(&self.invitation.join(" ")).await;
+            progress.finish_and_clear();
+            let joined = joined?;
+            screen.show(&joined, || {
+                data!("joined: {}", label(&joined));
+                screen.say("searches and saved jobs now ask this hub too; do not pass its members' profiles on");
+            });
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+fn label(hub: &JoinedHub) -> String {
+    if hub.name.is_empty() { hub.node.clone() } else { format!("{} ({})", hub.name, hub.node) }
+}

@@ -1,0 +1,36 @@
+//! The list of hubs that an employer has joined.
+
+use knackmesh_protocol::{id::NodeId, limits::JOINED_HUBS_MAX};
+
+use crate::{
+    api::{Error, Exit, hub::employer::Admission},
+    service::OpenHome,
+};
+
+const SETTING: &str = "joined_hubs";
+
+impl OpenHome {
+    pub(crate) fn joined_hubs(&self) -> Result<Vec<Admission>, Error> {
+        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+
+    /// Adds a hub, or updates its name and addresses.
+    pub(crate) fn add_joined_hub(&self, admission: Admission) -> Result<(), Error> {
+        let mut hubs = self.joined_hubs()?;
+        match hubs.iter_mut().find(|known| known.hub.node == admission.hub.node) {
+            Some(known) => *known = Admission { joined: known.joined, ..admission },
+            None => hubs.push(admission),
+        }
+        if hubs.len() > JOINED_HUBS_MAX {
+            let message = format!("an employer joins at most {JOINED_HUBS_MAX} hubs");
+            return Err(Error::new(Exit::Refused, message, "leave one with `knack hub join --leave HUB`"));
+        }
+        Ok(self.store.set(SETTING, &hubs)?)
+    }
+
+    pub(crate) fn remove_joined_hub(&self, node: &NodeId) -> Result<(), Error> {
+        let mut hubs = self.joined_hubs()?;
+        hubs.retain(|known| known.hub.node != *node);
+        Ok(self.store.set(SETTING, &hubs)?)
+    }
+}
