@@ -59,6 +59,11 @@ impl Envelope {
         &self.name
     }
 
+    /// The bytes of the body, not yet decoded.
+    pub fn body(&self) -> &[u8] {
+        &self.body
+    }
+
     /// The body, if it is a legal one of this extension.
     pub fn open<E: Extension>(&self) -> Option<E> {
         (self.name == E::NAME).then(|| wire::decode(&self.body, MESSAGE_BYTES_MAX).ok())?

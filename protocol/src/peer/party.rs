@@ -10,7 +10,7 @@ use crate::{id::NodeId, key::PublicKey, time::Timestamp};
 
 /// Whoever is likely behind several nodes: a group of addresses, or one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Party(u64);
+pub(crate) struct Party(u64);
 
 /// Set in parties that are no group of addresses, of which it is never set.
 const ALONE: u64 = 1 << 63;
@@ -51,7 +51,7 @@ impl Party {
 
 /// How much a party may do at once, after doing nothing, and how soon once more.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Rate {
+pub(crate) struct Rate {
     /// Turns that may be taken at once.
     pub burst: u64,
     /// Time until there is one turn more.
@@ -67,7 +67,7 @@ impl Rate {
 
 /// A bucket for each party.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Turns {
+pub(crate) struct Turns {
     /// For each party, the instant at which its bucket would be full again.
     full_at: BTreeMap<Party, Timestamp>,
     /// How many parties there may be before those are forgotten whose buckets are full again.

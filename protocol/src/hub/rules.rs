@@ -1,0 +1,562 @@
+//! The hub as a state machine: a request and the time in, a response and effects out.
+//!
+//! Everything durable is in a lent [`Storage`], and nothing in memory grows with the number of members. The caller wraps each call in
+//! one transaction, commits it, carries out the effects, and only then responds.
+//!
+//! Specification: `spec/hub.md`.
+
+mod admission;
+mod deposits;
+mod mail;
+mod mailboxes;
+mod marks;
+mod messages;
+mod relays;
+mod tables;
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+pub use self::{
+    admission::{EMPLOYER_CODE_PREFIX, Invited},
+    mail::{Hiding, Mail, MailKind},
+    mailboxes::MailboxUsage,
+    relays::Relay,
+};
+use self::{deposits::Announcing, marks::MARK_BYTES, messages::Incoming, tables::Table};
+use super::{
+    HubAddress,
+    request::{Action, Challenge, Denial, Info, Order, Request, Response},
+    series::Tombstones,
+    storage::{Storage, StorageError},
+};
+use crate::{
+    id::{Id, NodeId},
+    key::{PublicKey, SecretKey},
+    limits::{
+        BUDGETS_MAX, CLOCK_SKEW_MAX_MS, HUB_BYTES_DEFAULT, HUB_BYTES_PER_ORDER, HUB_CHALLENGE_TTL_MS,
+        HUB_FINDS_DEFAULT, HUB_MAILBOXES_DEFAULT, HUB_ORDERS_BURST, HUB_ORDERS_EVERY_MS, HUB_PUTS_DEFAULT,
+        MESSAGE_BYTES_MAX,
+    },
+    peer::{
+        Contact,
+        party::{Party, Rate, Turns},
+    },
+    time::Timestamp,
+    wire,
+};
+
+type Result<T, E = StorageError> = std::result::Result<T, E>;
+
+const ORDERS: Rate = Rate { burst: HUB_ORDERS_BURST, every_ms: HUB_ORDERS_EVERY_MS };
+
+/// The bytes of [`Request::Info`].
+const INFO: &[u8] = b"\x64info";
+
+/// What the operator decides.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Settings {
+    /// The hub's name; may be empty.
+    pub name: String,
+    /// Where the operator is reached; may be empty.
+    pub contact: String,
+    /// Where the hub is.
+    pub address: HubAddress,
+    /// Whether a mailbox needs an invitation code.
+    pub invited_only: bool,
+    /// Whether only those who joined by a code can find and contact members. It implies `invited_only`.
+    pub members_only: bool,
+    /// Whether e-mail can be sent.
+    pub mail: bool,
+    /// The quota of mailboxes.
+    pub mailboxes_max: usize,
+    /// The quota of bytes: messages, leases and remembered ids.
+    pub bytes_max: u64,
+    /// Searches of one admitted node in a day, at a members-only hub.
+    pub finds_per_day: u32,
+    /// Its messages in conversations that are not established.
+    pub puts_per_day: u32,
+    /// Whether the disk is nearly full. The hub then acts as if its quota of bytes were used up.
+    pub is_disk_low: bool,
+}
+
+impl Settings {
+    /// A hub for anyone, with the default quotas and without e-mail.
+    pub fn new(address: HubAddress) -> Self {
+        Settings {
+            name: String::new(),
+            contact: String::new(),
+            address,
+            invited_only: false,
+            members_only: false,
+            mail: false,
+            mailboxes_max: HUB_MAILBOXES_DEFAULT,
+            bytes_max: HUB_BYTES_DEFAULT,
+            finds_per_day: HUB_FINDS_DEFAULT,
+            puts_per_day: HUB_PUTS_DEFAULT,
+            is_disk_low: false,
+        }
+    }
+
+    fn needs_code(&self) -> bool {
+        self.invited_only || self.members_only
+    }
+}
+
+/// What comes of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// How it is answered.
+    pub next: Next,
+    /// What the node does before that.
+    pub effects: Vec<Effect>,
+}
+
+impl Outcome {
+    fn new(response: Response, effects: Vec<Effect>) -> Self {
+        Outcome { next: Next::Respond(response), effects }
+    }
+}
+
+impl From<Response> for Outcome {
+    fn from(response: Response) -> Self {
+        Outcome::new(response, Vec::new())
+    }
+}
+
+impl From<Next> for Outcome {
+    fn from(next: Next) -> Self {
+        Outcome { next, effects: Vec::new() }
+    }
+}
+
+/// How a request is answered. Where the node fails at its part, it answers [`Denial::Unreachable`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// With this.
+    Respond(Response),
+    /// Send a request, and answer [`Response::Forwarded`].
+    Forward {
+        /// The receiver.
+        to: NodeId,
+        /// The request.
+        request: Vec<u8>,
+    },
+    /// Look a node up, and answer [`Response::Addresses`].
+    Locate(NodeId),
+    /// Send a confirmation code by e-mail, and answer [`Response::Done`].
+    SendCode {
+        /// To whom.
+        address: String,
+        /// `en` or `de`.
+        language: String,
+        /// Eight digits.
+        code: String,
+    },
+}
+
+/// What the node must do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// Keep these tombstones and spread them.
+    Withdraw {
+        /// The series.
+        tombstones: Tombstones,
+        /// Whether its view has a mailbox here.
+        is_member: bool,
+    },
+    /// Call [`Hub::announcements`].
+    LeasesDue,
+    /// Stop announcing this view.
+    Closed(PublicKey),
+    /// Call [`Hub::due_mails`].
+    MailDue,
+    /// Call [`Hub::due_relays`].
+    RelayDue,
+}
+
+/// The kinds of periodic work. The numbers are stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Work {
+    /// [`Hub::expire`].
+    Expiry = 0,
+    /// [`Hub::announcements`].
+    Leases = 1,
+    /// [`Hub::due_probes`].
+    Probes = 2,
+    /// [`Hub::due_relays`].
+    Relays = 3,
+    /// [`Hub::due_mails`].
+    Mails = 4,
+}
+
+/// What a hub holds and has done.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Statistics {
+    /// Open mailboxes.
+    pub mailboxes: u64,
+    /// Waiting messages, in both directions.
+    pub messages: u64,
+    /// What counts against [`Settings::bytes_max`].
+    pub bytes: u64,
+    /// Deposited series.
+    pub series: u64,
+    /// Employers' nodes that joined.
+    pub employers: u64,
+    /// Invitation codes with uses left.
+    pub invitations: u64,
+    /// Whether no further mailbox is opened.
+    pub is_full: bool,
+    /// Requests since the start.
+    pub requests: u64,
+    /// Denials since the start, by their names on the wire.
+    pub denials: BTreeMap<&'static str, u64>,
+}
+
+/// Why an action was not carried out.
+#[derive(Debug, thiserror::Error)]
+enum Failure {
+    #[error(transparent)]
+    Denied(#[from] Denial),
+    #[error(transparent)]
+    Storage(#[from] StorageError),
+}
+
+fn require(condition: bool, otherwise: Denial) -> Result<(), Denial> {
+    if condition { Ok(()) } else { Err(otherwise) }
+}
+
+/// A node as a part of a key.
+fn node_key(node: &NodeId) -> [u8; 32] {
+    Id::of(node.as_bytes()).0
+}
+
+/// What a request costs of a rate limit.
+fn cost(bytes: &[u8]) -> u64 {
+    1 + (bytes.len() / HUB_BYTES_PER_ORDER) as u64
+}
+
+/// Who an order says has signed it, before anything is verified.
+fn claimed_signer(bytes: &[u8]) -> Option<PublicKey> {
+    #[derive(Deserialize)]
+    struct Tagged {
+        order: Envelope,
+    }
+    #[derive(Deserialize)]
+    struct Envelope {
+        #[serde(with = "wire::bytes")]
+        body: Vec<u8>,
+    }
+    #[derive(Deserialize)]
+    struct Body {
+        signer: PublicKey,
+    }
+    // The check bounds the nesting of what is skipped.
+    wire::check_canonical(bytes).ok()?;
+    let body = wire::decode_kept::<Tagged>(bytes).ok()?.order.body;
+    wire::check_canonical(&body).ok()?;
+    Some(wire::decode_kept::<Body>(&body).ok()?.signer)
+}
+
+fn name_of(denial: Denial) -> &'static str {
+    match denial {
+        Denial::Illegal => "illegal",
+        Denial::Stale => "stale",
+        Denial::Busy => "busy",
+        Denial::Full => "full",
+        Denial::TooLarge => "too_large",
+        Denial::Code => "code",
+        Denial::NotMember => "not_member",
+        Denial::Unsupported => "unsupported",
+        Denial::Unreachable => "unreachable",
+    }
+}
+
+/// A hub's rules.
+pub struct Hub {
+    node: SecretKey,
+    id: NodeId,
+    secret: [u8; 32],
+    settings: Settings,
+    announcing: Announcing,
+    /// Verified orders, by mailbox.
+    members: Turns,
+    /// Orders in a member's name that did not verify, by party.
+    forgers: Turns,
+    /// All other requests, by party.
+    strangers: Turns,
+    requests: u64,
+    denials: BTreeMap<&'static str, u64>,
+}
+
+impl Hub {
+    /// The hub of the node that has this key.
+    pub fn new(node: SecretKey, settings: Settings) -> Self {
+        Hub {
+            id: NodeId::of(&node.public()),
+            secret: blake3::derive_key("knackmesh/1 hub secret", &node.seed()),
+            node,
+            settings,
+            announcing: Announcing::Paused,
+            members: Turns::default(),
+            forgers: Turns::default(),
+            strangers: Turns::default(),
+            requests: 0,
+            denials: BTreeMap::new(),
+        }
+    }
+
+    /// Its settings.
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Its settings, which apply from the next call. After a change of `members_only`, call [`Hub::settle_audience`].
+    pub fn settings_mut(&mut self) -> &mut Settings {
+        &mut self.settings
+    }
+
+    /// What it says of itself, with a fresh challenge.
+    pub fn info(&self, now: Timestamp) -> Info {
+        Info {
+            address: self.settings.address.clone(),
+            name: self.settings.name.clone(),
+            contact: self.settings.contact.clone(),
+            invited_only: self.settings.needs_code(),
+            members_only: self.settings.members_only,
+            mail: self.settings.mail,
+            challenge: self.challenge(now),
+        }
+    }
+
+    /// Answers the bytes of a [`Request`]. Rate limits apply before any signature is verified.
+    pub fn handle(
+        &mut self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        bytes: &[u8],
+    ) -> Result<Outcome> {
+        if bytes == INFO {
+            self.requests += 1;
+            return Ok(Response::Info(self.info(now)).into());
+        }
+        let order = self.verified(storage, now, from, bytes);
+        let outcome = order.and_then(|order| self.carry_out(storage, now, from, order));
+        Ok(self.counted(outcome)?.unwrap_or_else(|denial| Response::Denied(denial).into()))
+    }
+
+    /// The outcome of a valid withdrawal, for when the storage has failed at it. [`Hub::announcements`] deletes its leases later.
+    pub fn withdrawal_without_storage(&self, now: Timestamp, bytes: &[u8]) -> Option<Outcome> {
+        let Ok(Request::Order(order)) = wire::decode::<Request>(bytes, MESSAGE_BYTES_MAX) else { return None };
+        self.check(now, order.body()).ok()?;
+        match &order.body().action {
+            Action::Withdraw(tombstones) if tombstones.view() == order.body().signer => {
+                Some(self.confirm_withdrawal(now, tombstones.clone(), false))
+            }
+            _ => None,
+        }
+    }
+
+    /// Deletes at most `limit` expired things, and says whether more have expired.
+    pub fn expire(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<bool> {
+        for key in storage.due(Work::Expiry, now, limit)? {
+            if Table::Head.has(&key) {
+                messages::delete(storage, &key)?;
+            } else if Table::Mailbox.has(&key) {
+                self.close_idle(storage, &key)?;
+            } else {
+                storage.remove(&key)?;
+            }
+        }
+        Ok(storage.first_due(Work::Expiry)?.is_some_and(|at| at <= now))
+    }
+
+    /// When that work is next due.
+    pub fn next_at(&self, storage: &dyn Storage, work: Work) -> Result<Option<Timestamp>> {
+        match (work, &self.announcing) {
+            (Work::Leases, Announcing::Paused) => Ok(None),
+            (Work::Leases, Announcing::Repeating { .. }) => Ok(Some(Timestamp::EPOCH)),
+            (Work::Mails, _) if !self.settings.mail => Ok(None),
+            _ => storage.first_due(work),
+        }
+    }
+
+    /// What it holds and has done.
+    pub fn statistics(&self, storage: &dyn Storage) -> Result<Statistics> {
+        Ok(Statistics {
+            mailboxes: storage.total(Table::Mailbox)?,
+            messages: storage.total(Table::Head)?,
+            bytes: used_bytes(storage)?,
+            series: storage.total(Table::Deposit)?,
+            employers: storage.total(Table::Employer)?,
+            invitations: storage.total(Table::Invitation)?,
+            is_full: self.is_full(storage)?,
+            requests: self.requests,
+            denials: self.denials.clone(),
+        })
+    }
+
+    fn counted<T>(&mut self, result: Result<T, Failure>) -> Result<Result<T, Denial>> {
+        self.requests += 1;
+        match result {
+            Ok(value) => Ok(Ok(value)),
+            Err(Failure::Storage(error)) => Err(error),
+            Err(Failure::Denied(denial)) => {
+                *self.denials.entry(name_of(denial)).or_default() += 1;
+                Ok(Err(denial))
+            }
+        }
+    }
+
+    /// Decodes an order within the rate limits. A member's is charged to its mailbox, so that many members can share an address,
+    /// but only once it is verified, so that nobody else can use that budget up.
+    fn verified(
+        &mut self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        bytes: &[u8],
+    ) -> Result<Order, Failure> {
+        require(bytes.len() <= MESSAGE_BYTES_MAX, Denial::Illegal)?;
+        let (party, cost) = (Party::of(from), cost(bytes));
+        let member = match claimed_signer(bytes) {
+            Some(view) if self.has_mailbox(storage, &view)? => Some(Party::view(&view)),
+            _ => None,
+        };
+        let has_turn = match member {
+            Some(member) => {
+                self.members.has(member, cost, ORDERS, now, usize::MAX)
+                    && self.forgers.has(party, cost, ORDERS, now, BUDGETS_MAX)
+            }
+            None => self.strangers.take(party, cost, ORDERS, now, BUDGETS_MAX) == Some(true),
+        };
+        require(has_turn, Denial::Busy)?;
+        let order = match wire::decode::<Request>(bytes, MESSAGE_BYTES_MAX) {
+            Ok(Request::Order(order)) => self.check(now, order.body()).map(|()| order.body().clone()),
+            _ => Err(Denial::Illegal),
+        };
+        // An order for another hub, or an old one, may be a replay: it is not the member's to pay for.
+        match (member, &order) {
+            (Some(member), Ok(_)) => _ = self.members.take(member, cost, ORDERS, now, usize::MAX),
+            (Some(_), Err(_)) => _ = self.forgers.take(party, cost, ORDERS, now, BUDGETS_MAX),
+            (None, _) => {}
+        }
+        Ok(order?)
+    }
+
+    fn check(&self, now: Timestamp, order: &Order) -> Result<(), Denial> {
+        require(order.hub == self.id, Denial::Illegal)?;
+        let at = order.challenge.at;
+        let is_fresh = at <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now.since_ms(at) <= HUB_CHALLENGE_TTL_MS;
+        // Hashes compare in constant time.
+        let is_ours = blake3::Hash::from(order.challenge.tag.0) == self.challenge(at).tag.0;
+        require(is_fresh && is_ours, Denial::Stale)
+    }
+
+    fn carry_out(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        order: Order,
+    ) -> Result<Outcome, Failure> {
+        let signer = order.signer;
+        let account = self.visit(storage, now, &signer)?;
+        let is_member = account.is_some();
+        let account = account.ok_or(Denial::NotMember);
+        let done = |effects| Outcome::new(Response::Done, effects);
+        Ok(match order.action {
+            Action::Open { code, node } => {
+                self.open(storage, now, from, signer, &code, node)?;
+                Response::Mailbox(self.status(storage, now, &signer)?).into()
+            }
+            Action::Status => Response::Mailbox(self.status(storage, now, &account?.view)?).into(),
+            Action::Close => done(self.close(storage, &signer)?.then_some(Effect::Closed(signer)).into_iter().collect()),
+            Action::Join { code } => {
+                admission::join(storage, now, &NodeId::of(&signer), &code)?;
+                done(Vec::new())
+            }
+            Action::Put { member, message } => {
+                let incoming = Incoming { member, conversation: signer, message, notifies: true };
+                done(self.put(storage, now, from, &incoming)?)
+            }
+            Action::Receipt { member, message } => {
+                let incoming = Incoming { member, conversation: signer, message, notifies: false };
+                done(self.put(storage, now, from, &incoming)?)
+            }
+            Action::Reply { conversation, message, erasure } => {
+                self.reply(storage, now, &account?.view, &conversation, &message, erasure)?;
+                done(Vec::new())
+            }
+            Action::Fetch { member } => {
+                require(is_member || member != signer, Denial::NotMember)?;
+                messages::fetch(storage, &member, &signer)?.into()
+            }
+            Action::Acknowledge { member, ids } => {
+                require(is_member || member != signer, Denial::NotMember)?;
+                self.acknowledge(storage, now, &member, &signer, &ids)?;
+                done(Vec::new())
+            }
+            Action::Deposit { leases, tombstones, standby_for } => {
+                self.deposit(storage, now, account?, &leases, &tombstones, standby_for)?;
+                Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), vec![Effect::LeasesDue])
+            }
+            Action::Withdraw(tombstones) => {
+                require(tombstones.view() == signer, Denial::Illegal)?;
+                self.withdrawn(storage, now, &signer, tombstones.ceiling())?;
+                self.confirm_withdrawal(now, tombstones, is_member)
+            }
+            Action::Notify { address, language } => self.notify(storage, now, from, account?, address, language)?,
+            Action::Confirm { code } => {
+                self.confirm(storage, now, account?, &code)?;
+                done(Vec::new())
+            }
+            Action::Forward { to, request } => {
+                account?;
+                require(to != self.id && relays::is_forwarded(&request), Denial::Illegal)?;
+                Next::Forward { to, request }.into()
+            }
+            Action::Relay { to, request } => {
+                self.relay(storage, now, &account?.view, to, &request)?;
+                done(vec![Effect::RelayDue])
+            }
+            Action::Locate(node) => {
+                account?;
+                Next::Locate(node).into()
+            }
+        })
+    }
+
+    fn challenge(&self, at: Timestamp) -> Challenge {
+        Challenge { at, tag: self.keyed("challenge", &[&at.unix_ms().to_be_bytes()]) }
+    }
+
+    /// A hash that only this hub can compute. Of the parts, at most one varies in length.
+    fn keyed(&self, purpose: &str, parts: &[&[u8]]) -> Id {
+        let input = [purpose.as_bytes(), [0].as_slice(), parts.concat().as_slice()].concat();
+        Id(*blake3::keyed_hash(&self.secret, &input).as_bytes())
+    }
+
+    fn keyed_number(&self, purpose: &str, parts: &[&[u8]]) -> u64 {
+        self.keyed(purpose, parts).0.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte))
+    }
+
+    fn has_room(&self, storage: &dyn Storage, bytes: usize) -> Result<bool> {
+        Ok(!self.settings.is_disk_low && used_bytes(storage)? + bytes as u64 <= self.settings.bytes_max)
+    }
+
+    fn is_full(&self, storage: &dyn Storage) -> Result<bool> {
+        let has_place = storage.total(Table::Mailbox)? < self.settings.mailboxes_max as u64;
+        Ok(!(has_place && self.has_room(storage, super::sealed::SIZE_CLASSES[0])?))
+    }
+}
+
+fn used_bytes(storage: &dyn Storage) -> Result<u64> {
+    Ok(storage.total(Table::Body)? + storage.total(Table::Lease)? + storage.total(Table::Mark)? * MARK_BYTES)
+}

@@ -1,0 +1,123 @@
+//! Invitation codes, and the nodes that a members-only hub admits.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Failure, Hub, Result, node_key, require, tables::Table};
+use crate::{
+    hub::{request::Denial, storage::Storage},
+    id::{Id, NodeId},
+    key::PublicKey,
+    time::Timestamp,
+    wire,
+};
+
+/// How an invitation code for employers begins.
+pub const EMPLOYER_CODE_PREFIX: &str = "employer-";
+
+/// Whom a code invites.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Invited {
+    /// People who open a mailbox.
+    Members,
+    /// Employers' nodes, which search and write.
+    Employers,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Invitation {
+    invited: Invited,
+    uses: u32,
+    expires: Timestamp,
+}
+
+/// Case, spaces and dashes do not matter.
+fn invitation_key(code: &str) -> Vec<u8> {
+    let plain: Vec<u8> = code.to_ascii_lowercase().bytes().filter(|c| !matches!(c, b'-' | b' ')).collect();
+    Table::Invitation.key(&[&Id::of(&plain).0])
+}
+
+/// Takes one use of a code, if it is valid. Nothing records who took it.
+pub(super) fn redeem(storage: &mut dyn Storage, now: Timestamp, code: &str, invited: Invited) -> Result<bool> {
+    let key = invitation_key(code);
+    let is_valid = |found: &Invitation| found.invited == invited && found.uses > 0 && now < found.expires;
+    let Some(mut invitation) = storage.read::<Invitation>(&key)?.filter(is_valid) else { return Ok(false) };
+    invitation.uses -= 1;
+    if invitation.uses == 0 {
+        storage.remove(&key)?;
+    } else {
+        storage.write(&key, &invitation, Some(invitation.expires))?;
+    }
+    Ok(true)
+}
+
+fn employer_key(node: &NodeId) -> Vec<u8> {
+    Table::Employer.key(&[&node_key(node)])
+}
+
+/// The view is part of the key, so that a member who names another's node cannot end its admission.
+pub(super) fn member_key(node: &NodeId, view: &PublicKey) -> Vec<u8> {
+    Table::Admitted.key(&[&node_key(node), view.as_bytes()])
+}
+
+pub(super) fn join(storage: &mut dyn Storage, now: Timestamp, node: &NodeId, code: &str) -> Result<(), Failure> {
+    let key = employer_key(node);
+    if !storage.contains(&key)? {
+        require(redeem(storage, now, code, Invited::Employers)?, Denial::Code)?;
+        storage.write(&key, node, None)?;
+    }
+    Ok(())
+}
+
+/// Whose daily budget an admitted node spends: its own, or its member's, who gains nothing by changing nodes.
+pub(super) fn payer(storage: &dyn Storage, node: &NodeId) -> Result<Option<[u8; 32]>> {
+    if storage.contains(&employer_key(node))? {
+        return Ok(Some(node_key(node)));
+    }
+    let mut members = storage.rows::<PublicKey>(&Table::Admitted.key(&[&node_key(node)]), 1)?;
+    Ok(members.pop().map(|(_, view)| *view.as_bytes()))
+}
+
+impl Hub {
+    /// Makes a code of 80 bits from `random`. Only its hash is stored.
+    pub fn invite(
+        &self,
+        storage: &mut dyn Storage,
+        random: [u8; 16],
+        invited: Invited,
+        uses: u32,
+        expires: Timestamp,
+    ) -> Result<String> {
+        let groups: Vec<String> = Id::of(&random).0[..10].chunks(2).map(wire::hex).collect();
+        let prefix = if invited == Invited::Employers { EMPLOYER_CODE_PREFIX } else { "" };
+        let code = format!("{prefix}{}", groups.join("-"));
+        storage.write(&invitation_key(&code), &Invitation { invited, uses, expires }, Some(expires))?;
+        Ok(code)
+    }
+
+    /// Ends a code, and says whether it existed. Those who used it stay.
+    pub fn revoke(&self, storage: &mut dyn Storage, code: &str) -> Result<bool> {
+        storage.remove(&invitation_key(code))
+    }
+
+    /// Ends an employer's admission, and says whether it existed.
+    pub fn remove_employer(&self, storage: &mut dyn Storage, node: &NodeId) -> Result<bool> {
+        storage.remove(&employer_key(node))
+    }
+
+    /// Whether a node is a member's, or an employer's that joined.
+    pub fn is_admitted(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {
+        Ok(payer(storage, node)?.is_some())
+    }
+
+    /// Charges a search to a node's daily budget, if the hub is members-only.
+    pub fn charge_find(&self, storage: &mut dyn Storage, now: Timestamp, node: &NodeId) -> Result<Result<(), Denial>> {
+        if !self.settings.members_only {
+            return Ok(Ok(()));
+        }
+        let Some(payer) = payer(storage, node)? else { return Ok(Err(Denial::NotMember)) };
+        let finds = self.allowance(now, "finds", &[&payer], self.settings.finds_per_day.into());
+        Ok(require(storage.spend(&[finds])?, Denial::Busy))
+    }
+}

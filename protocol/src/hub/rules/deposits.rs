@@ -1,0 +1,345 @@
+//! Deposited leases: which are taken, which are due, and when a standby takes over.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Effect, Failure, Hub, Outcome, Result, Work, mail,
+    mailboxes::Account,
+    marks::DAY_MS,
+    node_key, require,
+    tables::{ALL, Table, damaged},
+};
+use crate::{
+    hub::{
+        HubAddress,
+        request::{Denial, Response},
+        series::{Leases, Tombstones},
+        storage::Storage,
+    },
+    id::NodeId,
+    key::PublicKey,
+    limits::{CLOCK_SKEW_MAX_MS, MAILBOX_IDLE_MS, SERIES_STEP_MS, STANDBY_PROBE_MS, STANDBY_SILENCE_MS},
+    message::Acknowledgement,
+    signed::{Kept, Signed},
+    summary::Summary,
+    time::Timestamp,
+    wire,
+};
+
+/// How early the first lease is announced. Every node tolerates twice as much.
+const EARLY_MS: u64 = CLOCK_SKEW_MAX_MS / 2;
+
+/// The position under which the tombstones for "Hide me" are kept beside the leases.
+const TOMBSTONES: u8 = u8::MAX;
+
+/// How far the hub is after its start.
+pub(super) enum Announcing {
+    /// It may have missed withdrawals.
+    Paused,
+    /// It announces each current lease once more, and has come to this key.
+    Repeating { after: Option<Vec<u8>> },
+    Running,
+}
+
+/// A series. Its leases have rows of their own, so that an announcement reads only one.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Deposit {
+    view: PublicKey,
+    /// Of the first lease.
+    pub sequence: u64,
+    /// Of the first lease.
+    issued: Timestamp,
+    /// Of the last lease.
+    pub expires: Timestamp,
+    count: u8,
+    bytes: usize,
+    is_restricted: bool,
+    standby_for: Option<NodeId>,
+}
+
+impl Deposit {
+    /// The position of the current lease, and when that changes.
+    fn position(&self, now: Timestamp) -> (Option<u8>, Timestamp) {
+        if now.plus_ms(EARLY_MS) < self.issued {
+            return (None, self.issued.minus_ms(EARLY_MS));
+        }
+        match u8::try_from(now.since_ms(self.issued) / SERIES_STEP_MS) {
+            Ok(position) if position < self.count - 1 => {
+                (Some(position), self.issued.plus_ms((u64::from(position) + 1) * SERIES_STEP_MS))
+            }
+            _ => (Some(self.count - 1), self.expires),
+        }
+    }
+
+    fn is_active(&self, storage: &dyn Storage) -> Result<bool> {
+        let Some(first) = &self.standby_for else { return Ok(true) };
+        Ok(storage.read::<First>(&first_key(first))?.is_some_and(|first| first.is_silent))
+    }
+}
+
+/// A hub for which this one stands by.
+#[derive(Serialize, Deserialize)]
+struct First {
+    address: HubAddress,
+    heard: Timestamp,
+    is_silent: bool,
+}
+
+fn deposit_key(view: &PublicKey) -> Vec<u8> {
+    Table::Deposit.key(&[view.as_bytes()])
+}
+
+fn lease_key(view: &PublicKey, position: u8) -> Vec<u8> {
+    Table::Lease.key(&[view.as_bytes(), &[position]])
+}
+
+fn first_key(first: &NodeId) -> Vec<u8> {
+    Table::First.key(&[&node_key(first)])
+}
+
+fn standby_key(first: &NodeId, view: &PublicKey) -> Vec<u8> {
+    Table::Standby.key(&[&node_key(first), view.as_bytes()])
+}
+
+fn standing_by(storage: &dyn Storage, first: &NodeId, limit: usize) -> Result<Vec<(Vec<u8>, PublicKey)>> {
+    storage.rows(&Table::Standby.key(&[&node_key(first)]), limit)
+}
+
+fn read_lease(storage: &dyn Storage, view: &PublicKey, position: u8) -> Result<Vec<u8>> {
+    storage.get(&lease_key(view, position))?.ok_or_else(|| damaged("a series is incomplete"))
+}
+
+pub(super) fn load(storage: &dyn Storage, view: &PublicKey) -> Result<Option<Deposit>> {
+    storage.read(&deposit_key(view))
+}
+
+/// The ceiling of a member's last withdrawal; 0 without any.
+pub(super) fn ceiling(storage: &dyn Storage, view: &PublicKey) -> Result<u64> {
+    Ok(storage.read(&Table::Withdrawn.key(&[view.as_bytes()]))?.unwrap_or(0))
+}
+
+/// Deletes a view's series.
+pub(super) fn end(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    let Some(deposit) = load(storage, view)? else { return Ok(()) };
+    for position in (0..deposit.count).chain([TOMBSTONES]) {
+        storage.delete(&lease_key(view, position))?;
+    }
+    if let Some(first) = &deposit.standby_for {
+        storage.remove(&standby_key(first, view))?;
+    }
+    mail::series_ended(storage, view)?;
+    storage.remove(&deposit_key(view))?;
+    storage.add_to_total(Table::Lease, -(deposit.bytes as i64))
+}
+
+impl Hub {
+    /// Lets the hub announce. Call it once after the start, when tombstones have been reconciled or nobody could be asked.
+    pub fn resume(&mut self) {
+        self.announcing = Announcing::Repeating { after: None };
+    }
+
+    /// The leases to announce now, of at most `limit` series. After [`Hub::resume`], each current lease comes once more.
+    ///
+    /// `ceiling` gives the greatest sequence that the node knows a view to have withdrawn. A series under it is deleted.
+    pub fn announcements(
+        &mut self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        ceiling: &dyn Fn(&PublicKey) -> u64,
+        limit: usize,
+    ) -> Result<Vec<Signed<Summary>>> {
+        let mut progress = None;
+        let deposits = match &self.announcing {
+            Announcing::Paused => Vec::new(),
+            Announcing::Running => storage.due_rows::<Deposit>(Work::Leases, now, limit)?,
+            Announcing::Repeating { after } => {
+                let mut due = storage.due_rows::<Deposit>(Work::Leases, now, limit)?;
+                let room = limit - due.len();
+                let mut page = storage.rows_after::<Deposit>(&Table::Deposit.key(&[]), after.as_deref(), room)?;
+                if page.len() < room {
+                    progress = Some(Announcing::Running);
+                } else if let Some((key, _)) = page.last() {
+                    progress = Some(Announcing::Repeating { after: Some(key.clone()) });
+                }
+                page.retain(|(key, _)| due.iter().all(|(other, _)| other != key));
+                due.append(&mut page);
+                due
+            }
+        };
+        let mut leases = Vec::new();
+        for (key, deposit) in deposits {
+            let withdrawn = ceiling(&deposit.view);
+            if withdrawn >= deposit.sequence {
+                self.withdrawn(storage, now, &deposit.view, withdrawn)?;
+            } else if deposit.expires <= now {
+                end(storage, &deposit.view)?;
+            } else {
+                let next = if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };
+                storage.reschedule(&key, next)?;
+                leases.extend(self.current(storage, now, &deposit)?);
+            }
+        }
+        if let Some(progress) = progress {
+            self.announcing = progress;
+        }
+        Ok(leases)
+    }
+
+    /// The lease that the hub announces for a view now.
+    pub fn lease(&self, storage: &dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Option<Signed<Summary>>> {
+        load(storage, view)?.map_or(Ok(None), |deposit| self.current(storage, now, &deposit))
+    }
+
+    /// Takes note of a member's withdrawal, from wherever it is known, and deletes a series that it covers.
+    pub fn withdrawn(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey, ceiling: u64) -> Result<()> {
+        if !self.has_mailbox(storage, view)? {
+            return Ok(());
+        }
+        if load(storage, view)?.is_some_and(|deposit| deposit.sequence <= ceiling) {
+            end(storage, view)?;
+        }
+        if ceiling > self::ceiling(storage, view)? {
+            let until = now.plus_ms(MAILBOX_IDLE_MS + DAY_MS);
+            storage.write(&Table::Withdrawn.key(&[view.as_bytes()]), &ceiling, Some(until))?;
+        }
+        Ok(())
+    }
+
+    /// After a change of [`Settings::members_only`](super::Settings), withdraws the series that were signed for the other audience.
+    pub fn settle_audience(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<Vec<Effect>> {
+        let (key, members_only) = (Table::State.key(&[b"members only"]), self.settings.members_only);
+        let mut effects = Vec::new();
+        if storage.read::<bool>(&key)? != Some(members_only) {
+            for (_, deposit) in storage.rows::<Deposit>(&Table::Deposit.key(&[]), ALL)? {
+                if deposit.is_restricted != members_only {
+                    effects.extend(self.withdraw_deposit(storage, now, &deposit.view)?);
+                }
+            }
+            storage.write(&key, &members_only, None)?;
+        }
+        Ok(effects)
+    }
+
+    /// The first hubs to probe now. Each is due again after [`STANDBY_PROBE_MS`].
+    pub fn due_probes(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<HubAddress>> {
+        let mut addresses = Vec::new();
+        for (key, first) in storage.due_rows::<First>(Work::Probes, now, limit)? {
+            if standing_by(storage, &first.address.node, 1)?.is_empty() {
+                storage.remove(&key)?;
+            } else {
+                storage.reschedule(&key, now.plus_ms(STANDBY_PROBE_MS))?;
+                addresses.push(first.address);
+            }
+        }
+        Ok(addresses)
+    }
+
+    /// Takes the result of a probe. A failure after [`STANDBY_SILENCE_MS`] without an answer makes that hub's members' leases due.
+    pub fn probed(&self, storage: &mut dyn Storage, now: Timestamp, first: &NodeId, answered: bool) -> Result<()> {
+        let key = first_key(first);
+        let Some(mut probed) = storage.read::<First>(&key)? else { return Ok(()) };
+        if answered {
+            probed.heard = now;
+        }
+        let was_silent = probed.is_silent;
+        probed.is_silent = now.since_ms(probed.heard) >= STANDBY_SILENCE_MS;
+        storage.write(&key, &probed, Some(now.plus_ms(STANDBY_PROBE_MS)))?;
+        if probed.is_silent && !was_silent {
+            for (_, view) in standing_by(storage, first, ALL)? {
+                storage.reschedule(&deposit_key(&view), now)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn current(&self, storage: &dyn Storage, now: Timestamp, deposit: &Deposit) -> Result<Option<Signed<Summary>>> {
+        let Some(position) = deposit.position(now).0 else { return Ok(None) };
+        if deposit.is_restricted != self.settings.members_only || !deposit.is_active(storage)? {
+            return Ok(None);
+        }
+        let bytes = read_lease(storage, &deposit.view, position)?;
+        let Kept(lease) = wire::decode_kept::<Kept<Summary>>(&bytes).map_err(damaged)?;
+        Ok((now < lease.body().expires()).then_some(lease))
+    }
+
+    pub(super) fn deposit(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        mut account: Account,
+        leases: &Leases,
+        tombstones: &Tombstones,
+        standby_for: Option<HubAddress>,
+    ) -> Result<(), Failure> {
+        let (view, first, last) = (account.view, leases.first(), leases.last());
+        let is_restricted = self.settings.members_only;
+        let is_legal = first.view() == view
+            && *first.reach().node() == self.id
+            && leases.all().iter().all(|lease| lease.is_restricted() == is_restricted)
+            && first.issued() <= now.plus_ms(DAY_MS)
+            && now < last.expires()
+            && tombstones.view() == view
+            && tombstones.ceiling() >= last.sequence()
+            && first.sequence() >= account.series
+            && first.sequence() > ceiling(storage, &view)?
+            && standby_for.as_ref().is_none_or(|other| other.is_legal() && other.node != self.id);
+        require(is_legal, Denial::Illegal)?;
+
+        let mut rows: Vec<(u8, Vec<u8>)> = (0..TOMBSTONES).zip(leases.all().iter().map(Signed::encode)).collect();
+        let count = u8::try_from(rows.len()).map_err(|_| Denial::Illegal)?;
+        rows.push((TOMBSTONES, wire::encode(tombstones)));
+        let bytes: usize = rows.iter().map(|(_, row)| row.len()).sum();
+        let growth = bytes.saturating_sub(load(storage, &view)?.map_or(0, |old| old.bytes));
+        require(growth == 0 || self.has_room(storage, growth)?, Denial::Full)?;
+
+        end(storage, &view)?;
+        for (position, row) in &rows {
+            storage.put(&lease_key(&view, *position), row)?;
+        }
+        storage.add_to_total(Table::Lease, bytes as i64)?;
+        let deposit = Deposit {
+            view,
+            sequence: first.sequence(),
+            issued: first.issued(),
+            expires: last.expires(),
+            count,
+            bytes,
+            is_restricted,
+            standby_for: standby_for.as_ref().map(|other| other.node.clone()),
+        };
+        storage.write(&deposit_key(&view), &deposit, Some(now))?;
+        if let Some(address) = standby_for {
+            storage.write(&standby_key(&address.node, &view), &view, None)?;
+            let key = first_key(&address.node);
+            // A later member changes neither the addresses nor the schedule that others rely on.
+            if !storage.contains(&key)? {
+                let first = First { address, heard: now, is_silent: false };
+                storage.write(&key, &first, Some(now.plus_ms(STANDBY_PROBE_MS)))?;
+            }
+        }
+        account.series = deposit.sequence;
+        account.save(storage)?;
+        Ok(mail::schedule_ending(storage, now, &account)?)
+    }
+
+    /// Withdraws a series with the tombstones that were deposited with it.
+    pub(super) fn withdraw_deposit(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+    ) -> Result<Option<Effect>> {
+        if load(storage, view)?.is_none() {
+            return Ok(None);
+        }
+        let tombstones: Tombstones = wire::decode_kept(&read_lease(storage, view, TOMBSTONES)?).map_err(damaged)?;
+        self.withdrawn(storage, now, view, tombstones.ceiling())?;
+        Ok(Some(Effect::Withdraw { tombstones, is_member: true }))
+    }
+
+    pub(super) fn confirm_withdrawal(&self, now: Timestamp, tombstones: Tombstones, is_member: bool) -> Outcome {
+        let confirmation = Acknowledgement { node: self.node.public(), tombstone: tombstones.all()[0].id(), at: now };
+        let response = Response::Withdrawn(Signed::sign(confirmation, &self.node));
+        Outcome::new(response, vec![Effect::Withdraw { tombstones, is_member }])
+    }
+}

@@ -1,0 +1,263 @@
+//! E-mail notifications: confirming an address, which e-mails are due, and "Hide me".
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Effect, Failure, Hub, Next, Outcome, Result, Work, deposits,
+    mailboxes::Account,
+    require,
+    tables::{Table, damaged},
+};
+use crate::{
+    hub::{
+        request::{Denial, Response},
+        storage::Storage,
+    },
+    id::Id,
+    key::PublicKey,
+    limits::{
+        HUB_OPENINGS_PER_PARTY, HUB_TEXT_BYTES_MAX, MAIL_CODE_TRIES, MAIL_CODE_TTL_MS, MAIL_CODES_PER_DAY,
+        MAIL_ENDING_MS, MAIL_REMINDER_MS,
+    },
+    peer::{Contact, party::Party},
+    time::Timestamp,
+    wire,
+};
+
+/// An e-mail that is due.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Mail {
+    /// The member's confirmed address.
+    pub address: String,
+    /// `en` or `de`.
+    pub language: String,
+    /// What it says.
+    pub kind: MailKind,
+    /// For its "Hide me" link: 32 hexadecimal digits, which do not reveal the member's view.
+    pub token: String,
+    view: PublicKey,
+}
+
+/// What an e-mail says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MailKind {
+    /// A message is waiting.
+    Waiting,
+    /// It is still waiting.
+    Reminder,
+    /// The series ends at this instant.
+    Ending(Timestamp),
+}
+
+/// What a "Hide me" token would do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Hiding {
+    /// The member's language.
+    pub language: String,
+    /// Whether there is a series to withdraw.
+    pub is_published: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Recipient {
+    pub address: String,
+    language: String,
+}
+
+/// An address that is not confirmed yet.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Pending {
+    recipient: Recipient,
+    asked: Timestamp,
+    tries: u32,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Notification {
+    view: PublicKey,
+    kind: MailKind,
+}
+
+/// The row stays after the reminder, without being due, until the mailbox is fetched.
+fn waiting_key(view: &PublicKey) -> Vec<u8> {
+    Table::Notification.key(&[view.as_bytes(), b"w"])
+}
+
+fn ending_key(view: &PublicKey) -> Vec<u8> {
+    Table::Notification.key(&[view.as_bytes(), b"e"])
+}
+
+fn token_key(token: &str) -> Vec<u8> {
+    Table::Token.key(&[&Id::of(token.as_bytes()).0])
+}
+
+impl Mail {
+    /// The key of its row, unless a fetch or a new series has replaced that since.
+    fn key(&self, storage: &dyn Storage) -> Result<Option<Vec<u8>>> {
+        let is_ending = matches!(self.kind, MailKind::Ending(_));
+        let key = if is_ending { ending_key(&self.view) } else { waiting_key(&self.view) };
+        Ok(storage.read::<Notification>(&key)?.filter(|row| row.kind == self.kind).map(|_| key))
+    }
+}
+
+/// One plain address, which can add no header, recipient or option.
+fn is_address(address: &str) -> bool {
+    let is_part = |part: &str| {
+        !part.is_empty()
+            && !part.starts_with('-')
+            && part.chars().all(|c| c.is_alphanumeric() || "!#$%&'*+-/=?^_`{|}~.".contains(c))
+    };
+    address.len() <= HUB_TEXT_BYTES_MAX
+        && address.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
+}
+
+/// A message has arrived; says whether that makes an e-mail due.
+pub(super) fn arrived(storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<bool> {
+    let key = waiting_key(view);
+    let has_address = Account::load(storage, view)?.is_some_and(|account| account.recipient.is_some());
+    let is_due = has_address && !storage.contains(&key)?;
+    if is_due {
+        storage.write(&key, &Notification { view: *view, kind: MailKind::Waiting }, Some(now))?;
+    }
+    Ok(is_due)
+}
+
+pub(super) fn fetched(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    storage.remove(&waiting_key(view)).map(|_| ())
+}
+
+pub(super) fn series_ended(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    storage.remove(&ending_key(view)).map(|_| ())
+}
+
+/// A member who acts in the last days of a series needs no e-mail about its end.
+pub(super) fn schedule_ending(storage: &mut dyn Storage, now: Timestamp, account: &Account) -> Result<()> {
+    let Some(deposit) = deposits::load(storage, &account.view)? else { return Ok(()) };
+    let due = deposit.expires.minus_ms(MAIL_ENDING_MS);
+    if account.recipient.is_some() && now < due {
+        let notification = Notification { view: account.view, kind: MailKind::Ending(deposit.expires) };
+        storage.write(&ending_key(&account.view), &notification, Some(due))?;
+    }
+    Ok(())
+}
+
+impl Hub {
+    /// The e-mails to send now. Each stays due until it is reported as sent or postponed.
+    pub fn due_mails(&self, storage: &dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<Mail>> {
+        if !self.settings.mail {
+            return Ok(Vec::new());
+        }
+        let mail = |(_, Notification { view, kind }): (Vec<u8>, Notification)| {
+            let recipient = Account::load(storage, &view)?.and_then(|account| account.recipient);
+            let Recipient { address, language } = recipient.ok_or_else(|| damaged("an e-mail has no address"))?;
+            Ok(Mail { token: self.token(&view, &address), address, language, kind, view })
+        };
+        storage.due_rows::<Notification>(Work::Mails, now, limit)?.into_iter().map(mail).collect()
+    }
+
+    /// Records that an e-mail has left.
+    pub fn mail_sent(&self, storage: &mut dyn Storage, now: Timestamp, mail: &Mail) -> Result<()> {
+        let Some(key) = mail.key(storage)? else { return Ok(()) };
+        let reminder = Notification { view: mail.view, kind: MailKind::Reminder };
+        match mail.kind {
+            MailKind::Waiting => storage.write(&key, &reminder, Some(now.plus_ms(MAIL_REMINDER_MS))),
+            MailKind::Reminder => storage.write(&key, &reminder, None),
+            MailKind::Ending(_) => series_ended(storage, &mail.view),
+        }
+    }
+
+    /// Makes an e-mail due later, after a failure to send it.
+    pub fn postpone_mail(&self, storage: &mut dyn Storage, mail: &Mail, until: Timestamp) -> Result<()> {
+        mail.key(storage)?.map_or(Ok(()), |key| storage.reschedule(&key, until))
+    }
+
+    /// What a token would hide; `None` for an unknown one.
+    pub fn check_token(&self, storage: &dyn Storage, token: &str) -> Result<Option<Hiding>> {
+        let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };
+        let is_published = deposits::load(storage, &view)?.is_some();
+        let recipient = Account::load(storage, &view)?.and_then(|account| account.recipient);
+        Ok(recipient.map(|recipient| Hiding { language: recipient.language, is_published }))
+    }
+
+    /// Withdraws the series of a token's member with the deposited tombstones; `None` for an unknown token.
+    pub fn hide(&self, storage: &mut dyn Storage, now: Timestamp, token: &str) -> Result<Option<Vec<Effect>>> {
+        let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };
+        Ok(Some(self.withdraw_deposit(storage, now, &view)?.into_iter().collect()))
+    }
+
+    fn token(&self, view: &PublicKey, address: &str) -> String {
+        wire::hex(&self.keyed("token", &[view.as_bytes(), address.as_bytes()]).0[..16])
+    }
+
+    fn code(&self, view: &PublicKey, pending: &Pending) -> String {
+        let (asked, address) = (pending.asked.unix_ms().to_be_bytes(), pending.recipient.address.as_bytes());
+        format!("{:08}", self.keyed_number("code", &[view.as_bytes(), &asked, address]) % 100_000_000)
+    }
+
+    /// The caller saves or deletes the account.
+    pub(super) fn forget_address(&self, storage: &mut dyn Storage, account: &mut Account) -> Result<()> {
+        account.pending = None;
+        if let Some(recipient) = account.recipient.take() {
+            storage.remove(&token_key(&self.token(&account.view, &recipient.address)))?;
+        }
+        storage.remove(&waiting_key(&account.view))?;
+        series_ended(storage, &account.view)
+    }
+
+    pub(super) fn notify(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        mut account: Account,
+        address: String,
+        language: String,
+    ) -> Result<Outcome, Failure> {
+        if address.is_empty() {
+            self.forget_address(storage, &mut account)?;
+            account.save(storage)?;
+            return Ok(Response::Done.into());
+        }
+        require(self.settings.mail, Denial::Unsupported)?;
+        require(is_address(&address) && ["en", "de"].contains(&language.as_str()), Denial::Illegal)?;
+        let party = Party::of(from).number().to_be_bytes();
+        let allowances = [
+            self.allowance(now, "codes of mailbox", &[account.view.as_bytes()], MAIL_CODES_PER_DAY.into()),
+            self.allowance(now, "codes to address", &[address.to_lowercase().as_bytes()], MAIL_CODES_PER_DAY.into()),
+            self.allowance(now, "codes of party", &[&party], HUB_OPENINGS_PER_PARTY.into()),
+        ];
+        require(storage.spend(&allowances)?, Denial::Busy)?;
+        let recipient = Recipient { address: address.clone(), language: language.clone() };
+        let pending = Pending { recipient, asked: now, tries: 0 };
+        let code = self.code(&account.view, &pending);
+        account.pending = Some(pending);
+        account.save(storage)?;
+        Ok(Next::SendCode { address, language, code }.into())
+    }
+
+    pub(super) fn confirm(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        mut account: Account,
+        code: &str,
+    ) -> Result<(), Failure> {
+        let mut pending = account.pending.take().ok_or(Denial::Code)?;
+        let is_current = now.since_ms(pending.asked) <= MAIL_CODE_TTL_MS;
+        if !is_current || code.trim() != self.code(&account.view, &pending) {
+            pending.tries += 1;
+            account.pending = (is_current && pending.tries < MAIL_CODE_TRIES).then_some(pending);
+            account.save(storage)?;
+            return Err(Denial::Code.into());
+        }
+        self.forget_address(storage, &mut account)?;
+        let token = self.token(&account.view, &pending.recipient.address);
+        storage.write(&token_key(&token), &account.view, None)?;
+        account.recipient = Some(pending.recipient);
+        account.save(storage)?;
+        Ok(schedule_ending(storage, now, &account)?)
+    }
+}

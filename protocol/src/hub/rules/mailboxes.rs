@@ -1,0 +1,170 @@
+//! Opening and closing mailboxes.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    EMPLOYER_CODE_PREFIX, Failure, Hub, Invited, Result, admission, deposits,
+    mail::{Pending, Recipient},
+    marks::DAY_MS,
+    messages, require,
+    tables::Table,
+};
+use crate::{
+    hub::{
+        request::{Denial, Mailbox},
+        storage::Storage,
+    },
+    id::NodeId,
+    key::PublicKey,
+    limits::{HUB_OPENINGS_PER_PARTY, MAILBOX_IDLE_MS},
+    peer::{Contact, party::Party},
+    time::Timestamp,
+};
+
+/// What is kept of a member.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Account {
+    pub view: PublicKey,
+    node: NodeId,
+    /// The day of the last order, in days since 1970.
+    day: u64,
+    /// The first sequence of the latest series that was ever deposited.
+    pub series: u64,
+    pub recipient: Option<Recipient>,
+    pub pending: Option<Pending>,
+}
+
+fn account_key(view: &PublicKey) -> Vec<u8> {
+    Table::Mailbox.key(&[view.as_bytes()])
+}
+
+impl Account {
+    pub fn load(storage: &dyn Storage, view: &PublicKey) -> Result<Option<Account>> {
+        storage.read(&account_key(view))
+    }
+
+    pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
+        let idle = Timestamp::from_unix_ms((self.day + 1) * DAY_MS + MAILBOX_IDLE_MS);
+        storage.write(&account_key(&self.view), self, Some(idle))
+    }
+}
+
+/// A mailbox, as the operator sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MailboxUsage {
+    /// The member's view.
+    pub view: PublicKey,
+    /// The start of the day of the member's last order.
+    pub seen: Timestamp,
+    /// Waiting messages, in both directions.
+    pub messages: u64,
+    /// Their bytes.
+    pub bytes: u64,
+    /// Whether leases are deposited.
+    pub has_series: bool,
+}
+
+impl Hub {
+    /// Whether a view has a mailbox.
+    pub fn has_mailbox(&self, storage: &dyn Storage, view: &PublicKey) -> Result<bool> {
+        storage.contains(&account_key(view))
+    }
+
+    /// A page of the mailboxes, in the order of their views.
+    pub fn mailboxes(
+        &self,
+        storage: &dyn Storage,
+        after: Option<&PublicKey>,
+        limit: usize,
+    ) -> Result<Vec<MailboxUsage>> {
+        let after = after.map(account_key);
+        let accounts = storage.rows_after::<Account>(&Table::Mailbox.key(&[]), after.as_deref(), limit)?;
+        let usage = |(_, account): (Vec<u8>, Account)| {
+            let (messages, bytes) = messages::usage(storage, &account.view)?;
+            let has_series = deposits::load(storage, &account.view)?.is_some();
+            let seen = Timestamp::from_unix_ms(account.day * DAY_MS);
+            Ok(MailboxUsage { view: account.view, seen, messages, bytes, has_series })
+        };
+        accounts.into_iter().map(usage).collect()
+    }
+
+    /// Closes a mailbox for the operator, and says whether it existed. Its view cannot open one for [`MAILBOX_IDLE_MS`].
+    pub fn remove(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<bool> {
+        let existed = self.close(storage, view)?;
+        if existed {
+            storage.remember(&self.mark("removed", &[view.as_bytes()]), now.plus_ms(MAILBOX_IDLE_MS))?;
+        }
+        Ok(existed)
+    }
+
+    /// The account of an order's signer, which is then not idle. It is written once a day, so that most fetches write nothing.
+    pub(super) fn visit(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Option<Account>> {
+        let Some(mut account) = Account::load(storage, view)? else { return Ok(None) };
+        let today = now.unix_ms() / DAY_MS;
+        if account.day < today {
+            account.day = today;
+            account.save(storage)?;
+        }
+        Ok(Some(account))
+    }
+
+    pub(super) fn open(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        view: PublicKey,
+        code: &str,
+        node: NodeId,
+    ) -> Result<(), Failure> {
+        let account = match Account::load(storage, &view)? {
+            Some(account) if account.node == node => return Ok(()),
+            Some(account) => {
+                storage.remove(&admission::member_key(&account.node, &view))?;
+                Account { node, ..account }
+            }
+            None => {
+                require(!storage.contains(&self.mark("removed", &[view.as_bytes()]))?, Denial::NotMember)?;
+                require(!self.is_full(storage)?, Denial::Full)?;
+                if !admission::redeem(storage, now, code, Invited::Members)? {
+                    require(!self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX), Denial::Code)?;
+                    let party = Party::of(from).number().to_be_bytes();
+                    let openings = self.allowance(now, "openings", &[&party], HUB_OPENINGS_PER_PARTY.into());
+                    require(storage.spend(&[openings])?, Denial::Busy)?;
+                }
+                Account { view, node, day: now.unix_ms() / DAY_MS, series: 0, recipient: None, pending: None }
+            }
+        };
+        storage.write(&admission::member_key(&account.node, &view), &view, None)?;
+        Ok(account.save(storage)?)
+    }
+
+    pub(super) fn status(&self, storage: &dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Mailbox> {
+        let recipient = Account::load(storage, view)?.and_then(|account| account.recipient);
+        let deposit = deposits::load(storage, view)?.filter(|deposit| now < deposit.expires);
+        Ok(Mailbox {
+            waiting: messages::waiting(storage, view)?,
+            series: deposit.map_or(0, |deposit| deposit.sequence),
+            withdrawn: deposits::ceiling(storage, view)?,
+            mail: recipient.map(|recipient| recipient.address).unwrap_or_default(),
+        })
+    }
+
+    /// Deletes all of a mailbox but its erasure requests and its withdrawal, and says whether it existed.
+    pub(super) fn close(&self, storage: &mut dyn Storage, view: &PublicKey) -> Result<bool> {
+        let Some(mut account) = Account::load(storage, view)? else { return Ok(false) };
+        self.forget_address(storage, &mut account)?;
+        deposits::end(storage, view)?;
+        messages::clear(storage, view)?;
+        storage.remove(&admission::member_key(&account.node, view))?;
+        storage.remove(&account_key(view))
+    }
+
+    pub(super) fn close_idle(&self, storage: &mut dyn Storage, key: &[u8]) -> Result<()> {
+        if let Some(account) = storage.read::<Account>(key)? {
+            self.close(storage, &account.view)?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,355 @@
+//! Messages in a mailbox: who has room, who gives way, fetching and acknowledging.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Effect, Failure, Hub, Result, admission, mail,
+    marks::Allowance,
+    require,
+    tables::{ALL, Table, damaged},
+};
+use crate::{
+    hub::{
+        request::{Denial, Response, Stored},
+        sealed::Sealed,
+        storage::Storage,
+    },
+    id::Id,
+    key::PublicKey,
+    limits::{
+        HUB_FETCH_MAX, MAILBOX_BYTES_MAX, MAILBOX_ERASURE_BYTES_MAX, MAILBOX_ERASURE_TTL_MS,
+        MAILBOX_MESSAGE_TTL_MS, MAILBOX_MESSAGES_MAX, SEALED_BYTES_MAX, STRANGER_MESSAGE_BYTES_MAX,
+        STRANGER_MESSAGES_KEPT, STRANGER_MESSAGES_PER_HUB, STRANGER_MESSAGES_PER_MAILBOX,
+    },
+    peer::{Contact, party::Party},
+    time::Timestamp,
+};
+
+/// A message for a member.
+pub(super) struct Incoming {
+    pub member: PublicKey,
+    pub conversation: PublicKey,
+    pub message: Sealed,
+    /// Whether it causes an e-mail.
+    pub notifies: bool,
+}
+
+/// The messages of one mailbox for one receiver, in order: the start of their keys.
+pub(super) struct Queue(Vec<u8>);
+
+const TO_MEMBER: u8 = 0;
+const FROM_MEMBER: u8 = 1;
+
+impl Queue {
+    pub fn to_member(member: &PublicKey) -> Self {
+        Queue(Table::Head.key(&[member.as_bytes(), &[TO_MEMBER]]))
+    }
+
+    fn to_conversation(member: &PublicKey, conversation: &PublicKey) -> Self {
+        Queue(Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER, 0], conversation.as_bytes()]))
+    }
+
+    pub fn to_node(member: &PublicKey, node: &[u8; 32]) -> Self {
+        Queue(Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER, 1], node]))
+    }
+
+    fn of_signer(member: &PublicKey, signer: &PublicKey) -> Self {
+        if member == signer { Queue::to_member(member) } else { Queue::to_conversation(member, signer) }
+    }
+
+    pub fn heads(&self, storage: &dyn Storage, limit: usize) -> Result<Vec<(Vec<u8>, Head)>> {
+        storage.rows(&self.0, limit)
+    }
+}
+
+/// The room of a mailbox that a message takes. Each kind has its own, so that none crowds out another.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Room {
+    Stranger,
+    Established,
+    Reply,
+    Erasure,
+}
+
+/// What is known of a message.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Head {
+    pub id: Id,
+    at: Timestamp,
+    bytes: usize,
+    room: Room,
+    party: u64,
+    conversation: PublicKey,
+}
+
+impl Head {
+    pub fn new(at: Timestamp, body: &[u8], room: Room, conversation: PublicKey) -> Self {
+        Head { id: Id::of(body), at, bytes: body.len(), room, party: 0, conversation }
+    }
+}
+
+/// The key of a body has the number with which the key of its head ends.
+fn body_key(head_key: &[u8]) -> Vec<u8> {
+    Table::Body.key(&[&head_key[head_key.len() - 8..]])
+}
+
+pub(super) fn body(storage: &dyn Storage, head_key: &[u8]) -> Result<Vec<u8>> {
+    storage.get(&body_key(head_key))?.ok_or_else(|| damaged("a message has no body"))
+}
+
+pub(super) fn append(storage: &mut dyn Storage, queue: &Queue, head: &Head, body: &[u8]) -> Result<()> {
+    let counter = Table::State.key(&[b"number"]);
+    let number = storage.read::<u64>(&counter)?.unwrap_or(0);
+    storage.write(&counter, &(number + 1), None)?;
+    let key = [queue.0.as_slice(), number.to_be_bytes().as_slice()].concat();
+    let ttl_ms = if head.room == Room::Erasure { MAILBOX_ERASURE_TTL_MS } else { MAILBOX_MESSAGE_TTL_MS };
+    storage.write(&key, head, Some(head.at.plus_ms(ttl_ms)))?;
+    storage.put(&body_key(&key), body)?;
+    storage.add_to_total(Table::Body, head.bytes as i64)
+}
+
+pub(super) fn delete(storage: &mut dyn Storage, key: &[u8]) -> Result<()> {
+    let Some(head) = storage.read::<Head>(key)? else { return Ok(()) };
+    storage.delete(&body_key(key))?;
+    storage.remove(key)?;
+    storage.add_to_total(Table::Body, -(head.bytes as i64))
+}
+
+fn all_heads(storage: &dyn Storage, member: &PublicKey) -> Result<Vec<(Vec<u8>, Head)>> {
+    storage.rows(&Table::Head.key(&[member.as_bytes()]), ALL)
+}
+
+/// Deletes all of a mailbox's messages but erasure requests.
+pub(super) fn clear(storage: &mut dyn Storage, member: &PublicKey) -> Result<()> {
+    for (key, head) in all_heads(storage, member)? {
+        if head.room != Room::Erasure {
+            delete(storage, &key)?;
+        }
+    }
+    Ok(())
+}
+
+/// Messages and bytes, in both directions.
+pub(super) fn usage(storage: &dyn Storage, member: &PublicKey) -> Result<(u64, u64)> {
+    let heads = all_heads(storage, member)?;
+    Ok((heads.len() as u64, heads.iter().map(|(_, head)| head.bytes as u64).sum()))
+}
+
+pub(super) fn waiting(storage: &dyn Storage, member: &PublicKey) -> Result<u32> {
+    Ok(u32::try_from(Queue::to_member(member).heads(storage, ALL)?.len()).unwrap_or(u32::MAX))
+}
+
+/// Whether `new` fits beside the heads that `counts`, in one of `shares` equal parts of a direction.
+fn fits(heads: &[(Vec<u8>, Head)], new: &Head, shares: usize, counts: impl Fn(&Head) -> bool) -> bool {
+    let others = heads.iter().map(|(_, head)| head).filter(|head| head.room == new.room && counts(head));
+    let (count, bytes) = others.fold((1, new.bytes), |(count, bytes), head| (count + 1, bytes + head.bytes));
+    count <= MAILBOX_MESSAGES_MAX / shares && bytes <= MAILBOX_BYTES_MAX / shares
+}
+
+/// Established conversations have half of the room, and one of them half of that.
+pub(super) fn fits_established(heads: &[(Vec<u8>, Head)], new: &Head) -> bool {
+    fits(heads, new, 2, |_| true) && fits(heads, new, 4, |head| head.conversation == new.conversation)
+}
+
+pub(super) fn fetch(storage: &mut dyn Storage, member: &PublicKey, signer: &PublicKey) -> Result<Response> {
+    let heads = Queue::of_signer(member, signer).heads(storage, HUB_FETCH_MAX + 1)?;
+    let (mut messages, mut bytes) = (Vec::new(), 0);
+    for (key, head) in heads.iter().take(HUB_FETCH_MAX) {
+        bytes += head.bytes;
+        if bytes > SEALED_BYTES_MAX {
+            break;
+        }
+        let message = Sealed::from_bytes(body(storage, key)?).map_err(damaged)?;
+        messages.push(Stored { at: head.at, party: head.party, message });
+    }
+    if member == signer {
+        mail::fetched(storage, member)?;
+    }
+    Ok(Response::Messages { more: messages.len() < heads.len(), messages })
+}
+
+impl Hub {
+    fn acknowledged(&self, queue: &Queue, id: &Id) -> Vec<u8> {
+        self.mark("acknowledged", &[&id.0, &queue.0])
+    }
+
+    fn established(&self, member: &PublicKey, conversation: &PublicKey) -> Vec<u8> {
+        self.mark("established", &[member.as_bytes(), conversation.as_bytes()])
+    }
+
+    /// Whether a message is waiting, or was acknowledged. The latter is remembered for as long as its sender repeats it.
+    fn is_repeat(
+        &self,
+        storage: &mut dyn Storage,
+        queue: &Queue,
+        heads: &[(Vec<u8>, Head)],
+        new: &Head,
+    ) -> Result<bool> {
+        let mark = self.acknowledged(queue, &new.id);
+        if storage.contains(&mark)? {
+            storage.remember(&mark, new.at.plus_ms(MAILBOX_MESSAGE_TTL_MS))?;
+            return Ok(true);
+        }
+        Ok(heads.iter().any(|(key, head)| head.id == new.id && key.starts_with(&queue.0)))
+    }
+
+    /// Up to the mailbox's own room, every check is the same whether or not the mailbox exists.
+    pub(super) fn put(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        incoming: &Incoming,
+    ) -> Result<Vec<Effect>, Failure> {
+        let Incoming { member, conversation, message, notifies } = incoming;
+        let is_established = storage.contains(&self.established(member, conversation))?;
+        let room = if is_established { Room::Established } else { Room::Stranger };
+        let party = Party::of(from).number().to_be_bytes();
+        let mut head = Head::new(now, message.as_bytes(), room, *conversation);
+        head.party = self.keyed_number("party", &[member.as_bytes(), &party]);
+
+        let charged = self.mark("charged", &[member.as_bytes(), &head.id.0]);
+        let mut allowances = Vec::new();
+        if !is_established {
+            allowances = self.allowances_of_stranger(storage, now, from, member)?;
+            require(head.bytes <= STRANGER_MESSAGE_BYTES_MAX, Denial::TooLarge)?;
+            if storage.contains(&charged)? {
+                allowances.clear();
+            }
+            require(storage.allows(&allowances)?, Denial::Busy)?;
+        }
+
+        let queue = Queue::to_member(member);
+        let heads = queue.heads(storage, ALL)?;
+        let is_new = self.has_mailbox(storage, member)? && !self.is_repeat(storage, &queue, &heads, &head)?;
+        if is_new || !allowances.is_empty() {
+            require(self.has_room(storage, head.bytes)?, Denial::Full)?;
+        }
+        if is_new {
+            if is_established {
+                require(fits_established(&heads, &head), Denial::Full)?;
+            } else if !fits(&heads, &head, 2, |_| true) {
+                let displaced = self.displaced(storage, member, &heads, &head)?.ok_or(Denial::Full)?;
+                delete(storage, displaced)?;
+            }
+            append(storage, &queue, &head, message.as_bytes())?;
+        }
+        if !allowances.is_empty() {
+            storage.spend(&allowances)?;
+            storage.remember(&charged, now.plus_ms(MAILBOX_MESSAGE_TTL_MS))?;
+        }
+        let is_mail_due = is_new && *notifies && mail::arrived(storage, now, member)?;
+        Ok(is_mail_due.then_some(Effect::MailDue).into_iter().collect())
+    }
+
+    fn allowances_of_stranger(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        member: &PublicKey,
+    ) -> Result<Vec<Allowance>, Failure> {
+        let party = Party::of(from).number().to_be_bytes();
+        let mut allowances = vec![
+            self.allowance(now, "mailbox", &[&party, member.as_bytes()], STRANGER_MESSAGES_PER_MAILBOX as u64),
+            self.allowance(now, "hub", &[&party], STRANGER_MESSAGES_PER_HUB as u64),
+        ];
+        if self.settings.members_only {
+            let payer = admission::payer(storage, &from.node)?.ok_or(Denial::NotMember)?;
+            allowances.push(self.allowance(now, "puts", &[&payer], self.settings.puts_per_day.into()));
+        }
+        Ok(allowances)
+    }
+
+    /// The message that gives way to a stranger's: the newest of the party with most, if that party keeps at least as many as the
+    /// newcomer's then has. One suffices, since strangers' messages fill their room by number before they do by size.
+    fn displaced<'a>(
+        &self,
+        storage: &dyn Storage,
+        member: &PublicKey,
+        heads: &'a [(Vec<u8>, Head)],
+        new: &Head,
+    ) -> Result<Option<&'a [u8]>> {
+        let mut parties: BTreeMap<u64, Vec<&[u8]>> = BTreeMap::new();
+        for (key, head) in heads {
+            if head.room == Room::Stranger && !storage.contains(&self.established(member, &head.conversation))? {
+                parties.entry(head.party).or_default().push(key);
+            }
+        }
+        let kept = STRANGER_MESSAGES_KEPT.max(1 + parties.get(&new.party).map_or(0, Vec::len));
+        let most = parties.into_values().max_by_key(Vec::len).filter(|keys| keys.len() > kept);
+        Ok(most.and_then(|keys| keys.last().copied()))
+    }
+
+    pub(super) fn reply(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        member: &PublicKey,
+        conversation: &PublicKey,
+        message: &Sealed,
+        is_erasure: bool,
+    ) -> Result<(), Failure> {
+        require(member != conversation, Denial::Illegal)?;
+        let room = if is_erasure { Room::Erasure } else { Room::Reply };
+        let head = Head::new(now, message.as_bytes(), room, *conversation);
+        self.send(storage, member, &Queue::to_conversation(member, conversation), &head, message.as_bytes())
+    }
+
+    /// Keeps a member's message, which establishes its conversation. A full hub still takes erasure requests.
+    pub(super) fn send(
+        &self,
+        storage: &mut dyn Storage,
+        member: &PublicKey,
+        queue: &Queue,
+        head: &Head,
+        body: &[u8],
+    ) -> Result<(), Failure> {
+        let is_erasure = head.room == Room::Erasure;
+        require(!is_erasure || head.bytes <= MAILBOX_ERASURE_BYTES_MAX, Denial::TooLarge)?;
+        let heads = storage.rows(&Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER]]), ALL)?;
+        if !self.is_repeat(storage, queue, &heads, head)? {
+            let has_room = is_erasure || self.has_room(storage, head.bytes)?;
+            require(has_room && fits(&heads, head, 1, |_| true), Denial::Full)?;
+            append(storage, queue, head, body)?;
+        }
+        let until = head.at.plus_ms(MAILBOX_ERASURE_TTL_MS);
+        Ok(storage.remember(&self.established(member, &head.conversation), until)?)
+    }
+
+    pub(super) fn acknowledge(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        member: &PublicKey,
+        signer: &PublicKey,
+        ids: &[Id],
+    ) -> Result<(), Failure> {
+        require(ids.len() <= HUB_FETCH_MAX, Denial::Illegal)?;
+        let queue = Queue::of_signer(member, signer);
+        for (key, head) in queue.heads(storage, ALL)? {
+            if ids.contains(&head.id) {
+                self.delivered(storage, now, &queue, &key, &head)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Deletes a message and remembers its id.
+    pub(super) fn delivered(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        queue: &Queue,
+        key: &[u8],
+        head: &Head,
+    ) -> Result<()> {
+        delete(storage, key)?;
+        storage.remember(&self.acknowledged(queue, &head.id), now.plus_ms(MAILBOX_MESSAGE_TTL_MS))
+    }
+}
+
+const _: () = assert!(MAILBOX_MESSAGES_MAX * STRANGER_MESSAGE_BYTES_MAX <= MAILBOX_BYTES_MAX);

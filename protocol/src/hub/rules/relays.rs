@@ -1,0 +1,210 @@
+//! Requests that the hub can read: those to and from nodes of earlier releases, and those that it forwards.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Effect, Failure, Hub, ORDERS, Result, Work, cost,
+    messages::{self, Head, Incoming, Queue, Room},
+    node_key, require,
+    tables::{ALL, Table, damaged},
+};
+use crate::{
+    extension::Envelope,
+    hub::{
+        request::Denial,
+        sealed::{Body, SealError, Sealed},
+        storage::Storage,
+    },
+    id::{Id, NodeId},
+    key::PublicKey,
+    limits::{BUDGETS_MAX, HUB_RELAY_RETRY_MAX_MS, STRANGER_MESSAGE_BYTES_MAX},
+    message::{Refusal, Request, Response},
+    peer::{Contact, party::Party},
+    time::Timestamp,
+};
+
+/// How a plain `recall` begins: a map of one entry, its name.
+const RECALL: &[u8] = b"\xa1\x66recall";
+
+/// How the plain requests of a conversation begin.
+const CONVERSATION: [&[u8]; 3] = [b"\xa1\x67inquire", b"\xa1\x66letter", RECALL];
+
+/// The time before the second try; it doubles with each further one.
+const FIRST_RETRY_MS: u64 = 5000;
+
+/// A request to send for a member.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Relay {
+    /// The receiver.
+    pub to: NodeId,
+    /// The request.
+    pub request: Vec<u8>,
+    member: PublicKey,
+}
+
+/// That a member has requests for a node.
+#[derive(Serialize, Deserialize)]
+struct Route {
+    to: NodeId,
+    member: PublicKey,
+    tries: u32,
+}
+
+impl Route {
+    fn key(&self) -> Vec<u8> {
+        Table::Queue.key(&[&node_key(&self.to), self.member.as_bytes()])
+    }
+
+    fn queue(&self) -> Queue {
+        Queue::to_node(&self.member, &node_key(&self.to))
+    }
+}
+
+fn is_extension(request: &[u8], names: [&str; 2]) -> bool {
+    Envelope::decode(request).is_ok_and(|envelope| names.contains(&envelope.name()))
+}
+
+/// A hub is no general proxy.
+pub(super) fn is_forwarded(request: &[u8]) -> bool {
+    is_extension(request, ["apply", "advert"])
+}
+
+/// A node of an earlier release has no conversation key. Its own key stands in.
+fn conversation_of(node: &NodeId) -> PublicKey {
+    node.key().unwrap_or_else(|| PublicKey::from_bytes(node_key(node)))
+}
+
+impl Hub {
+    /// Whether bytes are meant as a plain `inquire`, `letter` or `recall`.
+    pub fn is_unsealed(bytes: &[u8]) -> bool {
+        CONVERSATION.iter().any(|prefix| bytes.starts_with(prefix))
+    }
+
+    /// Seals a plain request to the member for whom it is, and answers alike if there is none.
+    ///
+    /// `None` for a request that the node answers itself: one for any of its `own` keys, another kind, or an illegal one.
+    pub fn unsealed(
+        &mut self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        bytes: &[u8],
+        own: &[PublicKey],
+    ) -> Result<Option<(Response, Vec<Effect>)>> {
+        let refused = |refusal| Ok(Some((Response::Refused(refusal), Vec::new())));
+        if !Hub::is_unsealed(bytes) {
+            return Ok(None);
+        }
+        if self.strangers.take(Party::of(from), cost(bytes), ORDERS, now, BUDGETS_MAX) != Some(true) {
+            return refused(Refusal::Busy);
+        }
+        let Ok(request) = Request::decode(bytes) else { return Ok(None) };
+        let member = match &request {
+            Request::Inquire(inquiry) => inquiry.body().view(),
+            Request::Letter { letter, .. } => letter.body().to(),
+            Request::Recall(recall) => recall.body().seeker,
+            _ => return Ok(None),
+        };
+        if own.contains(&member) {
+            return Ok(None);
+        }
+        if let Request::Inquire(inquiry) = &request {
+            // Without an invitation it asks for proof at once, which a lease never allows. No node keeps such an inquiry.
+            if inquiry.body().invitation().is_none() {
+                return Ok(Some((Response::Received, Vec::new())));
+            }
+            if !inquiry.body().is_current(now) {
+                return refused(Refusal::NotCurrent);
+            }
+        }
+        let Ok(message) = self.seal(member, Body::Unsealed { node: from.node.clone(), bytes: bytes.to_vec() }) else {
+            return refused(Refusal::Malformed);
+        };
+        let incoming = Incoming { member, conversation: conversation_of(&from.node), message, notifies: true };
+        let result = self.put(storage, now, from, &incoming);
+        match self.counted(result)? {
+            Ok(effects) => Ok(Some((Response::Received, effects))),
+            Err(Denial::NotMember) => refused(Refusal::NotKept),
+            Err(Denial::TooLarge) => refused(Refusal::Malformed),
+            Err(_) => refused(Refusal::Busy),
+        }
+    }
+
+    /// The requests to send now: the oldest of each member for each node, so that they arrive in order. Each is due again later, so a
+    /// failure needs no report.
+    pub fn due_relays(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<Relay>> {
+        let mut relays = Vec::new();
+        for (key, mut route) in storage.due_rows::<Route>(Work::Relays, now, limit)? {
+            let Some((oldest, _)) = route.queue().heads(storage, 1)?.pop() else {
+                storage.remove(&key)?;
+                continue;
+            };
+            let wait_ms = (FIRST_RETRY_MS << route.tries.min(16)).min(HUB_RELAY_RETRY_MAX_MS);
+            route.tries = route.tries.saturating_add(1);
+            storage.write(&key, &route, Some(now.plus_ms(wait_ms)))?;
+            relays.push(Relay { request: messages::body(storage, &oldest)?, to: route.to, member: route.member });
+        }
+        Ok(relays)
+    }
+
+    /// Seals a response to the member, and makes the next request for that node due. After `busy`, or while the member's mailbox is
+    /// full, the request stays and is sent again.
+    pub fn relayed(&self, storage: &mut dyn Storage, now: Timestamp, relay: &Relay, response: &[u8]) -> Result<()> {
+        let route = Route { to: relay.to.clone(), member: relay.member, tries: 0 };
+        let (queue, request) = (route.queue(), Id::of(&relay.request));
+        let oldest = queue.heads(storage, 1)?.pop().filter(|(_, head)| head.id == request);
+        let Some((key, head)) = oldest else { return Ok(()) };
+        if response == Response::Refused(Refusal::Busy).encode() {
+            return Ok(());
+        }
+        // After a mailbox is closed, only its erasure requests are left, and nobody fetches their responses.
+        if self.has_mailbox(storage, &relay.member)? {
+            let is_legal = response.len() <= STRANGER_MESSAGE_BYTES_MAX;
+            let bytes = if is_legal { response.to_vec() } else { Response::Refused(Refusal::Malformed).encode() };
+            let message = self.seal(relay.member, Body::Response { request, bytes }).map_err(damaged)?;
+            let new = Head::new(now, message.as_bytes(), Room::Established, conversation_of(&relay.to));
+            let inbox = Queue::to_member(&relay.member);
+            if !messages::fits_established(&inbox.heads(storage, ALL)?, &new) {
+                return Ok(());
+            }
+            messages::append(storage, &inbox, &new, message.as_bytes())?;
+        }
+        self.delivered(storage, now, &queue, &key, &head)?;
+        storage.write(&route.key(), &route, Some(now))
+    }
+
+    /// Makes the requests for a node due that has connected, and says whether there are any.
+    pub fn connected(&self, storage: &mut dyn Storage, now: Timestamp, node: &NodeId) -> Result<bool> {
+        let routes = storage.rows::<Route>(&Table::Queue.key(&[&node_key(node)]), ALL)?;
+        for (key, _) in &routes {
+            storage.reschedule(key, now)?;
+        }
+        Ok(!routes.is_empty())
+    }
+
+    pub(super) fn relay(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        member: &PublicKey,
+        to: NodeId,
+        request: &[u8],
+    ) -> Result<(), Failure> {
+        let is_relayed = (Hub::is_unsealed(request) && Request::decode(request).is_ok())
+            || is_extension(request, ["attachment", "last-message"]);
+        require(is_relayed && to != self.id && member.agreement().is_some(), Denial::Illegal)?;
+        let room = if request.starts_with(RECALL) { Room::Erasure } else { Room::Reply };
+        let head = Head::new(now, request, room, conversation_of(&to));
+        let route = Route { to, member: *member, tries: 0 };
+        self.send(storage, member, &route.queue(), &head, request)?;
+        if !storage.contains(&route.key())? {
+            storage.write(&route.key(), &route, Some(now))?;
+        }
+        Ok(())
+    }
+
+    fn seal(&self, member: PublicKey, body: Body) -> Result<Sealed, SealError> {
+        Sealed::new(&self.node, member, self.node.public(), Vec::new(), body)
+    }
+}

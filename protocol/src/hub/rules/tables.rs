@@ -1,0 +1,227 @@
+//! The hub's tables, inside the one table of a [`Storage`].
+//!
+//! A key is a table's letter and parts of fixed length. A value is the instant at which the row is due, then CBOR. Each due row has a
+//! timer, whose key begins with that instant. The letters and layouts are stored, so they never change.
+
+use serde::{Serialize, de::DeserializeOwned};
+
+use super::{Result, Work};
+use crate::{
+    hub::storage::{Storage, StorageError},
+    time::Timestamp,
+    wire,
+};
+
+/// The instant of a row that is never due.
+const NEVER: u64 = u64::MAX;
+
+/// A limit for ranges that the rules bound otherwise.
+pub(super) const ALL: usize = 1 << 30;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+#[repr(u8)]
+pub(super) enum Table {
+    /// By node and view: members' nodes.
+    Admitted = b'a',
+    /// By number: the bytes of a message, raw. Its total is bytes.
+    Body = b'b',
+    /// By table: its total.
+    Total = b'c',
+    /// By view.
+    Deposit = b'd',
+    /// By node.
+    Employer = b'e',
+    /// By node: the first hubs for which this one stands by.
+    First = b'f',
+    /// By view, side, receiver and number: what is known of a message.
+    Head = b'h',
+    /// By the hash of the code.
+    Invitation = b'i',
+    /// By token: the view that it hides.
+    Token = b'k',
+    /// By view and position, raw. Its total is bytes.
+    Lease = b'l',
+    /// By view.
+    Mailbox = b'm',
+    /// By view and kind: e-mails to send.
+    Notification = b'n',
+    /// One row each: the next message's number, and the audience.
+    State = b'o',
+    /// By node and view: relayed requests are waiting.
+    Queue = b'q',
+    /// By a keyed hash: a fact or a daily count, which expires.
+    Mark = b'r',
+    /// By first hub and view.
+    Standby = b's',
+    /// By work, instant and the key of the row.
+    Timer = b't',
+    /// By view: the ceiling.
+    Withdrawn = b'w',
+}
+
+impl Table {
+    pub fn key(self, parts: &[&[u8]]) -> Vec<u8> {
+        [[self as u8].as_slice(), parts.concat().as_slice()].concat()
+    }
+
+    pub fn has(self, key: &[u8]) -> bool {
+        key.first() == Some(&(self as u8))
+    }
+}
+
+/// Tables whose total is their number of rows.
+const COUNTED: [Table; 6] =
+    [Table::Deposit, Table::Employer, Table::Head, Table::Invitation, Table::Mailbox, Table::Mark];
+
+fn timers(work: Work) -> Vec<u8> {
+    Table::Timer.key(&[&[work as u8]])
+}
+
+fn timer(key: &[u8], at: u64) -> Vec<u8> {
+    let works = [
+        (Table::Deposit, Work::Leases),
+        (Table::First, Work::Probes),
+        (Table::Queue, Work::Relays),
+        (Table::Notification, Work::Mails),
+    ];
+    let work = works.into_iter().find(|(table, _)| table.has(key)).map_or(Work::Expiry, |(_, work)| work);
+    [timers(work).as_slice(), at.to_be_bytes().as_slice(), key].concat()
+}
+
+/// The first key after all that begin with `prefix`.
+fn end_of(prefix: &[u8]) -> Vec<u8> {
+    let mut end = prefix.to_vec();
+    while let Some(last) = end.pop() {
+        if last < u8::MAX {
+            end.push(last + 1);
+            break;
+        }
+    }
+    end
+}
+
+pub(super) fn damaged(what: impl std::fmt::Display) -> StorageError {
+    StorageError(format!("a row is damaged: {what}"))
+}
+
+/// A leading number, and the rest.
+fn split(bytes: &[u8]) -> Result<(u64, &[u8])> {
+    let (number, rest) = bytes.split_first_chunk::<8>().ok_or_else(|| damaged("it is too short"))?;
+    Ok((u64::from_be_bytes(*number), rest))
+}
+
+fn decode<T: DeserializeOwned>(value: &[u8]) -> Result<T> {
+    wire::decode_kept(split(value)?.1).map_err(damaged)
+}
+
+impl dyn Storage + '_ {
+    pub(super) fn read<T: DeserializeOwned>(&self, key: &[u8]) -> Result<Option<T>> {
+        self.get(key)?.map(|value| decode(&value)).transpose()
+    }
+
+    pub(super) fn contains(&self, key: &[u8]) -> Result<bool> {
+        Ok(self.get(key)?.is_some())
+    }
+
+    /// The rows whose keys begin with `prefix`.
+    pub(super) fn rows<T: DeserializeOwned>(&self, prefix: &[u8], limit: usize) -> Result<Vec<(Vec<u8>, T)>> {
+        self.rows_after(prefix, None, limit)
+    }
+
+    pub(super) fn rows_after<T: DeserializeOwned>(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<(Vec<u8>, T)>> {
+        let from = after.map_or_else(|| prefix.to_vec(), |key| [key, [0].as_slice()].concat());
+        let rows = self.range(&from, &end_of(prefix), limit)?;
+        rows.into_iter().map(|(key, value)| Ok((key, decode(&value)?))).collect()
+    }
+
+    pub(super) fn write<T: Serialize>(&mut self, key: &[u8], row: &T, due: Option<Timestamp>) -> Result<()> {
+        self.write_encoded(key, &wire::encode(row), due)
+    }
+
+    fn write_encoded(&mut self, key: &[u8], row: &[u8], due: Option<Timestamp>) -> Result<()> {
+        let at = due.map_or(NEVER, Timestamp::unix_ms);
+        let value = [at.to_be_bytes().as_slice(), row].concat();
+        let was_at = match self.get(key)? {
+            Some(old) if old == value => return Ok(()),
+            Some(old) => split(&old)?.0,
+            None => {
+                self.count_row(key, 1)?;
+                NEVER
+            }
+        };
+        if was_at != at && was_at != NEVER {
+            self.delete(&timer(key, was_at))?;
+        }
+        if was_at != at && at != NEVER {
+            // One byte, since some stores take an empty value for none.
+            self.put(&timer(key, at), &[0])?;
+        }
+        self.put(key, &value)
+    }
+
+    /// Changes when a row is due, if it exists.
+    pub(super) fn reschedule(&mut self, key: &[u8], due: Timestamp) -> Result<()> {
+        let Some(value) = self.get(key)? else { return Ok(()) };
+        self.write_encoded(key, split(&value)?.1, Some(due))
+    }
+
+    /// Whether the row existed.
+    pub(super) fn remove(&mut self, key: &[u8]) -> Result<bool> {
+        let Some(value) = self.get(key)? else { return Ok(false) };
+        let at = split(&value)?.0;
+        if at != NEVER {
+            self.delete(&timer(key, at))?;
+        }
+        self.delete(key)?;
+        self.count_row(key, -1)?;
+        Ok(true)
+    }
+
+    /// The keys of the rows that are due, earliest first.
+    pub(super) fn due(&self, work: Work, now: Timestamp, limit: usize) -> Result<Vec<Vec<u8>>> {
+        let from = timers(work);
+        let to = [from.as_slice(), (now.unix_ms() + 1).to_be_bytes().as_slice()].concat();
+        let rows = self.range(&from, &to, limit)?;
+        rows.iter().map(|(timer, _)| Ok(split(&timer[from.len()..])?.1.to_vec())).collect()
+    }
+
+    /// The rows that are due, earliest first.
+    pub(super) fn due_rows<T: DeserializeOwned>(
+        &self,
+        work: Work,
+        now: Timestamp,
+        limit: usize,
+    ) -> Result<Vec<(Vec<u8>, T)>> {
+        let with_row = |key: Vec<u8>| {
+            let row = self.read(&key)?.ok_or_else(|| damaged("a timer has no row"))?;
+            Ok((key, row))
+        };
+        self.due(work, now, limit)?.into_iter().map(with_row).collect()
+    }
+
+    pub(super) fn first_due(&self, work: Work) -> Result<Option<Timestamp>> {
+        let from = timers(work);
+        let Some((timer, _)) = self.range(&from, &end_of(&from), 1)?.pop() else { return Ok(None) };
+        Ok(Some(Timestamp::from_unix_ms(split(&timer[from.len()..])?.0)))
+    }
+
+    pub(super) fn total(&self, table: Table) -> Result<u64> {
+        let value = self.get(&Table::Total.key(&[&[table as u8]]))?;
+        value.map_or(Ok(0), |value| Ok(split(&value)?.0))
+    }
+
+    pub(super) fn add_to_total(&mut self, table: Table, change: i64) -> Result<()> {
+        let total = self.total(table)?.saturating_add_signed(change);
+        self.put(&Table::Total.key(&[&[table as u8]]), &total.to_be_bytes())
+    }
+
+    fn count_row(&mut self, key: &[u8], change: i64) -> Result<()> {
+        let table = COUNTED.into_iter().find(|table| table.has(key));
+        table.map_or(Ok(()), |table| self.add_to_total(table, change))
+    }
+}

@@ -1,0 +1,233 @@
+//! Walks `protocol/vectors/hub`, and holds the schema to the wire. `KNACK_BLESS=1` rewrites the files, otherwise they are compared.
+
+use std::{collections::BTreeMap, env, fs, path::PathBuf};
+
+use cddl::validate_cbor_from_slice;
+use knackmesh_protocol::{
+    hub::{
+        HubAddress,
+        request::{Action, Order, Request, Response},
+        sealed::{Body, Sealed, conversation_key},
+        withdrawals,
+    },
+    id::Id,
+    key::SecretKey,
+    limits::HUB_CHALLENGE_TTL_MS,
+    signed::Signed,
+    wire::{self, hex},
+};
+use serde_json::{Value, json};
+
+use crate::rules_fixture::*;
+
+/// Bytes as a case states them. A long run of zeros is a repetition.
+fn stated(bytes: &[u8]) -> Value {
+    let Some(from) = bytes.windows(64).position(|part| part == [0; 64]) else { return json!(hex(bytes)) };
+    let times = bytes[from..].iter().take_while(|byte| **byte == 0).count();
+    json!([hex(&bytes[..from]), { "repeat": "00", "times": times }, stated(&bytes[from + times..])])
+}
+
+fn bytes(value: &Value) -> Vec<u8> {
+    match value {
+        Value::String(digits) => wire::unhex(digits).unwrap(),
+        Value::Array(parts) => parts.iter().flat_map(bytes).collect(),
+        part => bytes(&part["repeat"]).repeat(usize::try_from(part["times"].as_u64().unwrap()).unwrap()),
+    }
+}
+
+fn secret(value: &Value) -> SecretKey {
+    SecretKey::from_seed(bytes(value).try_into().unwrap())
+}
+
+fn outcome(case: &Value) -> Value {
+    if let Some(inquiry) = case.get("inquiry") {
+        let key = conversation_key(&secret(&case["secret"]), Id(bytes(inquiry).try_into().unwrap()));
+        return json!({ "conversation": hex(key.public().as_bytes()) });
+    }
+    if let Some(sealed) = case.get("sealed") {
+        return match Sealed::from_bytes(bytes(sealed)).and_then(|sealed| sealed.open(&secret(&case["secret"]))) {
+            Ok(message) => json!({ "message": hex(&wire::encode(&message)) }),
+            Err(_) => json!({ "error": "illegal" }),
+        };
+    }
+    let mut bench = Bench::new();
+    let step = |step: &Value| {
+        bench.wait(start().plus_ms(step["at_ms"].as_u64().unwrap()).since_ms(bench.now));
+        let mut outcome = json!({});
+        if let Some(request) = step.get("request") {
+            outcome["response"] = match bench.send(&party(1), &bytes(request)) {
+                Response::Messages { messages, .. } => {
+                    json!({ "messages": messages.iter().map(|stored| stored.message.id()).collect::<Vec<_>>() })
+                }
+                other => json!(other),
+            };
+        }
+        let announced: Vec<_> = bench.announcements().iter().map(Signed::id).collect();
+        if !announced.is_empty() {
+            outcome["announced"] = json!(announced);
+        }
+        outcome
+    };
+    json!({ "steps": case["steps"].as_array().unwrap().iter().map(step).collect::<Vec<_>>() })
+}
+
+fn order(at_ms: u64, signer: u8, action: Action) -> Value {
+    let mut bench = Bench::new();
+    bench.wait(at_ms);
+    json!({ "at_ms": at_ms, "request": stated(&bench.signed(&key(signer), action)) })
+}
+
+fn cases() -> Vec<(&'static str, Value)> {
+    let (view, conversation) = (key(1), key(4).public());
+    let member = view.public();
+    let open = order(0, 1, opening(&view, ""));
+    let put = |at_ms, n| order(at_ms, 4, Action::Put { member, message: message(n) });
+    let fetch = |at_ms, signer| order(at_ms, signer, Action::Fetch { member });
+    let reply = |n, erasure| order(0, 1, Action::Reply { conversation, message: message(n), erasure });
+    let large = order(0, 4, Action::Put { member, message: message_of(9, 256 * 1024) });
+    let acknowledge = order(0, 1, Action::Acknowledge { member, ids: vec![message(1).id()] });
+    let series = series(&view, start(), 9);
+    let days = |days: u64| json!({ "at_ms": days * DAY_MS });
+    let late = json!({ "at_ms": HUB_CHALLENGE_TTL_MS + 1, "request": open["request"] });
+    let steps = |description: &str, steps: Value| json!({ "description": description, "steps": steps });
+
+    let sealed = Sealed::new(&key(2), member, conversation, Vec::new(), Body::Request(b"request".to_vec())).unwrap();
+    let mut flipped = sealed.as_bytes().to_vec();
+    flipped[100] ^= 1;
+    let opened = |description: &str, receiver: u8, sealed: &[u8]| {
+        json!({ "description": description, "secret": hex(&[receiver; 32]), "sealed": hex(sealed) })
+    };
+    let derived = json!({ "description": "the key of a conversation", "secret": hex(&[2; 32]), "inquiry": hex(&[7; 32]) });
+    vec![
+        ("conversation-key", derived),
+        ("sealed", opened("a request, sealed by the key whose seed is the byte 02, 32 times", 1, sealed.as_bytes())),
+        ("bad-sealed-bit", opened("one bit is flipped", 1, &flipped)),
+        ("bad-sealed-receiver", opened("it is for somebody else", 5, sealed.as_bytes())),
+        ("bad-sealed-size", opened("its length is no size class", 1, &sealed.as_bytes()[..128])),
+        ("challenge", steps("a challenge expires", json!([late]))),
+        (
+            "delivery",
+            steps(
+                "a message waits until it is acknowledged, and its repeat is not delivered",
+                json!([open, put(0, 1), fetch(0, 1), fetch(0, 1), acknowledge, put(DAY_MS, 1), fetch(DAY_MS, 1)]),
+            ),
+        ),
+        (
+            "stranger",
+            steps(
+                "a stranger's limits hold without a mailbox too",
+                json!([large, put(0, 1), put(0, 2), put(0, 3), put(0, 4), put(0, 5), put(0, 6), put(0, 1)]),
+            ),
+        ),
+        (
+            "established",
+            steps("a reply lifts the limit of size", json!([open, large, reply(1, false), large, fetch(0, 4)])),
+        ),
+        (
+            "erasure",
+            steps(
+                "an erasure request outlives the mailbox",
+                json!([open, reply(1, false), reply(2, true), order(0, 1, Action::Close), fetch(300 * DAY_MS, 4)]),
+            ),
+        ),
+        (
+            "series",
+            steps(
+                "leases are announced when they are due, and not after a withdrawal",
+                json!([
+                    open,
+                    order(0, 1, deposit(&series)),
+                    days(2),
+                    days(4),
+                    order(5 * DAY_MS, 1, Action::Withdraw(series.tombstones.clone())),
+                    order(5 * DAY_MS, 1, deposit(&series)),
+                    days(7),
+                ]),
+            ),
+        ),
+    ]
+}
+
+#[test]
+fn the_files_are_the_cases_with_their_outcomes() {
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/hub");
+    let written = cases().into_iter().map(|(name, mut case)| {
+        case["expect"] = outcome(&case);
+        assert_eq!(case["expect"].get("error").is_some(), name.starts_with("bad-"), "{name}");
+        (folder.join(format!("{name}.json")), format!("{case:#}\n"))
+    });
+    let written: BTreeMap<PathBuf, String> = written.collect();
+    if env::var_os("KNACK_BLESS").is_some() {
+        fs::create_dir_all(&folder).unwrap();
+        written.iter().for_each(|(path, text)| fs::write(path, text).unwrap());
+    }
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), written.len());
+    for (path, text) in written {
+        assert!(fs::read_to_string(&path).unwrap() == text, "{} changed; KNACK_BLESS=1 rewrites it", path.display());
+    }
+}
+
+/// Validates all samples as one map, since reading the schema takes a second.
+fn validate(samples: &[(&str, Vec<u8>)]) -> Result<(), String> {
+    let (mut rule, mut document) = (String::new(), vec![0xb8, u8::try_from(samples.len()).unwrap()]);
+    for (number, (name, bytes)) in samples.iter().enumerate() {
+        rule += &format!("\"{number}\": {name},\n");
+        document.extend(wire::encode(&number.to_string()).iter().chain(bytes));
+    }
+    let schema = format!("document = {{\n{rule}}}\n{}", include_str!("../../schema.cddl"));
+    validate_cbor_from_slice(&schema, &document, None).map_err(|error| error.to_string())
+}
+
+#[test]
+fn every_wire_type_is_as_the_schema_says() {
+    let (view, to, id) = (key(1), node(&key(4)), Id([7; 32]));
+    let (member, series) = (view.public(), series(&view, start(), 5));
+    let mut address = HubAddress::of(to.clone());
+    address.addresses = vec!["/dns/guild.example/tcp/4747".to_owned()];
+    address.url = Some("https://guild.example".to_owned());
+    let (leases, tombstones) = (series.leases[0].clone(), series.tombstones.clone());
+    let mut bench = Bench::new();
+    let (info, mut samples) = (bench.hub.info(start()), Vec::new());
+    let mut responses = vec![Response::Info(info.clone()), Response::Forwarded(vec![1]), Response::Addresses(Vec::new())];
+    for action in [
+        opening(&view, ""),
+        Action::Status,
+        Action::Join { code: "code".to_owned() },
+        Action::Put { member, message: message(1) },
+        Action::Receipt { member, message: message(2) },
+        Action::Reply { conversation: key(4).public(), message: message(3), erasure: false },
+        Action::Fetch { member },
+        Action::Acknowledge { member, ids: vec![id] },
+        Action::Deposit { leases, tombstones: tombstones.clone(), standby_for: Some(address.clone()) },
+        Action::Withdraw(tombstones.clone()),
+        Action::Notify { address: "ada@example.org".to_owned(), language: "en".to_owned() },
+        Action::Confirm { code: "12345678".to_owned() },
+        Action::Forward { to: to.clone(), request: vec![1] },
+        Action::Relay { to: to.clone(), request: vec![1] },
+        Action::Close,
+        Action::Locate(to.clone()),
+    ] {
+        let order = Order::sign(&view, node(&hub_key()), info.challenge, action).unwrap();
+        samples.push(("hub-order", order.bytes().to_vec()));
+        let response = bench.send(&party(1), &wire::encode(&Request::Order(order)));
+        if !responses.contains(&response) {
+            responses.push(response);
+        }
+    }
+    samples.extend(responses.iter().map(|response| ("hub-response", wire::encode(response))));
+    samples.push(("hub-request", wire::encode(&Request::Info)));
+    samples.push(("hub-request", bench.signed(&view, Action::Status)));
+    for body in [
+        Body::Request(vec![1]),
+        Body::Response { request: id, bytes: vec![1] },
+        Body::Unsealed { node: to, bytes: vec![1] },
+    ] {
+        let message = Sealed::new(&view, member, member, vec![address.clone()], body).unwrap().open(&view).unwrap();
+        samples.push(("mailbox-message", wire::encode(&message)));
+    }
+    samples.push(("withdrawals-request", wire::encode(&withdrawals::Request::Offer(vec![tombstones]))));
+    samples.push(("withdrawals-response", wire::encode(&withdrawals::Response::Taken)));
+    validate(&samples).unwrap();
+    samples.push(("hub-request", wire::encode(&DONE)));
+    assert!(validate(&samples).is_err());
+}
