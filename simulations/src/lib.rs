@@ -4,7 +4,8 @@
 //! from event to event, a network with latency, jitter, loss and partitions, people with credentials, and nodes that
 //! attack. Checks look at every output and stop the run with the seed and the instant at which a promise was broken.
 //!
-//! [`overlay`] is the lean mode beside it: hash-table look-ups alone, for a million nodes.
+//! [`overlay`] is the lean mode beside it: hash-table look-ups alone, for a million nodes. [`hubs`] is another: inquiries
+//! among people who are seldom online, with and without a hub.
 //!
 //! Invariants: one scenario has one history, byte for byte, which [`World::trace_hash`](world::World::trace_hash)
 //! names; whatever is random comes from a stream named by seed, node and purpose, so that one node more leaves the others
@@ -49,3 +50,5 @@ mod network;
 pub mod plan;
 
 pub mod run;
+
+pub mod hubs;

@@ -13,7 +13,7 @@ use std::{
 };
 
 use knackmesh_simulations::{
-    overlay,
+    hubs, overlay,
     plan::{Assignment, File, Full, Overlay, Plan, SHIPPED, Shipped},
     run::{Asked, Run},
 };
@@ -23,6 +23,7 @@ use serde_json::{Map, Value, json};
 fn small(fidelity: &str) -> Vec<Assignment> {
     let settings: &[&str] = match fidelity {
         "overlay" => &["population.nodes=1000", "look_ups=500"],
+        "hubs" => &["duration=5 d", "queries.0.until=36 h"],
         _ => &["population.issuers=3", "metrics.every=30 s"],
     };
     settings.iter().map(|setting| setting.parse().unwrap()).collect()
@@ -104,6 +105,7 @@ fn history(shipped: &Shipped) -> Value {
     let whole = shipped.plan(&[]).unwrap_or_else(|e| panic!("{}: {e}", shipped.name));
     let plan = shipped.plan(&small(whole.file.fidelity())).unwrap();
     match &plan.file {
+        File::Full(file) if file.is_about_hubs() => hubs(file),
         File::Full(file) => full(shipped.name, file),
         File::Overlay(file) => overlay(file),
     }
@@ -123,6 +125,19 @@ fn full(name: &str, file: &Full) -> Value {
         "hits": answered.map(|query| query.hits).sum::<usize>(),
         "spread": run.spread().len(),
         "known": run.spread().iter().filter(|spread| spread.known.is_some()).count(),
+    })
+}
+
+fn hubs(file: &Full) -> Value {
+    let mut run = hubs::Run::new(file, 1);
+    run.advance(u64::MAX);
+    let inquiries = run.inquiries();
+    json!({
+        "trace_hash": hex(run.trace_hash()),
+        "events": run.requests(),
+        "inquiries": inquiries.len(),
+        "with_hub": inquiries.iter().filter(|inquiry| inquiry.with_hub_ms.is_some()).count(),
+        "without_hub": inquiries.iter().filter(|inquiry| inquiry.without_hub_ms.is_some()).count(),
     })
 }
 

@@ -55,6 +55,7 @@ pub struct NodeRow {
 /// Replays a run to a moment.
 pub fn replay(plan: &Plan, seed: u64, until_ms: u64) -> Replayed {
     match &plan.file {
+        File::Full(file) if file.is_about_hubs() => replay_hubs(file, seed, until_ms),
         File::Full(file) => replay_full(file, seed, until_ms),
         File::Overlay(file) => replay_overlay(file, seed, until_ms),
     }
@@ -80,6 +81,20 @@ fn replay_overlay(file: &Overlay, seed: u64, until_ms: u64) -> Replayed {
         replayed.trace_hash = hex(&run.outcome().trace_hash);
     }
     replayed
+}
+
+/// Its nodes hold nothing that could be looked at.
+fn replay_hubs(file: &Full, seed: u64, until_ms: u64) -> Replayed {
+    let mut run = knackmesh_simulations::hubs::Run::new(file, seed);
+    run.advance(until_ms);
+    Replayed {
+        seed,
+        at_ms: run.now_ms(),
+        ending: if run.is_over() { Ending::Whole } else { Ending::Interrupted },
+        events: run.requests(),
+        trace_hash: hex(&run.trace_hash()),
+        nodes: Vec::new(),
+    }
 }
 
 fn replay_full(file: &Full, seed: u64, until_ms: u64) -> Replayed {

@@ -1,6 +1,7 @@
 //! One run, on this thread, against the clock on the wall.
 
 mod full;
+mod hubs;
 mod overlay;
 
 use std::{
@@ -50,6 +51,7 @@ trait Engine {
 /// Runs a plan to its end, to a broken promise, or until `stop` is set; whatever came of it is recorded.
 pub fn run(plan: &Plan, seed: u64, stop: &AtomicBool, tell: impl FnMut(Progress)) -> Record {
     match &plan.file {
+        File::Full(file) if file.is_about_hubs() => drive(plan, seed, || hubs::engine(file, seed), stop, tell),
         File::Full(file) => drive(plan, seed, || full::engine(file, seed), stop, tell),
         File::Overlay(file) => drive(plan, seed, || overlay::engine(file, seed), stop, tell),
     }

@@ -416,3 +416,16 @@ fn what_real_nodes_cannot_do_is_refused_before_anything_runs() {
     desk.fails(&["validate", "--set", "network.loss=1 %"], 2, &["real nodes cannot do this"]);
     desk.fails(&["validate"], 1, &["validation"]);
 }
+
+#[test]
+fn a_hub_carries_the_inquiries_of_people_who_are_never_online_together() {
+    let desk = Desk::new();
+    let shorter = ["--set", "duration=5 d", "--set", "queries.0.until=30 h", "--set", "queries.0.who=employer 0"];
+    let report = finish(desk.sim(&["run", "hubs", "--out", "a", "--json"]).args(shorter)).ok().json();
+    assert_eq!(report["summary"]["answered_with_hub_share"], 1.0, "{report:#}");
+    assert_eq!(report["summary"]["answered_without_hub_share"], 0.0, "{report:#}");
+    assert!(is_png(&desk.path("a/plots/answers.png")));
+    let again = finish(&mut desk.sim(&["replay", "a", "--json"])).ok().json();
+    assert_eq!(again["trace_hash"], report["trace_hash"]);
+    desk.fails(&["run", "hubs", "--set", "network.loss=2 %"], 2, &["network", "fidelity hubs models only"]);
+}

@@ -32,6 +32,7 @@ impl File {
     /// The name of its fidelity.
     pub fn fidelity(&self) -> &'static str {
         match self {
+            File::Full(full) if full.is_about_hubs() => "hubs",
             File::Full(_) => "full",
             File::Overlay(_) => "overlay",
         }

@@ -88,6 +88,8 @@ pub enum FullName {
     /// `full`.
     #[default]
     Full,
+    /// `hubs`: inquiries alone, with and without a hub. It reads only `population`, `churn.trace` and `queries`.
+    Hubs,
 }
 
 /// Who is there.
@@ -398,6 +400,11 @@ pub struct Partition {
 }
 
 impl Full {
+    /// Whether the file says `fidelity = "hubs"`, which shares this grammar and is run by [`crate::hubs::Run`].
+    pub fn is_about_hubs(&self) -> bool {
+        self.fidelity == FullName::Hubs
+    }
+
     /// Writes down the defaults that depend on what else is said.
     pub(super) fn fill_in(&mut self) {
         self.churn.iter_mut().for_each(Churn::fill_in);
@@ -441,10 +448,10 @@ fn an_hour() -> Duration {
     Duration(3_600_000)
 }
 
-fn a_hundred() -> u32 {
+pub(super) fn a_hundred() -> u32 {
     100
 }
 
-fn a_skill() -> String {
+pub(super) fn a_skill() -> String {
     "{skill}".to_owned()
 }

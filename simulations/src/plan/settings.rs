@@ -51,7 +51,7 @@ pub(super) fn read(text: &str) -> Result<File, PlanError> {
             let position = super::sense::position(text, "fidelity");
             let name =
                 table.get("fidelity").map(|value| value.to_string().replace('"', "")).unwrap_or_default();
-            return Err(error::unknown_name(position, name, vec!["full".into(), "overlay".into()]));
+            return Err(error::unknown_name(position, name, vec!["full".into(), "overlay".into(), "hubs".into()]));
         }
     };
     read.map_err(|e| not_modelled(error::of_toml(text, &e), &table))
@@ -60,7 +60,7 @@ pub(super) fn read(text: &str) -> Result<File, PlanError> {
 /// The grammar that a file names.
 fn fidelity(table: &toml::Table) -> Option<Fidelity> {
     match table.get("fidelity").map(toml::Value::as_str) {
-        None | Some(Some("full")) => Some(Fidelity::Full),
+        None | Some(Some("full" | "hubs")) => Some(Fidelity::Full),
         Some(Some("overlay")) => Some(Fidelity::Overlay),
         Some(_) => None,
     }
@@ -103,7 +103,7 @@ fn typed(table: toml::Table) -> Result<File, String> {
     let read = match fidelity(&table) {
         Some(Fidelity::Full) => super::Full::deserialize(table).map(File::Full),
         Some(Fidelity::Overlay) => super::Overlay::deserialize(table).map(File::Overlay),
-        None => return Err("a fidelity is `full` or `overlay`".to_owned()),
+        None => return Err("a fidelity is `full`, `overlay` or `hubs`".to_owned()),
     };
     read.map_err(|e| e.message().to_owned())
 }

@@ -34,6 +34,7 @@ shipped![
     "newcomers",
     "churn",
     "churn-trace" with "stays.csv",
+    "hubs" with "evenings.csv",
     "latency-king" with "round-trips.csv",
     "latency-gml" with "graph.gml",
     "partition-regions",

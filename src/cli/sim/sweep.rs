@@ -47,7 +47,7 @@ const RUNNING: &str = "{msg} {wide_bar} {percent} % ({elapsed}, {eta} left)";
 const PARTS: u64 = 1000;
 
 /// Metrics in the table; all are in `runs.csv`.
-const SHOWN: [&str; 7] = [
+const SHOWN: [&str; 9] = ["answered_with_hub_share", "answered_without_hub_share", 
     "recall_mean",
     "discoverable_p50_s",
     "messages_per_query",
@@ -122,7 +122,7 @@ impl Args {
             runs: &swept.runs,
         };
         screen.show(&report, || {
-            // What either fidelity has to show, as far as it was measured.
+            // What each fidelity has to show, as far as it was measured.
             let shown: Vec<&str> = SHOWN
                 .into_iter()
                 .filter(|name| {

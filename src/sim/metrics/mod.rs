@@ -13,6 +13,11 @@ use super::{
     statistics::{gini, quantile, sorted},
 };
 
+/// In `spreading.csv`: an inquiry's answer through a hub.
+pub const WITH_HUB: &str = "answer_with_hub";
+/// The same inquiry's answer without one.
+pub const WITHOUT_HUB: &str = "answer_without_hub";
+
 /// A number that a run comes to.
 pub struct Metric {
     /// Its name in files.
@@ -77,6 +82,14 @@ pub static METRICS: &[Metric] = &[
         scraping::at_the_end(r, |line| line.scraped_people_asking)
     }),
     main("scraped_half_s", "first publication to half of all people scraped (s)", scraping::half_known_s),
+    main("answered_with_hub_share", "inquiries answered with a hub (share)", |r| known(r, WITH_HUB)),
+    main("answered_without_hub_share", "inquiries answered without a hub (share)", |r| known(r, WITHOUT_HUB)),
+    main("answer_with_hub_p50_h", "time to an answer with a hub, median (h)", |r| {
+        spread(r, WITH_HUB, 0.5).map(|seconds| seconds / 3600.0)
+    }),
+    rest("answer_without_hub_p50_h", "time to an answer without a hub, median (h)", |r| {
+        spread(r, WITHOUT_HUB, 0.5).map(|seconds| seconds / 3600.0)
+    }),
     rest("look_ups", "look-ups that ended by themselves", |r| count(ended(r).count())),
     main("found_share", "targets found (share of look-ups that ended)", |r| {
         share(ended(r).count(), found(r).count())

@@ -40,6 +40,7 @@ fn people(file: &Full) -> Option<String> {
     let first = first.chain(file.withdrawals.iter().map(|w| w.at.or(w.from).unwrap_or_default().0));
     let first = first.chain(file.queries.iter().map(|q| q.at.or(q.from).unwrap_or_default().0)).min();
     let wrong = [
+        (file.is_about_hubs(), "the fidelity `hubs`"),
         (scenario.nodes() > NODES_MAX, "more than 100 nodes"),
         (!file.adversaries.is_empty(), "adversaries"),
         (file.churn.is_some() || !file.arrivals.is_empty() || !file.outages.is_empty(), "coming and going"),

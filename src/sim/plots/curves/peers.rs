@@ -4,7 +4,7 @@ use knackmesh_simulations::plan::Full;
 
 use super::{Course, Curve, Picture, cumulative, from_zero, lorenz, time_axis};
 use crate::sim::{
-    metrics::{answered, forgetting, partitions, scraping, spreads},
+    metrics::{WITH_HUB, WITHOUT_HUB, answered, forgetting, partitions, scraping, spreads},
     plots::{Axis, Shade},
     record::{Record, TimeLine},
     statistics::{quantile, sorted},
@@ -22,6 +22,7 @@ pub(super) fn pictures(record: &Record, file: &Full) -> Vec<Option<Picture>> {
         latency(record),
         discoverability(record, file),
         withdrawal(record, file),
+        answers(record),
         scraped(record),
         lorenz(record),
         traffic(record),
@@ -199,6 +200,27 @@ fn discoverability(record: &Record, file: &Full) -> Option<Picture> {
         x,
         y: Axis::share("share of news and observers"),
         curves,
+        shades: Vec::new(),
+    })
+}
+
+fn answers(record: &Record) -> Option<Picture> {
+    let all = record.spreading.iter().filter(|line| line.what == WITH_HUB).count();
+    let x = Axis::logarithmic("time since the inquiry (h)", (1.0, (record.manifest.reached_ms as f64 / 3.6e6).max(10.0)));
+    let curve = |(what, name): (&str, &'static str)| {
+        let hours: Vec<f64> = spreads(record, what).iter().map(|seconds| seconds / 3600.0).collect();
+        Curve::new(name, Course::Steps, cumulative(&hours, all, 1.0))
+    };
+    (all > 0).then(|| Picture {
+        name: "answers",
+        title: "Inquiries answered".into(),
+        caption: "The share of inquiries whose answer has reached the employer. A line that ends below 1 leaves those \
+                  that were never answered."
+            .to_owned(),
+        told: String::new(),
+        x,
+        y: Axis::share("share of inquiries"),
+        curves: [(WITH_HUB, "with a hub"), (WITHOUT_HUB, "without a hub")].map(curve).into(),
         shades: Vec::new(),
     })
 }

@@ -1,0 +1,345 @@
+//! `fidelity = "hubs"`: the same inquiries among people who are seldom online, once directly and once through a hub.
+//!
+//! The hub is `knackmesh_protocol::hub::rules::Hub`, unchanged, and takes signed orders and sealed messages. The nodes around it are a
+//! model with steps of a minute. Finding a holder is not modelled: whoever has been online once can be asked.
+
+use std::collections::VecDeque;
+
+use knackmesh_protocol::{
+    hub::{
+        HubAddress,
+        memory::Memory,
+        request::{Action, Order, Request, Response},
+        rules::{Hub, Next, Settings},
+        sealed::{Body, Message, Sealed, conversation_key},
+    },
+    id::{Id, NodeId},
+    key::{PublicKey, SecretKey},
+    limits::INVITATION_AGE_MAX_MS,
+    peer::{Contact, Identity},
+    wire,
+};
+use rand_chacha::ChaCha20Rng;
+
+use crate::{
+    churn::{Churn, Stay},
+    plan::Full,
+    population::{Population, identity},
+    run::{Deed, agenda},
+    scenario::START,
+    streams::{bytes, entry, place},
+};
+
+const STEP_MS: u64 = 60_000;
+
+/// How often a running node fetches, and tries again what the hub has denied.
+const FETCH_MS: u64 = 5 * STEP_MS;
+
+/// One inquiry. Times are milliseconds since the run began.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Inquiry {
+    /// Who asks.
+    pub employer: u32,
+    /// Who is asked.
+    pub holder: u32,
+    /// When.
+    pub asked_ms: u64,
+    /// When the employer has the answer, if nodes can only reach each other directly.
+    pub without_hub_ms: Option<u64>,
+    /// When the employer has it through the hub.
+    pub with_hub_ms: Option<u64>,
+}
+
+/// A message that the hub has not taken yet.
+struct Unsent {
+    signer: SecretKey,
+    action: Action,
+}
+
+struct Node {
+    identity: Identity,
+    /// Those that have not ended; `None` for a node that is always online.
+    stays: Option<VecDeque<Stay>>,
+    is_online: bool,
+    /// When it next turns to the hub.
+    fetch_ms: u64,
+    /// Inquiries that its person will make when next online.
+    intended: u32,
+    unsent: Vec<Unsent>,
+    /// Its inquiries that are not answered through the hub, with the keys of their conversations.
+    waiting: Vec<(usize, SecretKey)>,
+}
+
+/// The hub, and what it has been sent.
+struct Server {
+    hub: Hub,
+    id: NodeId,
+    storage: Memory,
+    requests: u64,
+    bytes: u64,
+}
+
+impl Server {
+    fn order(&mut self, now_ms: u64, from: &Contact, signer: &SecretKey, action: Action) -> Option<Response> {
+        let now = START.plus_ms(now_ms);
+        let order = Order::sign(signer, self.id.clone(), self.hub.info(now).challenge, action)?;
+        let request = wire::encode(&Request::Order(order));
+        self.requests += 1;
+        self.bytes += request.len() as u64;
+        match self.hub.handle(&mut self.storage, now, from, &request).ok()?.next {
+            Next::Respond(Response::Denied(_)) => None,
+            Next::Respond(response) => Some(response),
+            _ => None,
+        }
+    }
+
+    /// Fetches, opens and acknowledges.
+    fn fetch(
+        &mut self,
+        now_ms: u64,
+        from: &Contact,
+        signer: &SecretKey,
+        member: PublicKey,
+        receiver: &SecretKey,
+    ) -> Vec<Message> {
+        let Some(Response::Messages { messages, .. }) = self.order(now_ms, from, signer, Action::Fetch { member })
+        else {
+            return Vec::new();
+        };
+        if !messages.is_empty() {
+            let ids = messages.iter().map(|stored| stored.message.id()).collect();
+            self.order(now_ms, from, signer, Action::Acknowledge { member, ids });
+        }
+        messages.iter().filter_map(|stored| stored.message.open(receiver).ok()).collect()
+    }
+}
+
+/// A scenario of this fidelity that is being carried out.
+pub struct Run {
+    duration_ms: u64,
+    now_ms: u64,
+    employers: u32,
+    nodes: Vec<Node>,
+    /// When which employer comes to want an inquiry.
+    agenda: VecDeque<(u64, u32)>,
+    /// Holders who have a mailbox.
+    members: Vec<u32>,
+    choices: ChaCha20Rng,
+    inquiries: Vec<Inquiry>,
+    /// Inquiries that may yet be answered directly.
+    direct: Vec<usize>,
+    server: Server,
+}
+
+impl Run {
+    /// A run in which no time has passed.
+    pub fn new(file: &Full, seed: u64) -> Self {
+        let scenario = file.scenario(seed);
+        let node = |number| Node {
+            identity: identity(seed, number),
+            stays: None,
+            is_online: false,
+            fetch_ms: 0,
+            intended: 0,
+            unsent: Vec::new(),
+            waiting: Vec::new(),
+        };
+        let mut nodes: Vec<Node> = (0..scenario.nodes()).map(node).collect();
+        if let Churn::Trace { stays, .. } = &scenario.churn {
+            for stay in stays.iter() {
+                nodes[stay.node as usize].stays.get_or_insert_default().push_back(*stay);
+            }
+        }
+        let searches = agenda(file, &scenario, &Population::new(&scenario)).into_iter();
+        let searches = searches.filter_map(|(at, deed)| match deed {
+            Deed::Search { node, .. } if node < scenario.employers => Some((at, node)),
+            _ => None,
+        });
+        let key = SecretKey::from_seed(bytes(&mut entry(seed, "hubs", 0)));
+        let id = NodeId::of(&key.public());
+        let hub = Hub::new(key, Settings::new(HubAddress::of(id.clone())));
+        Run {
+            duration_ms: file.duration.0,
+            now_ms: 0,
+            employers: scenario.employers,
+            nodes,
+            agenda: searches.collect(),
+            members: Vec::new(),
+            choices: entry(seed, "holders", 0),
+            inquiries: Vec::new(),
+            direct: Vec::new(),
+            server: Server { hub, id, storage: Memory::default(), requests: 0, bytes: 0 },
+        }
+    }
+
+    /// Milliseconds since the run began.
+    pub fn now_ms(&self) -> u64 {
+        self.now_ms
+    }
+
+    /// Whether the plan's time is over.
+    pub fn is_over(&self) -> bool {
+        self.now_ms >= self.duration_ms
+    }
+
+    /// Employers and holders.
+    pub fn nodes(&self) -> u32 {
+        u32::try_from(self.nodes.len()).unwrap_or(u32::MAX)
+    }
+
+    /// The inquiries so far.
+    pub fn inquiries(&self) -> &[Inquiry] {
+        &self.inquiries
+    }
+
+    /// Orders that the hub has been sent.
+    pub fn requests(&self) -> u64 {
+        self.server.requests
+    }
+
+    /// Their bytes.
+    pub fn request_bytes(&self) -> u64 {
+        self.server.bytes
+    }
+
+    /// One hash over every inquiry, its answers, and the number of orders.
+    pub fn trace_hash(&self) -> [u8; 32] {
+        let mut hasher = blake3::Hasher::new();
+        for inquiry in &self.inquiries {
+            let [without, with] = [inquiry.without_hub_ms, inquiry.with_hub_ms].map(|at| at.unwrap_or(u64::MAX));
+            for number in [u64::from(inquiry.employer), u64::from(inquiry.holder), inquiry.asked_ms, without, with] {
+                hasher.update(&number.to_le_bytes());
+            }
+        }
+        *hasher.update(&self.server.requests.to_le_bytes()).finalize().as_bytes()
+    }
+
+    /// Lets time pass until `until_ms`, or to the plan's end if that is earlier.
+    pub fn advance(&mut self, until_ms: u64) {
+        let until_ms = until_ms.min(self.duration_ms);
+        while self.now_ms < until_ms {
+            if self.now_ms.is_multiple_of(STEP_MS) {
+                self.step();
+            }
+            self.now_ms = until_ms.min((self.now_ms / STEP_MS + 1) * STEP_MS);
+        }
+    }
+
+    fn step(&mut self) {
+        let now_ms = self.now_ms;
+        while let Some(&(at, employer)) = self.agenda.front()
+            && at <= now_ms
+        {
+            self.agenda.pop_front();
+            self.nodes[employer as usize].intended += 1;
+        }
+        while self.server.hub.expire(&mut self.server.storage, START.plus_ms(now_ms), 100) == Ok(true) {}
+        for number in 0..self.nodes() {
+            let node = &mut self.nodes[number as usize];
+            let was_online = node.is_online;
+            node.is_online = node.stays.as_mut().is_none_or(|stays| {
+                while stays.front().is_some_and(|stay| stay.stop_ms <= now_ms) {
+                    stays.pop_front();
+                }
+                stays.front().is_some_and(|stay| stay.start_ms <= now_ms)
+            });
+            if !node.is_online {
+                continue;
+            }
+            let is_due = !was_online || node.fetch_ms <= now_ms;
+            if is_due {
+                node.fetch_ms = now_ms + FETCH_MS;
+            }
+            let has_written = self.inquire(number);
+            if is_due && number < self.employers {
+                self.fetch_answers(number);
+            } else if is_due {
+                self.answer(number);
+            }
+            if is_due || has_written {
+                self.send(number);
+            }
+        }
+        self.meet_directly();
+    }
+
+    fn contact(&self, number: u32) -> Contact {
+        NodeId::of(&self.nodes[number as usize].identity.node.public()).into()
+    }
+
+    /// Writes the inquiries that a person intends, each to a drawn holder; says whether there were any.
+    fn inquire(&mut self, employer: u32) -> bool {
+        if self.members.is_empty() {
+            return false;
+        }
+        let intended = std::mem::take(&mut self.nodes[employer as usize].intended);
+        for _ in 0..intended {
+            let (index, holder) = (self.inquiries.len(), self.members[place(&mut self.choices, self.members.len())]);
+            let member = self.nodes[holder as usize].identity.view.public();
+            let node = &mut self.nodes[employer as usize];
+            let (root, request) = (&node.identity.root, (index as u64).to_be_bytes().to_vec());
+            let signer = conversation_key(root, Id::of(&request));
+            if let Ok(message) = Sealed::new(root, member, signer.public(), Vec::new(), Body::Request(request)) {
+                node.unsent.push(Unsent { signer: signer.clone(), action: Action::Put { member, message } });
+            }
+            node.waiting.push((index, signer));
+            self.direct.push(index);
+            let asked_ms = self.now_ms;
+            self.inquiries.push(Inquiry { employer, holder, asked_ms, without_hub_ms: None, with_hub_ms: None });
+        }
+        intended > 0
+    }
+
+    fn send(&mut self, number: u32) {
+        let (from, now_ms) = (self.contact(number), self.now_ms);
+        let is_denied = |unsent: &Unsent| self.server.order(now_ms, &from, &unsent.signer, unsent.action.clone()).is_none();
+        self.nodes[number as usize].unsent.retain(is_denied);
+    }
+
+    /// A holder opens a mailbox when first online, and answers every inquiry at once.
+    fn answer(&mut self, holder: u32) {
+        let (from, now_ms) = (self.contact(holder), self.now_ms);
+        let node = &mut self.nodes[holder as usize];
+        let view = &node.identity.view;
+        if self.server.hub.has_mailbox(&self.server.storage, &view.public()) != Ok(true) {
+            let open = Action::Open { code: String::new(), node: from.node.clone() };
+            if self.server.order(now_ms, &from, view, open).is_some() && !self.members.contains(&holder) {
+                self.members.push(holder);
+            }
+        }
+        for asked in self.server.fetch(now_ms, &from, view, view.public(), view) {
+            let conversation = asked.conversation;
+            if let Ok(message) = Sealed::new(view, asked.from, conversation, Vec::new(), asked.body) {
+                let action = Action::Reply { conversation, message, erasure: false };
+                node.unsent.push(Unsent { signer: view.clone(), action });
+            }
+        }
+    }
+
+    fn fetch_answers(&mut self, employer: u32) {
+        let (from, now_ms) = (self.contact(employer), self.now_ms);
+        let mut waiting = std::mem::take(&mut self.nodes[employer as usize].waiting);
+        waiting.retain(|(index, signer)| {
+            let inquiry = &mut self.inquiries[*index];
+            let member = self.nodes[inquiry.holder as usize].identity.view.public();
+            let root = &self.nodes[employer as usize].identity.root;
+            if self.server.fetch(now_ms, &from, signer, member, root).iter().any(|answer| answer.from == member) {
+                inquiry.with_hub_ms = Some(now_ms);
+            }
+            inquiry.with_hub_ms.is_none() && now_ms < inquiry.asked_ms + INVITATION_AGE_MAX_MS
+        });
+        self.nodes[employer as usize].waiting = waiting;
+    }
+
+    /// Without a hub, one minute in which both are online carries the inquiry and its answer.
+    fn meet_directly(&mut self) {
+        self.direct.retain(|index| {
+            let inquiry = &mut self.inquiries[*index];
+            if [inquiry.employer, inquiry.holder].iter().all(|node| self.nodes[*node as usize].is_online) {
+                inquiry.without_hub_ms = Some(self.now_ms);
+            }
+            inquiry.without_hub_ms.is_none() && self.now_ms < inquiry.asked_ms + INVITATION_AGE_MAX_MS
+        });
+    }
+}
