@@ -144,11 +144,22 @@ impl PublishedProof {
     ) -> Result<String, ProofRejection> {
         let shown = credential.disclosing(skills);
         let Securing::SdJwt(vc) = shown.securing() else { return Err(ProofRejection::Malformed) };
-        let (audience, nonce) = (view.did(), nonce(view));
-        let binding = KeyBinding { audience: audience.as_str(), nonce: &nonce, issued: now };
-        let bound = vc.sd_jwt().select(|_| true).bind(&binding, key).map_err(|_| ProofRejection::Unbound)?;
+        let bound = bind_to_view(vc.sd_jwt(), key, view, now)?;
         PublishedProof::parse(&bound)?;
         Ok(bound)
+    }
+
+    /// The same disclosures with a key binding of another instant.
+    pub(crate) fn rebind(&self, key: &SigningKey, view: &PublicKey, at: Timestamp) -> Result<String, ProofRejection> {
+        bind_to_view(self.sd_jwt().ok_or(ProofRejection::Malformed)?, key, view, at)
+    }
+
+    /// The key that it is bound to, if that is an Ed25519 key.
+    pub fn holder(&self) -> Option<PublicKey> {
+        match self.sd_jwt()?.holder_key() {
+            Ok(Some(VerifyingKey::Ed25519(key))) => Some(key),
+            _ => None,
+        }
     }
 
     /// Who is said to have issued it.
@@ -209,6 +220,12 @@ impl PublishedProof {
             Securing::DataIntegrity | Securing::Jwt(_) => None,
         }
     }
+}
+
+fn bind_to_view(sd_jwt: &SdJwt, key: &SigningKey, view: &PublicKey, at: Timestamp) -> Result<String, ProofRejection> {
+    let (audience, nonce) = (view.did(), nonce(view));
+    let binding = KeyBinding { audience: audience.as_str(), nonce: &nonce, issued: at };
+    sd_jwt.select(|_| true).bind(&binding, key).map_err(|_| ProofRejection::Unbound)
 }
 
 /// Whether nodes of every release read the credential. They must judge a summary alike; the first ones know neither keys on other

@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 use crate::api::Code;
 pub(crate) use crate::store::NETWORK;
 
+/// The purpose in the record of a publication whose audience is the members of a hub.
+pub(crate) const AMONG_MEMBERS: &str = "recruitment among the members of a hub";
+
 impl Code {
     /// The number or DID names no entry in the record of consent.
     pub const CONSENT_NOT_FOUND: Code = Code::new("consent_not_found");

@@ -14,7 +14,7 @@ use super::{
     writing::{Written, write_new},
 };
 use crate::{
-    api::{ConsentRow, Error, publication::NETWORK},
+    api::{ConsentRow, Error, publication::{AMONG_MEMBERS, NETWORK}},
     home::Home,
 };
 
@@ -91,7 +91,11 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
 }
 
 fn recipient(row: &ConsentRow, names: &Names) -> String {
-    if row.to == NETWORK { "everybody".to_owned() } else { names.of(&row.to) }
+    match row.to.as_str() {
+        NETWORK if row.purpose == AMONG_MEMBERS => "members of your hub".to_owned(),
+        NETWORK => "everybody".to_owned(),
+        to => names.of(to),
+    }
 }
 
 /// What may be kept, until when, and whether it was deleted.
@@ -133,7 +137,11 @@ impl Args {
                 screen.show(&row, || {
                     data!(
                         "to         {}",
-                        if row.to == NETWORK { "every node of the network" } else { &row.to }
+                        match row.to.as_str() {
+                            NETWORK if row.purpose == AMONG_MEMBERS => "those who joined your hub",
+                            NETWORK => "every node of the network",
+                            to => to,
+                        }
                     );
                     data!("for        {}", row.purpose);
                     data!("what       {}", row.shown.join(", "));

@@ -1,9 +1,17 @@
-//! Notices about the owner's publication: its lease, and changes that it lacks.
+//! Notices about the owner's publication: its lease, its hubs, and changes that it lacks.
 
 use std::time::Duration;
 
+use knackmesh_protocol::text::shown;
+
 use super::{Client, Screen, client, screen::instant};
-use crate::{api::publication::state::PublicationState, home::Home};
+use crate::{
+    api::{
+        hub::{membership::Membership, series::HubReceipt},
+        publication::state::PublicationState,
+    },
+    home::Home,
+};
 
 /// How often a running node looks at its lease.
 const EVERY: Duration = Duration::from_secs(2);
@@ -26,6 +34,36 @@ pub(super) fn notice(state: &PublicationState) -> Option<String> {
 pub(super) async fn draft_notice(session: &Client, state: &PublicationState) -> Option<&'static str> {
     let differs = session.publication().is_outdated(state).await;
     differs.then_some("your profile differs from what is published: see `knack preview`, then `knack publish` or `knack withdraw`")
+}
+
+/// Prints for each hub that it has `done` something, or why not.
+pub(super) fn print_receipts(hubs: &[HubReceipt], done: &str) {
+    for HubReceipt { label, confirmed, trouble, .. } in hubs {
+        let label = shown(label);
+        if *confirmed {
+            data!("hub {label} {done}");
+        } else {
+            data!("hub {label} has not confirmed: {}", trouble.as_deref().unwrap_or("no answer"));
+        }
+    }
+    if hubs.iter().any(|hub| !hub.confirmed) {
+        data!("your node tries again while it runs: `knack up`");
+    }
+}
+
+/// What somebody who publishes through these hubs must know.
+pub(super) fn hub_warnings(hubs: &[Membership]) -> Vec<String> {
+    let Some(first) = hubs.first() else { return Vec::new() };
+    let names = hubs.iter().map(|hub| shown(&hub.label())).collect::<Vec<_>>().join(" or ");
+    let audience = match first.members_only {
+        true => format!("only those who have joined {names} can read your summary; they can copy it"),
+        false => format!("your summary names its hub: everybody can see that you are a member of {names}"),
+    };
+    vec![
+        audience,
+        "a hub cannot change or extend your summary, or read sealed messages; it can hide you or drop messages".to_owned(),
+        "a dishonest hub can show your summary until its end, unless an honest, up-to-date node has your withdrawal".to_owned(),
+    ]
 }
 
 /// Prints each notice once. Never ends.

@@ -4,16 +4,18 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::{
     consent::Present,
+    text::shown,
     vocabulary::{Vocabulary, licence},
 };
+use serde::Serialize;
 
 use super::{
-    Outcome, Screen, client,
+    Outcome, Screen, client, lease,
     publish::Chosen,
     screen::{STRONG, WEAK},
 };
 use crate::{
-    api::{PreviewReport, ProofsOrder, place},
+    api::{PreviewReport, ProofsOrder, hub::membership::Membership, place},
     client::publication::Publish,
     home::Home,
     taxonomies,
@@ -41,13 +43,24 @@ pub struct Args {
     linkable: bool,
 }
 
+#[derive(Serialize)]
+struct Report<'a> {
+    #[serde(flatten)]
+    preview: &'a PreviewReport,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hubs: Vec<String>,
+}
+
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let proofs = ProofsOrder { attach: self.proofs, linkable: self.linkable };
         let draft =
             Publish { present: self.present, proofs, claims: self.claims.into(), ..Publish::default() };
         let preview = client(home).publication().preview(draft).await?;
-        screen.show(&preview, || print(&preview, &taxonomies::vocabulary(home)));
+        let hubs = client(home).publication().hubs().await?;
+        let report = Report { preview: &preview, hubs: hubs.iter().map(Membership::label).collect() };
+        screen.show(&report, || print(&preview, &hubs, &taxonomies::vocabulary(home)));
+        lease::hub_warnings(&hubs).iter().for_each(|line| screen.say(line));
         if client(home).publication().state().await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
         }
@@ -55,10 +68,13 @@ impl Args {
     }
 }
 
-fn print(p: &PreviewReport, vocabulary: &Vocabulary) {
+fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary) {
     data!("{STRONG}A stranger will see{STRONG:#} ({} bytes and a signature)", p.bytes);
     data!("  pseudonym   {}", p.view);
     data!("  node        {}", p.node);
+    for (hub, role) in hubs.iter().zip(["hub", "standby hub"]) {
+        data!("  {role:<11} {}{}", shown(&hub.label()), if hub.members_only { ", for its members only" } else { "" });
+    }
     data!("  presents    {}", p.present);
     data!("  headline    {}", p.content.headline());
     let terms = p.content.terms();

@@ -2,10 +2,10 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::{consent::Present, limits::LEASE_DEFAULT_MS};
+use knackmesh_protocol::{consent::Present, limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS}, text::shown};
 
 use super::{
-    Outcome, Screen, client, duration_ms,
+    Outcome, Screen, client, duration_ms, lease,
     screen::{self, counted, instant},
 };
 use crate::{
@@ -15,7 +15,7 @@ use crate::{
 };
 
 // The help states the client's default as text.
-const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000);
+const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000 && SERIES_DEFAULT_MS == 30 * LEASE_DEFAULT_MS);
 
 /// Publish what `knack preview` shows, for a limited time
 ///
@@ -28,9 +28,9 @@ Examples:
   knack publish --show 'wound care,first aid'
   knack publish --proofs")]
 pub struct Args {
-    /// For how long, 7 days at most
-    #[arg(long = "for", value_name = "DURATION", default_value = "24h", value_parser = duration_ms)]
-    lease: u64,
+    /// For how long: 7 days at most, or 90 through a hub [default: 24h, or 30d through a hub]
+    #[arg(long = "for", value_name = "DURATION", value_parser = duration_ms)]
+    lease: Option<u64>,
 
     /// Who gets a presentation automatically: ask (nobody), verified_org or anyone [default: the previous choice, initially
     /// ask]
@@ -83,16 +83,22 @@ impl Args {
             ));
         }
         let order = ProofsOrder { attach: self.proofs, linkable: self.linkable };
+        let session = client(home);
+        let lease_ms = match self.lease {
+            Some(lease_ms) => lease_ms,
+            None => session.publication().default_lease_ms().await?,
+        };
         let publish = Publish {
-            lease_ms: self.lease,
+            lease_ms,
             present: self.present,
             proofs: order,
             claims: self.claims.into(),
         };
         let bar = screen.progress("placing it on replicas");
-        let published = client(home).publication().publish(publish).await;
+        let published = session.publication().publish(publish).await;
         bar.finish_and_clear();
         let report = published?;
+        let hubs = session.publication().hubs().await?;
         if report.linked {
             screen.say("these proofs link your pseudonym to your DID, or to an earlier publication");
         }
@@ -111,7 +117,16 @@ impl Args {
                 data!("placed {}", screen::placed(placement));
             }
             report.left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
-            if !report.announced {
+            if let Some(credential) = &report.ends_with {
+                screen.say(&format!("it ends earlier than you chose, when a credential expires: {}", shown(credential)));
+            }
+            if let Some(begins) = report.begins {
+                screen.say(&format!("it begins at {}, after what you signed last", instant(begins)));
+            }
+            if !report.hubs.is_empty() {
+                lease::print_receipts(&report.hubs, "announces it, also while you are offline");
+                lease::hub_warnings(&hubs).iter().for_each(|line| screen.say(line));
+            } else if !report.announced {
                 screen.say("no node runs for this home: it is announced when you start one with `knack up`");
             } else if report.peers == 0 {
                 screen.say("no other node is connected yet: those that connect will learn of it");

@@ -6,7 +6,7 @@ use clap::Subcommand;
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, client,
+    Outcome, Screen, client, lease,
     screen::{counted, instant, short, table},
 };
 use crate::{
@@ -20,7 +20,7 @@ use crate::{
 /// Broadcasts a signed withdrawal of everything published so far, including publications that this home has no
 /// record of, and counts the signed acknowledgements. An acknowledgement is a node's statement that it has removed
 /// your summary, not a proof of erasure. Offline replicas are asked when they return: see `knack withdraw status`.
-/// Exits with 1 if a node that was reached still lists you.
+/// Exits with 1 if a node that was reached still lists you, and with 6 if none of your hubs has confirmed.
 #[derive(Debug, clap::Args)]
 #[command(
     args_conflicts_with_subcommands = true,
@@ -85,14 +85,17 @@ impl Args {
             if !was_published {
                 data!("this home has no current publication");
             }
-            if announced && acknowledged + refused == 0 {
+            if !report.hubs.is_empty() {
+                data!("withdrawn; {acknowledged} of {asked} nodes asked signed that they no longer list you");
+                lease::print_receipts(&report.hubs, "has confirmed the withdrawal");
+            } else if announced && acknowledged + refused == 0 {
                 data!("withdrawn here; queued, but no node has confirmed it yet: keep your node running");
             } else if announced {
                 data!("withdrawn; {acknowledged} of {asked} nodes asked signed that they no longer list you");
             } else if was_published {
                 data!("withdrawn here; queued for the network");
             }
-            if !announced {
+            if !announced && report.hubs.is_empty() {
                 screen.say(
                     "no node runs for this home: the withdrawal spreads when you start one with `knack up`",
                 );
@@ -138,9 +141,11 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
 }
 
 async fn status(home: &Home, screen: &Screen) -> Outcome {
+    client(home).hub().fetch_soon().await;
     let report = client(home).publication().deletions().await?;
     let DeletionsReport { confirmed, waiting } = &report;
-    let tracked = |row| StatusRow { row, delivery: row.delivery() };
+    let at_hub = client(home).inquiry().erasures_at_hub().await?;
+    let tracked = |row| StatusRow { row, delivery: row.delivery(&at_hub) };
     let status = Status {
         confirmed: confirmed.iter().map(tracked).collect(),
         waiting: waiting.iter().map(tracked).collect(),
@@ -161,7 +166,7 @@ async fn status(home: &Home, screen: &Screen) -> Outcome {
         for row in waiting.iter().chain(confirmed) {
             let DeletionRow { node, what, to, since, confirmed, .. } = row;
             let what = to.as_ref().map_or_else(|| what.clone(), |to| format!("{what} to {}", short(to)));
-            let done = confirmed.map_or_else(|| row.delivery().to_string(), instant);
+            let done = confirmed.map_or_else(|| row.delivery(&at_hub).to_string(), instant);
             lines.add_row([short(node), what, instant(*since), done]);
         }
         data!("{lines}");

@@ -6,7 +6,7 @@ pub(crate) mod review;
 
 use std::time::{Duration, Instant};
 
-use knackmesh_protocol::{consent::Present, limits::LEASE_DEFAULT_MS};
+use knackmesh_protocol::{consent::Present, limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS}};
 
 pub(crate) use self::consent::RECORD_TYPE;
 pub use self::consent::verify_records;
@@ -16,12 +16,19 @@ pub use crate::api::{
     publication::report::{ErasureReport, PublishReport, RecordCheck, WithdrawReport},
 };
 use crate::api::{
-    Error, Exit, PlacementRow, PreviewReport, Reply, Request,
+    Code, Error, Exit, PlacementRow, PreviewReport, Reply, Request,
+    hub::{
+        membership::{ListMemberships, Membership},
+        series::{HubReceipt, publishing_hubs},
+    },
     publication::state::{GetPublication, PublicationState},
 };
 
 /// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
 const PLACING: Duration = Duration::from_secs(5);
+
+/// A series that begins within this time is reported as begun.
+const SOON_MS: u64 = 2000;
 
 /// Publishing and withdrawing the holder's summary, and the records of consent.
 ///
@@ -45,7 +52,7 @@ pub struct Publication<'a> {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Publish {
-    /// For how long; seven days at most.
+    /// For how long: seven days at most, or 90 through a hub. See [`Publication::default_lease_ms`].
     pub lease_ms: u64,
     /// Who gets a presentation at once. `None` keeps the policy of the last publication, which is `ask` at first.
     pub present: Option<Present>,
@@ -76,13 +83,28 @@ impl Publication<'_> {
         reply!(self, Request::Preview { present, proofs, claims }, Reply::Preview(preview) => *preview)
     }
 
+    /// How long `knack publish` publishes for unless told otherwise: one day, or 30 days through a hub.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn default_lease_ms(&self) -> Result<u64, Error> {
+        Ok(if self.hubs().await?.is_empty() { LEASE_DEFAULT_MS } else { SERIES_DEFAULT_MS })
+    }
+
+    /// The hubs that a publication would go to.
+    pub(crate) async fn hubs(&self) -> Result<Vec<Membership>, Error> {
+        Ok(publishing_hubs(self.client.call_if_known(&ListMemberships {}).await?))
+    }
+
     /// Records the holder's consent, publishes the summary, and waits up to five seconds for replicas to store it.
+    ///
+    /// A hub's member signs a series of leases and deposits it instead. A running node retries hubs that did not confirm.
     ///
     /// # Errors
     /// When there is nothing to publish, a chosen claim does not exist, or the lease is too long.
     pub async fn publish(&self, publish: Publish) -> Result<PublishReport, Error> {
         let mut report = self.announce(publish).await?;
-        if report.announced && report.peers > 0 && report.clock.is_none() {
+        if report.announced && report.peers > 0 && report.hubs.is_empty() && report.clock.is_none() {
             report.placement = self.await_placement().await?;
         }
         Ok(report)
@@ -90,6 +112,28 @@ impl Publication<'_> {
 
     /// Publishes without waiting for replicas.
     pub(crate) async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
+        let mut report = self.sign(publish).await?;
+        if self.hubs().await?.is_empty() {
+            return Ok(report);
+        }
+        let delivery = Box::pin(self.client.hub().deliver_series()).await?;
+        report.hubs = delivery.of_series();
+        match delivery.duties.series {
+            Some(series) => {
+                report.ends_with = series.ends_with;
+                report.begins = Some(series.begins).filter(|begins| begins.since_ms(crate::clock::now()) > SOON_MS);
+            }
+            None if report.published_until > crate::clock::now() => {
+                let message = "your hub holds a later publication or withdrawal, from another copy of this home";
+                let error = Error::new(Exit::Refused, message, "publish again to replace it");
+                return Err(error.with_code(Code::PUBLICATION_SUPERSEDED));
+            }
+            None => {}
+        }
+        Ok(report)
+    }
+
+    async fn sign(&self, publish: Publish) -> Result<PublishReport, Error> {
         let Publish { lease_ms, present, proofs, claims } = publish;
         reply!(
             self,
@@ -109,6 +153,9 @@ impl Publication<'_> {
                 left_out,
                 placement: None,
                 clock,
+                hubs: Vec::new(),
+                ends_with: None,
+                begins: None,
             }
         )
     }
@@ -131,12 +178,31 @@ impl Publication<'_> {
     ///
     /// # Errors
     /// When the withdrawal can be neither saved nor delivered. Nodes that refuse it are counted in the report.
+    /// [`Code::WITHDRAWAL_UNCONFIRMED`] when no hub of a member has confirmed it; a running node keeps trying.
     pub async fn withdraw(&self) -> Result<WithdrawReport, Error> {
+        let mut report = self.sign_withdrawal().await?;
+        let hubs = self.client.hub();
+        let mut delivery = Box::pin(hubs.deliver_series()).await?;
+        // A hub announces what another copy of this home signed above the ceiling, which is known now.
+        if delivery.duties.is_published_elsewhere {
+            self.sign_withdrawal().await?;
+            delivery = Box::pin(hubs.deliver_series()).await?;
+        }
+        report.hubs = delivery.of_withdrawal();
+        report.asked += report.hubs.len();
+        report.acknowledged += report.hubs.iter().filter(|hub| hub.confirmed).count();
+        if report.acknowledged == 0 && !report.hubs.is_empty() {
+            return Err(unconfirmed(&report.hubs, delivery.duties.is_unsaved));
+        }
+        Ok(report)
+    }
+
+    async fn sign_withdrawal(&self) -> Result<WithdrawReport, Error> {
         reply!(
             self,
             Request::Withdraw,
             Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } => {
-                WithdrawReport { was_published, asked, acknowledged, refused, announced, recalled: None }
+                WithdrawReport { was_published, asked, acknowledged, refused, announced, hubs: Vec::new(), recalled: None }
             }
         )
     }
@@ -146,13 +212,17 @@ impl Publication<'_> {
     /// # Errors
     /// As [`Publication::withdraw`], or when the erasure requests cannot be queued after the withdrawal.
     pub async fn withdraw_all(&self) -> Result<WithdrawReport, Error> {
-        let report = self.withdraw().await?;
+        let report = match self.withdraw().await {
+            Err(error) if error.code != Code::WITHDRAWAL_UNCONFIRMED => return Err(error),
+            // The erasure requests do not wait for a hub.
+            report => report,
+        };
         let recalled = self.request_erasure(None).await.map_err(|e| Error {
             message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
             hint: "fix that, then run `knack withdraw --all` again".to_owned(),
             ..e
         })?;
-        Ok(WithdrawReport { recalled: Some(recalled), ..report })
+        Ok(WithdrawReport { recalled: Some(recalled), ..report? })
     }
 
     /// What is published now, and the state of its lease.
@@ -171,4 +241,15 @@ impl Publication<'_> {
             Err(error) => error.exit == Exit::NoConsent,
         }
     }
+}
+
+fn unconfirmed(hubs: &[HubReceipt], is_unsaved: bool) -> Error {
+    let why = |hub: &HubReceipt| format!("{}: {}", hub.label, hub.trouble.as_deref().unwrap_or("no answer"));
+    let reasons = hubs.iter().map(why).collect::<Vec<_>>().join("; ");
+    let (state, hint) = match is_unsaved {
+        true => ("the disk refused to save it", "free some space, then withdraw again"),
+        false => ("you may still be found", "keep `knack up` running, which tries again; see `knack withdraw status`"),
+    };
+    let message = format!("no hub has confirmed the withdrawal, and {state} ({reasons})");
+    Error::new(Exit::Network, message, hint).with_code(Code::WITHDRAWAL_UNCONFIRMED)
 }

@@ -1,12 +1,18 @@
-//! Whether the publication has reached another node.
+//! How the publication is made, and whether it has reached another node.
 
 use super::Node;
 use crate::{api::Error, service::publication::state::SHARED_UNTIL};
 
 impl Node {
+    /// Whether the owner publishes through hubs. If that cannot be read, no summary that names this node is risked.
+    pub(super) fn uses_hubs(&self) -> bool {
+        !self.own.used_hubs().is_ok_and(|hubs| hubs.is_empty())
+    }
+
     /// Records that the publication can have left this machine.
     pub(super) fn note_shared(&mut self) {
-        let Some(until) = self.peer.publication().map(|p| p.summary.body().expires()) else { return };
+        let direct = self.peer.publication().filter(|publication| !publication.is_series());
+        let Some(until) = direct.map(|p| p.summary.body().expires()) else { return };
         if self.own.shared_until != Some(until) && !self.peer.peers().is_empty() {
             self.own.shared_until = Some(until);
             let written = self.own.store.set(SHARED_UNTIL, &until).map_err(Error::from);

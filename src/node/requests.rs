@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     inquiry::Undertaking,
     key::Did,
-    limits::{SEARCH_DEADLINE_MAX_MS, SEARCH_LEADS_MAX},
+    limits::{LEASE_MAX_MS, SEARCH_DEADLINE_MAX_MS, SEARCH_LEADS_MAX},
     message::{self, Item},
     peer::{ClockDifference, Command, Reply as PeerReply, SearchError, Specification},
     published,
@@ -110,6 +110,14 @@ impl Node {
                 self.condition().await
             }
             NodeRequest::Metrics => self.metrics().await,
+            NodeRequest::Publish { lease_ms, present, proofs, claims } if self.uses_hubs() => {
+                self.publish_series(lease_ms, present, proofs, &claims).await
+            }
+            NodeRequest::Publish { lease_ms, .. } if lease_ms > LEASE_MAX_MS => Err(Error::new(
+                Exit::Refused,
+                "without a hub, a publication lasts at most 7 days",
+                "choose a shorter time, or stay findable for up to 90 days through a hub: `knack hub use`",
+            )),
             NodeRequest::Publish { lease_ms, present, proofs, claims } => {
                 match self.own.draft_to_publish(present, proofs, &claims).await {
                     Ok((draft, present)) => {
@@ -126,6 +134,7 @@ impl Node {
                     Err(refusal) => Err(refusal),
                 }
             }
+            NodeRequest::Withdraw if self.uses_hubs() => self.withdraw_as_member(),
             NodeRequest::Withdraw => {
                 self.command(Command::Withdraw, Wait::Withdraw(sender));
                 return Ok(());
@@ -176,6 +185,7 @@ impl Node {
                 });
                 let lease_ms = |summary: &Summary| summary.expires().since_ms(summary.issued());
                 let clock = self.peer.clock_difference();
+                let published = published.and_then(|p| self.retire_earlier_series().map(|()| p));
                 let answer = published.map(|p| Reply::Published {
                     clock: clock.filter(|clock| clock.hides(lease_ms(p.summary.body()))).map(Into::into),
                     view: p.summary.body().view().to_string(),
@@ -192,6 +202,7 @@ impl Node {
                 (sender, answer)
             }
             (Wait::Withdraw(sender), PeerReply::Withdrawn(withdrawn)) => {
+                let retired = self.retire_earlier_series();
                 if let Some(cause) =
                     self.own_refused.as_ref().filter(|_| withdrawn.acknowledgements.is_empty())
                 {
@@ -213,14 +224,16 @@ impl Node {
                     refused: withdrawn.refused,
                     announced,
                 };
-                (sender, Ok(answer))
+                (sender, retired.map(|()| answer))
             }
             (
                 Wait::Query { sender, text, understood, fetched, retention_days, .. },
                 PeerReply::Found(result),
             ) => {
                 let answer = match result {
-                    Ok(outcome) => {
+                    Ok(mut outcome) => {
+                        // A member asks its hubs and no shards.
+                        outcome.coverage.cells.take_if(|_| self.is_hub_member());
                         let report = QueryReport {
                             fetched,
                             retention_days: Some(retention_days),
@@ -267,10 +280,11 @@ impl Node {
                 cells: self.peer.cells().count(),
             },
             published_until: self.peer.publication().map(|p| p.summary.body().expires()),
-            published_elsewhere_until: self.peer.published_elsewhere(),
+            published_elsewhere_until: self.series_elsewhere()?.or(self.peer.published_elsewhere()),
             placement: self
                 .peer
                 .publication()
+                .filter(|publication| !publication.is_series())
                 .map(|_| PlacementRow::new(self.peer.placement(), self.peer.is_placing())),
             credentials: self.own.store.credential_count()?,
             issued: self.own.store.issued.count()?,

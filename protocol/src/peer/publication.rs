@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 use super::{Change, CommandId, Output, Peer, Reply, admission::Source};
 use crate::{
     consent::{Consent, ConsentError, Present},
-    limits::CLOCK_SKEW_MAX_MS,
+    hub::{series::hub_of, signing::Series},
+    limits::{CLOCK_SKEW_MAX_MS, HUBS_MAX},
     message::Item,
     published::{self, ProofRejection},
     signed::Signed,
@@ -23,6 +24,13 @@ pub struct Publication {
     pub summary: Signed<Summary>,
     /// What a presentation shows.
     pub openings: Vec<Opening>,
+}
+
+impl Publication {
+    /// Whether it stands for a series, as its last lease. Hubs announce a series; the holder's peer does not.
+    pub fn is_series(&self) -> bool {
+        hub_of(self.summary.body()).is_some()
+    }
 }
 
 /// A publication was made durable and handed to the network.
@@ -51,7 +59,9 @@ pub enum PublishError {
 impl Peer {
     /// Takes up after a start. The process may have been killed between two changes, and time has passed.
     pub(super) fn resume(&mut self, now: Timestamp) {
-        if let Some(publication) = &self.publication {
+        if self.publication.as_ref().is_some_and(Publication::is_series) {
+            self.end_series_if_over(now);
+        } else if let Some(publication) = &self.publication {
             let summary = publication.summary.clone();
             let expired = summary.body().expires() <= now;
             let superseded = matches!(
@@ -64,6 +74,43 @@ impl Peer {
             } else {
                 self.places.begin(now);
             }
+        }
+    }
+
+    /// The greatest sequence or ceiling of the own view that is known here.
+    pub fn last_sequence(&self) -> u64 {
+        self.last_sequence.max(self.catalogue.sequence(&self.view()))
+    }
+
+    /// The greatest expiry that the own view is known to have signed.
+    pub fn greatest_expiry(&self) -> Timestamp {
+        let held = self.catalogue.summary_of(&self.view());
+        held.map_or(self.greatest_expiry, |(_, expires)| expires.max(self.greatest_expiry))
+    }
+
+    /// Makes a series the publication. What is to be persisted comes with the next [`Peer::handle`].
+    pub fn adopt_series(&mut self, series: &Series, openings: Vec<Opening>) {
+        self.last_sequence = self.last_sequence.max(series.tombstones.ceiling());
+        self.greatest_expiry = self.greatest_expiry.max(series.end());
+        self.publication = Some(series.publication(openings));
+        self.places.end();
+        self.places.forget_keepers();
+        // A direct summary names this node, which must not hand it out any more.
+        self.let_go(&self.view());
+        self.persist_publication();
+    }
+
+    /// Ends a series that has expired, or was withdrawn or replaced. Only its holder signs one anew.
+    pub(super) fn end_series_if_over(&mut self, now: Timestamp) {
+        let Some(last) = self.publication.as_ref().filter(|p| p.is_series()).map(|p| p.summary.body()) else {
+            return;
+        };
+        let withdrawn = self.catalogue.tombstone(&last.view()).map_or(0, |t| t.body().ceiling());
+        // The sequences just above are the standby's.
+        let is_replaced = self.catalogue.sequence(&last.view()) >= last.sequence() + HUBS_MAX as u64;
+        if last.expires() <= now || withdrawn >= last.sequence() || is_replaced {
+            self.publication = None;
+            self.persist_publication();
         }
     }
 
@@ -102,8 +149,7 @@ impl Peer {
     ) -> Result<Published, PublishError> {
         let view = &self.identity.view;
         // What the catalogue holds of our view counts as well: a home restored from a copy may remember less.
-        let last = self.last_sequence.max(self.catalogue.sequence(&view.public()));
-        let sequence = now.unix_ms().max(last.saturating_add(1));
+        let sequence = now.unix_ms().max(self.last_sequence().saturating_add(1));
         let reach = Reach::Direct(self.identity.node_id.clone());
         let summary = Summary::new(&consent, sequence, reach, now)?;
         published::verify(&summary)?;
@@ -133,6 +179,7 @@ impl Peer {
 
     /// Ends what has expired, and repeats the record.
     pub(super) fn tend_publication(&mut self, now: Timestamp) {
+        self.end_series_if_over(now);
         if self.publication.as_ref().is_some_and(|p| p.summary.body().expires() <= now) {
             self.publication = None;
             self.record_due = None;
@@ -143,6 +190,7 @@ impl Peer {
             self.record_due = None;
             let withdrawn = || self.catalogue.tombstone(&self.identity.view.public()).cloned();
             let newest = match &self.publication {
+                Some(publication) if publication.is_series() => None,
                 Some(publication) => Some(Item::Summary(publication.summary.clone())),
                 None => withdrawn().map(Item::Tombstone),
             };
@@ -154,7 +202,8 @@ impl Peer {
 
     /// Publishes anew, for as long, what was signed by a clock that was ahead and has been set right: nobody else would keep it yet.
     pub(super) fn correct_publication(&mut self, now: Timestamp) {
-        let is_ahead = |p: &&Publication| p.summary.body().issued() > now.plus_ms(CLOCK_SKEW_MAX_MS);
+        let is_ahead =
+            |p: &&Publication| !p.is_series() && p.summary.body().issued() > now.plus_ms(CLOCK_SKEW_MAX_MS);
         if let Some(publication) = self.publication.as_ref().filter(is_ahead).cloned() {
             let summary = publication.summary.body();
             let lease_ms = summary.expires().since_ms(summary.issued());
@@ -177,7 +226,7 @@ impl Peer {
 
     /// What is refused, because the catalogue is full or a copy of this home said something newer, is announced all the
     /// same.
-    fn keep_own(&mut self, now: Timestamp, item: &Item) {
+    pub(super) fn keep_own(&mut self, now: Timestamp, item: &Item) {
         let _ = self.admit(now, item, &Source::OWN);
     }
 

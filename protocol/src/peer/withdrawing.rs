@@ -11,6 +11,10 @@ use super::{
     party::Party,
 };
 use crate::{
+    hub::{
+        series::{self, Tombstones},
+        signing::extent,
+    },
     id::{Id, NodeId},
     key::PublicKey,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, WITHDRAWAL_NODES_MAX, WITHDRAWAL_WAIT_MS},
@@ -82,6 +86,20 @@ impl Peer {
             Withdrawal { deadline, nodes, waiting: BTreeSet::new(), tries_left: TRIES, withdrawn };
         self.withdrawals.insert(id, withdrawal);
         self.ask_to_delete(id);
+    }
+
+    /// Applies the holder's own tombstones, which hubs and other nodes spread. What is to be persisted comes with the next
+    /// [`Peer::handle`].
+    pub fn withdraw_series(&mut self, now: Timestamp, tombstones: &Tombstones) {
+        if let Some(tombstone) = tombstones.current(now) {
+            self.keep_own(now, &Item::Tombstone(tombstone.clone()));
+        }
+        let ceiling = tombstones.ceiling();
+        self.last_sequence = self.last_sequence.max(ceiling);
+        if self.publication.take_if(|p| p.summary.body().sequence() <= ceiling).is_some() {
+            self.places.end();
+        }
+        self.persist_publication();
     }
 
     /// Signs, keeps and announces a withdrawal.
@@ -172,8 +190,8 @@ impl Peer {
                 {
                     withdrawal.tries_left -= 1;
                     withdrawal.deadline = now.plus_ms(WITHDRAWAL_WAIT_MS);
-                    let until = self.greatest_expiry.max(newer.body().expires());
-                    let tombstone = self.sign_withdrawal(now, newer.body().sequence(), until);
+                    let (ceiling, until) = extent(newer.body());
+                    let tombstone = self.sign_withdrawal(now, ceiling, until.max(self.greatest_expiry));
                     if let Some(withdrawal) = self.withdrawals.get_mut(&command) {
                         withdrawal.withdrawn.tombstone = tombstone;
                     }
@@ -202,7 +220,8 @@ impl Peer {
 
     /// Whether the view has withdrawn what it published, as far as is known here.
     pub fn has_withdrawn(&self, view: &PublicKey) -> bool {
-        self.catalogue.tombstone(view).is_some() && self.catalogue.summary_of(view).is_none()
+        let stands = |tombstone: &Signed<Tombstone>| !self.audience.has_republished(view, tombstone.body().ceiling());
+        self.catalogue.tombstone(view).is_some_and(stands) && self.catalogue.summary_of(view).is_none()
     }
 
     /// Until when nodes show what another copy of this home published; `None` where that is not so, or not known.
@@ -218,10 +237,14 @@ impl Peer {
             self.end_leftover(now, item);
             return;
         };
+        if publication.is_series() {
+            self.end_series_if_over(now);
+            return;
+        }
         if self.catalogue.is_believed(&publication.summary, now) {
             return;
         }
-        if item.issued() < publication.summary.body().issued()
+        if signed_at(item) < publication.summary.body().issued()
             && self.publish_under(now, publication.consent, publication.openings).is_ok()
         {
             return;
@@ -235,10 +258,11 @@ impl Peer {
     fn end_leftover(&mut self, now: Timestamp, item: &Item) {
         if let Some(withdrawn) = self.catalogue.tombstone(&item.view()).map(Signed::body)
             && let Item::Summary(summary) = item
-            && summary.body().issued() <= withdrawn.issued()
+            && signed_at(item) <= withdrawn_at(withdrawn)
         {
-            let until = withdrawn.kept_until().max(summary.body().expires());
-            self.sign_withdrawal(now, summary.body().sequence(), until);
+            let (ceiling, until) = extent(summary.body());
+            let until = until.max(withdrawn.kept_until());
+            self.sign_withdrawal(now, ceiling, until);
         }
     }
 
@@ -252,4 +276,17 @@ impl Peer {
             self.sign_withdrawal(now, withdrawn.ceiling().saturating_add(1), withdrawn.kept_until());
         }
     }
+}
+
+/// When the holder signed an item. One of a series is issued later than that.
+fn signed_at(item: &Item) -> Timestamp {
+    match item {
+        Item::Summary(summary) => series::signed_at(summary.body()),
+        Item::Tombstone(tombstone) => withdrawn_at(tombstone.body()),
+    }
+}
+
+/// The ceiling of a withdrawal is no earlier than its signing.
+fn withdrawn_at(tombstone: &Tombstone) -> Timestamp {
+    tombstone.issued().min(Timestamp::from_unix_ms(tombstone.ceiling()))
 }

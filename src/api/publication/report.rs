@@ -4,7 +4,7 @@ use knackmesh_protocol::{consent::Present, time::Timestamp};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::api::{ClockRow, ConsentRow, PlacementRow, rfc3339, schemas};
+use crate::api::{ClockRow, ConsentRow, PlacementRow, hub::series::HubReceipt, rfc3339, schemas};
 
 /// A summary that was just published.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -13,7 +13,7 @@ use crate::api::{ClockRow, ConsentRow, PlacementRow, rfc3339, schemas};
 pub struct PublishReport {
     /// The pseudonym.
     pub view: String,
-    /// The end of the lease.
+    /// The end of the lease, or of the series of leases.
     #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
     pub published_until: Timestamp,
@@ -39,6 +39,16 @@ pub struct PublishReport {
     /// How far this machine's clock is from those of others, where that keeps people from finding it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clock: Option<ClockRow>,
+    /// The hubs that are to announce it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hubs: Vec<HubReceipt>,
+    /// The credential whose expiry ends it before the chosen end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ends_with: Option<String>,
+    /// When hubs begin to announce it, if that is still to come.
+    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub begins: Option<Timestamp>,
 }
 
 /// A withdrawal, and the nodes that confirmed it.
@@ -56,6 +66,9 @@ pub struct WithdrawReport {
     pub refused: usize,
     /// Whether a node runs; otherwise the withdrawal spreads when one starts.
     pub announced: bool,
+    /// The hubs among the nodes that were asked.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hubs: Vec<HubReceipt>,
     /// The erasure requests, if any were ordered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recalled: Option<ErasureReport>,

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{StatusReport, method::Method, rfc3339, schemas};
+use crate::api::{StatusReport, hub::series::HubReceipt, method::Method, rfc3339, schemas};
 
 /// Asks for the [`PublicationState`].
 #[derive(Serialize, Deserialize)]
@@ -26,7 +26,16 @@ pub(crate) struct PublicationState {
     pub published: Option<Content>,
     /// Whether other nodes may hold a copy: this node was connected while it was published.
     pub shared: bool,
-    /// When the lease ends, once it is in its last quarter.
+    /// The hubs that are to announce it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub deposited_at: Vec<HubReceipt>,
+    /// Whether only those who joined these hubs can read it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub members_only: bool,
+    /// The credential whose expiry ends it before the chosen end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_with: Option<String>,
+    /// When the publication ends, once it is in its last quarter and its last week.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub lease_ending: Option<Timestamp>,
@@ -90,4 +99,8 @@ pub(crate) struct FullStatus<N = StatusReport, P = PublicationState> {
     pub node: N,
     #[serde(flatten)]
     pub publication: P,
+    /// The hubs that the home uses or has left lately.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schemars(default)]
+    pub hubs: Vec<crate::api::hub::membership::HubRow>,
 }

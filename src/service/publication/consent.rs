@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::Credential,
+    hub::series::signed_at,
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::{
@@ -25,7 +26,7 @@ use super::consent_record::record;
 use crate::{
     api::{
         Code, ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error,
-        Exit, Reply, inquiry::delivery::GetRecordGap,
+        Exit, Reply, inquiry::delivery::GetRecordGap, publication::AMONG_MEMBERS,
     },
     clock::now,
     service::{Answer, OpenHome, inquiry::delivery::TIMED_OUT},
@@ -150,8 +151,15 @@ impl OpenHome {
                 let shown =
                     claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned()).collect();
                 self.store.consents.forget_published()?;
-                let given = of_network(Act::Published, shown, Some(consent.body().expires()));
-                self.write_record(id, given, consent.body().issued(), view)
+                let mut given = of_network(Act::Published, shown, Some(consent.body().expires()));
+                if !publication.is_series() {
+                    return self.write_record(id, given, consent.body().issued(), view);
+                }
+                given.contact = self.names_of_hubs()?;
+                if consent.body().members_of().is_some() {
+                    given.purpose = AMONG_MEMBERS.to_owned();
+                }
+                self.write_record(id, given, signed_at(publication.summary.body()).min(now()), view)
             }
             None => {
                 let is_early = |last: &Consent| last.until.is_some_and(|until| until > now());
@@ -162,6 +170,17 @@ impl OpenHome {
                 self.write_record(id, of_network(Act::Withdrawn, last.shown, None), now(), view)
             }
         }
+    }
+
+    /// The hubs of the last series, each by its name and peer id.
+    fn names_of_hubs(&self) -> Result<String, StoreError> {
+        let known = self.memberships().unwrap_or_default();
+        let name = |node: &NodeId| match known.iter().find(|one| one.hub.node == *node) {
+            Some(one) => format!("hub {} ({node})", one.label()),
+            None => format!("hub {node}"),
+        };
+        let hubs = self.stored_series()?.series.map(|series| series.hubs).unwrap_or_default();
+        Ok(hubs.iter().map(name).collect::<Vec<_>>().join(", "))
     }
 
     /// Keeps who was asked to delete what was published, so that those who were away are asked again.

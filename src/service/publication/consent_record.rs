@@ -11,6 +11,7 @@ use serde_json::{Map, Value, json};
 
 use super::consent::WORKFORCE;
 use crate::{
+    api::publication::AMONG_MEMBERS,
     service::OpenHome,
     store::{Act, Consent, NETWORK, StoreError},
 };
@@ -31,6 +32,7 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
     let term = |name: &str| json!({ "@id": format!("dpv:{name}") });
     let status = if *act == Act::Withdrawn { "ConsentWithdrawn" } else { "ConsentGiven" };
     let (recipient, by) = match (audience.as_str(), act) {
+        (NETWORK, _) if purpose == AMONG_MEMBERS => (json!(format!("those who joined {contact}")), "knack publish"),
         (NETWORK, _) => (json!("every node of the network"), "knack publish"),
         (did, Act::Accepted) => (json!({ "@id": did }), "knack inquiry accept"),
         (did, Act::Answered) => (json!({ "@id": did }), "knack publish --present"),

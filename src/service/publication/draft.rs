@@ -17,6 +17,7 @@ use super::proofs::Attached;
 use crate::{
     api::{
         ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, Reply, SkillRow,
+        hub::series::publishing_hubs,
     },
     clock::now,
     service::{
@@ -99,9 +100,9 @@ impl OpenHome {
         proofs: ProofsOrder,
         claims: &ClaimsOrder,
     ) -> Result<(Draft, Present), Error> {
+        let present = self.policy(present)?;
         let (mut draft, chosen) = self.draft(proofs, claims).await?;
         draft.attached.left_out.append(&mut draft.unusable);
-        let present = self.policy(present)?;
         self.note_unshared()?;
         self.store.set("present", &present)?;
         self.store.set("chosen_claims", &chosen)?;
@@ -111,7 +112,17 @@ impl OpenHome {
     }
 
     /// Who is shown credentials at once: as said now, or else before.
-    fn policy(&self, said: Option<Present>) -> Result<Present, StoreError> {
+    fn policy(&self, said: Option<Present>) -> Result<Present, Error> {
+        if !self.used_hubs()?.is_empty() {
+            return match said.unwrap_or_default() {
+                Present::Ask => Ok(Present::Ask),
+                other => Err(Error::new(
+                    Exit::Refused,
+                    format!("the policy `{other}` is impossible with a hub, which has neither your credentials nor your keys"),
+                    "leave out --present; `knack publish --proofs` shows proofs while you are offline",
+                )),
+            };
+        }
         let published = || -> Result<Option<Present>, StoreError> {
             let kept = self.store.setting("present")?;
             let stands = self.store.published()?.publication.map(|p| p.consent.body().present());
@@ -276,9 +287,10 @@ impl OpenHome {
         let present = self.policy(present)?;
         let (Draft { content, all, mut left_out, attached, .. }, _) = self.draft(proofs, claims).await?;
         left_out.extend(attached.left_out);
+        let hub = publishing_hubs(self.used_hubs()?).into_iter().next().map(|first| first.hub.node);
         Ok(Reply::Preview(Box::new(PreviewReport {
             view: self.identity.view.public().to_string(),
-            node: self.identity.node_id.to_string(),
+            node: hub.as_ref().unwrap_or(&self.identity.node_id).to_string(),
             bytes: knackmesh_protocol::wire::encode(&content).len(),
             content,
             all,

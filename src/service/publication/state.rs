@@ -1,6 +1,6 @@
 //! The state of the owner's publication.
 
-use knackmesh_protocol::{summary::Summary, time::Timestamp};
+use knackmesh_protocol::{hub::series::signed_at, limits::LEASE_MAX_MS, summary::Summary, time::Timestamp};
 
 use crate::{
     api::{
@@ -32,13 +32,22 @@ impl OpenHome {
             publication.as_ref().map(|p| p.summary.body()).filter(|summary| summary.expires() > now);
         let last = self.store.consents.last(NETWORK)?.filter(|last| last.act == Act::Published);
         let is_ending = |summary: &&Summary| {
-            4 * summary.expires().since_ms(now) <= summary.expires().since_ms(summary.issued())
+            let began = signed_at(summary);
+            summary.expires().since_ms(now) <= (summary.expires().since_ms(began) / 4).min(LEASE_MAX_MS)
+        };
+        let series = self.stored_series()?.series;
+        let series = series.filter(|series| current.is_some_and(|summary| series.contains(summary.sequence())));
+        let (shared, hubs) = match &series {
+            Some(series) => (!series.confirmed.is_empty(), series.receipts(&self.used_hubs()?)),
+            // A publication of an earlier release has no record, and may have spread.
+            None => (self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new()),
         };
         Ok(PublicationState {
             published: current.map(|summary| summary.content().clone()),
-            // A publication of an earlier release has no record, and may have spread.
-            shared: current.is_some()
-                && self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now),
+            shared: current.is_some() && shared,
+            deposited_at: hubs,
+            members_only: series.as_ref().is_some_and(|series| series.members_only),
+            ends_with: series.and_then(|series| series.ends_with),
             lease_ending: current.filter(is_ending).map(Summary::expires),
             lease_ended: last.and_then(|last| last.until).filter(|until| *until <= now && current.is_none()),
         })

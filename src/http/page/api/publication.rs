@@ -40,9 +40,11 @@ pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Resul
 }
 
 pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Result<PublishReport, Error> {
-    let (Publication { lease_ms, present }, default) = (body, Publish::default());
-    let publish = Publish { lease_ms: lease_ms.unwrap_or(default.lease_ms), present, ..default };
-    client.publication().publish(publish).await
+    let lease_ms = match body.lease_ms {
+        Some(lease_ms) => lease_ms,
+        None => client.publication().default_lease_ms().await?,
+    };
+    client.publication().publish(Publish { lease_ms, present: body.present, ..Publish::default() }).await
 }
 
 pub(super) async fn levels(client: Client) -> Result<Vec<LevelChoice>, Error> {

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     consent::Present,
-    limits::LEASE_MAX_MS,
+    limits::{LEASE_MAX_MS, SERIES_DEFAULT_MS, SERIES_MAX_MS},
     skill::{SkillId, Tier},
     summary::{Claim, Content},
 };
@@ -20,16 +20,20 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{PreviewReport, ProfileOrder, StatusReport},
+    api::{PreviewReport, ProfileOrder, StatusReport, hub::membership::Membership},
     client::publication::review::{Approval, Approved, digest},
     clock::now,
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
-/// The longest that the network allows.
-const DAYS_MAX: u64 = LEASE_MAX_MS / DAY_MS;
-/// For how many days somebody can be found.
-const DAYS: [u64; 3] = [1, 3, DAYS_MAX];
+
+/// For how many days somebody can be found. The first is the default.
+fn days_offered(hubs: &[Membership]) -> [u64; 3] {
+    match hubs {
+        [] => [LEASE_MAX_MS / DAY_MS, 3, 1],
+        _ => [SERIES_DEFAULT_MS / DAY_MS, 60, SERIES_MAX_MS / DAY_MS],
+    }
+}
 
 pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
     let mut form = Form::of(language, asked);
@@ -41,8 +45,9 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
 
 async fn draw(site: &Site, form: &Form) -> Outcome {
     let (language, sent, publication) = (form.language, &form.sent, site.client().publication());
-    let preview =
-        publication.review(sent.parsed("present")?, sent.all("show").map(str::to_owned).collect()).await?;
+    let hubs = publication.hubs().await?;
+    let present = sent.parsed::<Present>("present")?.filter(|_| hubs.is_empty());
+    let preview = publication.review(present, sent.all("show").map(str::to_owned).collect()).await?;
     let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
     let drafted = preview.as_ref().map(|preview| preview.all.as_ref().unwrap_or(&preview.content));
@@ -53,10 +58,12 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let unpublished = state.changes(preview.as_ref().map(|preview| &preview.content));
     let changes = changes::list(site, language, &state, &unpublished).await?;
     let levels = levels::choices(site, language, sent.get("step")).await?;
-    let (title, what) = (
-        language.say("review-title"),
-        language.say(if state.published.is_some() { "review-what" } else { "review-unpublished" }),
-    );
+    let title = language.say("review-title");
+    let what = match (hubs.iter().any(|hub| hub.members_only), &state.published) {
+        (true, _) => language.with("review-members", [("hub", labels(&hubs).into())]),
+        (false, Some(_)) => language.say("review-what"),
+        (false, None) => language.say("review-unpublished"),
+    };
     let head = html! {
         @if sent.get("step").is_empty() { div.head { h1 { (title) } p { (what) } } } @else { (steps::head(language, 4, &title, &what)) }
         (form.summary())
@@ -104,14 +111,19 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                     @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
                     p { a href="/profile" { (language.say("review-edit")) } }
                 }
-                (stays(language))
+                (stays(language, &hubs))
             }
-            (duration(form, &status))
+            (duration(form, &status, days_offered(&hubs)))
+            @if !hubs.is_empty() { (through_hubs(language, &hubs)) }
             p.actions {
                 button.main-action { (language.say("review-publish")) }
                 span.soft { (language.say("review-publish-why")) }
             }
-            div { (selection(site, language, &preview, &titles)) (policy(language, preview.present)) (record(language, &preview)) }
+            div {
+                (selection(site, language, &preview, &titles))
+                @if hubs.is_empty() { (policy(language, preview.present)) }
+                (record(language, &preview))
+            }
         }
         (live)
     };
@@ -148,15 +160,15 @@ fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> M
     }
 }
 
-fn duration(form: &Form, status: &StatusReport) -> Markup {
-    let (language, longest) = (form.language, DAYS_MAX.to_string());
-    let chosen = Some(form.sent.get("for")).filter(|days| !days.is_empty()).unwrap_or(&longest);
+fn duration(form: &Form, status: &StatusReport, offered: [u64; 3]) -> Markup {
+    let (language, default) = (form.language, offered[0].to_string());
+    let chosen = Some(form.sent.get("for")).filter(|days| !days.is_empty()).unwrap_or(&default);
     html! {
         fieldset id="for" {
             legend.label { (language.say("review-duration")) }
             (form.at("for"))
             div.durations {
-                @for days in DAYS.into_iter().rev() {
+                @for days in offered {
                     @let until = dates::moment(language, now().plus_ms(days * DAY_MS));
                     (choice("for", &days.to_string(), chosen == days.to_string(), &language.with("days", [("days", days.into())]), &until))
                 }
@@ -208,14 +220,35 @@ fn policy(language: Language, chosen: Present) -> Markup {
     }
 }
 
-fn stays(language: Language) -> Markup {
+fn labels(hubs: &[Membership]) -> String {
+    hubs.iter().map(Membership::label).collect::<Vec<_>>().join(", ")
+}
+
+/// What publishing through a hub means.
+fn through_hubs(language: Language, hubs: &[Membership]) -> Markup {
+    let is_public = hubs.iter().all(|hub| !hub.members_only);
+    html! {
+        section.note.care aria-labelledby="through-hub" {
+            input type="hidden" name="present" value=(Present::Ask.name());
+            h2 #through-hub { (language.with("review-hub", [("hub", labels(hubs).into())])) }
+            ul {
+                li { (language.say("review-hub-offline")) }
+                li { (language.say(if is_public { "review-hub-membership" } else { "review-hub-members-only" })) }
+                @for name in ["review-hub-cannot", "review-hub-can", "review-hub-hiding"] { li { (language.say(name)) } }
+            }
+        }
+    }
+}
+
+fn stays(language: Language, hubs: &[Membership]) -> Markup {
+    let why = if hubs.is_empty() { "review-guess-why" } else { "review-guess-why-hub" };
     html! {
         div.flow {
             section.stays {
                 h2 { (language.say("review-private")) }
                 ul { @for name in ["review-private-name", "review-private-cv", "review-private-rest"] { li { (language.say(name)) } } }
             }
-            div.note.care { strong { (language.say("review-guess")) } p { (language.say("review-guess-why")) } }
+            div.note.care { strong { (language.say("review-guess")) } p { (language.say(why)) } }
         }
     }
 }
@@ -242,9 +275,10 @@ fn record(language: Language, preview: &PreviewReport) -> Markup {
 /// Publishes what the card showed. Anything else is shown first.
 pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
+    let offered = days_offered(&site.client().publication().hubs().await?);
     let lease_ms = match form.sent.get("for") {
         "same" => site.status().await?.published_until.map(|until| until.since_ms(now())),
-        days => days.parse::<u64>().ok().filter(|days| DAYS.contains(days)).map(|days| days * DAY_MS),
+        days => days.parse::<u64>().ok().filter(|days| offered.contains(days)).map(|days| days * DAY_MS),
     };
     let (Some(lease_ms), Some(present)) = (lease_ms, form.sent.parsed::<Present>("present")?) else {
         form.fault("for", language.say("review-incomplete"));

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{limits::LEASE_MAX_MS, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
@@ -12,10 +12,10 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{DeletionRow, Error, InquiryState, ProfileOrder},
+    api::{Code, DeletionRow, Error, InquiryState, ProfileOrder, publication::state::PublicationState},
     client::publication::WithdrawReport,
     clock::now,
-    http::page::{issuer::collecting, jobs::cards::job_cards},
+    http::page::{admin::hubs, issuer::collecting, jobs::cards::job_cards},
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -44,14 +44,21 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let claims = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
     let has_profile = status.credentials > 0 || !claims.is_empty();
     let (waiting, jobs) = (waiting(site, language).await?, jobs(site, language, has_profile).await?);
-    let codes = collecting::waiting(site, language).await?;
+    let (codes, hubs) = (collecting::waiting(site, language).await?, site.client().hub().list().await?);
+    let has_hub = !site.client().publication().hubs().await?.is_empty();
     let (title, window) = match status.published_until {
-        Some(until) if status.peers == 0 => unconnected(language, until, publication.shared),
-        Some(until) => visible(language, until),
-        None => hidden(language, hiding, has_profile),
+        Some(until) if has_hub && publication.shared => visible(language, until, &publication),
+        Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
+        Some(until) if status.peers > 0 => visible(language, until, &publication),
+        Some(until) if publication.shared => unconnected(language, until, ("home-offline", "home-offline-why")),
+        Some(until) => unconnected(language, until, ("home-unconnected", "home-unconnected-why")),
+        None => hidden(language, hiding, has_profile, has_hub),
     };
     let body = html! {
         (window)
+        @if let Some(name) = &publication.ends_with {
+            p.note { (language.with("home-ends-with", [("name", name.as_str().into())])) }
+        }
         @for (name, end) in [("home-lease-ending", publication.lease_ending), ("home-lease-ended", publication.lease_ended)] {
             @if let Some(end) = end {
                 div.note.care {
@@ -67,11 +74,12 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
                 form method="post" action="/hide" { button { (language.say("home-elsewhere-hide")) } }
             }
         }
-        @if status.peers == 0 && status.published_until.is_none() {
+        @if status.peers == 0 && status.published_until.is_none() && !has_hub {
             p.note.care { (language.say("home-alone")) " " a href="/settings#join" { (language.say("home-join")) } }
         }
+        (hubs::overview(language, &hubs))
         (codes)
-        @if let Some(until) = status.published_until { (next(language, until)) }
+        @if let Some(until) = status.published_until { (next(language, until, has_hub)) }
         (waiting)
         (jobs)
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
@@ -95,13 +103,20 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     Ok(Some(Hiding { at, asked, acknowledged, until: own.and_then(|own| own.until) }))
 }
 
-fn visible(language: Language, until: Timestamp) -> (String, Markup) {
+fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> (String, Markup) {
+    let confirmed = publication.deposited_at.iter().filter(|hub| hub.confirmed);
+    let hubs = confirmed.map(|hub| hub.label.as_str()).collect::<Vec<_>>().join(", ");
+    let who = match publication.members_only {
+        true => language.with("home-visible-members", [("hub", hubs.as_str().into())]),
+        false => language.say("home-visible-who"),
+    };
     let title = language.with("home-visible", [("until", dates::moment(language, until).into())]);
     let window = html! {
         section.window aria-labelledby="state" {
             div.flow {
                 h1 #state { (title) }
-                p { strong { (language.say("home-visible-who")) } " " (language.say("home-visible-then")) }
+                p { strong { (who) } " " (language.say("home-visible-then")) }
+                @if !hubs.is_empty() { p { (language.with("home-visible-hub", [("hub", hubs.as_str().into())])) } }
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
@@ -114,12 +129,7 @@ fn visible(language: Language, until: Timestamp) -> (String, Markup) {
 }
 
 /// Published, with no other node to pass it on.
-fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String, Markup) {
-    let (title, why) = if is_shared {
-        ("home-offline", "home-offline-why")
-    } else {
-        ("home-unconnected", "home-unconnected-why")
-    };
+fn unconnected(language: Language, until: Timestamp, (title, why): (&str, &str)) -> (String, Markup) {
     let title = language.say(title);
     let window = html! {
         section.window aria-labelledby="state" {
@@ -137,8 +147,9 @@ fn unconnected(language: Language, until: Timestamp, is_shared: bool) -> (String
     (title, window)
 }
 
-fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool) -> (String, Markup) {
-    let title = language.say("home-hidden");
+fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool, has_hub: bool) -> (String, Markup) {
+    let is_unconfirmed = has_hub && hiding.is_some_and(|hiding| hiding.asked > 0 && hiding.acknowledged == 0);
+    let title = language.say(if is_unconfirmed { "home-hiding" } else { "home-hidden" });
     // Confirmations come within seconds, or when a computer is switched on again.
     let is_fresh = hiding
         .is_some_and(|hiding| hiding.acknowledged < hiding.asked && now().since_ms(hiding.at) < FRESH_MS);
@@ -148,6 +159,7 @@ fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool) -> (Str
                 h1 #state { (title) }
                 @match hiding {
                     None => { p { (language.say("home-hidden-why")) } }
+                    Some(_) if is_unconfirmed => { p role="status" { (language.say("error-withdrawal-unconfirmed")) } }
                     Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("home-hidden-who")) } } }
                 }
             }
@@ -184,22 +196,37 @@ fn confirmed(language: Language, hiding: Hiding) -> String {
 
 fn panes(language: Language, until: Option<Timestamp>) -> Markup {
     const LIT: [&str; 5] = ["", "q1", "q2", "q3", "on"];
+    let panes = match until.filter(|until| until.since_ms(now()) > LEASE_MAX_MS) {
+        Some(until) => fortnights(language, until),
+        None => dates::panes(language, until),
+    };
     html! {
         ol.panes aria-hidden="true" {
-            @for (day, quarters) in dates::panes(language, until) {
+            @for (day, quarters) in panes {
                 li class=(LIT[usize::try_from(quarters).unwrap_or_default().min(4)]) { (day) }
             }
         }
     }
 }
 
+/// Seven panes of two weeks, which hold 90 days: each with its last week, and the quarters of it that are covered.
+fn fortnights(language: Language, until: Timestamp) -> Vec<(String, u64)> {
+    const PANE_MS: u64 = 14 * 24 * 3600 * 1000;
+    let left_ms = until.since_ms(now());
+    let pane = |ahead: u64| {
+        let lasts_ms = left_ms.saturating_sub(ahead * PANE_MS).min(PANE_MS);
+        (language.with("home-pane-weeks", [("n", (2 * ahead + 2).into())]), (lasts_ms * 4).div_ceil(PANE_MS))
+    };
+    (0..7).map(pane).collect()
+}
+
 /// What a published profile needs from its owner.
-fn next(language: Language, until: Timestamp) -> Markup {
+fn next(language: Language, until: Timestamp, has_hub: bool) -> Markup {
     html! {
         section.narrow {
             h2 { (language.say("home-next")) }
             ul {
-                li { (language.say("home-next-running")) }
+                li { (language.say(if has_hub { "home-next-hub" } else { "home-next-running" })) }
                 li { (language.say("home-next-request")) }
                 li { (language.with("home-next-expires", [("until", dates::moment(language, until).into())])) }
             }
@@ -260,7 +287,12 @@ async fn jobs(site: &Site, language: Language, has_profile: bool) -> Result<Mark
 /// Ends the publication. The node goes on with it when the browser does not wait.
 pub(crate) async fn hide(site: &Site) -> Outcome {
     let until = site.status().await?.published_until;
-    let WithdrawReport { asked, acknowledged, .. } = site.client().publication().withdraw().await?;
+    let (asked, acknowledged) = match site.client().publication().withdraw().await {
+        Ok(WithdrawReport { asked, acknowledged, .. }) => (asked, acknowledged),
+        // Home says so until a hub confirms.
+        Err(error) if error.code == Code::WITHDRAWAL_UNCONFIRMED => (1, 0),
+        Err(error) => return Err(error),
+    };
     let hiding = Hiding { at: now(), asked, acknowledged, until };
     site.profile().hiding = Some(hiding);
     Ok(Answer::Go("/home".to_owned()))

@@ -1,0 +1,188 @@
+//! Keeping a member's leases and tombstones at the hubs.
+
+use std::{
+    collections::BTreeMap,
+    time::{Duration, Instant},
+};
+
+use knackmesh_protocol::{
+    hub::request::{Action, Mailbox, Response},
+    id::NodeId,
+    wire,
+};
+
+use super::Hubs;
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hub::{
+            membership::Membership,
+            series::{
+                Duties, GetDeposit, GetDuties, HubReceipt, NoteMailbox, NoteWithdrawn, SignAnew, SignedAnew,
+                SignedSeries, Withdrawal,
+            },
+        },
+    },
+    client::mismatch,
+    clock::now,
+};
+
+/// How often a running node compares what its hubs hold. Also the longest pause between two attempts.
+const COMPARE_EVERY: Duration = Duration::from_secs(60);
+/// How often it looks for what a command could not deliver. Also the shortest pause between two attempts.
+const LOOK_EVERY: Duration = Duration::from_secs(2);
+/// How often a home without hubs is looked at.
+const IDLE_EVERY: Duration = Duration::from_secs(15);
+/// How long the first lease of a series is waited for.
+const BEGINNING_MAX: Duration = Duration::from_secs(2);
+/// The time that a hub is given to announce a lease that has become due.
+const ANNOUNCING: Duration = Duration::from_millis(200);
+
+/// How things stand after every hub was contacted.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Delivery {
+    pub duties: Duties,
+    troubles: BTreeMap<NodeId, String>,
+}
+
+impl Delivery {
+    /// Which hubs have the current series.
+    pub fn of_series(&self) -> Vec<HubReceipt> {
+        let receipts = self.duties.series.iter().flat_map(|series| series.receipts(&self.duties.hubs));
+        receipts.map(|receipt| self.explained(receipt)).collect()
+    }
+
+    /// Which hubs have the tombstones.
+    pub fn of_withdrawal(&self) -> Vec<HubReceipt> {
+        let Some(withdrawal) = &self.duties.withdrawal else { return Vec::new() };
+        self.duties.hubs.iter().map(|hub| self.explained(HubReceipt::of(hub, &withdrawal.confirmed))).collect()
+    }
+
+    fn explained(&self, mut receipt: HubReceipt) -> HubReceipt {
+        if !receipt.confirmed && receipt.trouble.is_none() {
+            let trouble = self.troubles.iter().find(|(node, _)| node.to_string() == receipt.node);
+            receipt.trouble = trouble.map(|(_, message)| message.clone());
+        }
+        receipt
+    }
+}
+
+impl Hubs<'_> {
+    /// Signs the publication for the present hubs, deposits it, and withdraws the earlier one.
+    pub(crate) async fn sign_anew(&self) -> Result<SignedAnew, Error> {
+        let signed = self.client.call(&SignAnew {}).await?;
+        Ok(SignedAnew { hubs: self.deliver_series().await?.of_series(), ..signed })
+    }
+
+    /// Brings every hub up to date. One that cannot be reached is noted in the result.
+    pub(crate) async fn deliver_series(&self) -> Result<Delivery, Error> {
+        let before = self.client.call_if_known(&GetDuties {}).await?;
+        if before.hubs.is_empty() {
+            return Ok(Delivery::default());
+        }
+        let delivery = self.contact_all(&before).await?;
+        let ceiling = |duties: &Duties| duties.withdrawal.as_ref().map(|withdrawal| withdrawal.ceiling);
+        // One hub reported a "Hide me", which the others must learn.
+        if ceiling(&delivery.duties) != ceiling(&before) {
+            return self.contact_all(&delivery.duties).await;
+        }
+        Ok(delivery)
+    }
+
+    /// Retries what hubs have not confirmed, and compares what they hold. Never ends.
+    pub(crate) async fn keep_series(self) {
+        // The process may have been killed between a change of hubs and the signing.
+        if let Err(error) = self.client.call(&SignAnew {}).await {
+            tracing::warn!(%error, "the publication was not signed for the present hubs");
+        }
+        let (mut due, mut pause, mut was_pending) = (Instant::now(), LOOK_EVERY, false);
+        loop {
+            let duties = self.client.call(&GetDuties {}).await.unwrap_or_default();
+            let is_new = duties.is_pending() && !was_pending;
+            was_pending = duties.is_pending();
+            if duties.hubs.is_empty() {
+                tokio::time::sleep(IDLE_EVERY).await;
+                continue;
+            }
+            if is_new || due <= Instant::now() {
+                let delivery = self.deliver_series().await;
+                was_pending = delivery.as_ref().map_or(was_pending, |done| done.duties.is_pending());
+                let is_done = !was_pending && delivery.is_ok_and(|done| done.troubles.is_empty());
+                due = Instant::now() + if is_done { COMPARE_EVERY } else { pause };
+                pause = if is_done { LOOK_EVERY } else { (pause * 2).min(COMPARE_EVERY) };
+            }
+            tokio::time::sleep(LOOK_EVERY).await;
+        }
+    }
+
+    async fn contact_all(&self, duties: &Duties) -> Result<Delivery, Error> {
+        let mut contacts = Vec::new();
+        for hub in &duties.hubs {
+            contacts.push(Box::pin(self.contact_hub(hub, duties)));
+        }
+        let outcomes = futures::future::join_all(contacts).await;
+        let mut troubles = BTreeMap::new();
+        for (hub, outcome) in duties.hubs.iter().zip(outcomes) {
+            troubles.extend(outcome.err().map(|error| (hub.hub.node.clone(), error.message)));
+        }
+        Ok(Delivery { duties: self.client.call(&GetDuties {}).await?, troubles })
+    }
+
+    async fn contact_hub(&self, hub: &Membership, duties: &Duties) -> Result<(), Error> {
+        let (series, mut withdrawal) = (duties.series.as_ref(), duties.withdrawal.as_ref());
+        let is_unconfirmed = withdrawal.is_some_and(|withdrawal| !withdrawal.confirmed.contains(&hub.hub.node));
+        if let Some(urgent) = withdrawal.take_if(|_| is_unconfirmed && series.is_none()) {
+            self.withdraw_at(hub, urgent).await?;
+        }
+        let mailbox = if hub.is_used() { Some(self.deposit_at(hub, series).await) } else { None };
+        let is_away = matches!(&mailbox, Some(Err(e)) if e.code == Code::HUB_UNREACHABLE || e.code == Code::NODE_STOPPED);
+        if !is_away {
+            // Tombstones that came before the new lease would show the member as withdrawn in between.
+            let wait = series.map(|series| series.begins.until(now()));
+            if let Some(wait) = wait.filter(|wait| !wait.is_zero() && *wait <= BEGINNING_MAX) {
+                tokio::time::sleep(wait + ANNOUNCING).await;
+            }
+            let is_lost = |own: &Withdrawal| matches!(&mailbox, Some(Ok(held)) if held.withdrawn < own.ceiling);
+            if let Some(withdrawal) = withdrawal.filter(|own| is_unconfirmed || is_lost(own)) {
+                self.withdraw_at(hub, withdrawal).await?;
+            }
+        }
+        mailbox.transpose().map(drop)
+    }
+
+    /// Compares the hub's series with the current one, and deposits that if the hub lacks it.
+    async fn deposit_at(&self, hub: &Membership, series: Option<&SignedSeries>) -> Result<Mailbox, Error> {
+        let (node, mailbox) = (&hub.hub.node, self.mailbox_after(hub, Action::Status).await?);
+        if series.and_then(|series| series.first_at(node)).is_none_or(|first| first == mailbox.series) {
+            return Ok(mailbox);
+        }
+        let Some(hex) = self.client.call(&GetDeposit { hub: node.clone() }).await? else { return Ok(mailbox) };
+        let deposit = wire::unhex(&hex).and_then(|bytes| wire::decode_kept::<Action>(&bytes).ok());
+        self.mailbox_after(hub, deposit.ok_or_else(mismatch)?).await
+    }
+
+    async fn mailbox_after(&self, hub: &Membership, action: Action) -> Result<Mailbox, Error> {
+        let view = self.client.home()?.keys()?.view;
+        let Response::Mailbox(mailbox) = self.order(&hub.hub, &view, action).await? else {
+            return Err(unexpected_answer());
+        };
+        self.client.call(&NoteMailbox { hub: hub.hub.node.clone(), mailbox: mailbox.clone() }).await?;
+        Ok(mailbox)
+    }
+
+    async fn withdraw_at(&self, hub: &Membership, withdrawal: &Withdrawal) -> Result<(), Error> {
+        let (node, view) = (&hub.hub.node, self.client.home()?.keys()?.view);
+        let tombstones = withdrawal.sign(&view);
+        let first = tombstones.all()[0].id();
+        let response = self.order(&hub.hub, &view, Action::Withdraw(tombstones)).await?;
+        if !matches!(&response, Response::Withdrawn(word) if word.body().tombstone == first && NodeId::of(&word.body().node) == *node)
+        {
+            return Err(unexpected_answer());
+        }
+        self.client.call(&NoteWithdrawn { hub: node.clone(), ceiling: withdrawal.ceiling }).await
+    }
+}
+
+fn unexpected_answer() -> Error {
+    Error::new(Exit::Refused, "the hub's answer is no confirmation", "tell the hub's operator")
+}

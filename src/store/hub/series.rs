@@ -1,0 +1,18 @@
+//! A member's series of leases.
+
+use knackmesh_protocol::hub::series::Leases;
+
+use crate::store::{Store, StoreError};
+
+const LEASES: &str = "series_leases";
+
+impl Store {
+    /// The leases of the last series, for each of its hubs.
+    pub(crate) fn leases(&self) -> Result<Vec<Leases>, StoreError> {
+        Ok(self.setting(LEASES)?.unwrap_or_default())
+    }
+
+    pub(crate) fn put_leases(&self, leases: &[Leases]) -> Result<(), StoreError> {
+        if leases.is_empty() { self.remove(LEASES) } else { self.set(LEASES, &leases) }
+    }
+}
