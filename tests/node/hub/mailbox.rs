@@ -155,7 +155,8 @@ fn long_all_of_it_arrives_once_although_each_of_the_three_is_killed_at_every_ste
 }
 
 #[test]
-fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
+#[ignore = "starts many nodes"]
+fn long_a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
     let mut story = Story::new();
     story.ask();
     story.member.json(&["accept", "1"]);
@@ -173,7 +174,7 @@ fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
 }
 
 #[test]
-#[ignore = "the same code as for a new hub"]
+#[ignore = "starts many nodes"]
 fn long_a_conversation_continues_at_the_standby() {
     let (mut story, standby) = (Story::new(), fixture::hub("standby"));
     story.turn(Party::Member, |member| drop(member.json(&["hub", "use", &fixture::address(&standby)])));
@@ -185,7 +186,8 @@ fn long_a_conversation_continues_at_the_standby() {
 }
 
 #[test]
-fn a_hub_that_is_restored_from_a_backup_catches_up() {
+#[ignore = "starts many nodes"]
+fn long_a_hub_that_is_restored_from_a_backup_catches_up() {
     let mut story = Story::new();
     story.ask();
     let (phrase, backup) = (story.hub.file("phrase"), story.hub.file("hub.age"));
