@@ -1,4 +1,4 @@
-//! What the network publishes: summaries, tombstones, cells, and the nodes met, in sled. All of it can be fetched again.
+//! What the network publishes: summaries, tombstones and their series, cells, and the nodes met, in sled. All of it can be fetched again.
 //!
 //! So a folder that cannot be read is moved aside, and a new one is filled by the network. Where the disk takes nothing, it is read
 //! from a copy in memory, and what comes is kept as long as the process lives.
@@ -12,6 +12,11 @@ use std::{
 
 use knackmesh_protocol::{
     cell::Cell,
+    hub::{
+        series::Tombstones,
+        withdrawals::{self, Head},
+    },
+    id::Id,
     key::PublicKey,
     limits::PEERS_REMEMBERED_MAX,
     message::Item,
@@ -32,6 +37,8 @@ const ITEMS: &str = "items";
 const CELLS: &str = "cells";
 const NODES: &str = "nodes";
 const NOTICES: &str = "notices";
+const SERIES: &str = "series";
+const SERIES_HEADS: &str = "series-heads";
 
 /// What must be free before a disk that refused something is tried again: several of sled's segments.
 const ROOM_BYTES: usize = 4 * 1024 * 1024;
@@ -87,6 +94,8 @@ pub(super) struct Trees {
     pub cells: sled::Tree,
     pub nodes: sled::Tree,
     notices: sled::Tree,
+    series: sled::Tree,
+    series_heads: sled::Tree,
     /// Where it is, when that is not in the home.
     elsewhere: Option<TempDir>,
 }
@@ -100,6 +109,8 @@ impl Trees {
             cells: tree(CELLS)?,
             nodes: tree(NODES)?,
             notices: tree(NOTICES)?,
+            series: tree(SERIES)?,
+            series_heads: tree(SERIES_HEADS)?,
             elsewhere: None,
             db,
         })
@@ -330,6 +341,29 @@ impl Items {
     /// When the disk refuses.
     pub fn forget_notice(&self, view: &PublicKey) -> Result<(), StoreError> {
         self.trees.notices.remove(view.as_bytes()).map(drop).map_err(|e| self.trees.refusal(e))
+    }
+
+    /// The heads of the series of tombstones, as far as they can be read. Neighbours offer the others again.
+    pub(crate) fn series_heads(&self) -> Vec<Head> {
+        let entries = self.trees.series_heads.iter().values().filter_map(Result::ok);
+        entries.filter_map(|entry| decode(&entry, SERIES_HEADS).ok()).collect()
+    }
+
+    pub(crate) fn series(&self, id: &Id) -> Result<Option<Tombstones>, StoreError> {
+        let entry = self.trees.series.get(id.0).map_err(|e| self.trees.refusal(e))?;
+        entry.map(|bytes| withdrawals::decode_kept(&bytes).ok_or(StoreError::Entry(SERIES))).transpose()
+    }
+
+    /// The head is written first and deleted last, so that a kill leaves no series that nothing would delete.
+    pub(crate) fn keep_series(&self, head: &Head, series: &Tombstones) -> Result<(), StoreError> {
+        let kept = self.trees.series_heads.insert(head.id.0, wire::encode(head));
+        let kept = kept.and_then(|_| self.trees.series.insert(head.id.0, wire::encode(series)));
+        kept.map(drop).map_err(|e| self.trees.refusal(e))
+    }
+
+    pub(crate) fn forget_series(&self, id: &Id) -> Result<(), StoreError> {
+        let removed = self.trees.series.remove(id.0).and_then(|_| self.trees.series_heads.remove(id.0));
+        removed.map(drop).map_err(|e| self.trees.refusal(e))
     }
 
     /// The nodes met last, to join by after a restart.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::room::{Origin, Room, Standing};
 use crate::{
+    hub::series,
     id::Id,
     key::PublicKey,
     limits::{SUMMARIES_MAX, TOMBSTONES_MAX},
@@ -180,6 +181,20 @@ impl Catalogue {
         Ok(Admission::New)
     }
 
+    fn standing(&self, summary: &Summary, origin: &Origin) -> Standing {
+        match self.room.standing(origin) {
+            Standing::Brought(party) if series::hub_of(summary).is_some() => Standing::Hosted(party),
+            standing => standing,
+        }
+    }
+
+    /// Holds the summary of a view as our own from now on, whoever brought it, so that it makes room for nobody.
+    pub fn adopt(&mut self, view: &PublicKey) {
+        if let Some(held) = self.views.get_mut(view).and_then(|v| v.summary.as_mut()) {
+            self.room.leave(std::mem::replace(&mut held.standing, Standing::Own), self.summaries);
+        }
+    }
+
     /// Makes room for a summary, if others can be expected to give way to it.
     fn make_room(&mut self, newcomer: &Signed<Summary>, origin: &Origin) -> Result<(), Rejection> {
         let holds = |view: &PublicKey| self.views.get(view).is_some_and(|v| v.summary.is_some());
@@ -190,12 +205,12 @@ impl Catalogue {
             let held = self.views.values().filter_map(|v| v.summary.map(|held| held.standing));
             self.room.begin_pressure(held);
         }
-        let party = self.room.yields_to(self.room.standing(origin)).ok_or(Rejection::Full)?;
+        let yields = self.room.yields_to(self.standing(newcomer.body(), origin)).ok_or(Rejection::Full)?;
         // Which of a party's goes is chance, as nobody can say in advance which ids there will be.
         let mut after = self.ids.range(newcomer.id()..).chain(self.ids.range(..newcomer.id()));
         let goes = |(id, view): &(&Id, &PublicKey)| {
             let held = self.views.get(view).and_then(|v| v.summary);
-            held.is_some_and(|held| held.id == **id && held.standing == Standing::Brought(party))
+            held.is_some_and(|held| held.id == **id && held.standing == yields)
         };
         let (_, view) = after.find(goes).ok_or(Rejection::Full)?;
         let view = *view;
@@ -213,7 +228,7 @@ impl Catalogue {
         let (id, summary) = (signed.id(), signed.body());
         let (view, sequence, expires) = (summary.view(), summary.sequence(), summary.expires());
         self.remove_summary(&view);
-        let standing = self.room.standing(origin);
+        let standing = self.standing(summary, origin);
         self.room.enter(origin, standing);
         self.views.entry(view).or_default().summary = Some(Held { id, sequence, expires, standing });
         self.summaries += 1;

@@ -250,10 +250,15 @@ impl Kept {
 impl Peer {
     /// Has the peer keep as much of the network as `keeping` says.
     pub fn keeping(mut self, keeping: Keeping) -> Self {
+        self.set_keeping(keeping);
+        self
+    }
+
+    /// The same for a peer that runs. Its caller subscribes to [`Peer::topics`] anew.
+    pub fn set_keeping(&mut self, keeping: Keeping) {
         self.keeping = keeping;
         self.replica = keeping.replica.unwrap_or_default();
         self.catalogue.set_room(keeping.summaries_max);
-        self
     }
 
     /// How much of the network's summaries is kept now.
@@ -284,6 +289,7 @@ impl Peer {
         match self.replica {
             Replica::Full => true,
             _ if summary.body().view() == self.identity.view.public() => true,
+            _ if self.hosting.has(&summary.body().view(), summary.id()) => true,
             Replica::Cells => {
                 source.turn().is_some_and(|by| self.cells.takes(now, summary, by, &self.keeping))
             }
@@ -487,13 +493,13 @@ impl Peer {
         }
     }
 
-    /// Drops every summary that is in no cell kept here, but for the own one.
+    /// Drops every summary that is in no cell kept here, but for the own one and the leases of members.
     pub(super) fn let_go_of_the_rest(&mut self) {
         let members = self.cells.kept.values().flat_map(|kept| kept.members.iter().map(|(_, id)| *id));
         let members: BTreeSet<Id> = members.collect();
         let own = self.identity.view.public();
         for (view, id) in self.catalogue.summaries_held() {
-            if view != own && !members.contains(&id) {
+            if view != own && !members.contains(&id) && !self.hosting.has(&view, id) {
                 self.let_go(&view);
             }
         }

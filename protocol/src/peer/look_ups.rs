@@ -23,6 +23,8 @@ pub(super) enum LookUp {
     TakeOver(Cell),
     /// To place the own summary.
     Place(Cell),
+    /// To place leases of members.
+    Host(Cell),
     /// To ask a cell for leads.
     Seek { search: CommandId, probe: usize },
 }
@@ -152,6 +154,7 @@ impl Peer {
             LookUp::HandOn(cell) => self.hand_on(now, &cell, &found, lent),
             LookUp::TakeOver(cell) => self.take_over(now, &cell, &found),
             LookUp::Place(cell) => self.found_place(now, &cell, &found),
+            LookUp::Host(cell) => self.found_keepers(now, &cell, &found),
             LookUp::Seek { search, probe } => self.found_cell(now, search, probe, found),
         }
     }

@@ -334,12 +334,12 @@ impl Notices {
             let standings: Vec<Standing> = held().map(|(_, held)| held.standing).collect();
             self.room.begin_pressure(standings.into_iter());
         }
-        let Some(party) = self.room.yields_to(self.room.standing(origin)) else { return false };
+        let Some(yields) = self.room.yields_to(self.room.standing(origin)) else { return false };
         // Which of a party's goes is chance, as nobody can say in advance which ids there will be.
         let mut after = self.ids.range(newcomer.id()..).chain(self.ids.range(..newcomer.id()));
         let goes = |(id, view): &(&Id, &PublicKey)| {
             let held = self.views.get(view).and_then(|v| v.notice.as_ref());
-            held.is_some_and(|held| held.id == **id && held.standing == Standing::Brought(party))
+            held.is_some_and(|held| held.id == **id && held.standing == yields)
         };
         let Some(view) = after.find(goes).map(|(_, view)| *view) else { return false };
         self.remove_notice(&view);

@@ -45,21 +45,52 @@ impl Placement {
     }
 }
 
-/// One half of a cell in which the summary is to be.
+/// One half of a cell in which a summary, or a batch of leases, is to be.
 #[derive(Default)]
-struct Target {
+pub(super) struct Target {
     /// Nodes not asked yet, nearest first; none before they were looked up.
     candidates: VecDeque<Contact>,
     /// How many are to keep it.
     replicas: usize,
     crowd: Crowd,
-    keepers: Vec<Contact>,
+    pub keepers: Vec<Contact>,
     pending: Vec<Contact>,
     /// It is in parts of the cell instead.
-    is_split: bool,
+    pub is_split: bool,
 }
 
 impl Target {
+    /// The nodes nearest to the cell are known.
+    pub fn aim_at(&mut self, found: &Neighbourhood, own: &NodeId) {
+        (self.replicas, self.crowd) = (found.replicas(), found.crowd);
+        self.candidates = found.beginning_with(&found.keepers(), own);
+    }
+
+    /// As many nodes as are lacking, each with all cells that it is to keep. Their answers are pending from now on.
+    pub fn next_keepers(targets: &mut BTreeMap<Cell, Target>) -> BTreeMap<NodeId, Vec<Cell>> {
+        let mut asked: BTreeMap<NodeId, Vec<Cell>> = BTreeMap::new();
+        for (cell, target) in targets {
+            let lacking = target.lacks();
+            if lacking == 0 || target.candidates.is_empty() {
+                continue;
+            }
+            let candidates: Vec<Contact> = target.candidates.iter().cloned().collect();
+            let taken: Vec<Group> = target.groups().collect();
+            for contact in Contact::diverse(&candidates, &taken, lacking) {
+                target.candidates.retain(|one| one.node != contact.node);
+                asked.entry(contact.node.clone()).or_default().push(cell.clone());
+                target.pending.push(contact);
+            }
+        }
+        asked
+    }
+
+    /// The contact of a node whose answer was pending.
+    pub fn answered(&mut self, node: &NodeId) -> Option<Contact> {
+        let at = self.pending.iter().position(|contact| contact.node == *node)?;
+        Some(self.pending.swap_remove(at))
+    }
+
     fn lacks(&self) -> usize {
         if self.is_split {
             return 0;
@@ -180,9 +211,7 @@ impl Peer {
         let Some(placing) = &mut self.places.placing else { return };
         placing.looking = placing.looking.saturating_sub(1);
         if let Some(target) = placing.targets.get_mut(cell) {
-            let own = &self.identity.node_id;
-            (target.replicas, target.crowd) = (found.replicas(), found.crowd);
-            target.candidates = found.beginning_with(&found.keepers(), own);
+            target.aim_at(found, &self.identity.node_id);
         }
         self.look_for_places(now);
         self.ask_places(now);
@@ -194,20 +223,7 @@ impl Peer {
         if placing.looking > 0 || !placing.waiting.is_empty() {
             return;
         }
-        let mut asked: BTreeMap<NodeId, Vec<Cell>> = BTreeMap::new();
-        for (cell, target) in &mut placing.targets {
-            let lacking = target.lacks();
-            if lacking == 0 || target.candidates.is_empty() {
-                continue;
-            }
-            let candidates: Vec<Contact> = target.candidates.iter().cloned().collect();
-            let taken: Vec<Group> = target.groups().collect();
-            for contact in Contact::diverse(&candidates, &taken, lacking) {
-                target.candidates.retain(|one| one.node != contact.node);
-                asked.entry(contact.node.clone()).or_default().push(cell.clone());
-                target.pending.push(contact);
-            }
-        }
+        let asked = Target::next_keepers(&mut placing.targets);
         let item = Item::Summary(placing.summary.clone());
         let mut requests = Vec::new();
         for (node, cells) in asked {
@@ -253,8 +269,7 @@ impl Peer {
         };
         for (place, cell) in cells.iter().enumerate() {
             let Some(target) = placing.targets.get_mut(cell) else { continue };
-            let Some(at) = target.pending.iter().position(|contact| contact.node == *to) else { continue };
-            let contact = target.pending.swap_remove(at);
+            let Some(contact) = target.answered(to) else { continue };
             match outcomes.get(place) {
                 Some(Placed::Kept)
                     if receipt.as_ref().is_some_and(|word| word.body().cells().contains(&cell.key())) =>

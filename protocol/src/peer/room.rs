@@ -3,11 +3,14 @@
 //! Nobody is refused while there is room. Once it is used up, those for whom a recognised issuer vouches go first, up to a share
 //! for each issuer; the rest is shared evenly by the parties that brought the others. Whoever brought most makes room for whoever
 //! brought less, so that a flood drowns itself.
+//!
+//! A hub brings many people and is one party, so that it would lose nearly all of them. Leases of hubs therefore keep a share of the
+//! room together, which the parties that brought them divide evenly. Anybody can sign such leases, so the share is small.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::party::Party;
-use crate::{key::Did, limits::ISSUER_PART};
+use crate::{key::Did, limits::{HOSTED_PART, ISSUER_PART}};
 
 /// Where a summary comes from.
 #[derive(Clone, Debug)]
@@ -35,6 +38,8 @@ pub(super) enum Standing {
     /// Vouched for by a recognised issuer, which stands at this place among them.
     Vouched(u32),
     Brought(Party),
+    /// The same, for a lease of a hub's member.
+    Hosted(Party),
 }
 
 /// How the room for summaries is shared.
@@ -50,12 +55,34 @@ pub(super) struct Room {
 
 #[derive(Clone, Debug, Default)]
 struct Pressure {
-    brought: BTreeMap<Party, u32>,
-    by_count: BTreeSet<(u32, Party)>,
+    plain: Counts,
+    hosted: Counts,
 }
 
 impl Pressure {
+    fn change(&mut self, standing: Standing, by: i32) {
+        match standing {
+            Standing::Own | Standing::Vouched(_) => {}
+            Standing::Brought(party) => self.plain.change(party, by),
+            Standing::Hosted(party) => self.hosted.change(party, by),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+struct Counts {
+    brought: BTreeMap<Party, u32>,
+    by_count: BTreeSet<(u32, Party)>,
+    total: usize,
+}
+
+impl Counts {
+    fn of(&self, party: Party) -> u32 {
+        self.brought.get(&party).copied().unwrap_or(0)
+    }
+
     fn change(&mut self, party: Party, by: i32) {
+        self.total = self.total.saturating_add_signed(by as isize);
         let count = self.brought.entry(party).or_default();
         self.by_count.remove(&(*count, party));
         *count = count.saturating_add_signed(by);
@@ -93,12 +120,7 @@ impl Room {
             return;
         }
         let mut pressure = Pressure::default();
-        for standing in held {
-            if let Standing::Brought(party) = standing {
-                *pressure.brought.entry(party).or_default() += 1;
-            }
-        }
-        pressure.by_count = pressure.brought.iter().map(|(party, count)| (*count, *party)).collect();
+        held.for_each(|standing| pressure.change(standing, 1));
         self.pressure = Some(pressure);
     }
 
@@ -106,15 +128,25 @@ impl Room {
         self.pressure.is_some()
     }
 
-    /// Who makes room for a summary: whoever brought most, if the newcomer's party has brought less.
-    pub fn yields_to(&self, newcomer: Standing) -> Option<Party> {
-        let pressure = self.pressure.as_ref()?;
-        let (most, party) = *pressure.by_count.last()?;
+    /// Who makes room for a summary: whoever brought most, if the newcomer's party has brought less. Leases within their share give way
+    /// only to each other.
+    pub fn yields_to(&self, newcomer: Standing) -> Option<Standing> {
+        let Pressure { plain, hosted } = self.pressure.as_ref()?;
+        let share = self.summaries_max / HOSTED_PART;
+        let is_lease = matches!(newcomer, Standing::Hosted(_));
+        let of_plain = plain.by_count.last().map(|(most, party)| (*most, Standing::Brought(*party)));
+        if is_lease && hosted.total < share && of_plain.is_some() {
+            return of_plain.map(|(_, standing)| standing);
+        }
+        let of_hosted = hosted.by_count.last().map(|(most, party)| (*most, Standing::Hosted(*party)));
+        let of_hosted = of_hosted.filter(|_| is_lease || hosted.total > share);
+        let (most, largest) = of_plain.into_iter().chain(of_hosted).max_by_key(|(most, _)| *most)?;
         let own = match newcomer {
-            Standing::Own | Standing::Vouched(_) => return Some(party),
-            Standing::Brought(own) => pressure.brought.get(&own).copied().unwrap_or(0),
+            Standing::Own | Standing::Vouched(_) => return Some(largest),
+            Standing::Brought(own) => plain.of(own),
+            Standing::Hosted(own) => hosted.of(own),
         };
-        (own + 1 < most).then_some(party)
+        (own + 1 < most).then_some(largest)
     }
 
     pub fn enter(&mut self, origin: &Origin, standing: Standing) {
@@ -125,7 +157,7 @@ impl Room {
                 (None, Some(issuer)) => self.issuers.push((issuer.clone(), 1)),
                 (None, None) => {}
             },
-            Standing::Brought(party) => self.change(party, 1),
+            Standing::Brought(_) | Standing::Hosted(_) => self.change(standing, 1),
         }
     }
 
@@ -138,16 +170,16 @@ impl Room {
                     *count = count.saturating_sub(1);
                 }
             }
-            Standing::Brought(party) => self.change(party, -1),
+            Standing::Brought(_) | Standing::Hosted(_) => self.change(standing, -1),
         }
         if held.saturating_mul(10) < self.summaries_max.saturating_mul(9) {
             self.pressure = None;
         }
     }
 
-    fn change(&mut self, party: Party, by: i32) {
+    fn change(&mut self, standing: Standing, by: i32) {
         if let Some(pressure) = &mut self.pressure {
-            pressure.change(party, by);
+            pressure.change(standing, by);
         }
     }
 }

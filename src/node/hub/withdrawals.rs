@@ -1,0 +1,276 @@
+//! Leases and series of tombstones at a node: a hub announces its members' leases, and every node keeps, passes on and announces
+//! the series of those who withdrew.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    extension::{self, Envelope},
+    hub::{
+        series::Tombstones,
+        withdrawals::{Archive, Head, Request, Withdrawals},
+    },
+    id::{Id, NodeId},
+    key::PublicKey,
+    message::{Item, Refusal},
+    peer::{Change, Contact, Index, Output, RequestId},
+    signed::Signed,
+    summary::Summary,
+    time::Timestamp,
+};
+use tracing::warn;
+
+use crate::{
+    clock::now,
+    network::{self, RequestFailure},
+    node::{Node, NodeError},
+    store::{Items, Store, StoreError},
+};
+
+/// The highest bit that is set in the tokens of these requests.
+const SERIES: u64 = 1 << 56;
+
+/// How long after a refusal the disk is tried again.
+const SAVE_AGAIN_MS: u64 = 20_000;
+
+/// A hub that holds its leases back waits so long after each offer for the next, but no longer than the maximum in all.
+const QUIET_MS: u64 = 2_000;
+const HOLD_MAX_MS: u64 = 60_000;
+
+/// What a node announces for others.
+pub(in crate::node) struct Spreading {
+    withdrawals: Withdrawals,
+    /// Series that are not on the disk yet.
+    unsaved: BTreeMap<Id, (Head, Tombstones)>,
+    save_at: Timestamp,
+    held_back: Option<HeldBack>,
+}
+
+/// Leases that wait until the neighbours have offered their tombstones: a restored hub may have missed a withdrawal.
+struct HeldBack {
+    until: Timestamp,
+    latest: Timestamp,
+    /// Each with whether it is public.
+    leases: BTreeMap<PublicKey, (Signed<Summary>, bool)>,
+}
+
+/// The series on the disk, and those that wait for it.
+struct Series<'a> {
+    items: &'a Items,
+    unsaved: &'a mut BTreeMap<Id, (Head, Tombstones)>,
+}
+
+impl Archive for Series<'_> {
+    fn series(&self, id: &Id) -> Option<Tombstones> {
+        let stored = || {
+            let read = self.items.series(id);
+            read.inspect_err(|error| warn!(%error, "a series of tombstones cannot be read")).ok()?
+        };
+        self.unsaved.get(id).map(|(_, series)| series.clone()).or_else(stored)
+    }
+
+    fn keep(&mut self, head: &Head, series: &Tombstones) {
+        self.unsaved.insert(head.id, (*head, series.clone()));
+        // Before the one that it replaces is deleted. A refusal is reported and retried by `save`.
+        let _ = self.items.keep_series(head, series);
+    }
+
+    fn forget(&mut self, id: &Id) {
+        self.unsaved.remove(id);
+        if let Err(error) = self.items.forget_series(id) {
+            warn!(%error, "a series of tombstones stays on the disk until it ends");
+        }
+    }
+}
+
+impl Spreading {
+    pub fn new(items: &Items, seed: &[u8; 32]) -> Self {
+        let random = Id::of(seed).0.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte));
+        let withdrawals = Withdrawals::new(items.series_heads(), random, now());
+        Spreading { withdrawals, unsaved: BTreeMap::new(), save_at: Timestamp::EPOCH, held_back: None }
+    }
+
+    /// Whether the response to a request with this token is about series.
+    pub fn is_own(token: u64) -> bool {
+        token / SERIES == 1
+    }
+
+    pub fn connected(&mut self, node: &NodeId) {
+        self.withdrawals.connected(now(), node.clone());
+    }
+
+    pub fn disconnected(&mut self, node: &NodeId) {
+        self.withdrawals.disconnected(node);
+    }
+
+    pub fn answered(&mut self, items: &Items, token: u64, result: Result<Vec<u8>, RequestFailure>) {
+        let (withdrawals, series) = self.parts(items);
+        withdrawals.answered(now(), RequestId(token % SERIES), result.ok().as_deref(), &series);
+    }
+
+    pub fn wake_at(&self) -> Option<Timestamp> {
+        let save = (!self.unsaved.is_empty()).then_some(self.save_at);
+        let release = self.held_back.as_ref().map(|held| held.until);
+        [self.withdrawals.wake_at(), save, release].into_iter().flatten().min()
+    }
+
+    fn parts<'a>(&'a mut self, items: &'a Items) -> (&'a mut Withdrawals, Series<'a>) {
+        (&mut self.withdrawals, Series { items, unsaved: &mut self.unsaved })
+    }
+
+    /// Makes the series durable. What the disk refuses stays in memory, and is announced all the same.
+    fn save(&mut self, items: &Items) {
+        if self.unsaved.is_empty() || now() < self.save_at {
+            return;
+        }
+        let save = || -> Result<(), StoreError> {
+            for (head, series) in self.unsaved.values() {
+                items.keep_series(head, series)?;
+            }
+            items.flush()
+        };
+        match save() {
+            Ok(()) => self.unsaved.clear(),
+            Err(error) => {
+                warn!(%error, "series of tombstones are not saved yet; retrying");
+                self.save_at = now().plus_ms(SAVE_AGAIN_MS);
+            }
+        }
+    }
+}
+
+impl Node {
+    /// Announces a member's lease that is due. A repeat is cheap, and a withdrawn or outdated lease is ignored.
+    pub(crate) fn announce_lease(&mut self, lease: &Signed<Summary>, is_public: bool) {
+        let view = lease.body().view();
+        if lease.body().sequence() <= self.withdrawn_ceiling(&view) {
+            return;
+        }
+        match &mut self.spreading.held_back {
+            Some(held) if self.shelf.summary(&view).is_none() => {
+                held.leases.insert(view, (lease.clone(), is_public));
+            }
+            _ => {
+                let outputs = self.peer.host(now(), lease, is_public);
+                self.persist_hosted(outputs);
+            }
+        }
+    }
+
+    /// Drops a view's lease here, and stops placing it.
+    pub(crate) fn stop_announcing(&mut self, view: &PublicKey) {
+        if let Some(held) = &mut self.spreading.held_back {
+            held.leases.remove(view);
+        }
+        let outputs = self.peer.stop_hosting(view);
+        self.persist_hosted(outputs);
+    }
+
+    /// Keeps a series of the owner or of a member, applies its current tombstone here at once, and passes it on.
+    pub(crate) fn take_tombstones(&mut self, series: &Tombstones) {
+        let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
+        withdrawals.take(now(), series, &mut archive);
+        self.spreading.save(&self.shelf.items);
+        self.apply_due_tombstones();
+    }
+
+    /// The highest ceiling that is known of a view; 0 for none.
+    pub(crate) fn withdrawn_ceiling(&self, view: &PublicKey) -> u64 {
+        self.spreading.withdrawals.ceiling(view).max(self.peer.ceiling(view))
+    }
+
+    /// A hub that knows nothing of the network announces nothing before `until`, by when its neighbours are connected.
+    pub(in crate::node) fn hold_leases_back(&mut self, until: Timestamp) {
+        if self.peer.summaries() == 0 {
+            let latest = until.plus_ms(HOLD_MAX_MS);
+            self.spreading.held_back = Some(HeldBack { until, latest, leases: BTreeMap::new() });
+        }
+    }
+
+    /// The response to the extension `withdrawals`; `None` for an illegal body.
+    pub(in crate::node) fn answer_withdrawals(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
+        let refused = |refusal| Some(extension::response::<Request>(Err(refusal)));
+        if !self.exchanges_series() {
+            return refused(Refusal::NotKept);
+        }
+        if !self.spreading.unsaved.is_empty() {
+            return refused(Refusal::Busy);
+        }
+        let request: Request = envelope.open()?;
+        let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
+        let response = withdrawals.respond(now(), from, &request, &mut archive);
+        self.spreading.save(&self.shelf.items);
+        if let Request::Offer(all) = &request {
+            if let Some(held) = &mut self.spreading.held_back {
+                held.until = held.until.max(now().plus_ms(QUIET_MS)).min(held.latest);
+            }
+            for series in all {
+                let (view, ceiling) = (series.view(), self.withdrawn_ceiling(&series.view()));
+                self.hub_saw_withdrawal(view, ceiling);
+            }
+        }
+        Some(extension::response::<Request>(response))
+    }
+
+    /// Follows a change that the peer has made.
+    pub(in crate::node) fn note_for_series(&mut self, change: &Change) {
+        match change {
+            Change::Keep(Item::Tombstone(tombstone)) => {
+                self.hub_saw_withdrawal(tombstone.body().view(), tombstone.body().ceiling());
+            }
+            Change::Forget(view) => self.spreading.withdrawals.review(now(), view),
+            _ => {}
+        }
+    }
+
+    /// Carries out what is due for series.
+    pub(in crate::node) async fn settle_series(&mut self) -> Result<(), NodeError> {
+        let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
+        withdrawals.tend(now(), &mut archive);
+        self.spreading.save(&self.shelf.items);
+        self.apply_due_tombstones();
+        if let Some(held) = self.spreading.held_back.take_if(|held| held.until <= now()) {
+            for (lease, is_public) in held.leases.into_values() {
+                self.announce_lease(&lease, is_public);
+            }
+        }
+        for (request, peer, bytes) in self.spreading.withdrawals.take_requests() {
+            if self.exchanges_series() {
+                let token = SERIES | request.0;
+                self.send(network::Command::Request { token, peer, addresses: Vec::new(), bytes }).await?;
+            } else {
+                self.spreading.disconnected(&peer);
+            }
+        }
+        Ok(())
+    }
+
+    /// A member keeps nothing for others and leaves its own series to its hubs; a members-only hub names no view to anybody.
+    fn exchanges_series(&self) -> bool {
+        !self.peer.is_members_only() && !self.is_hub_member()
+    }
+
+    fn apply_due_tombstones(&mut self) {
+        for (tombstone, is_news) in self.spreading.withdrawals.take_due() {
+            let outputs = self.peer.apply_tombstone(now(), &tombstone, is_news && !self.is_hub_member());
+            self.persist_hosted(outputs);
+        }
+    }
+
+    /// Applies the changes of hosting at once, so that the next search finds what is due.
+    fn persist_hosted(&mut self, outputs: Vec<Output>) {
+        for output in outputs {
+            let Output::Persist(change) = output else { continue };
+            self.shelf.apply(&change);
+            self.note_for_jobs(&change);
+            if let Some(witness) = &mut self.witness {
+                witness.changed(&change);
+            }
+            if let Change::Forget(view) = &change {
+                self.spreading.withdrawals.review(now(), view);
+            }
+            if Store::is_own(&change, &self.peer.view()) {
+                self.unkept.push(change);
+            }
+        }
+    }
+}
