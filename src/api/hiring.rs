@@ -304,6 +304,10 @@ pub struct CandidateProfile {
     /// The hours that they want.
     #[schemars(with = "Option<String>")]
     pub hours: Option<Hours>,
+    /// When they last confirmed their profile, if a hub announces it for them.
+    #[serde(default, with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub confirmed: Option<Timestamp>,
     /// The job's required skills.
     pub required: Vec<RequirementFit>,
     /// The job's preferred skills.

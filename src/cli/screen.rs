@@ -233,6 +233,9 @@ pub fn print_query(report: &QueryReport) {
         }
         data!("{rows}");
         for result in &report.results {
+            if let Some(at) = result.confirmed() {
+                data!("{WEAK}#{} {}, through a hub{WEAK:#}", result.rank, crate::api::search::confirmation::age(at));
+            }
             for row in &result.checks {
                 row.caveat()
                     .iter()

@@ -3,7 +3,15 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    key::PublicKey, ranking::Term, signed::Signed, summary::Summary, time::Timestamp, wire,
+    hub::series,
+    id::Id,
+    key::PublicKey,
+    limits::SERIES_MAX_MS,
+    ranking::Term,
+    signed::Signed,
+    summary::Summary,
+    time::Timestamp,
+    wire,
 };
 use rusqlite::{OptionalExtension, Params, Row, params};
 use serde::{Deserialize, Serialize};
@@ -23,6 +31,12 @@ pub(super) const TABLES: &str = "
     create index job_matches_expires on job_matches (expires);
     create index job_matches_order on job_matches (job, rank, view, is_nearby, expires, seen);
     create index job_matches_unannounced on job_matches (job, found, view) where is_announced = 0;
+    create table job_members (
+        job integer not null, digest text not null, sequence integer not null, expires integer not null,
+        found integer not null, seen integer, primary key (job, digest)
+    ) strict;
+    create index job_members_digest on job_members (digest);
+    create index job_members_expires on job_members (expires);
     create table job_inquiries (
         inquiry integer primary key, job integer not null, is_shortlisted integer not null
     ) strict;
@@ -47,6 +61,10 @@ pub(crate) struct MatchHead {
     pub is_nearby: bool,
     /// When the owner first looked at the job after it was found.
     pub seen: Option<Timestamp>,
+}
+
+fn digest(view: &PublicKey) -> String {
+    wire::hex(&Id::of(view.as_bytes()).0)
 }
 
 impl Store {
@@ -96,17 +114,20 @@ impl SavedJobs<'_> {
         let known =
             self.rows("select view from job_matches where job = ?1", [integer(job)], |row| row.get(0))?;
         let (mut former, mut has_new): (BTreeSet<String>, _) = (known.into_iter().collect(), false);
-        let sql = "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value)
-            values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
+        let sql = "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen)
+            values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
             on conflict (job, view) do update set rank = ?3, is_nearby = ?4, expires = ?5, value = ?8";
         for (rank, one) in (0_i64..).zip(matches) {
             let (view, expires) = (one.summary.body().view().to_string(), one.summary.body().expires());
-            has_new |= !former.remove(&view);
-            let (expires, found, value) =
-                (integer(expires.unix_ms()), integer(now.unix_ms()), wire::encode(one));
+            let is_listed = former.remove(&view);
+            let history = self.remember_member(job, one.summary.body(), now)?;
+            has_new |= !is_listed && history.is_none();
+            let (found, seen) = history.unwrap_or((integer(now.unix_ms()), None));
+            let (expires, value) = (integer(expires.unix_ms()), wire::encode(one));
+            let is_announced = !has_webhook || history.is_some();
             self.change(
                 sql,
-                params![integer(job), view, rank, one.is_nearby, expires, found, !has_webhook, value],
+                params![integer(job), view, rank, one.is_nearby, expires, found, is_announced, value, seen],
             )?;
         }
         for view in former {
@@ -115,7 +136,29 @@ impl SavedJobs<'_> {
         Ok(has_new)
     }
 
+    /// When a hub's member was found and seen, if that was before. A lease may end while this node is off, and the next one is no
+    /// new person; so a digest of the pseudonym is kept for as long as the series can last.
+    fn remember_member(
+        &self,
+        job: u64,
+        summary: &Summary,
+        now: Timestamp,
+    ) -> Result<Option<(i64, Option<i64>)>, StoreError> {
+        if series::hub_of(summary).is_none() {
+            return Ok(None);
+        }
+        let (job, digest) = (integer(job), digest(&summary.view()));
+        let sql = "select found, seen from job_members where job = ?1 and digest = ?2";
+        let history = self.rows(sql, params![job, digest], |row| Ok((row.get(0)?, row.get(1)?)))?.pop();
+        let sql = "insert into job_members (job, digest, sequence, expires, found) values (?1, ?2, ?3, ?4, ?5)
+            on conflict (job, digest) do update set sequence = ?3, expires = ?4";
+        let expires = integer(series::signed_at(summary).plus_ms(SERIES_MAX_MS).unix_ms());
+        self.change(sql, params![job, digest, integer(summary.sequence()), expires, integer(now.unix_ms())])?;
+        Ok(history)
+    }
+
     pub fn clear_matches(&self, job: u64) -> Result<(), StoreError> {
+        self.change("delete from job_members where job = ?1", [integer(job)])?;
         self.change("delete from job_matches where job = ?1", [integer(job)])
     }
 
@@ -136,22 +179,30 @@ impl SavedJobs<'_> {
     }
 
     pub fn mark_seen(&self, job: u64, now: Timestamp) -> Result<(), StoreError> {
+        let sql = "update job_members set seen = ?2 where job = ?1 and seen is null";
+        self.change(sql, [integer(job), integer(now.unix_ms())])?;
         let sql = "update job_matches set seen = ?2 where job = ?1 and seen is null";
         self.change(sql, [integer(job), integer(now.unix_ms())])
     }
 
     /// Deletes a pseudonym from the matches of all jobs. Returns whether it was there, and writes nothing otherwise.
-    pub fn forget(&self, view: &PublicKey) -> Result<bool, StoreError> {
-        self.delete_any("view = ?1", &view.to_string())
+    pub fn forget(&self, view: &PublicKey, ceiling: u64) -> Result<bool, StoreError> {
+        let withdrawn = "job_members where digest = ?1 and sequence <= ?2";
+        let was_member = self.delete_any(withdrawn, params![digest(view), integer(ceiling)])?;
+        Ok(self.delete_any("job_matches where view = ?1", params![view.to_string()])? || was_member)
     }
 
     /// Deletes the matches that have expired. Returns whether there were any, and writes nothing otherwise.
     pub fn forget_expired(&self, now: Timestamp) -> Result<bool, StoreError> {
-        self.delete_any("expires <= ?1", &integer(now.unix_ms()))
+        let now = integer(now.unix_ms());
+        let had_members = self.delete_any("job_members where expires <= ?1", params![now])?;
+        Ok(self.delete_any("job_matches where expires <= ?1", params![now])? || had_members)
     }
 
     /// Deletes the addressee of an inquiry from the matches of the job that it was sent for.
     pub fn forget_asked(&self, inquiry: u64, view: &PublicKey) -> Result<(), StoreError> {
+        let sql = "delete from job_members where digest = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
+        self.change(sql, params![integer(inquiry), digest(view)])?;
         let sql = "delete from job_matches where view = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
         self.change(sql, params![integer(inquiry), view.to_string()])
     }
@@ -190,11 +241,10 @@ impl SavedJobs<'_> {
         Ok(self.one("select job from job_inquiries where inquiry = ?1", [integer(inquiry)])?.map(natural))
     }
 
-    fn delete_any(&self, condition: &str, value: &dyn rusqlite::ToSql) -> Result<bool, StoreError> {
-        let found: Option<i64> =
-            self.one(&format!("select 1 from job_matches where {condition} limit 1"), [value])?;
+    fn delete_any(&self, rows: &str, values: &[&dyn rusqlite::ToSql]) -> Result<bool, StoreError> {
+        let found: Option<i64> = self.one(&format!("select 1 from {rows} limit 1"), values)?;
         if found.is_some() {
-            self.change(&format!("delete from job_matches where {condition}"), [value])?;
+            self.change(&format!("delete from {rows}"), values)?;
         }
         Ok(found.is_some())
     }

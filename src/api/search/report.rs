@@ -17,6 +17,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::confirmation;
 use crate::api::{ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, publication::certified::title_among, rfc3339, schemas};
 
 /// The outcome of a query.
@@ -82,7 +83,8 @@ pub struct ResultRow {
     pub claims: Vec<ClaimRow>,
     /// The six checks of each credential presented.
     pub checks: Vec<ChecksRow>,
-    /// Terms that sum to the score. The last ones, without points, state the area, the distance and the hours.
+    /// Terms that sum to the score. The last ones, without points, state the area, the distance, the hours, and when
+    /// a hub's member last confirmed the summary.
     #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
     /// On which terms the holder can be engaged.
@@ -265,6 +267,7 @@ impl ResultRow {
                 .iter()
                 .cloned()
                 .chain(AreaAndHours::of(summary.content()).lines(from))
+                .chain(confirmation::of(summary).map(confirmation::line))
                 .collect(),
             terms: summary.content().terms().clone(),
             expires: summary.expires(),

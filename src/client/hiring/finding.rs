@@ -112,6 +112,7 @@ impl Hiring<'_> {
                 area: area_and_hours.area,
                 distance_km: area_and_hours.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
                 hours: area_and_hours.hours,
+                confirmed: row.confirmed(),
                 required,
                 preferred,
                 explanation: row.explanation.clone(),

@@ -225,6 +225,7 @@ impl OpenHome {
             area: content.area(),
             distance_km: content.area().zip(record.draft.advert.town).map(|(area, town)| area.km_from(town)),
             hours: content.hours(),
+            confirmed: crate::api::search::confirmation::of(summary),
             required,
             preferred,
             explanation,

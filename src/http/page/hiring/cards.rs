@@ -52,6 +52,7 @@ impl Cards<'_> {
         )
         .at(AreaAndHours { area: profile.area, hours: profile.hours })
         .seen_from(self.town)
+        .confirmed_at(profile.confirmed)
     }
 
     /// The card, and which requirements it meets.

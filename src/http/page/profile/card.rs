@@ -6,12 +6,13 @@ use knackmesh_protocol::{
     place::Town,
     skill::{Level, SkillId},
     summary::{Content, Terms},
+    time::Timestamp,
     vocabulary::licence,
 };
 use maud::{Markup, html};
 
 use super::{frame::sentence, labels::Labels, parts, places, site::Site, words::Language};
-use crate::{api::place::AreaAndHours, http::page::jobs::facts::day_text};
+use crate::{api::{place::AreaAndHours, search::confirmation}, http::page::jobs::facts::day_text};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Card {
@@ -24,6 +25,8 @@ pub(crate) struct Card {
     pub area_and_hours: AreaAndHours,
     /// The town from which the distance is given.
     pub from: Option<Town>,
+    /// When a hub's member last confirmed the profile.
+    pub confirmed: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug)]
@@ -111,6 +114,10 @@ impl Card {
         Card { area_and_hours, ..self }
     }
 
+    pub(crate) fn confirmed_at(self, confirmed: Option<Timestamp>) -> Card {
+        Card { confirmed, ..self }
+    }
+
     pub(crate) fn seen_from(self, from: Option<Town>) -> Card {
         Card { from, ..self }
     }
@@ -138,6 +145,7 @@ impl Card {
         let modes: Vec<String> =
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
         let available = |day| format!("{} {}", language.say("card-available"), day_text(day, language));
+        let confirmed = |at| language.with("hire-confirmed", [("days", confirmation::days_since(at).into())]);
         let facts = [
             self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
             match places::languages(language, &self.terms.languages) {
@@ -146,6 +154,7 @@ impl Card {
             },
             modes.join(", "),
             self.terms.available.map(available).unwrap_or_default(),
+            self.confirmed.map(confirmed).unwrap_or_default(),
         ];
         let facts: Vec<String> = facts.into_iter().filter(|fact| !fact.is_empty()).collect();
         // The headline has the first occupation; it is listed again only for its certificate.

@@ -63,6 +63,11 @@ hire-conversation = Gespräch öffnen
 hire-read-reply = Neue Antwort lesen
 hire-profile-gone = Dieses Profil wurde zurückgezogen oder ist abgelaufen.
 hire-met = { $met } von { $all } Anforderungen
+hire-confirmed = { $days ->
+    [0] Heute bestätigt
+    [one] Vor 1 Tag bestätigt
+   *[other] Vor { $days } Tagen bestätigt
+}
 hire-not-listed = Nicht im Profil
 hire-listed = Im Profil
 hire-similar = ähnlich: { $skill }

@@ -63,6 +63,11 @@ hire-conversation = Open conversation
 hire-read-reply = Read new reply
 hire-profile-gone = This profile was withdrawn or has expired.
 hire-met = { $met } of { $all } required
+hire-confirmed = { $days ->
+    [0] Confirmed today
+    [one] Confirmed 1 day ago
+   *[other] Confirmed { $days } days ago
+}
 hire-not-listed = Not listed
 hire-listed = Listed
 hire-similar = similar: { $skill }
