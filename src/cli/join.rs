@@ -3,12 +3,16 @@
 use std::process::ExitCode;
 
 use super::{Outcome, Screen, client};
-use crate::{client::admin::JoinReport, home::Home};
+use crate::{
+    client::{admin::JoinReport, hub::Hubs},
+    home::Home,
+};
 
 /// Join a network by a friend's invitation or a domain
 ///
-/// Takes an invitation printed by `knack invite`, or a domain that lists nodes in its `_dnsaddr` TXT records. It is
-/// saved in the settings, so that the node can rejoin the network. Exits with 6 if no node answers.
+/// Takes an invitation printed by `knack invite`, a hub's invitation for employers, or a domain that lists nodes at
+/// `/.well-known/knack` or in its `_dnsaddr` TXT records. It is saved in the settings, so that the node can rejoin the
+/// network. Exits with 6 if no node answers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -23,7 +27,15 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let progress = screen.progress("dialling");
-        let report = client(home).admin().join(&self.to.join(" ")).await;
+        let (session, invitation) = (client(home), self.to.join(" "));
+        if Hubs::is_for_employers(&invitation) {
+            let joined = session.hub().join(&invitation).await;
+            progress.finish_and_clear();
+            let joined = joined?;
+            screen.show(&joined, || data!("joined the hub as an employer: your searches ask it too"));
+            return Ok(ExitCode::SUCCESS);
+        }
+        let report = session.admin().join(&invitation).await;
         progress.finish_and_clear();
         let report @ JoinReport { nodes, running, .. } = report?;
         screen.show(&report, || {

@@ -80,7 +80,7 @@ impl Admin<'_> {
         reply!(self, Request::Metrics, Reply::Metrics(text) => text)
     }
 
-    /// Checks the home, the store, the disk, the clock and the running node, and says what to do about each fault.
+    /// Checks the home, the store, the disk, the clock, the running node and its hub, and says what to do about each fault.
     ///
     /// # Errors
     /// Only when the checks cannot run. Faults are in the report.
@@ -88,6 +88,11 @@ impl Admin<'_> {
         let mut checks = self.blocking(|home| Ok(diagnosis::of_home(home))).await?;
         if checks[0].state != State::Wrong {
             checks.extend(diagnosis::of_node(&self.condition().await.map_err(Into::into)));
+            Box::pin(self.client.hub().diagnose(&mut checks)).await?;
+        }
+        if checks[0].state != State::Wrong && self.client.hub().is_member().await.unwrap_or(false) {
+            // A member's node listens nowhere by design.
+            checks.retain(|row| !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str()));
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
         Ok(DoctorReport { healthy, checks })

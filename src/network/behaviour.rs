@@ -23,7 +23,9 @@ use crate::network::{
     NetworkConfig, NetworkError, Protocols, Reach,
     address::Scope,
     agreed::Agreed,
+    client_mode::Role,
     codec::Codec,
+    except::Except,
     groups,
     guarded::Guarded,
     moving::Tester,
@@ -66,6 +68,8 @@ pub(super) struct Behaviour {
     pub(super) kad: kad::Behaviour<MemoryStore>,
     pub(super) gossipsub: gossipsub::Behaviour,
     pub(super) rpc: request_response::Behaviour<Codec>,
+    /// A client's `rpc` only asks. This answers the nodes that it dials besides its hubs.
+    pub(super) answering: Toggle<Except<request_response::Behaviour<Codec>>>,
     pub(super) notices: request_response::Behaviour<Codec>,
     pub(super) relay: relay::Behaviour,
     pub(super) relay_client: Toggle<Guarded<relay::client::Behaviour>>,
@@ -80,11 +84,12 @@ pub(super) struct Behaviour {
 /// What it counts is entered in `counters`.
 pub(super) fn swarm(
     config: &NetworkConfig,
+    role: &Role,
     counters: Option<&mut Registry>,
 ) -> Result<Swarm<Near<Behaviour>>, NetworkError> {
     let setup = |e: &dyn std::fmt::Display| NetworkError::Setup(e.to_string());
     let key = Keypair::ed25519_from_bytes(config.key_seed).map_err(|e| setup(&e))?;
-    let mut behaviour = behaviour(config, &key, counters)?;
+    let mut behaviour = behaviour(config, role, &key, counters)?;
     if let Some(lag) = config.trial.lag.clone() {
         return slow(key, lag, behaviour);
     }
@@ -159,6 +164,7 @@ pub(super) fn requests(protocols: &Protocols) -> Result<Vec<StreamProtocol>, Net
 
 fn behaviour(
     config: &NetworkConfig,
+    role: &Role,
     key: &Keypair,
     counters: Option<&mut Registry>,
 ) -> Result<Behaviour, NetworkError> {
@@ -185,6 +191,12 @@ fn behaviour(
             .ok(),
         false => None,
     };
+    let names = requests(&config.protocols)?;
+    let speaking = |support: ProtocolSupport| {
+        let names = names.iter().map(|name| (name.clone(), support.clone()));
+        request_response::Behaviour::with_codec(codec.clone(), names, rpc.clone())
+    };
+    let answering = role.hubs().map(|peers| Except { inner: speaking(ProtocolSupport::Inbound), peers });
     Ok(Behaviour {
         limits: connection_limits::Behaviour::new(limits),
         groups: groups::Behaviour::new(config.crowding),
@@ -192,11 +204,8 @@ fn behaviour(
         ping: ping::Behaviour::default(),
         kad: kad(protocol(&config.protocols.kad)?, key.public().to_peer_id(), &config.trial),
         gossipsub: gossipsub(&config.topics, counters)?,
-        rpc: request_response::Behaviour::with_codec(
-            codec.clone(),
-            requests(&config.protocols)?.into_iter().map(|name| (name, ProtocolSupport::Full)),
-            rpc.clone(),
-        ),
+        rpc: speaking(if answering.is_some() { ProtocolSupport::Outbound } else { ProtocolSupport::Full }),
+        answering: answering.into(),
         notices: request_response::Behaviour::with_codec(codec, [(notices, ProtocolSupport::Full)], rpc),
         relay: relay::Behaviour::new(peer, relaying()),
         relay_client: None.into(),

@@ -14,7 +14,10 @@
 mod address;
 mod agreed;
 mod behaviour;
+mod client_mode;
 mod codec;
+mod dialling;
+mod except;
 mod gossip;
 mod groups;
 mod guarded;
@@ -38,6 +41,7 @@ use std::{io, time::Duration};
 use knackmesh_protocol::{id::NodeId, limits, peer, time::Timestamp};
 use tokio::sync::{mpsc, oneshot};
 
+pub(crate) use self::client_mode::{Role, node_at};
 pub use self::{
     address::{Audience, audience},
     groups::Crowding,
@@ -568,9 +572,17 @@ impl Network {
     /// # Errors
     /// When the configuration is wrong or the system refuses to listen.
     pub async fn start(config: NetworkConfig) -> Result<(Network, mpsc::Receiver<Event>), NetworkError> {
+        Network::start_as(config, &Role::Peer).await
+    }
+
+    /// The same in a role.
+    pub(crate) async fn start_as(
+        config: NetworkConfig,
+        role: &Role,
+    ) -> Result<(Network, mpsc::Receiver<Event>), NetworkError> {
         let (orders, received) = mpsc::channel(limits::NETWORK_QUEUE_MAX);
         let (sender, events) = mpsc::channel(limits::NETWORK_QUEUE_MAX);
-        let mut driver = Driver::new(config)?;
+        let mut driver = Driver::new(config, role)?;
         let node = driver.node().clone();
         driver.listen().await?;
         tokio::spawn(driver.run(received, sender));

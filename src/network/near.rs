@@ -50,6 +50,11 @@ impl<B> Near<B> {
         }
     }
 
+    /// Whether an address that a hub names is dialled. Until a peer was met at an IP address, only public ones are.
+    pub(super) fn admits_named(&self, address: &Multiaddr) -> bool {
+        address::first_scope(address).is_some_and(|scope| scope >= self.met.unwrap_or(Scope::World))
+    }
+
     fn admits(&self, address: &Multiaddr) -> bool {
         // A relay that is named by its id alone is one that is known already.
         let is_id = matches!(address.iter().next(), Some(Protocol::P2p(_)));

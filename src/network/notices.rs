@@ -26,6 +26,13 @@ impl Driver {
         self.asked.0.insert(id, token);
     }
 
+    /// Fails every request that has no response yet.
+    pub(super) fn abandon_notices(&mut self) {
+        for token in std::mem::take(&mut self.asked.0).into_values() {
+            self.emit(Event::NoticesAnswered { token, result: Err(RequestFailure::Unreachable) });
+        }
+    }
+
     pub(super) fn on_notices(&mut self, event: RpcEvent<Body, Vec<u8>>) {
         match event {
             RpcEvent::Message { peer, message: Message::Request { request, channel, .. }, .. } => {

@@ -201,6 +201,19 @@ impl Driver {
         true
     }
 
+    /// Ends every look-up that the node waits for, without a result.
+    pub(super) fn abandon_lookups(&mut self) {
+        for lookup in std::mem::take(&mut self.records.lookups).into_values() {
+            match lookup {
+                Lookup::Get { token, .. } => {
+                    self.emit(Event::RecordFound { token, values: Vec::new(), effort: Effort::default() });
+                }
+                Lookup::Closest { token, .. } => self.emit(Event::Closest { token, nodes: Vec::new(), place: 0 }),
+                _ => {}
+            }
+        }
+    }
+
     pub(super) fn on_kad(&mut self, event: kad::Event) {
         match event {
             kad::Event::InboundRequest {

@@ -44,6 +44,12 @@ struct Waiting {
     search: Search,
 }
 
+impl Waiting {
+    fn new() -> Self {
+        Waiting { requests: Vec::new(), since: Instant::now(), dials: Vec::new(), search: Search::NotYet }
+    }
+}
+
 /// Whether the hash table was asked for a peer's addresses.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Search {
@@ -86,15 +92,27 @@ impl Driver {
         if self.requests.waiting() >= limits::REQUESTS_WAITING_MAX {
             return self.fail(token, RequestFailure::Busy);
         }
-        let waiting = self.requests.waiting.entry(peer).or_insert_with(|| Waiting {
-            requests: Vec::new(),
-            since: Instant::now(),
-            dials: Vec::new(),
-            search: Search::NotYet,
-        });
-        waiting.requests.push((token, bytes));
+        self.requests.waiting.entry(peer).or_insert_with(Waiting::new).requests.push((token, bytes));
         self.dial_waiting(&peer, addresses);
         self.settle(&peer);
+    }
+
+    /// Connects to a peer as if a request waited for it.
+    pub(super) fn visit(&mut self, peer: PeerId) {
+        let is_due = peer != *self.swarm.local_peer_id() && !self.swarm.is_connected(&peer);
+        if is_due && self.requests.waiting.len() < limits::REQUESTS_WAITING_MAX {
+            self.requests.waiting.entry(peer).or_insert_with(Waiting::new);
+            self.settle(&peer);
+        }
+    }
+
+    /// Fails every request that has no response yet.
+    pub(super) fn abandon_requests(&mut self) {
+        let Requests { sent, waiting } = std::mem::take(&mut self.requests);
+        let waiting = waiting.into_values().flat_map(|waiting| waiting.requests).map(|(token, _)| token);
+        for token in sent.into_values().map(|(token, _)| token).chain(waiting) {
+            self.fail(token, RequestFailure::Unreachable);
+        }
     }
 
     /// Dials a peer for which requests wait, at these addresses and at all that are known.
@@ -130,7 +148,7 @@ impl Driver {
         let lookups = [Lookup::Peer(*peer), Lookup::Whereabouts(*peer)];
         let running = match self.discovery {
             true => lookups.into_iter().map(|lookup| u8::from(self.look_up(lookup))).sum(),
-            false => 0,
+            false => u8::from(self.client.seek(*peer)),
         };
         if let Some(waiting) = self.requests.waiting.get_mut(peer) {
             waiting.search = if running > 0 { Search::Running(running) } else { Search::Done };

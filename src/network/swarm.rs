@@ -14,7 +14,7 @@ use libp2p::{
     identity::Keypair,
     metrics::{Metrics, Recorder},
     ping,
-    swarm::{ConnectionId, DialError, SwarmEvent, dial_opts::DialOpts},
+    swarm::{ConnectionId, DialError, SwarmEvent},
 };
 use prometheus_client::{encoding::text::encode, registry::Registry};
 use tokio::{
@@ -26,14 +26,14 @@ use crate::network::{
     Command, Contact, Event, NetworkConfig, NetworkError, PeerInfo, Protocols, Reach, ReplyTo, Snapshot,
     address,
     behaviour::{self, Behaviour, BehaviourEvent},
+    client_mode::{self, ClientState, Role, RoleOrder},
     gossip::Unsent,
     moving::Moves,
-    names,
     near::Near,
     notices::Asked,
     peers::{self, Bootstrap, Peers, Said},
     reachability::Reached,
-    records::{Lookup, Records},
+    records::Records,
     requests::Requests,
 };
 
@@ -45,18 +45,12 @@ const LISTEN_TIMEOUT: Duration = Duration::from_secs(10);
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Events that may wait for room in the node's queue before the swarm rests.
 const OUTBOX_MAX: usize = 64;
-/// Peers dialled in one go when there are too few.
-const DIALS_AT_ONCE: usize = 4;
 /// Pause between two such goes.
 const DIAL_EVERY: Duration = Duration::from_secs(2);
 /// A connection without a relay that is this old has taken the place of one with: longer than a request takes.
 const SETTLED: Duration = Duration::from_secs(12);
-/// Remembered peers dialled in one go.
-const REMEMBERED_AT_ONCE: usize = 8;
 /// Pause between two signatures of the record of the relays, when they stay the same.
 const WHEREABOUTS_EVERY: Duration = Duration::from_secs(30 * 60);
-/// Pause between two walks through the hash table when nobody is left to dial.
-const WALK_EVERY: Duration = Duration::from_secs(30);
 
 /// What the name that identify tells begins with, of every version.
 const FAMILY: &str = "/knack/";
@@ -66,6 +60,7 @@ const FAMILY: &str = "/knack/";
 pub(super) enum Order {
     Command(Command),
     Snapshot(oneshot::Sender<Snapshot>),
+    Role(RoleOrder),
     Shutdown(oneshot::Sender<()>),
 }
 
@@ -87,19 +82,20 @@ pub(super) struct Driver {
     pub(super) announced: bool,
     /// Whether relays can be used: not on lines of a given length.
     pub(super) relays: bool,
-    remembered: Vec<Contact>,
+    pub(super) client: ClientState,
+    pub(super) remembered: Vec<Contact>,
     pub(super) next_whereabouts: Instant,
     node: NodeId,
-    outbox: VecDeque<Event>,
+    pub(super) outbox: VecDeque<Event>,
     pub(super) bootstrap: Bootstrap,
-    named: FuturesUnordered<BoxFuture<'static, (usize, std::io::Result<Vec<Multiaddr>>)>>,
+    pub(super) named: FuturesUnordered<BoxFuture<'static, (usize, std::io::Result<Vec<Multiaddr>>)>>,
     protocols: Protocols,
     kad: StreamProtocol,
     rpc: Vec<StreamProtocol>,
     listen: Vec<Multiaddr>,
     pub(super) listening: HashMap<ListenerId, Vec<Multiaddr>>,
     next_dial: Instant,
-    next_walk: Instant,
+    pub(super) next_walk: Instant,
     /// Down to how many of those dialled itself it closes, and above how many.
     peers_high: (usize, usize),
     /// What is counted, if anything is.
@@ -110,7 +106,8 @@ pub(super) struct Driver {
 
 impl Driver {
     /// A swarm that does not listen yet.
-    pub(super) fn new(config: NetworkConfig) -> Result<Self, NetworkError> {
+    pub(super) fn new(config: NetworkConfig, role: &Role) -> Result<Self, NetworkError> {
+        let config = role.restrict(config);
         let addresses =
             |texts: &[String]| texts.iter().map(|text| address::parse(text)).collect::<Result<Vec<_>, _>>();
         let now = Instant::now();
@@ -122,7 +119,7 @@ impl Driver {
         let bootstrap = Bootstrap::new(bootstrap.collect::<Result<_, _>>()?, now);
         let mut counters = (config.metrics || config.trial.counters).then(Registry::default);
         let recorder = counters.as_mut().filter(|_| config.metrics).map(Metrics::new);
-        let mut swarm = behaviour::swarm(&config, counters.as_mut())?;
+        let mut swarm = behaviour::swarm(&config, role, counters.as_mut())?;
         let announced = !announce.is_empty();
         let announce: Vec<Multiaddr> = announce.into_iter().map(address::bare).collect();
         announce.iter().for_each(|address| swarm.add_external_address(address.clone()));
@@ -142,7 +139,8 @@ impl Driver {
             lan: config.lan,
             moves: Moves::new(announce, now),
             announced,
-            relays: config.trial.lag.is_none(),
+            relays: config.trial.lag.is_none() && *role == Role::Peer,
+            client: ClientState::new(role, now),
             remembered: config.remembered,
             next_whereabouts: now,
             node,
@@ -228,6 +226,7 @@ impl Driver {
                     Some(Order::Command(command)) => self.on_command(command),
                     // An error means that whoever asked has gone.
                     Some(Order::Snapshot(reply)) => drop(reply.send(self.snapshot())),
+                    Some(Order::Role(order)) => self.on_role_order(order).await,
                     Some(Order::Shutdown(done)) => break Some(done),
                     None => break None,
                 },
@@ -248,7 +247,7 @@ impl Driver {
     }
 
     /// Stops listening and says goodbye to every peer.
-    async fn close(mut self) {
+    pub(super) async fn close(mut self) {
         for listener in self.listening.keys() {
             self.swarm.remove_listener(*listener);
         }
@@ -290,6 +289,9 @@ impl Driver {
             Command::Gossip { topic, bytes } => self.publish(topic, bytes),
             Command::GossipVerdict { message, verdict } => self.judge(&message, verdict),
             Command::Request { token, peer, addresses, bytes } => match address::peer_of(&peer) {
+                Some(peer) if self.client.is_client() => {
+                    self.request(token, peer, client_mode::dialable(&addresses), bytes);
+                }
                 Some(peer) => self.request(token, peer, address::parse_all(&addresses), bytes),
                 None => {
                     let result = Err(crate::network::RequestFailure::Unreachable);
@@ -311,6 +313,7 @@ impl Driver {
             Command::StoreRecord { key, value, expires } => {
                 self.store_record(key, value, expires);
             }
+            Command::Dial { .. } | Command::Join { .. } if self.client.is_client() => {}
             Command::Dial { addresses } => self.dial(address::parse_all(&addresses)),
             Command::Join { addresses } => {
                 for address in addresses.iter().filter_map(|text| address::parse_entry(text).ok()) {
@@ -325,7 +328,9 @@ impl Driver {
         self.count(&event);
         match event {
             SwarmEvent::Behaviour(BehaviourEvent::Gossipsub(event)) => self.on_gossip(event),
-            SwarmEvent::Behaviour(BehaviourEvent::Rpc(event)) => self.on_rpc(event),
+            SwarmEvent::Behaviour(BehaviourEvent::Rpc(event) | BehaviourEvent::Answering(event)) => {
+                self.on_rpc(event);
+            }
             SwarmEvent::Behaviour(BehaviourEvent::Notices(event)) => self.on_notices(event),
             SwarmEvent::Behaviour(BehaviourEvent::Kad(event)) => self.on_kad(event),
             SwarmEvent::Behaviour(BehaviourEvent::Identify(identify::Event::Received {
@@ -375,6 +380,7 @@ impl Driver {
                     self.relay_gone(&peer_id);
                 }
                 if last {
+                    self.client.disconnected(&peer_id, Instant::now());
                     self.emit_from(&peer_id, |peer| Event::Disconnected { peer });
                 }
             }
@@ -485,7 +491,9 @@ impl Driver {
             false => peers::REJOIN_EVERY,
         };
         let rejoin = (!self.peers.is_empty()).then_some(rejoin);
-        if self.bootstrap.due(now, rejoin, random(), !self.remembered.is_empty()) {
+        if !self.client.is_pausing(now)
+            && self.bootstrap.due(now, rejoin, random(), !self.remembered.is_empty())
+        {
             for (place, address) in self.bootstrap.addresses.clone().into_iter().enumerate() {
                 self.join_by(place, address);
             }
@@ -510,86 +518,6 @@ impl Driver {
         if self.discovery && self.peers.count() < limits::PEERS_LOW && now >= self.next_dial {
             self.next_dial = now + DIAL_EVERY;
             self.meet_peers(now);
-        }
-    }
-
-    /// Dials some peers of the routing table, or looks for new ones.
-    fn meet_peers(&mut self, now: Instant) {
-        let mut strangers = self.strangers();
-        if strangers.is_empty() && !self.peers.is_empty() && now >= self.next_walk {
-            self.next_walk = now + WALK_EVERY;
-            self.look_up(Lookup::Walk);
-        }
-        for _ in 0..DIALS_AT_ONCE.min(strangers.len()) {
-            let peer = strangers.swap_remove((random() % strangers.len() as u64) as usize);
-            // A failure is reported, or a dial is under way.
-            let _ = self.swarm.dial(peer);
-        }
-    }
-
-    pub(super) fn dial(&mut self, addresses: Vec<Multiaddr>) {
-        for address in addresses {
-            self.dial_one(address);
-        }
-    }
-
-    /// Dials what the operator named at this place of the list, once its names are looked up.
-    fn join_by(&mut self, place: usize, address: Multiaddr) {
-        if !names::is_named(&address) {
-            // A circuit carries requests and no more. The relay is a node of the same network, to be joined by.
-            let relay = address::relay_of(&address);
-            for address in relay.into_iter().chain([address]) {
-                if let Some(dial) = self.dial_one(address) {
-                    self.bootstrap.dialling(place, dial);
-                }
-            }
-        } else if !address::peer_in(&address).is_some_and(|peer| self.peers.contains(&peer)) {
-            self.named.push(Box::pin(async move { (place, names::resolve(address).await) }));
-        }
-    }
-
-    /// A name of the operator's was looked up.
-    fn on_named(&mut self, place: usize, found: std::io::Result<Vec<Multiaddr>>) {
-        match found {
-            Ok(addresses) => addresses.into_iter().for_each(|address| self.join_by(place, address)),
-            Err(error) => {
-                tracing::debug!(%error, "a name was not found");
-                self.bootstrap.heard(place, false);
-            }
-        }
-    }
-
-    /// Dials the address unless its node is connected.
-    fn dial_one(&mut self, address: Multiaddr) -> Option<ConnectionId> {
-        let connected = match address::peer_in(&address) {
-            Some(peer) => self.peers.contains(&peer) || peer == *self.swarm.local_peer_id(),
-            None => self.peers.dialled(&address),
-        };
-        if connected {
-            return None;
-        }
-        let dial = DialOpts::from(address.clone());
-        let id = dial.connection_id();
-        match self.swarm.dial(dial) {
-            Ok(()) => Some(id),
-            Err(error) => {
-                tracing::debug!(%address, %error, "not dialled");
-                None
-            }
-        }
-    }
-
-    /// Dials some nodes that were met before the last restart.
-    fn dial_remembered(&mut self) {
-        for _ in 0..REMEMBERED_AT_ONCE.min(self.remembered.len()) {
-            let drawn = (random() % self.remembered.len() as u64) as usize;
-            let contact = &self.remembered[drawn];
-            let Some(peer) = address::peer_of(&contact.node) else { continue };
-            let addresses = address::parse_all(&contact.addresses).into_iter().map(address::bare).collect();
-            if peer != *self.swarm.local_peer_id() && !self.peers.contains(&peer) {
-                // A failure is reported, or a dial is under way.
-                let _ = self.swarm.dial(DialOpts::peer_id(peer).addresses(addresses).build());
-            }
         }
     }
 

@@ -6,12 +6,12 @@ use knackmesh_protocol::{id::NodeId, time::Timestamp};
 use tokio::time::Instant;
 use tracing::warn;
 
-use super::Node;
+use super::{Node, with_others};
 use crate::{
     clock::now,
-    home::{NetworkSettings, Reachable},
-    network::{Contact, Crowding, Reach},
-    store::KnownNode,
+    home::{Config, NetworkSettings, Reachable},
+    network::{Contact, Crowding, NetworkConfig, Protocols, Reach},
+    store::{KnownNode, StoreError},
 };
 
 /// The first time after the start that nodes met are remembered: a crash soon after costs nothing then.
@@ -29,7 +29,7 @@ pub(super) fn expected(bootstrap: &[String], remembered: &[Contact]) -> Option<T
 }
 
 /// The settings in the network's terms.
-pub(super) fn reach(reachable: Reachable) -> Reach {
+fn reach(reachable: Reachable) -> Reach {
     match reachable {
         Reachable::Tested => Reach::Tested,
         Reachable::Always => Reach::Always,
@@ -38,7 +38,7 @@ pub(super) fn reach(reachable: Reachable) -> Reach {
 }
 
 /// The settings in the network's terms. Within a local network all come from one group.
-pub(super) fn crowding(settings: &NetworkSettings) -> Crowding {
+fn crowding(settings: &NetworkSettings) -> Crowding {
     Crowding {
         per_group: settings.connections_per_group.max(1),
         loopback: settings.count_loopback,
@@ -47,7 +47,7 @@ pub(super) fn crowding(settings: &NetworkSettings) -> Crowding {
 }
 
 /// Nodes as the store keeps them.
-pub(super) fn contacts(known: Vec<KnownNode>) -> Vec<Contact> {
+fn contacts(known: Vec<KnownNode>) -> Vec<Contact> {
     let contact = |known: KnownNode| {
         Some(Contact { node: NodeId::from_bytes(known.node)?, addresses: known.addresses })
     };
@@ -55,6 +55,26 @@ pub(super) fn contacts(known: Vec<KnownNode>) -> Vec<Contact> {
 }
 
 impl Node {
+    /// The network of a node without a hub.
+    pub(super) fn network_config(&self, config: &Config) -> Result<NetworkConfig, StoreError> {
+        Ok(NetworkConfig {
+            key_seed: self.own.identity.node.seed(),
+            listen: config.listen.clone(),
+            announce: config.network.announce.clone(),
+            bootstrap: config.bootstrap.clone(),
+            remembered: contacts(self.shelf.items.nodes()?),
+            topics: with_others(self.peer.topics()),
+            protocols: Protocols::default(),
+            discovery: self.discovery,
+            reach: reach(config.network.reachable),
+            lan: config.network.lan,
+            upnp: config.network.upnp,
+            crowding: crowding(&config.network),
+            metrics: config.network.metrics,
+            trial: self.trial.clone(),
+        })
+    }
+
     /// Keeps the nodes that the network knows now; without any, those known before.
     pub(super) async fn remember_nodes(&mut self) {
         self.remember_at = Instant::now() + REMEMBER_EVERY;

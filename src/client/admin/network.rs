@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use super::{Admin, InviteReport, JoinReport};
 use crate::{
     api::{Code, Error, Exit, PeerRow, Reply, Request},
-    client::{Client, Connection, mismatch},
+    client::{Client, Connection, hub::Hubs, mismatch},
     network::check_entry,
     node::Node,
     settings,
@@ -19,8 +19,9 @@ const COMPANY: Duration = Duration::from_secs(2);
 const POLL: Duration = Duration::from_millis(200);
 
 impl Admin<'_> {
-    /// Joins a network by an invitation: addresses of a node or a domain, with or without `knack join` before them. They are kept in
-    /// the settings. Without a running node, one runs for as long as this call.
+    /// Joins a network by an invitation: addresses of a node or a domain, with or without `knack join` before them. A domain
+    /// stands for the addresses in its `/.well-known/knack`, or else in its DNS records. They are kept in the settings.
+    /// Without a running node, one runs for as long as this call.
     ///
     /// # Errors
     /// [`Code::INVALID_INVITATION`]; or [`Exit::Network`] when nobody answers within 20 seconds.
@@ -29,12 +30,8 @@ impl Admin<'_> {
         home.keys()?;
         let invitation = invitation.trim();
         let invitation = invitation.strip_prefix(InviteReport::COMMAND).unwrap_or(invitation);
-        // An empty invitation is refused as its only entry.
-        let entries = invitation.split_whitespace().chain(invitation.is_empty().then_some(""));
-        let addresses = entries.map(check_entry).collect::<Result<Vec<_>, _>>().map_err(|e| {
-            Error::new(Exit::Usage, e.to_string(), "paste what `knack invite` printed for your friend, whole")
-                .with_code(Code::INVALID_INVITATION)
-        })?;
+        self.check_no_hub().await?;
+        let addresses = Box::pin(self.entries(invitation)).await?;
         settings::add_bootstrap(home, &addresses)?;
         let node = self.node()?;
         let may_start = matches!(self.client.connection, Connection::Home(_));
@@ -66,6 +63,7 @@ impl Admin<'_> {
     /// # Errors
     /// When no node runs, or it has no address that others could dial.
     pub async fn invite(&self) -> Result<InviteReport, Error> {
+        self.check_no_hub().await?;
         let Some(network) = self.condition().await?.network else {
             return Err(Error::new(
                 Exit::Failed,
@@ -88,6 +86,45 @@ impl Admin<'_> {
     /// As [`Admin::status`].
     pub async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
         reply!(self, Request::Peers, Reply::Peers(peers) => peers)
+    }
+
+    /// A member's node dials its hubs alone, and listens nowhere.
+    async fn check_no_hub(&self) -> Result<(), Error> {
+        if !self.client.hub().is_member().await? {
+            return Ok(());
+        }
+        let message = "this home uses a hub, so its node neither joins nor invites others";
+        Err(Error::new(Exit::Refused, message, "pass on your hub's invitation, or `knack hub leave`")
+            .with_code(Code::HUB_MEMBER))
+    }
+
+    /// The addresses that an invitation stands for.
+    async fn entries(&self, invitation: &str) -> Result<Vec<String>, Error> {
+        let invalid = |message: String, hint: &str| {
+            Error::new(Exit::Usage, message, hint).with_code(Code::INVALID_INVITATION)
+        };
+        if invitation.contains('#') && Hubs::is_invitation(invitation) {
+            return Err(invalid("this invites you to a hub".to_owned(), "use it with `knack hub use`"));
+        }
+        let mut addresses = Vec::new();
+        // An empty invitation is refused as its only entry.
+        for entry in invitation.split_whitespace().chain(invitation.is_empty().then_some("")) {
+            let checked = check_entry(entry);
+            let is_link = Hubs::is_invitation(entry);
+            if is_link || (checked.is_ok() && !entry.starts_with('/')) {
+                match self.client.hub().resolve(entry).await {
+                    Ok((hub, _)) if hub.addresses.iter().any(|address| check_entry(address).is_ok()) => {
+                        addresses.extend(hub.addresses.iter().flat_map(|address| check_entry(address)));
+                        continue;
+                    }
+                    Err(error) if is_link => return Err(error),
+                    Ok(_) | Err(_) => {}
+                }
+            }
+            let hint = "paste what `knack invite` printed for your friend, whole";
+            addresses.push(checked.map_err(|e| invalid(e.to_string(), hint))?);
+        }
+        Ok(addresses)
     }
 
     /// Waits until one of the addresses answers, and a little longer for others that are met there.

@@ -130,7 +130,7 @@ impl Wallet<'_> {
             CollectionState::Waiting if is_relayed => {
                 match self.client.admin().join(&addresses.join(" ")).await {
                     Ok(_) => return self.try_collecting(code, collection).await,
-                    Err(error) if error.exit == Exit::Network => {}
+                    Err(error) if error.exit == Exit::Network || error.code == Code::HUB_MEMBER => {}
                     Err(error) => return Err(error),
                 }
             }

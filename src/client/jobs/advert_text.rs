@@ -14,8 +14,8 @@ use crate::api::{
 const PATIENCE: Duration = Duration::from_secs(10);
 
 impl Jobs<'_> {
-    /// The advert of a posted job. The first call asks the employer's node, which can tell that this node asked. The text is
-    /// checked against the signed posting, and kept.
+    /// The advert of a posted job. The first call asks the employer's node, which can tell that this node, or its hub, asked.
+    /// The text is checked against the signed posting, and kept.
     ///
     /// # Errors
     /// [`Code::POSTING_CLOSED`], [`Code::ADVERT_NOT_POSTED`], [`Code::EMPLOYER_OFFLINE`], [`Code::ADVERT_CHANGED`]; when no
@@ -32,7 +32,8 @@ impl Jobs<'_> {
             return Ok(PostedAdvert { title, text });
         }
         let request = GetAdvert::new(digest);
-        let answer = match tokio::time::timeout(PATIENCE, self.client.extension(node, Vec::new(), &request)).await {
+        let hubs = self.client.hub();
+        let answer = match tokio::time::timeout(PATIENCE, hubs.forward(node, Vec::new(), &request)).await {
             Ok(Err(error)) if error.code == Code::PEER_UNREACHABLE => return Err(offline()),
             Ok(answer) => answer?,
             Err(_) => return Err(offline()),

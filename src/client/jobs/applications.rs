@@ -126,7 +126,9 @@ impl Jobs<'_> {
             let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else {
                 return Ok(());
             };
-            let answer = match self.client.extension(node, Vec::new(), &apply).await {
+            // The employer takes an application only from the node that its summary names.
+            let sender = apply.summary.body().reach().node();
+            let answer = match self.client.hub().forward_as(sender, node, &apply).await {
                 Ok(answer) => Some(answer),
                 Err(error) if error.code == Code::PEER_OUTDATED => None,
                 Err(error) => return Err(error),

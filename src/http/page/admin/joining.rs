@@ -4,11 +4,16 @@ use maud::{Markup, html};
 
 use super::{
     form::Form,
+    hubs,
     parts::copyable,
     settings,
     site::{Answer, Outcome, Site},
 };
-use crate::{api::ConditionReport, client::admin::InviteReport, network::Audience};
+use crate::{
+    api::ConditionReport,
+    client::{admin::InviteReport, hub::Hubs},
+    network::Audience,
+};
 
 pub(super) fn section(form: &Form, condition: &ConditionReport) -> Markup {
     let language = form.language;
@@ -50,7 +55,13 @@ const fn audience(audience: Audience) -> &'static str {
 /// Joins by what somebody sent: addresses or a domain, with or without the command before them.
 pub(super) async fn join(site: &Site, mut form: Form) -> Outcome {
     let invitation = form.required("invitation");
-    if !form.has_faults() {
+    // Without a code, a hub's link only joins its network.
+    if invitation.contains('#') && Hubs::is_invitation(&invitation) {
+        hubs::accept(site, &mut form, "invitation", &invitation).await;
+        if !form.has_faults() {
+            return Ok(Answer::Go("/settings#hubs".to_owned()));
+        }
+    } else if !form.has_faults() {
         match site.client().admin().join(&invitation).await {
             Ok(_) => return Ok(Answer::Go("/settings#network".to_owned())),
             Err(error) => form.error("invitation", &error),

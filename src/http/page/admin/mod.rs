@@ -1,7 +1,8 @@
-//! Settings: the network, the trust list, backups, ESCO's German pack, and ending the node.
+//! Settings: the network, hubs, the trust list, backups, ESCO's German pack, and ending the node.
 
 mod backup;
 mod german;
+pub(super) mod hubs;
 mod joining;
 pub(super) mod recognising;
 mod restoring;
@@ -17,5 +18,11 @@ screens! { v:
     get "/restore" => restoring::show(&v.site, form::Form::new(v.language)).await,
     post "/restore" => restoring::restore(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/settings" => settings::show(&v.site, form::Form::new(v.language)).await,
+    post "/settings/hubs" => hubs::add(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/settings/hubs/confirm" => hubs::confirm(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/settings/hubs/leave" => hubs::ask_to_leave(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/settings/hubs/leave" => hubs::leave(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/settings/hubs/mail" => hubs::set_mail(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/settings/hubs/mail/end" => hubs::end_mail(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/settings/german" => german::import(&v.site, form::Form::of(v.language, v.sent)).await,
 }

@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use super::{
     answering, backup,
     form::Form,
-    german, joining,
+    german, hubs, joining,
     parts::{copyable, icon},
     recognising,
     site::{Answer, Outcome, Screen, Site},
@@ -25,12 +25,19 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     let recognised = recognising::list(site).await?;
     let checks = site.client().admin().doctor().await?.checks;
     let rules = answering::rules(site, language).await?;
+    let hubs = site.client().hub().list().await?;
+    let has_hub = hubs.used().next().is_some();
     let title = language.say("nav-settings");
     let body = html! {
         div.head { h1 { (title) } }
         (form.summary())
-        (network(language, &condition, &checks))
-        (joining::section(&form, &condition))
+        (network(language, &condition, &checks, has_hub))
+        @if has_hub && !form.is_faulty("invitation") {
+            p.soft #join { (language.say("hubs-network")) }
+        } @else {
+            (joining::section(&form, &condition))
+        }
+        (hubs::section(&form, &hubs))
         (backup::section(&form, &status))
         (rules)
         (recognising::section(&form, &recognised))
@@ -55,7 +62,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
         section #quit {
             h2 { (language.say("quit")) }
             form.panel.flow method="post" action="/quit" {
-                p { (language.say("quit-why")) }
+                p { (language.say(if has_hub { "quit-why-hub" } else { "quit-why" })) }
                 button.grave { (language.say("quit")) }
             }
         }
@@ -78,16 +85,22 @@ pub(super) fn quit(site: &Site, language: Language) -> Answer {
 }
 
 /// What matters of how the node stands: each with its picture, the name of its words and a number in them.
-fn lines(condition: &ConditionReport, network: &NetworkReport) -> Vec<(&'static str, &'static str, u64)> {
+fn lines(
+    condition: &ConditionReport,
+    network: &NetworkReport,
+    has_hub: bool,
+) -> Vec<(&'static str, &'static str, u64)> {
     let count = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let reach = &network.reachability;
     let minutes = network.clock.map(|clock| clock.ahead_ms.unsigned_abs() / 60_000);
     vec![
         match network.peers.len() {
+            0 if has_hub => ("bad", "net-hub-alone", 0),
             0 => ("bad", "net-alone", 0),
             peers => ("good", "net-connected", count(peers)),
         },
         match (reach.serves, reach.relays.len()) {
+            _ if has_hub => ("good", "net-hub", 0),
             _ if network.peers.is_empty() => ("none", "net-reach-unchecked", 0),
             (true, _) => ("good", "net-reached", 0),
             (false, 0) => ("care", "net-unreached", 0),
@@ -118,11 +131,11 @@ const fn kind(state: State) -> &'static str {
     }
 }
 
-fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow]) -> Markup {
-    let lines = condition.network.as_ref().map(|network| lines(condition, network)).unwrap_or_default();
+fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow], has_hub: bool) -> Markup {
+    let lines = condition.network.as_ref().map(|network| lines(condition, network, has_hub)).unwrap_or_default();
     let is_due = |check: &&CheckRow| matches!(check.state, State::Weak | State::Wrong);
     // Without an invitation there is nobody who fails to answer.
-    let is_invited = condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
+    let is_invited = !has_hub && condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
     let checks: Vec<&CheckRow> =
         checks.iter().filter(|check| is_invited || check.check != "bootstrap").collect();
     let due: Vec<&CheckRow> =

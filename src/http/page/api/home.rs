@@ -18,7 +18,7 @@ query_parameters! {
 
 pub(super) async fn status(client: Client) -> Result<FullStatus, Error> {
     let (node, publication) = client.admin().full_status().await?;
-    Ok(FullStatus { node, publication })
+    Ok(FullStatus { node, publication, hubs: client.hub().list().await?.hubs })
 }
 
 pub(super) async fn peers(client: Client) -> Result<Vec<PeerRow>, Error> {

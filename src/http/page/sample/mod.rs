@@ -104,7 +104,7 @@ pub(super) async fn confined(State(site): State<Site>, request: Request, next: N
         return next.run(request).await;
     }
     match request.uri().path() {
-        "/join" | "/start" | "/restore" => {
+        "/join" | "/start" | "/restore" | "/settings/hubs" => {
             routes::respond(site, request, |visit| Box::pin(async move { unavailable(visit.language) })).await
         }
         "/collect" => routes::respond(site, request, |visit| Box::pin(collect(visit))).await,

@@ -1,0 +1,180 @@
+//! `knack hub use`, `confirm`, `list` and `leave`.
+
+use std::process::ExitCode;
+
+use crate::{
+    api::hub::membership::{HubChange, HubRole, HubRow, UseHub},
+    cli::{Outcome, Screen, client, screen::instant},
+    home::Home,
+};
+
+/// Use a hub, so that you are found and contacted while your computer is off
+///
+/// The hub keeps sealed messages for you and announces what you publish. It holds none of your keys, and employers no
+/// longer see your IP address. It sees that address, when you connect, who writes to your pseudonym, and your searches.
+/// A second hub is the standby. For a hub that you use already, this changes the e-mail address.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack hub use 'https://guild.example/join#CODE'
+  knack hub use guild.example --mail ada@example.org
+  knack hub use /ip4/203.0.113.7/tcp/4001/p2p/12D3KooW...")]
+pub struct Use {
+    /// An invitation link, a domain, or the hub's addresses; the last two may end in #CODE
+    #[arg(required = true, value_name = "ADDRESS|LINK|DOMAIN")]
+    hub: Vec<String>,
+
+    /// Get an e-mail when something waits for you, which tells the operator who you are; `none` ends that
+    #[arg(long, value_name = "ADDRESS")]
+    mail: Option<String>,
+
+    /// The language of those e-mails
+    #[arg(long, value_name = "LANGUAGE", value_parser = ["en", "de"], default_value = "en")]
+    language: String,
+}
+
+impl Use {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let mut request = UseHub::new(self.hub.join(" "));
+        if let Some(address) = self.mail {
+            request = request.with_mail(if address == "none" { String::new() } else { address }, self.language);
+        }
+        let progress = screen.progress("asking the hub");
+        let joined = client(home).hub().use_hub(&request).await;
+        progress.finish_and_clear();
+        let joined = joined?;
+        screen.show(&joined, || {
+            let hub = &joined.hub;
+            data!("{} is your {}", hub.label, if hub.role == HubRole::Standby { "standby" } else { "hub" });
+            screen.say("it sees your IP address, when you connect, who writes to your pseudonym, and your searches");
+            screen.say("it cannot read sealed messages or act as you; it can delay or drop them, and ignore a withdrawal");
+            screen.say("your published profile names it, so others can tell that you are a member");
+            if !hub.mail.is_empty() && !hub.mail_confirmed {
+                screen.say("the e-mail address tells its operator who your pseudonym is");
+                screen.say(&format!("next: a code is sent to {}; enter it with `knack hub confirm CODE`", hub.mail));
+            } else if joined.published_until.is_none() {
+                screen.say("next: `knack publish`");
+            }
+        });
+        Ok(conclude(&joined, screen))
+    }
+}
+
+/// Confirm your e-mail address with the code that the hub sent
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack hub confirm 40719358")]
+pub struct Confirm {
+    /// The code from the e-mail
+    code: String,
+}
+
+impl Confirm {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let hub = client(home).hub().confirm_mail(&self.code).await?;
+        screen.show(&hub, || data!("{} notifies {}", hub.label, hub.mail));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// List the hubs that you use, and when each last answered
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack hub list --json")]
+pub struct List {}
+
+impl List {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        list(home, screen).await
+    }
+}
+
+pub(in crate::cli) async fn list(home: &Home, screen: &Screen) -> Outcome {
+    let list = client(home).hub().list().await?;
+    screen.show(&list, || {
+        if list.hubs.is_empty() {
+            screen.say("you use no hub: `knack hub use LINK` joins one");
+        }
+        for hub in &list.hubs {
+            print(hub);
+            data!("  peer id  {}", hub.node);
+            if !hub.contact.is_empty() {
+                data!("  operator {}", hub.contact);
+            }
+            if !hub.mail.is_empty() {
+                let state = if hub.mail_confirmed { "" } else { ", not confirmed: `knack hub confirm CODE`" };
+                data!("  e-mail   {}{state}", hub.mail);
+            }
+        }
+    });
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Leave a hub, even one that is down
+///
+/// What you published moves to your other hub; without one, your node announces it itself, and others see its IP
+/// address again. The old mailbox is still emptied for 30 days, and then closed.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack hub leave
+  knack hub use new.example && knack hub leave old.example")]
+pub struct Leave {
+    /// Its domain, name or peer id; needed if you use two
+    hub: Option<String>,
+}
+
+impl Leave {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let session = client(home);
+        let progress = screen.progress("leaving");
+        let left = session.hub().leave(self.hub.as_deref()).await;
+        progress.finish_and_clear();
+        let (left, is_member) = (left?, session.hub().is_member().await?);
+        screen.show(&left, || {
+            print(&left.hub);
+            if !is_member {
+                screen.say("you use no hub now: you are reached only while your node runs, and others see its IP address");
+            }
+        });
+        Ok(conclude(&left, screen))
+    }
+}
+
+/// A hub's line in `knack status` and `knack hub list`.
+pub(in crate::cli) fn print(hub: &HubRow) {
+    let contact = hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
+    let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.label);
+    match hub.closes {
+        Some(at) => data!("left       {label}; its mailbox is emptied until {}", instant(at)),
+        None if hub.lost => data!("{role}    {label} no longer has your mailbox: `knack hub use` opens it again"),
+        None if hub.silent => data!("{role}    {label}, silent: {contact}"),
+        None => data!("{role}    {label}, {contact}"),
+    }
+}
+
+/// Whom a command may dial directly.
+pub(in crate::cli) fn dialled_by(command: &str) -> Option<&'static str> {
+    match command {
+        "contract" => Some("the other members of a team"),
+        "map" => Some("whoever runs a survey that you join"),
+        "inquire" | "contact-candidates" => Some("those whom you contact, or their hubs"),
+        _ => None,
+    }
+}
+
+/// Tells a member that a command connects to other nodes itself.
+pub(in crate::cli) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
+    // The command reports a home that cannot be read.
+    if client(home).hub().is_member().await.unwrap_or(false) {
+        screen.say(&format!("not through your hub: your node connects directly to {whom}, who can see its IP address"));
+    }
+}
+
+/// Says what followed from a change of hubs.
+fn conclude(change: &HubChange, screen: &Screen) -> ExitCode {
+    change.notes.iter().for_each(|note| screen.say(note));
+    for problem in &change.problems {
+        screen.say(&format!("saved, but: {problem}"));
+        screen.advise(problem);
+    }
+    change.problems.first().map_or(ExitCode::SUCCESS, |problem| ExitCode::from(problem.exit as u8))
+}

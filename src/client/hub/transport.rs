@@ -1,0 +1,289 @@
+//! The one way to ask a hub: over HTTPS where it has a URL, otherwise or as a fallback over libp2p.
+
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, MutexGuard, PoisonError},
+    time::{Duration, Instant},
+};
+
+use knackmesh_protocol::{
+    extension::{self, Extension},
+    hub::{
+        HubAddress,
+        request::{Action, Challenge, Denial, Info, Order, Request, Response},
+    },
+    id::NodeId,
+    key::SecretKey,
+    limits::{HUB_CHALLENGE_TTL_MS, HUB_TEXT_BYTES_MAX, MESSAGE_BYTES_MAX},
+    wire,
+};
+use tracing::debug;
+
+use super::Hubs;
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hub::{
+            membership::{Change, Membership},
+            site::REQUEST_PATH,
+        },
+    },
+    client::read_extension,
+    clock::now,
+    fetch::{FetchConfig, Fetcher},
+};
+
+/// For how long a challenge is used, and a failed HTTPS server is asked second.
+const REMEMBERED: Duration = Duration::from_millis(HUB_CHALLENGE_TTL_MS / 2);
+/// The last contact is written at most this often.
+const CONTACT_EVERY_MS: u64 = 60_000;
+
+/// What hubs answered lately. It holds nothing of any home, so all clients of a process share it.
+static SESSIONS: Mutex<BTreeMap<NodeId, Session>> = Mutex::new(BTreeMap::new());
+
+#[derive(Clone, Copy)]
+struct Session {
+    challenge: Challenge,
+    route: Route,
+    since: Instant,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Route {
+    Https,
+    Libp2p,
+}
+
+fn sessions() -> MutexGuard<'static, BTreeMap<NodeId, Session>> {
+    let mut sessions = SESSIONS.lock().unwrap_or_else(PoisonError::into_inner);
+    sessions.retain(|_, session| session.since.elapsed() < REMEMBERED);
+    sessions
+}
+
+impl Hubs<'_> {
+    /// What a hub says of itself.
+    pub(crate) async fn info(&self, hub: &HubAddress) -> Result<Info, Error> {
+        let own = self.membership_at(&hub.node).await?;
+        Ok(self.greet(&completed(hub, own.as_ref())).await?.0)
+    }
+
+    /// Has a hub carry out an action. A denial is an error.
+    pub(crate) async fn order(&self, hub: &HubAddress, key: &SecretKey, action: Action) -> Result<Response, Error> {
+        let own = self.membership_at(&hub.node).await?;
+        let hub = completed(hub, own.as_ref());
+        let is_about_mailbox = matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
+        let cached = sessions().get(&hub.node).copied();
+        let mut response = self.send_order(&hub, cached, key, action.clone()).await?;
+        if response == Response::Denied(Denial::Stale) {
+            response = self.send_order(&hub, None, key, action).await?;
+        }
+        if let Some(own) = &own {
+            let is_due = own.last_contact.is_none_or(|at| at.unix_ms().abs_diff(now().unix_ms()) >= CONTACT_EVERY_MS);
+            let change = match &response {
+                // It is not reopened unasked: the operator may have removed it.
+                Response::Denied(Denial::NotMember) if is_about_mailbox && !own.is_lost => Some(Change::Lost(true)),
+                Response::Denied(_) => None,
+                Response::Mailbox(_) if own.is_lost => Some(Change::Lost(false)),
+                _ => is_due.then_some(Change::Contact),
+            };
+            self.note_of_hub(&hub.node, change).await;
+        }
+        match response {
+            Response::Denied(denial) => Err(denial.into()),
+            response => Ok(response),
+        }
+    }
+
+    /// A full disk must not fail a withdrawal, so an error is only logged.
+    async fn note_of_hub(&self, hub: &NodeId, change: Option<Change>) {
+        if let Some(change) = change
+            && let Err(error) = self.change_membership(hub, change).await
+        {
+            debug!(%error, "what a hub answered was not saved");
+        }
+    }
+
+    /// Asks another node: a member through a hub, which hides the member's address; anybody else directly.
+    pub(crate) async fn forward<E: Extension + Sync>(
+        &self,
+        to: NodeId,
+        addresses: Vec<String>,
+        body: &E,
+    ) -> Result<E::Response, Error> {
+        let mut failure = None;
+        for one in self.memberships().await?.into_iter().filter(Membership::is_used) {
+            match self.forward_by(&one.hub, &to, body).await {
+                Err(error) => failure = failure.or(Some(error)),
+                answer => return answer,
+            }
+        }
+        match failure {
+            Some(error) => Err(error),
+            None => self.client.extension(to, addresses, body).await,
+        }
+    }
+
+    /// Asks another node on behalf of `sender`, which is this node or one of its hubs.
+    pub(crate) async fn forward_as<E: Extension + Sync>(
+        &self,
+        sender: &NodeId,
+        to: NodeId,
+        body: &E,
+    ) -> Result<E::Response, Error> {
+        match self.membership_at(sender).await? {
+            Some(own) => self.forward_by(&own.hub, &to, body).await,
+            None => self.client.extension(to, Vec::new(), body).await,
+        }
+    }
+
+    async fn forward_by<E: Extension + Sync>(
+        &self,
+        hub: &HubAddress,
+        to: &NodeId,
+        body: &E,
+    ) -> Result<E::Response, Error> {
+        let action = Action::Forward { to: to.clone(), request: extension::request(body) };
+        let keys = self.client.home()?.keys()?;
+        match self.order(hub, &keys.view, action).await? {
+            Response::Forwarded(bytes) => read_extension::<E>(&bytes),
+            _ => Err(unexpected()),
+        }
+    }
+
+    async fn membership_at(&self, node: &NodeId) -> Result<Option<Membership>, Error> {
+        Ok(self.memberships().await?.into_iter().find(|one| one.hub.node == *node))
+    }
+
+    async fn send_order(
+        &self,
+        hub: &HubAddress,
+        session: Option<Session>,
+        key: &SecretKey,
+        action: Action,
+    ) -> Result<Response, Error> {
+        let session = match session {
+            Some(session) => session,
+            None => self.greet(hub).await?.1,
+        };
+        let order = Order::sign(key, hub.node.clone(), session.challenge, action).ok_or(Denial::TooLarge)?;
+        Ok(self.ask_hub(hub, session.route, &Request::Order(order)).await?.0)
+    }
+
+    async fn greet(&self, hub: &HubAddress) -> Result<(Info, Session), Error> {
+        match self.ask_hub(hub, Route::Https, &Request::Info).await? {
+            (Response::Info(info), route) => {
+                let session = Session { challenge: info.challenge, route, since: Instant::now() };
+                sessions().insert(hub.node.clone(), session);
+                let (members_only, mail) = (info.members_only, info.mail);
+                let own = self.membership_at(&hub.node).await?;
+                let differs = own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
+                self.note_of_hub(&hub.node, differs.then_some(Change::Offers { members_only, mail })).await;
+                Ok((info, session))
+            }
+            (Response::Denied(denial), _) => Err(denial.into()),
+            _ => Err(unexpected()),
+        }
+    }
+
+    /// Tries the preferred route, then the other. Every action may be repeated.
+    async fn ask_hub(
+        &self,
+        hub: &HubAddress,
+        preferred: Route,
+        request: &Request,
+    ) -> Result<(Response, Route), Error> {
+        let routes = match preferred {
+            Route::Https => [Route::Https, Route::Libp2p],
+            Route::Libp2p => [Route::Libp2p, Route::Https],
+        };
+        let mut failure: Option<Error> = None;
+        for route in routes {
+            let answer = match (route, &hub.url) {
+                (Route::Https, None) => continue,
+                (Route::Https, Some(url)) => self.over_https(url, request).await,
+                (Route::Libp2p, _) => self.over_libp2p(hub, request).await,
+            };
+            match answer.and_then(|response| checked(response, &hub.node)) {
+                Ok(response) => return Ok((response, route)),
+                // That no node runs matters only if there is no other route.
+                Err(error) if failure.as_ref().is_none_or(|first| first.code == Code::NODE_STOPPED) => {
+                    failure = Some(error);
+                }
+                Err(error) => debug!(%error, "a hub was not reached by its second route either"),
+            }
+        }
+        sessions().remove(&hub.node);
+        Err(failure.unwrap_or_else(unexpected))
+    }
+
+    async fn over_https(&self, url: &str, request: &Request) -> Result<Response, Error> {
+        let url = format!("{}{REQUEST_PATH}", url.trim_end_matches('/'));
+        let headers = vec![("content-type", "application/cbor".to_owned())];
+        let answer = self.web()?.post(&url, headers, wire::encode(request)).await;
+        match answer.map_err(unreachable)? {
+            (200, body) => wire::decode(&body, MESSAGE_BYTES_MAX).map_err(|_| unexpected()),
+            (429, _) => Ok(Response::Denied(Denial::Busy)),
+            (status, _) => Err(unreachable(format!("{url} answers with status {status}"))),
+        }
+    }
+
+    async fn over_libp2p(&self, hub: &HubAddress, request: &Request) -> Result<Response, Error> {
+        self.client.extension(hub.node.clone(), hub.addresses.clone(), request).await.map_err(|error| {
+            if error.code == Code::PEER_UNREACHABLE {
+                unreachable("no connection could be made, or it did not answer in time")
+            } else if error.code == Code::PEER_BUSY {
+                Denial::Busy.into()
+            } else if error.code == Code::PEER_OUTDATED {
+                Error::new(Exit::Network, "that node is no hub", "ask its operator to run `knack up --hub`")
+                    .with_code(Code::HUB_UNSUPPORTED)
+            } else {
+                error
+            }
+        })
+    }
+
+    /// A fetcher with the home's settings, which keeps nothing.
+    pub(super) fn web(&self) -> Result<Fetcher, Error> {
+        let config = FetchConfig::from(&self.client.home()?.config()?.fetch);
+        Fetcher::new(&config, None)
+            .map_err(|e| Error::new(Exit::Failed, e.to_string(), "check `ca` under [fetch] in config.toml"))
+    }
+}
+
+/// The address, with what is stored of an own hub where it says nothing.
+fn completed(hub: &HubAddress, own: Option<&Membership>) -> HubAddress {
+    let mut hub = hub.clone();
+    if let Some(own) = own {
+        if hub.addresses.is_empty() {
+            hub.addresses.clone_from(&own.hub.addresses);
+        }
+        hub.url = hub.url.or_else(|| own.hub.url.clone());
+    }
+    hub
+}
+
+/// Refuses the description of another hub, and one that is out of bounds.
+fn checked(response: Response, node: &NodeId) -> Result<Response, Error> {
+    if let Response::Info(info) = &response {
+        if info.address.node != *node {
+            let message = format!("another hub answers at the address of {node}");
+            return Err(Error::new(Exit::Network, message, "ask its operator for a new invitation")
+                .with_code(Code::HUB_IDENTITY));
+        }
+        if !info.address.is_legal() || info.name.len().max(info.contact.len()) > HUB_TEXT_BYTES_MAX {
+            return Err(unexpected());
+        }
+    }
+    Ok(response)
+}
+
+pub(super) fn unreachable(cause: impl std::fmt::Display) -> Error {
+    let hint = "check this machine's connection and the hub's address, and try again later";
+    Error::new(Exit::Network, format!("the hub was not reached: {cause}"), hint).with_code(Code::HUB_UNREACHABLE)
+}
+
+/// The hub's response does not fit the request.
+pub(super) fn unexpected() -> Error {
+    Error::new(Exit::Network, "the hub's answer makes no sense", "tell its operator, and upgrade knack")
+        .with_code(Code::HUB_UNREACHABLE)
+}

@@ -1,0 +1,217 @@
+//! A member's hubs: in Settings, on Home, and in the first step.
+
+use maud::{Markup, html};
+
+use super::{
+    dates,
+    form::Form,
+    parts::tag,
+    settings,
+    site::{Answer, Outcome, Screen, Site},
+    words::Language,
+};
+use crate::api::{
+    Code,
+    hub::membership::{HubList, HubRole, HubRow},
+};
+
+/// Screens whose actions connect to other nodes directly, by the beginning of their address.
+const DIRECT: [(&str, &str); 3] =
+    [("/collect", "hubs-direct-school"), ("/projects", "hubs-direct-team"), ("/ask", "hubs-direct-people")];
+
+fn done() -> Outcome {
+    Ok(Answer::Go("/settings#hubs".to_owned()))
+}
+
+pub(super) fn section(form: &Form, list: &HubList) -> Markup {
+    let (language, used) = (form.language, list.used().count());
+    html! {
+        section #hubs {
+            h2 { (language.say("hubs-title")) }
+            div.panel.flow { p { (language.say("hubs-why")) } (explanation(language)) }
+            @if !list.hubs.is_empty() { ul.list { @for hub in &list.hubs { (entry(form, hub)) } } }
+            @if used < 2 || list.used().any(|hub| hub.lost) || form.is_faulty("hub-link") {
+                form.panel.flow method="post" action="/settings/hubs" {
+                    @let is_standby = used == 1 && !list.used().any(|hub| hub.lost);
+                    @if is_standby { p { (language.say("hubs-standby-why")) } }
+                    (form.field("hub-link", "hubs-link").hint("hubs-link-hint").required())
+                    button { (language.say(if is_standby { "hubs-add-standby" } else { "hubs-use" })) }
+                }
+            }
+        }
+    }
+}
+
+/// What a hub sees and can do.
+pub(in crate::http::page) fn explanation(language: Language) -> Markup {
+    html! {
+        details {
+            summary { (language.say("hubs-sees")) }
+            ul { @for name in ["hubs-sees-what", "hubs-sees-not", "hubs-sees-can", "hubs-sees-member"] { li { (language.say(name)) } } }
+        }
+    }
+}
+
+fn entry(form: &Form, hub: &HubRow) -> Markup {
+    let language = form.language;
+    let (kind, role) = match hub.role {
+        HubRole::First => ("good", "hubs-first"),
+        HubRole::Standby => ("good", "hubs-standby"),
+        HubRole::Left => ("none", "hubs-left"),
+    };
+    html! {
+        li.panel.flow {
+            div.row-head { h3 { (hub.label) } (tag(kind, &language.say(role))) }
+            @if let Some(at) = hub.closes {
+                p { (language.with("hubs-left-why", [("day", dates::day(language, at).into())])) }
+            } @else {
+                (state(language, hub))
+                @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
+                (mail(form, hub))
+                p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.label.as_str().into())])) } }
+            }
+        }
+    }
+}
+
+/// The last contact, as a warning if it is long ago.
+fn state(language: Language, hub: &HubRow) -> Markup {
+    let at = hub.last_contact.map(|at| dates::moment(language, at)).unwrap_or_default();
+    let say = |name| language.with(name, [("hub", hub.label.as_str().into()), ("at", at.as_str().into())]);
+    html! {
+        @if hub.lost || hub.silent {
+            div.note.care {
+                strong { (say(if hub.lost { "hubs-lost" } else { "hubs-silent" })) }
+                p { (language.say(if hub.lost { "hubs-lost-why" } else { "hubs-silent-why" })) }
+            }
+        } @else {
+            p { (say(if hub.role == HubRole::Standby { "hubs-contact-standby" } else { "hubs-contact" })) }
+        }
+    }
+}
+
+fn mail(form: &Form, hub: &HubRow) -> Markup {
+    let language = form.language;
+    let (address, code) = (format!("mail-{}", hub.node), format!("code-{}", hub.node));
+    let say = |name| language.with(name, [("address", hub.mail.as_str().into())]);
+    html! {
+        @if !hub.mail.is_empty() {
+            p { (say(if hub.mail_confirmed { "hubs-mail-on" } else { "hubs-mail-sent" })) }
+            @if !hub.mail_confirmed {
+                form.flow method="post" action="/settings/hubs/confirm" {
+                    (form.field(&code, "hubs-mail-code").required())
+                    button name="hub" value=(hub.node) { (language.say("hubs-mail-confirm")) }
+                }
+            }
+            form method="post" action="/settings/hubs/mail/end" {
+                button.slim name="hub" value=(hub.node) { (language.say("hubs-mail-end")) }
+            }
+        } @else if hub.offers_mail {
+            form.flow method="post" action="/settings/hubs/mail" {
+                (form.field(&address, "hubs-mail").hint("hubs-mail-hint").kind("email").required())
+                button name="hub" value=(hub.node) { (language.say("hubs-mail-send")) }
+            }
+        } @else {
+            p.soft { (language.say("hubs-mail-none")) }
+        }
+    }
+}
+
+/// For Home: the hubs that are used, and their last contact.
+pub(in crate::http::page) fn overview(language: Language, list: &HubList) -> Markup {
+    html! {
+        @if list.used().next().is_some() {
+            section.narrow.flow #hubs {
+                h2 { (language.say("hubs-yours")) }
+                @for hub in list.used() { (state(language, hub)) }
+                p { a href="/settings#hubs" { (language.say("hubs-manage")) } }
+            }
+        }
+    }
+}
+
+/// Tells a member that what this screen does bypasses the hub.
+pub(in crate::http::page) async fn direct_notice(site: &Site, language: Language, here: &str) -> Markup {
+    let contacts = here.starts_with("/hire/") && here.contains("/contact");
+    let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);
+    let Some(name) = found.or(contacts.then_some("hubs-direct-people")) else { return Markup::default() };
+    let is_member = site.client().hub().is_member().await.unwrap_or(false);
+    html! { @if is_member { p.note { (language.say(name)) } } }
+}
+
+/// Accepts a pasted invitation. What fails is marked at the field.
+pub(in crate::http::page) async fn accept(site: &Site, form: &mut Form, field: &str, text: &str) {
+    match site.client().hub().accept_invitation(text).await {
+        Ok(None) => {}
+        Ok(Some(error)) | Err(error) => form.error(field, &error),
+    }
+}
+
+pub(super) async fn add(site: &Site, mut form: Form) -> Outcome {
+    let text = form.required("hub-link");
+    if !form.has_faults() {
+        accept(site, &mut form, "hub-link", &text).await;
+    }
+    if form.has_faults() { settings::show(site, form).await } else { done() }
+}
+
+pub(super) async fn set_mail(site: &Site, mut form: Form) -> Outcome {
+    let hub = form.sent.get("hub").to_owned();
+    let field = format!("mail-{hub}");
+    let address = form.required(&field);
+    if !form.has_faults() {
+        match site.client().hub().set_mail(Some(&hub), &address, form.language.tag()).await {
+            Ok(_) => return done(),
+            Err(error) => form.error(&field, &error),
+        }
+    }
+    settings::show(site, form).await
+}
+
+pub(super) async fn end_mail(site: &Site, mut form: Form) -> Outcome {
+    let hub = form.sent.get("hub").to_owned();
+    let Err(error) = site.client().hub().set_mail(Some(&hub), "", form.language.tag()).await else { return done() };
+    form.error("", &error);
+    settings::show(site, form).await
+}
+
+pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
+    let field = format!("code-{}", form.sent.get("hub"));
+    let code = form.required(&field);
+    if !form.has_faults() {
+        match site.client().hub().confirm_mail(&code).await {
+            Ok(_) => return done(),
+            Err(error) if error.code == Code::HUB_CODE => form.fault(&field, form.language.say("hubs-mail-wrong")),
+            Err(error) => form.error(&field, &error),
+        }
+    }
+    settings::show(site, form).await
+}
+
+/// Says what leaving means.
+pub(super) async fn ask_to_leave(site: &Site, form: Form) -> Outcome {
+    let (language, list) = (form.language, site.client().hub().list().await?);
+    let Some(hub) = list.used().find(|hub| hub.node == form.sent.get("hub")) else { return done() };
+    let title = language.with("hubs-leave", [("hub", hub.label.as_str().into())]);
+    let body = html! {
+        div.head { h1 { (title) } }
+        form.flow.narrow method="post" action="/settings/hubs/leave" {
+            p { (language.say(if list.used().count() > 1 { "hubs-leave-other" } else { "hubs-leave-last" })) }
+            p { (language.say("hubs-leave-drain")) }
+            p.actions {
+                button.grave name="hub" value=(hub.node) { (language.say("hubs-leave-now")) }
+                a href="/settings#hubs" { (language.say("hubs-leave-not")) }
+            }
+        }
+    };
+    Screen::of(title, "/settings", body)
+}
+
+pub(super) async fn leave(site: &Site, mut form: Form) -> Outcome {
+    let hub = form.sent.get("hub").to_owned();
+    match site.client().hub().leave(Some(&hub)).await.map(|left| left.problems.into_iter().next()) {
+        Ok(None) => return done(),
+        Ok(Some(error)) | Err(error) => form.error("", &error),
+    }
+    settings::show(site, form).await
+}

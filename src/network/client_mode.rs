@@ -1,0 +1,220 @@
+//! The network of a hub's member, and changing a running network into it and back.
+//!
+//! A client listens nowhere and has an empty routing table, so it dials only its hubs and the receivers of its own requests. Its
+//! owner's program looks those up at a hub.
+
+use std::{
+    collections::BTreeSet,
+    mem,
+    time::{Duration, Instant},
+};
+
+use knackmesh_protocol::{id::NodeId, limits};
+use libp2p::{Multiaddr, PeerId};
+use tokio::sync::oneshot;
+
+use crate::network::{
+    Contact, Event, Network, NetworkConfig, NetworkError, Reach, address,
+    swarm::{Driver, Order},
+};
+
+/// The pause before a hub that closed the connection is dialled again doubles from the first to the second.
+const PAUSE: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
+/// A connection that lasted this long was not closed for lack of room.
+const STABLE: Duration = Duration::from_secs(5 * 60);
+
+/// What a node is in the network.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// One among equals.
+    #[default]
+    Peer,
+    /// A client of hubs.
+    Client {
+        /// Those that it stays connected to.
+        used: Vec<Contact>,
+        /// Those that it only drains.
+        left: Vec<NodeId>,
+    },
+}
+
+impl Role {
+    /// What is left of a configuration in this role.
+    pub(crate) fn restrict(&self, config: NetworkConfig) -> NetworkConfig {
+        let Role::Client { used, .. } = self else { return config };
+        let named = |hub: &Contact| {
+            let peer = address::peer_of(&hub.node);
+            let addresses = address::parse_all(&hub.addresses).into_iter();
+            addresses.filter_map(move |one| Some(address::bare(one).with_p2p(peer?).ok()?.to_string()))
+        };
+        NetworkConfig {
+            listen: Vec::new(),
+            announce: Vec::new(),
+            bootstrap: used.iter().flat_map(named).collect(),
+            remembered: Vec::new(),
+            discovery: false,
+            reach: Reach::Never,
+            lan: false,
+            upnp: false,
+            ..config
+        }
+    }
+
+    /// A client's hubs; `None` for a peer.
+    pub(super) fn hubs(&self) -> Option<BTreeSet<PeerId>> {
+        let Role::Client { used, left } = self else { return None };
+        Some(used.iter().map(|hub| &hub.node).chain(left).filter_map(address::peer_of).collect())
+    }
+}
+
+/// What handles ask about the role.
+#[derive(Debug)]
+pub(super) enum RoleOrder {
+    Restart(Box<(NetworkConfig, Role)>, oneshot::Sender<Result<(), NetworkError>>),
+    Sought(oneshot::Sender<Vec<NodeId>>),
+    Located(Contact),
+    Visit(NodeId),
+}
+
+/// What the driver remembers for its role.
+pub(super) struct ClientState {
+    /// `None` for a peer.
+    hubs: Option<BTreeSet<PeerId>>,
+    /// Peers whose addresses nobody was asked for yet.
+    sought: BTreeSet<PeerId>,
+    locator: Option<oneshot::Sender<Vec<NodeId>>>,
+    /// How often in a row a hub closed a connection early, and when it last did.
+    closed: (u32, Instant),
+}
+
+impl ClientState {
+    pub(super) fn new(role: &Role, now: Instant) -> Self {
+        ClientState { hubs: role.hubs(), sought: BTreeSet::new(), locator: None, closed: (0, now) }
+    }
+
+    pub(super) fn is_client(&self) -> bool {
+        self.hubs.is_some()
+    }
+
+    /// Has a client's hubs asked for a peer's addresses. False if nobody can be asked.
+    pub(super) fn seek(&mut self, peer: PeerId) -> bool {
+        let is_asked = self.hubs.as_ref().is_some_and(|hubs| !hubs.contains(&peer))
+            && self.sought.len() < limits::LOOKUPS_MAX;
+        if is_asked {
+            self.sought.insert(peer);
+            self.tell_locator();
+        }
+        is_asked
+    }
+
+    fn tell_locator(&mut self) {
+        if !self.sought.is_empty()
+            && let Some(locator) = self.locator.take()
+            && locator.send(self.sought.iter().filter_map(address::node_of).collect()).is_ok()
+        {
+            self.sought.clear();
+        }
+    }
+
+    /// The last connection to a peer ended.
+    pub(super) fn disconnected(&mut self, peer: &PeerId, now: Instant) {
+        if self.hubs.as_ref().is_some_and(|hubs| hubs.contains(peer)) {
+            let (times, last) = self.closed;
+            self.closed = (if now.duration_since(last) < STABLE { times.saturating_add(1) } else { 1 }, now);
+        }
+    }
+
+    /// Whether hubs are left alone for now, so that the members of a crowded one take turns.
+    pub(super) fn is_pausing(&self, now: Instant) -> bool {
+        let (times, last) = self.closed;
+        times > 1 && now < last + PAUSE.0.saturating_mul(1 << (times - 2).min(10)).min(PAUSE.1)
+    }
+}
+
+impl Driver {
+    pub(super) async fn on_role_order(&mut self, order: RoleOrder) {
+        match order {
+            RoleOrder::Restart(settings, done) => {
+                let (config, role) = *settings;
+                // An error means that whoever asked has gone.
+                let _ = done.send(Box::pin(self.restart(config, &role)).await);
+            }
+            RoleOrder::Sought(locator) => {
+                self.client.locator = Some(locator);
+                self.client.tell_locator();
+            }
+            RoleOrder::Located(found) => {
+                let Some(peer) = address::peer_of(&found.node) else { return };
+                let mut addresses = dialable(&found.addresses);
+                addresses.retain(|address| self.swarm.behaviour().admits_named(address));
+                self.dial_waiting(&peer, addresses);
+                self.search_done(&peer);
+            }
+            RoleOrder::Visit(node) => {
+                if let Some(peer) = address::peer_of(&node) {
+                    self.visit(peer);
+                }
+            }
+        }
+    }
+
+    /// Replaces the swarm. Whatever was under way ends with its event, so that nobody waits for ever.
+    async fn restart(&mut self, config: NetworkConfig, role: &Role) -> Result<(), NetworkError> {
+        let mut old = mem::replace(self, Driver::new(config, role)?);
+        old.abandon_requests();
+        old.abandon_notices();
+        old.abandon_lookups();
+        for peer in old.peers.announced().map(|(peer, _)| *peer).collect::<Vec<_>>() {
+            old.emit_from(&peer, |peer| Event::Disconnected { peer });
+        }
+        self.outbox = mem::take(&mut old.outbox);
+        self.client.locator = old.client.locator.take();
+        old.close().await;
+        self.listen().await
+    }
+}
+
+/// The addresses of a peer, direct or through a relay.
+pub(super) fn dialable(texts: &[String]) -> Vec<Multiaddr> {
+    let parsed = texts.iter().filter(|text| text.len() <= limits::ADDRESS_BYTES_MAX).flat_map(|text| text.parse());
+    let is_dialable = |one: &Multiaddr| address::scope(one).is_some() || address::via_relay(one).is_some();
+    parsed.filter(is_dialable).take(limits::ADDRESSES_MAX).collect()
+}
+
+/// The node that a direct multiaddress names with its `/p2p/`.
+pub(crate) fn node_at(text: &str) -> Option<NodeId> {
+    address::node_of(&address::peer_in(&address::parse(text).ok()?)?)
+}
+
+impl Network {
+    /// Goes on with another configuration and role. All connections are closed; handles and events stay valid.
+    ///
+    /// After an error about listening it runs without those addresses.
+    pub(crate) async fn restart(&self, config: NetworkConfig, role: Role) -> Result<(), NetworkError> {
+        let (reply, done) = oneshot::channel();
+        self.order(RoleOrder::Restart(Box::new((config, role)), reply)).await?;
+        done.await.map_err(|_| NetworkError::Stopped)?
+    }
+
+    /// Waits until a client lacks the addresses of nodes. Each is to be answered by [`Network::located`]. A second call ends the
+    /// first with an error.
+    pub(crate) async fn sought(&self) -> Result<Vec<NodeId>, NetworkError> {
+        let (reply, sought) = oneshot::channel();
+        self.order(RoleOrder::Sought(reply)).await?;
+        sought.await.map_err(|_| NetworkError::Stopped)
+    }
+
+    /// Tells what a hub knows of a node that is sought; no addresses if nothing.
+    pub(crate) async fn located(&self, found: Contact) -> Result<(), NetworkError> {
+        self.order(RoleOrder::Located(found)).await
+    }
+
+    /// Connects to a node, so that it can deliver what it holds for a node that cannot be dialled.
+    pub(crate) async fn visit(&self, node: NodeId) -> Result<(), NetworkError> {
+        self.order(RoleOrder::Visit(node)).await
+    }
+
+    async fn order(&self, order: RoleOrder) -> Result<(), NetworkError> {
+        self.orders.send(Order::Role(order)).await.map_err(|_| NetworkError::Stopped)
+    }
+}

@@ -1,0 +1,106 @@
+//! The stored list of the home's hubs.
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::{hub::series::hub_of, id::NodeId, limits::HUBS_MAX};
+
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hub::membership::{Change, Membership},
+    },
+    clock::now,
+    service::OpenHome,
+    store::{Progress, StoreError},
+};
+
+const SETTING: &str = "hubs";
+
+/// For how long after it began a member connects to the other party of a direct conversation.
+const VISITS_MS: u64 = 90 * 86_400_000;
+
+impl OpenHome {
+    pub(crate) fn stored_hubs(&self) -> Result<Vec<Membership>, StoreError> {
+        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+
+    /// The first hub, the standby, then those that were left.
+    pub(crate) fn memberships(&self) -> Result<Vec<Membership>, Error> {
+        Ok(self.stored_hubs()?)
+    }
+
+    /// The first hub and the standby.
+    pub(crate) fn used_hubs(&self) -> Result<Vec<Membership>, Error> {
+        Ok(self.stored_hubs()?.into_iter().filter(Membership::is_used).collect())
+    }
+
+    pub(crate) fn add_membership(&mut self, membership: Membership) -> Result<(), Error> {
+        let mut all = self.stored_hubs()?;
+        check_room(&all, &membership.hub.node)?;
+        all.retain(|one| one.is_used() || one.hub.node != membership.hub.node);
+        match all.iter_mut().find(|one| one.hub.node == membership.hub.node) {
+            Some(known) => *known = Membership { joined: known.joined, ..membership },
+            None => all.push(membership),
+        }
+        self.has_posted = true;
+        self.keep_memberships(all)
+    }
+
+    pub(crate) fn change_membership(&mut self, hub: &NodeId, change: Change) -> Result<(), Error> {
+        let mut all = self.stored_hubs()?;
+        let Some(at) = all.iter().position(|one| one.hub.node == *hub) else { return Ok(()) };
+        // This wakes the exchange of messages.
+        self.has_posted |= matches!(change, Change::Leave | Change::Forget);
+        let one = &mut all[at];
+        match change {
+            Change::Contact => one.last_contact = Some(now()),
+            Change::Described { addresses, name, contact } => {
+                (one.hub.addresses, one.name, one.contact) = (addresses, name, contact);
+            }
+            Change::Offers { members_only, mail } => (one.members_only, one.offers_mail) = (members_only, mail),
+            Change::Mail { address, confirmed } => (one.mail, one.mail_confirmed) = (address, confirmed),
+            Change::Lost(is_lost) => one.is_lost = is_lost,
+            Change::Leave => one.left = one.left.or(Some(now())),
+            Change::Forget => drop(all.remove(at)),
+        }
+        self.keep_memberships(all)
+    }
+
+    fn keep_memberships(&self, mut all: Vec<Membership>) -> Result<(), Error> {
+        all.sort_by_key(|one| one.left);
+        Ok(self.store.set(SETTING, &all)?)
+    }
+
+    /// Nodes that may have something for a member and cannot leave it at a hub: holders without a hub whom the member asked, and
+    /// searchers whom the member answered before joining.
+    pub(crate) fn direct_correspondents(&self) -> Result<BTreeSet<NodeId>, StoreError> {
+        let Some(joined) = self.stored_hubs()?.iter().map(|one| one.joined).min() else {
+            return Ok(BTreeSet::new());
+        };
+        let (mut nodes, at) = (BTreeSet::new(), now());
+        for (_, thread) in self.store.inquiries.all(true)?.into_iter().chain(self.store.inquiries.all(false)?) {
+            let inquiry = thread.inquiry.body();
+            let is_open = match thread.state {
+                Progress::Delivered => thread.sent && at < inquiry.reply_by(),
+                Progress::Accepted => at.since_ms(thread.at) < VISITS_MS,
+                Progress::Underway | Progress::Declined | Progress::Ended => false,
+            };
+            let node = match thread.summary.as_ref().map(|summary| summary.body()) {
+                Some(summary) if thread.sent => hub_of(summary).is_none().then(|| summary.reach().node()),
+                _ if !thread.sent && thread.at < joined => inquiry.invitation().map(|invitation| &invitation.node),
+                _ => None,
+            };
+            nodes.extend(node.filter(|_| is_open).cloned());
+        }
+        Ok(nodes)
+    }
+}
+
+/// Fails if the hub would be one too many.
+pub(crate) fn check_room(all: &[Membership], hub: &NodeId) -> Result<(), Error> {
+    if all.iter().filter(|one| one.is_used() && one.hub.node != *hub).count() < HUBS_MAX {
+        return Ok(());
+    }
+    let error = Error::new(Exit::Refused, "you have a hub and a standby already", "leave one: `knack hub leave HUB`");
+    Err(error.with_code(Code::HUB_LIMIT))
+}
