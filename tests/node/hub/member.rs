@@ -95,8 +95,8 @@ fn a_member_connects_to_nobody_but_its_hub() {
     assert!(member.run(&INQUIRE).ok().stderr.contains("connects directly"));
     sees(&bystander, &["inquiry", "inbox"], "/0/role", "Engineer");
     assert!(has_met(&bystander, &id(&member)));
-    bystander.json(&["inquiry", "decline", "1"]);
-    sees(&member, &["inquiry", "list"], "/0/state", "declined");
+    bystander.json(&["inquiry", "accept", "1", "--contact", "bo@example.org"]);
+    sees(&member, &["inquiry", "list"], "/0/state", "accepted");
 }
 
 #[test]
