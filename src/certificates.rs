@@ -49,7 +49,8 @@ impl ServerCertificate {
         let Some(leaf) = chain.first() else {
             return Err(CertificateError::new(cert, "it holds no certificate"));
         };
-        let expires = expiry(leaf).ok_or_else(|| CertificateError::new(cert, "it is not an X.509 certificate"))?;
+        let expires =
+            expiry(leaf).ok_or_else(|| CertificateError::new(cert, "it is not an X.509 certificate"))?;
         if !is_for(leaf, domain) {
             return Err(CertificateError::new(cert, format!("the certificate is not for {domain}")));
         }

@@ -8,6 +8,7 @@ mod backdated;
 mod growing;
 mod hiring;
 mod inquiries;
+mod offline;
 pub(crate) mod sample;
 pub mod team;
 
@@ -285,12 +286,13 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Refusal> {
     run_with_advert(say).await.map(|whole| whole.report)
 }
 
-/// The report with the search by advert, as the command prints it.
+/// The report with the search by advert and the answer through a hub, as the command prints it.
 #[derive(Serialize)]
 pub(crate) struct WholeReport {
     #[serde(flatten)]
     pub report: Report,
     pub by_advert: hiring::AdvertSearch,
+    pub through_hub: offline::OfflineAnswer,
 }
 
 pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
@@ -414,10 +416,17 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
         "three people without badges published what their CVs say; the employer searched with a job advert",
     );
 
+    steps.begin("Pia is asked while she is offline", 1);
+    let through_hub = offline::answered(&employer, dir.path(), &bootstrap).await?;
+    steps.done(
+        "hub",
+        "Pia joined a hub and went offline; she was found and asked, and answered when she came back",
+    );
+
     let report = conclude(query, &professionals, (inquiries, backdated, growth), steps.timings)?;
     let everybody = issuers.into_iter().chain(professionals).chain([employer]);
     try_join_all(everybody.map(|actor| actor.node.stop())).await?;
-    Ok(WholeReport { report, by_advert })
+    Ok(WholeReport { report, by_advert, through_hub })
 }
 
 /// A query of the employer's.

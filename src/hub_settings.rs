@@ -181,9 +181,13 @@ impl HubSettings {
 
     fn check(&self) -> Result<(), String> {
         let url = self.url.as_deref();
-        for (key, text) in [("name", &*self.name), ("contact", &*self.contact), ("url", url.unwrap_or_default())] {
+        for (key, text) in
+            [("name", &*self.name), ("contact", &*self.contact), ("url", url.unwrap_or_default())]
+        {
             if text.len() > HUB_TEXT_BYTES_MAX || text.contains(char::is_control) {
-                return Err(format!("`{key}` has at most {HUB_TEXT_BYTES_MAX} bytes, without control characters"));
+                return Err(format!(
+                    "`{key}` has at most {HUB_TEXT_BYTES_MAX} bytes, without control characters"
+                ));
             }
         }
         match url.is_none_or(is_origin) {

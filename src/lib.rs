@@ -31,7 +31,9 @@ mod clock;
 pub mod descriptors;
 pub mod files;
 pub mod home;
+pub mod mail;
 
+mod certificates;
 pub mod taxonomies;
 
 pub mod fetch;
@@ -39,6 +41,8 @@ pub mod index;
 pub mod network;
 pub mod settings;
 pub mod store;
+
+pub mod hub_settings;
 
 pub mod api;
 

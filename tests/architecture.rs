@@ -90,7 +90,9 @@ const IMPURE_NAMES: [&str; 9] = [
 ];
 
 /// Third-party crates that one adapter alone may name.
-const OWNED: [(&str, &str); 22] = [
+const OWNED: [(&str, &str); 24] = [
+    ("lettre", "mail"),
+    ("rustls_acme", "http"),
     ("age", "backup"),
     ("bip39", "backup"),
     ("rusqlite", "store"),

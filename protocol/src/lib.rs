@@ -11,6 +11,7 @@ pub mod time;
 pub mod wire;
 
 mod asset;
+mod encryption;
 pub mod json;
 mod stems;
 pub mod text;
@@ -66,6 +67,7 @@ pub mod follow_up;
 pub mod notice;
 pub mod pickup;
 
+pub mod hub;
 pub mod peer;
 
 pub mod advert;

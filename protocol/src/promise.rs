@@ -5,16 +5,14 @@
 //!
 //! Specification: `spec/promise.md`.
 
-use hpke::{
-    Deserializable, Kem, OpModeR, OpModeS, Serializable, aead::ChaCha20Poly1305, kdf::HkdfSha256,
-    kem::X25519HkdfSha256, single_shot_open, single_shot_seal_with_rng,
-};
+use hpke::{Kem, Serializable, kem::X25519HkdfSha256};
 use rand_chacha::ChaCha20Rng;
 use rand_core::SeedableRng;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     credential::Credential,
+    encryption::{open, seal},
     growth::Gain,
     id::Id,
     key::{Did, PublicKey, SecretKey},
@@ -163,7 +161,8 @@ impl Promise {
         let digest = Id::of(promised.text.as_bytes());
         let (_, public) = X25519HkdfSha256::derive_keypair(&seed);
         let sealed =
-            seal(&public.to_bytes(), &info(b"text", digest), promised.text.as_bytes(), &[], &mut rng)?;
+            seal(&public.to_bytes(), &info(b"text", digest), promised.text.as_bytes(), &[], &mut rng)
+                .ok_or(PromiseError::Assessor)?;
         let draft = Draft {
             issuer: issuer.public(),
             subject,
@@ -176,7 +175,8 @@ impl Promise {
             key: Vec::new(),
         };
         let mut promise = Promise::try_from(draft)?;
-        promise.key = seal(&assessor, &info(b"key", digest), &seed, &promise.terms(), &mut rng)?;
+        promise.key = seal(&assessor, &info(b"key", digest), &seed, &promise.terms(), &mut rng)
+            .ok_or(PromiseError::Assessor)?;
         Ok(Signed::sign(promise, issuer))
     }
 
@@ -269,42 +269,6 @@ fn gains(credential: &Credential) -> Vec<Gain> {
 
 fn info(what: &[u8], digest: Id) -> Vec<u8> {
     [b"knackmesh/1 promise\0", what, &digest.0].concat()
-}
-
-/// Encrypts to an X25519 key: the encapsulated key, then the text.
-fn seal(
-    to: &[u8],
-    info: &[u8],
-    text: &[u8],
-    tied_to: &[u8],
-    rng: &mut ChaCha20Rng,
-) -> Result<Vec<u8>, PromiseError> {
-    let to = <X25519HkdfSha256 as Kem>::PublicKey::from_bytes(to).map_err(|_| PromiseError::Assessor)?;
-    let sealed = single_shot_seal_with_rng::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
-        &OpModeS::Base,
-        &to,
-        info,
-        text,
-        tied_to,
-        rng,
-    );
-    let (encapsulated, text) = sealed.map_err(|_| PromiseError::Assessor)?;
-    Ok([encapsulated.to_bytes().as_slice(), &text].concat())
-}
-
-fn open(secret: &[u8], info: &[u8], sealed: &[u8], tied_to: &[u8]) -> Option<Vec<u8>> {
-    let secret = <X25519HkdfSha256 as Kem>::PrivateKey::from_bytes(secret).ok()?;
-    let (encapsulated, text) = sealed.split_at_checked(32)?;
-    let encapsulated = <X25519HkdfSha256 as Kem>::EncappedKey::from_bytes(encapsulated).ok()?;
-    single_shot_open::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
-        &OpModeR::Base,
-        &secret,
-        &encapsulated,
-        info,
-        text,
-        tied_to,
-    )
-    .ok()
 }
 
 #[cfg(test)]

@@ -150,7 +150,12 @@ impl PublishedProof {
     }
 
     /// The same disclosures with a key binding of another instant.
-    pub(crate) fn rebind(&self, key: &SigningKey, view: &PublicKey, at: Timestamp) -> Result<String, ProofRejection> {
+    pub(crate) fn rebind(
+        &self,
+        key: &SigningKey,
+        view: &PublicKey,
+        at: Timestamp,
+    ) -> Result<String, ProofRejection> {
         bind_to_view(self.sd_jwt().ok_or(ProofRejection::Malformed)?, key, view, at)
     }
 
@@ -222,7 +227,12 @@ impl PublishedProof {
     }
 }
 
-fn bind_to_view(sd_jwt: &SdJwt, key: &SigningKey, view: &PublicKey, at: Timestamp) -> Result<String, ProofRejection> {
+fn bind_to_view(
+    sd_jwt: &SdJwt,
+    key: &SigningKey,
+    view: &PublicKey,
+    at: Timestamp,
+) -> Result<String, ProofRejection> {
     let (audience, nonce) = (view.did(), nonce(view));
     let binding = KeyBinding { audience: audience.as_str(), nonce: &nonce, issued: at };
     sd_jwt.select(|_| true).bind(&binding, key).map_err(|_| ProofRejection::Unbound)

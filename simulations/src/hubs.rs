@@ -103,7 +103,8 @@ impl Server {
         member: PublicKey,
         receiver: &SecretKey,
     ) -> Vec<Message> {
-        let Some(Response::Messages { messages, .. }) = self.order(now_ms, from, signer, Action::Fetch { member })
+        let Some(Response::Messages { messages, .. }) =
+            self.order(now_ms, from, signer, Action::Fetch { member })
         else {
             return Vec::new();
         };
@@ -207,8 +208,11 @@ impl Run {
     pub fn trace_hash(&self) -> [u8; 32] {
         let mut hasher = blake3::Hasher::new();
         for inquiry in &self.inquiries {
-            let [without, with] = [inquiry.without_hub_ms, inquiry.with_hub_ms].map(|at| at.unwrap_or(u64::MAX));
-            for number in [u64::from(inquiry.employer), u64::from(inquiry.holder), inquiry.asked_ms, without, with] {
+            let [without, with] =
+                [inquiry.without_hub_ms, inquiry.with_hub_ms].map(|at| at.unwrap_or(u64::MAX));
+            for number in
+                [u64::from(inquiry.employer), u64::from(inquiry.holder), inquiry.asked_ms, without, with]
+            {
                 hasher.update(&number.to_le_bytes());
             }
         }
@@ -275,25 +279,36 @@ impl Run {
         }
         let intended = std::mem::take(&mut self.nodes[employer as usize].intended);
         for _ in 0..intended {
-            let (index, holder) = (self.inquiries.len(), self.members[place(&mut self.choices, self.members.len())]);
+            let (index, holder) =
+                (self.inquiries.len(), self.members[place(&mut self.choices, self.members.len())]);
             let member = self.nodes[holder as usize].identity.view.public();
             let node = &mut self.nodes[employer as usize];
             let (root, request) = (&node.identity.root, (index as u64).to_be_bytes().to_vec());
             let signer = conversation_key(root, Id::of(&request));
-            if let Ok(message) = Sealed::new(root, member, signer.public(), Vec::new(), Body::Request(request)) {
+            if let Ok(message) =
+                Sealed::new(root, member, signer.public(), Vec::new(), Body::Request(request))
+            {
                 node.unsent.push(Unsent { signer: signer.clone(), action: Action::Put { member, message } });
             }
             node.waiting.push((index, signer));
             self.direct.push(index);
             let asked_ms = self.now_ms;
-            self.inquiries.push(Inquiry { employer, holder, asked_ms, without_hub_ms: None, with_hub_ms: None });
+            self.inquiries.push(Inquiry {
+                employer,
+                holder,
+                asked_ms,
+                without_hub_ms: None,
+                with_hub_ms: None,
+            });
         }
         intended > 0
     }
 
     fn send(&mut self, number: u32) {
         let (from, now_ms) = (self.contact(number), self.now_ms);
-        let is_denied = |unsent: &Unsent| self.server.order(now_ms, &from, &unsent.signer, unsent.action.clone()).is_none();
+        let is_denied = |unsent: &Unsent| {
+            self.server.order(now_ms, &from, &unsent.signer, unsent.action.clone()).is_none()
+        };
         self.nodes[number as usize].unsent.retain(is_denied);
     }
 
@@ -324,7 +339,12 @@ impl Run {
             let inquiry = &mut self.inquiries[*index];
             let member = self.nodes[inquiry.holder as usize].identity.view.public();
             let root = &self.nodes[employer as usize].identity.root;
-            if self.server.fetch(now_ms, &from, signer, member, root).iter().any(|answer| answer.from == member) {
+            if self
+                .server
+                .fetch(now_ms, &from, signer, member, root)
+                .iter()
+                .any(|answer| answer.from == member)
+            {
                 inquiry.with_hub_ms = Some(now_ms);
             }
             inquiry.with_hub_ms.is_none() && now_ms < inquiry.asked_ms + INVITATION_AGE_MAX_MS

@@ -6,6 +6,7 @@ pub(crate) mod admin;
 pub(crate) mod error;
 pub(crate) mod exports;
 pub(crate) mod hiring;
+pub(crate) mod hub;
 pub(crate) mod inquiry;
 pub(crate) mod issuer;
 pub(crate) mod jobs;

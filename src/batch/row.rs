@@ -124,7 +124,8 @@ impl Batch {
         if by_email && table.column(EMAIL) == Err(Missing::Repeated) {
             faults.push(Fault::of_line(table.head(), table.lacks(EMAIL, Missing::Repeated)));
         }
-        let (did, email) = (table.column(DID), people.map_or(table.column(EMAIL).ok(), |people| people.email));
+        let (did, email) =
+            (table.column(DID), people.map_or(table.column(EMAIL).ok(), |people| people.email));
         match (did, email) {
             _ if people.is_some() => {
                 if people.is_some_and(|people| people.name.is_none()) {
@@ -405,7 +406,8 @@ impl Batch {
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();
         skills.sort();
         let person = order.to.as_ref().map(Did::as_str).or(order.email.as_deref());
-        let named = self.people.filter(|_| person == Some("")).map(|people| people.full_name(&self.table, at));
+        let named =
+            self.people.filter(|_| person == Some("")).map(|people| people.full_name(&self.table, at));
         let person = named.as_deref().or(person);
         let name = by_name.then(|| {
             cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None)

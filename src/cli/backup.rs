@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use serde::Serialize;
 
 use super::{Outcome, Screen, client, secret::passphrase};
-use crate::{backup, client::admin::Admin, home::Home};
+use crate::{backup, client::admin::Admin, home::Home, hub_settings::HubSettings};
 
 /// Back up the home into one encrypted file
 ///
@@ -64,6 +64,9 @@ impl Args {
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
                 data!("{file}: {credentials} credentials, {issued} issued, and the keys of {}", report.did);
+                if HubSettings::path(home).exists() {
+                    data!("it also holds the hub's settings and mailboxes");
+                }
                 if is_replacing {
                     screen.say("replaced the earlier backup");
                 }

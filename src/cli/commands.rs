@@ -90,6 +90,25 @@ commands! {
         "join" (join::Args, async home),
         "invite" (invite::Args, async home),
         "status" (status::Args, async home),
+        "hub" {
+            about: "Be found and contacted while your computer is off, or run a hub for others",
+            examples: ["use https://guild.example/join#CODE", "set-up guild.example --contact office@guild.example"],
+            verbs: [
+                // Members.
+                "use" = "use-hub" (hub::member::Use, async home),
+                "confirm" = "confirm-mail" (hub::member::Confirm, async home),
+                "list" = "list-hubs" (hub::member::List, async home),
+                "leave" = "leave-hub" (hub::member::Leave, async home),
+                // Employers.
+                "join" = "join-hub" (hub::employer::Args, async home),
+                // Operators.
+                "set-up" = "set-up-hub" (hub::operator_set_up::Args, async home),
+                "invite" = "invite-to-hub" (hub::operator::Invite, async home),
+                "status" = "hub-status" (hub::operator::Status, async home),
+                "remove" = "remove-mailbox" (hub::operator::Remove, async home),
+                "test-mail" (hub::operator::TestMail, async home),
+            ],
+        },
     }
     "Be found" {
         "import" (import::Args, async home),
@@ -263,6 +282,11 @@ pub(super) async fn run(
 ) -> Outcome {
     let unknown = || Error::new(Exit::Usage, format!("there is no command `{name}`"), "see `knack --help`");
     let definition = entries().flat_map(Entry::definitions).find(|definition| definition.name == name);
+    if let Some(whom) = super::hub::member::dialled_by(name)
+        && let Ok(home) = home()
+    {
+        super::hub::member::warn_of_direct(&home, screen, whom).await;
+    }
     (definition.ok_or_else(unknown)?.run)(Context { matches, home: &home, screen }).await
 }
 

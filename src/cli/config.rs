@@ -72,7 +72,8 @@ impl Args {
                 Some(file.path)
             }
         };
-        let shown = Shown { config: home.config()?, hub: HubSettings::load(home)?.map(HubSettings::redacted) };
+        let shown =
+            Shown { config: home.config()?, hub: HubSettings::load(home)?.map(HubSettings::redacted) };
         if !was_hub && shown.hub.is_some() {
             screen.say("this home is now a hub; delete hub.toml to undo that");
         }

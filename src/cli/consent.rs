@@ -14,7 +14,10 @@ use super::{
     writing::{Written, write_new},
 };
 use crate::{
-    api::{ConsentRow, Error, publication::{AMONG_MEMBERS, NETWORK}},
+    api::{
+        ConsentRow, Error,
+        publication::{AMONG_MEMBERS, NETWORK},
+    },
     home::Home,
 };
 

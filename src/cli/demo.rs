@@ -79,7 +79,7 @@ impl Args {
     }
 }
 
-fn print(WholeReport { report, by_advert }: &WholeReport) {
+fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
     let mut query = report.query.clone();
     query.withheld.clear();
     let name = |key: &str| report.names.get(key).copied().unwrap_or("?");
@@ -119,6 +119,11 @@ fn print(WholeReport { report, by_advert }: &WholeReport) {
         grown.cost,
         grown.percent_after,
         grown.answer
+    );
+    data!(
+        "\n{STRONG}asked while offline, through a hub{STRONG:#}\n  {:<8} {}",
+        through_hub.who,
+        through_hub.answer
     );
     data!("\n{STRONG}found out{STRONG:#}\n  a degree {}", report.backdated);
     data!("\n{STRONG}search by job advert{STRONG:#} (sample CVs of a nurse, a nursing assistant and a chef)");

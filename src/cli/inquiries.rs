@@ -67,7 +67,7 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 
 /// Lists inquiries.
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
-    client(home).hub().fetch_soon().await;
+    super::hub::member::catch_up(home, screen).await;
     let rows = client(home).inquiry().list(sent).await?;
     let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
     let has_received = sent && rows.is_empty() && !client(home).inquiry().list(false).await?.is_empty();
@@ -84,6 +84,10 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
         }
         print_rows(&rows, sent, &tracked);
     });
+    let is_at_hub = sent && tracked.latest().any(|delivery| matches!(delivery, Delivery::AtHub { .. }));
+    if is_at_hub && client(home).admin().node_status().await?.is_none() {
+        screen.say("no node runs for this home: answers wait at the hub until you start one with `knack up`");
+    }
     Ok(ExitCode::SUCCESS)
 }
 
@@ -115,7 +119,11 @@ const SKILLS_LISTED: usize = 4;
 fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
     let mut lines = table(["#", if sent { "to" } else { "from" }, "role", "skills", "answer by", "state"]);
     for row in rows {
-        let news = if row.news { " (new)" } else { "" };
+        let news = match tracked.of(row.number).erased {
+            Some(_) => " (data deleted)",
+            None if row.news => " (new)",
+            None => "",
+        };
         let delivery = tracked.of(row.number).latest.as_ref().map(|delivery| format!("; {delivery}"));
         let unsealed = if tracked.of(row.number).details.unsealed { "; the hub could read this" } else { "" };
         lines.add_row([
@@ -137,7 +145,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
 
 /// Shows one inquiry.
 async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
-    client(home).hub().fetch_soon().await;
+    super::hub::member::catch_up(home, screen).await;
     let report = client(home).inquiry().show(number, false).await?;
     let tracked = client(home).inquiry().track(vec![number]).await?;
     let tracking = tracked.of(number);
@@ -172,6 +180,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
             "erased     {}: they withdrew consent; their credentials and messages were deleted",
             instant(at)
         );
+        data!("           delete any copies that you made, such as a CV");
     } else if let Some(at) = tracking.erased {
         data!("deleted    {}: the retention period ended", instant(at));
     }

@@ -35,6 +35,7 @@ mod groups;
 mod having;
 mod help;
 mod hiring;
+mod hub;
 mod import;
 mod index;
 mod init;

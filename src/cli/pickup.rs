@@ -223,7 +223,10 @@ pub(super) async fn deliver(
 pub(super) fn name_those_without_email(pickups: &[Pickup], screen: &Screen) {
     for Pickup { row, .. } in pickups {
         if row.state == PickupState::Waiting && row.email.is_empty() {
-            screen.say(&format!("{} has no address and gets no e-mail: hand over the printed certificate", row.name));
+            screen.say(&format!(
+                "{} has no address and gets no e-mail: hand over the printed certificate",
+                row.name
+            ));
         }
     }
 }

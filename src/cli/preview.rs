@@ -73,7 +73,11 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary) {
     data!("  pseudonym   {}", p.view);
     data!("  node        {}", p.node);
     for (hub, role) in hubs.iter().zip(["hub", "standby hub"]) {
-        data!("  {role:<11} {}{}", shown(&hub.label()), if hub.members_only { ", for its members only" } else { "" });
+        data!(
+            "  {role:<11} {}{}",
+            shown(&hub.label()),
+            if hub.members_only { ", for its members only" } else { "" }
+        );
     }
     data!("  presents    {}", p.present);
     data!("  headline    {}", p.content.headline());

@@ -2,7 +2,11 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::{consent::Present, limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS}, text::shown};
+use knackmesh_protocol::{
+    consent::Present,
+    limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
+    text::shown,
+};
 
 use super::{
     Outcome, Screen, client, duration_ms, lease,
@@ -88,12 +92,7 @@ impl Args {
             Some(lease_ms) => lease_ms,
             None => session.publication().default_lease_ms().await?,
         };
-        let publish = Publish {
-            lease_ms,
-            present: self.present,
-            proofs: order,
-            claims: self.claims.into(),
-        };
+        let publish = Publish { lease_ms, present: self.present, proofs: order, claims: self.claims.into() };
         let bar = screen.progress("placing it on replicas");
         let published = session.publication().publish(publish).await;
         bar.finish_and_clear();
@@ -118,7 +117,10 @@ impl Args {
             }
             report.left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
             if let Some(credential) = &report.ends_with {
-                screen.say(&format!("it ends earlier than you chose, when a credential expires: {}", shown(credential)));
+                screen.say(&format!(
+                    "it ends earlier than you chose, when a credential expires: {}",
+                    shown(credential)
+                ));
             }
             if let Some(begins) = report.begins {
                 screen.say(&format!("it begins at {}, after what you signed last", instant(begins)));

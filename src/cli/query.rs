@@ -139,7 +139,13 @@ impl Args {
             return Ok(ExitCode::SUCCESS);
         }
         screen.say("no other node was reached: these results come from your own index only");
-        screen.say("try: `knack up --bootstrap MULTIADDR` with the address of a node of the network");
+        let session = client(home);
+        if session.hub().is_member().await? || !session.hub().joined().await.unwrap_or_default().is_empty() {
+            screen
+                .say("try: `knack up`, which connects to your hub; if it runs already, the hub may be down");
+        } else {
+            screen.say("try: `knack up --bootstrap MULTIADDR` with the address of a node of the network");
+        }
         Ok(ExitCode::from(Exit::Network as u8))
     }
 

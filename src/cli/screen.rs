@@ -234,7 +234,11 @@ pub fn print_query(report: &QueryReport) {
         data!("{rows}");
         for result in &report.results {
             if let Some(at) = result.confirmed() {
-                data!("{WEAK}#{} {}, through a hub{WEAK:#}", result.rank, crate::api::search::confirmation::age(at));
+                data!(
+                    "{WEAK}#{} {}, through a hub{WEAK:#}",
+                    result.rank,
+                    crate::api::search::confirmation::age(at)
+                );
             }
             for row in &result.checks {
                 row.caveat()

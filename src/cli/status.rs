@@ -21,7 +21,9 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
         let (status, publication) = session.admin().full_status().await?;
-        screen.show(&FullStatus { node: &status, publication: &publication }, || {
+        let hubs = session.hub().list().await?.hubs;
+        let unconfirmed = session.hub().unconfirmed_withdrawal().await?;
+        screen.show(&FullStatus { node: &status, publication: &publication, hubs: hubs.clone() }, || {
             let until = status
                 .published_until
                 .map_or("not published".to_owned(), |t| format!("published until {}", screen::instant(t)));
@@ -33,6 +35,7 @@ impl Args {
                 data!("listening  {address}");
             }
             data!("peers      {}", status.peers);
+            hubs.iter().for_each(super::hub::member::print);
             let kept = match status.index.replica {
                 Replica::Full => "full replica",
                 Replica::Cells => "sharded replica",
@@ -46,10 +49,19 @@ impl Args {
                 let labels: Vec<String> = content.claims().iter().map(|claim| content.label(claim.skill(), &vocabulary)).collect();
                 data!("published  {}", labels.join(", "));
                 match (status.peers, publication.shared) {
+                    (_, true) if publication.members_only => data!("visible    only to those who have joined your hub"),
+                    (_, true) if !publication.deposited_at.is_empty() => data!("visible    through your hub"),
+                    _ if !publication.deposited_at.is_empty() => data!("visible    not yet: no hub has confirmed it"),
                     (0, false) => data!("visible    not yet: you are not connected"),
                     (0, true) => data!("visible    only on nodes that have a copy: you are not connected"),
                     _ => {}
                 }
+            }
+            for hub in &unconfirmed {
+                data!("visible    possibly still: {} has not confirmed your withdrawal; `knack withdraw` tries again", hub.label);
+            }
+            if !status.running && !publication.deposited_at.is_empty() {
+                screen.say("this is as of the last contact; `knack inquiry inbox` asks your hub for news");
             }
             if let Some(notice) = lease::notice(&publication) {
                 data!("lease      {notice}");

@@ -19,6 +19,7 @@ use crate::{
     home::{Config, Home},
     http::{
         Keeper,
+        hub::HubSite,
         page::{Door, Page},
     },
     metrics,
@@ -63,6 +64,10 @@ pub struct Args {
     /// Allow a metrics address that other machines can reach
     #[arg(long, requires = "metrics")]
     metrics_public: bool,
+
+    /// Make this node a hub, which keeps its members reachable while they are offline; the home stays one (hub.toml)
+    #[arg(long)]
+    hub: bool,
 
     /// Do not serve the web UI
     #[arg(long)]
@@ -148,6 +153,11 @@ impl Args {
                 "name 127.0.0.1 with --metrics, or add --metrics-public",
             ));
         }
+        if self.hub {
+            let client = client(home);
+            client.hub().serve_by_default().await?;
+            client.release().await;
+        }
         let mut ending = Ending::new()?;
         let mut door = None;
         // A backup that its owner chose on the page takes the place of a home in which nothing was done.
@@ -193,6 +203,13 @@ impl Args {
             ));
         }
         let running = node.start(&config).await?;
+        let mut site = match HubSite::start(home, Client::of_node(home, &running)) {
+            Ok(site) => site,
+            Err(error) => {
+                running.stop().await?;
+                return Err(error);
+            }
+        };
         let metrics = match self.metrics {
             Some(at) => match metrics::serve(at, running.handle.clone()).await {
                 Ok(serving) => Some(serving),
@@ -244,13 +261,16 @@ impl Args {
                 () = super::lease::announce(home, screen) => {}
                 () = upkeep.upkeep() => {}
                 () = fitting::tell(home, screen) => {}
+                () = site.maintain(|line| screen.say(line)) => {}
             }
+            site.stop().await;
             if let Some(page) = page.take() {
                 door = Some(page.stop().await);
             }
         };
         running.run_until(ended).await?;
         // After `knack down` the node has ended first.
+        site.stop().await;
         if let Some(page) = page {
             page.stop().await;
         }

@@ -70,6 +70,7 @@ impl Args {
         }
         if self.from.is_some() {
             let recalled = client(home).publication().request_erasure(self.from).await?;
+            super::hub::member::catch_up(home, screen).await;
             screen.show(&recalled, || tell(&recalled, screen));
             return Ok(ExitCode::SUCCESS);
         }
@@ -80,6 +81,9 @@ impl Args {
         };
         bar.finish_and_clear();
         let report = withdrawn?;
+        if self.all {
+            super::hub::member::catch_up(home, screen).await;
+        }
         let WithdrawReport { was_published, asked, acknowledged, refused, announced, .. } = report;
         screen.show(&report, || {
             if !was_published {
@@ -141,7 +145,7 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
 }
 
 async fn status(home: &Home, screen: &Screen) -> Outcome {
-    client(home).hub().fetch_soon().await;
+    super::hub::member::catch_up(home, screen).await;
     let report = client(home).publication().deletions().await?;
     let DeletionsReport { confirmed, waiting } = &report;
     let at_hub = client(home).inquiry().erasures_at_hub().await?;

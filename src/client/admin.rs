@@ -92,7 +92,9 @@ impl Admin<'_> {
         }
         if checks[0].state != State::Wrong && self.client.hub().is_member().await.unwrap_or(false) {
             // A member's node listens nowhere by design.
-            checks.retain(|row| !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str()));
+            checks.retain(|row| {
+                !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str())
+            });
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
         Ok(DoctorReport { healthy, checks })

@@ -15,6 +15,7 @@ macro_rules! reply {
 pub mod admin;
 mod connection;
 pub mod hiring;
+pub mod hub;
 pub mod inquiry;
 pub mod issuer;
 pub mod jobs;
@@ -154,6 +155,11 @@ impl Client {
         jobs::Jobs { client: self }
     }
 
+    /// Hubs, which keep a member findable and reachable while the member's computer is off.
+    pub fn hub(&self) -> hub::Hubs<'_> {
+        hub::Hubs { client: self }
+    }
+
     /// Team contracts.
     pub fn team(&self) -> team::Team<'_> {
         team::Team { client: self }
@@ -187,23 +193,7 @@ impl Client {
     ) -> Result<E::Response, Error> {
         let request_hex = wire::hex(&extension::request(body));
         let response = self.call(&SendExtension { node, addresses, request_hex }).await?;
-        extension::read_response::<E>(&wire::unhex(&response).ok_or_else(mismatch)?).map_err(|refusal| {
-            match refusal {
-                Refusal::Busy => {
-                    Error::new(Exit::Network, "the other node is busy", "try again in a few minutes")
-                        .with_code(Code::PEER_BUSY)
-                }
-                Refusal::Malformed => Error::new(
-                    Exit::Network,
-                    "the other node does not understand the request",
-                    "ask its owner to upgrade knack",
-                )
-                .with_code(Code::PEER_OUTDATED),
-                other => {
-                    Error::new(Exit::Refused, format!("the other node refused: {other:?}"), "ask its owner")
-                }
-            }
-        })
+        read_extension::<E>(&wire::unhex(&response).ok_or_else(mismatch)?)
     }
 
     /// For details that a workflow can do without: a node that was started before an upgrade lacks the method.
@@ -219,6 +209,21 @@ impl Client {
             result => result,
         }
     }
+}
+
+/// Another node's response to an extension, or its refusal as an error.
+fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
+    extension::read_response::<E>(bytes).map_err(|refusal| match refusal {
+        Refusal::Busy => Error::new(Exit::Network, "the other node is busy", "try again in a few minutes")
+            .with_code(Code::PEER_BUSY),
+        Refusal::Malformed => Error::new(
+            Exit::Network,
+            "the other node does not understand the request",
+            "ask its owner to upgrade knack",
+        )
+        .with_code(Code::PEER_OUTDATED),
+        other => Error::new(Exit::Refused, format!("the other node refused: {other:?}"), "ask its owner"),
+    })
 }
 
 /// The node answered another kind of request.

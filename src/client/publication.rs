@@ -6,7 +6,10 @@ pub(crate) mod review;
 
 use std::time::{Duration, Instant};
 
-use knackmesh_protocol::{consent::Present, limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS}};
+use knackmesh_protocol::{
+    consent::Present,
+    limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
+};
 
 pub(crate) use self::consent::RECORD_TYPE;
 pub use self::consent::verify_records;
@@ -121,10 +124,12 @@ impl Publication<'_> {
         match delivery.duties.series {
             Some(series) => {
                 report.ends_with = series.ends_with;
-                report.begins = Some(series.begins).filter(|begins| begins.since_ms(crate::clock::now()) > SOON_MS);
+                report.begins =
+                    Some(series.begins).filter(|begins| begins.since_ms(crate::clock::now()) > SOON_MS);
             }
             None if report.published_until > crate::clock::now() => {
-                let message = "your hub holds a later publication or withdrawal, from another copy of this home";
+                let message =
+                    "your hub holds a later publication or withdrawal, from another copy of this home";
                 let error = Error::new(Exit::Refused, message, "publish again to replace it");
                 return Err(error.with_code(Code::PUBLICATION_SUPERSEDED));
             }
@@ -248,7 +253,10 @@ fn unconfirmed(hubs: &[HubReceipt], is_unsaved: bool) -> Error {
     let reasons = hubs.iter().map(why).collect::<Vec<_>>().join("; ");
     let (state, hint) = match is_unsaved {
         true => ("the disk refused to save it", "free some space, then withdraw again"),
-        false => ("you may still be found", "keep `knack up` running, which tries again; see `knack withdraw status`"),
+        false => (
+            "you may still be found",
+            "keep `knack up` running, which tries again; see `knack withdraw status`",
+        ),
     };
     let message = format!("no hub has confirmed the withdrawal, and {state} ({reasons})");
     Error::new(Exit::Network, message, hint).with_code(Code::WITHDRAWAL_UNCONFIRMED)

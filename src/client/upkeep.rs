@@ -7,8 +7,12 @@ impl Client {
     pub async fn upkeep(&self) {
         tokio::join!(
             self.jobs().renew_postings(),
+            Box::pin(self.hub().keep_series()),
+            self.hub().exchange_messages(),
             self.jobs().deliver_applications(),
             self.wallet().retry_collections(),
+            self.hub().tend_memberships(),
+            async { self.hub().keep_notifying().await },
             self.hiring().keep_searching()
         );
     }

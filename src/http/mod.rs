@@ -4,9 +4,11 @@
 
 pub mod cosigner;
 mod guard;
+pub(crate) mod hub;
 mod keeper;
 mod listener;
 pub mod page;
+mod public;
 pub mod vc_api;
 
 pub use self::keeper::Keeper;

@@ -19,7 +19,9 @@ use axum::{
     middleware::map_response_with_state,
     response::Response,
 };
-use knackmesh_protocol::limits::{HUB_HTTP_TIMEOUT_MS, PUBLIC_CONNECTIONS_MAX, PUBLIC_CONNECTIONS_PER_GROUP_MAX};
+use knackmesh_protocol::limits::{
+    HUB_HTTP_TIMEOUT_MS, PUBLIC_CONNECTIONS_MAX, PUBLIC_CONNECTIONS_PER_GROUP_MAX,
+};
 
 use self::renewal::Renewal;
 use super::{
@@ -167,7 +169,8 @@ impl<S: Sync> FromRequestParts<S> for ClientAddress {
             Some(BehindProxy(true)) => forwarded_for(&parts.headers),
             _ => parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|remote| remote.0.ip()),
         };
-        let missing = (StatusCode::BAD_REQUEST, "the proxy must add the client's address to X-Forwarded-For\n");
+        let missing =
+            (StatusCode::BAD_REQUEST, "the proxy must add the client's address to X-Forwarded-For\n");
         address.map(|address| ClientAddress(address.to_canonical())).ok_or(missing)
     }
 }
@@ -193,9 +196,12 @@ mod tests {
         let request = Request::builder()
             .extension(BehindProxy(is_behind_proxy))
             .extension(ConnectInfo(SocketAddr::from(([127, 0, 0, 1], 1))));
-        let request = forwarded.iter().fold(request, |request, line| request.header("x-forwarded-for", *line));
+        let request =
+            forwarded.iter().fold(request, |request, line| request.header("x-forwarded-for", *line));
         let (mut parts, ()) = request.body(()).unwrap().into_parts();
-        futures::executor::block_on(ClientAddress::from_request_parts(&mut parts, &())).ok().map(|found| found.0)
+        futures::executor::block_on(ClientAddress::from_request_parts(&mut parts, &()))
+            .ok()
+            .map(|found| found.0)
     }
 
     #[test]

@@ -152,7 +152,8 @@ mod tests {
     };
 
     fn node(seed: u8) -> Swarm<Near<Behaviour>> {
-        swarm(&NetworkConfig { key_seed: [seed; 32], ..NetworkConfig::default() }, None).unwrap()
+        swarm(&NetworkConfig { key_seed: [seed; 32], ..NetworkConfig::default() }, &Default::default(), None)
+            .unwrap()
     }
 
     /// What the next peer that says something of itself speaks.

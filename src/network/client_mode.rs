@@ -176,7 +176,8 @@ impl Driver {
 
 /// The addresses of a peer, direct or through a relay.
 pub(super) fn dialable(texts: &[String]) -> Vec<Multiaddr> {
-    let parsed = texts.iter().filter(|text| text.len() <= limits::ADDRESS_BYTES_MAX).flat_map(|text| text.parse());
+    let parsed =
+        texts.iter().filter(|text| text.len() <= limits::ADDRESS_BYTES_MAX).flat_map(|text| text.parse());
     let is_dialable = |one: &Multiaddr| address::scope(one).is_some() || address::via_relay(one).is_some();
     parsed.filter(is_dialable).take(limits::ADDRESSES_MAX).collect()
 }

@@ -208,7 +208,9 @@ impl Driver {
                 Lookup::Get { token, .. } => {
                     self.emit(Event::RecordFound { token, values: Vec::new(), effort: Effort::default() });
                 }
-                Lookup::Closest { token, .. } => self.emit(Event::Closest { token, nodes: Vec::new(), place: 0 }),
+                Lookup::Closest { token, .. } => {
+                    self.emit(Event::Closest { token, nodes: Vec::new(), place: 0 })
+                }
                 _ => {}
             }
         }

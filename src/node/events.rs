@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 };
 use tracing::{debug, info, warn};
 
-use super::{Calls, Extensions, Node, Post, Rounds};
+use super::{Calls, Extensions, Node, Post, Rounds, Spreading, hub::forwarding::Outgoing};
 use crate::network;
 
 impl Node {
@@ -26,9 +26,14 @@ impl Node {
                 }
                 self.post.hurry(&peer);
                 self.rounds.hurry(&peer);
+                self.hurry_relays(&peer);
+                self.spreading.connected(&peer);
                 Input::Connected(peer)
             }
-            network::Event::Disconnected { peer } => Input::Disconnected(peer),
+            network::Event::Disconnected { peer } => {
+                self.spreading.disconnected(&peer);
+                Input::Disconnected(peer)
+            }
             network::Event::Gossip { message, topic, bytes, .. }
                 if topic == rumour::TOPIC || topic == rumour::DISAVOWALS_TOPIC =>
             {
@@ -48,6 +53,9 @@ impl Node {
                 return self.answer_extension(&from, reply, &bytes).await;
             }
             network::Event::Request { from, reply, bytes } => {
+                if let Some(response) = self.answer_unsealed(&from, &bytes) {
+                    return self.respond_to_peer(reply, response).await;
+                }
                 let channel = ChannelId(self.next_channel);
                 self.next_channel += 1;
                 self.channels.insert(channel, reply);
@@ -59,6 +67,12 @@ impl Node {
             }
             network::Event::Response { token, result } if Rounds::is_round(token) => {
                 return self.conferred(token, result);
+            }
+            network::Event::Response { token, result } if Spreading::is_own(token) => {
+                return self.spreading.answered(&self.shelf.items, token, result);
+            }
+            network::Event::Response { token, result } if Outgoing::is_own(token) => {
+                return self.hub_request_ended(token, result).await;
             }
             network::Event::Response { token, result } if Calls::is_call(token) => {
                 return self.calls.answered(token, result);
@@ -81,6 +95,7 @@ impl Node {
                 Input::Closest { look_up: LookUpId(token), nodes, place }
             }
             network::Event::RecordFound { token, values, effort: _ } => {
+                self.post.exchange.found(&values);
                 self.record_found(token, &values);
                 return;
             }

@@ -11,9 +11,8 @@ use knackmesh_protocol::{
     pickup::Collect,
     wire,
 };
-use tracing::debug;
 
-use super::{Node, NodeError, methods::Sender};
+use super::{Node, NodeError, hub::server::Requester, methods::Sender};
 use crate::{
     api::{Code, Error, Exit, admin::SendExtension, method::encode},
     clock::now,
@@ -65,6 +64,12 @@ impl Node {
 
     /// Answers another node. What a handler has changed is on disk before its response leaves.
     pub(super) async fn answer_extension(&mut self, from: &Contact, to: network::ReplyTo, bytes: &[u8]) {
+        // A hub has rate limits of its own.
+        if self.hub_server.is_some()
+            && let Some(envelope) = Envelope::decode(bytes).ok().filter(|envelope| envelope.name() == "hub")
+        {
+            return self.answer_hub(from, envelope.body(), Requester::Peer(to)).await;
+        }
         let refused = |refusal| Response::Refused(refusal).encode();
         let bytes =
             match self.peer.admits_extension(now(), from, bytes.len()).then(|| Envelope::decode(bytes)) {
@@ -74,14 +79,13 @@ impl Node {
                     self.extension(from, &envelope).await.unwrap_or_else(|| refused(Refusal::Malformed))
                 }
             };
-        if let Err(error) = self.send(network::Command::Respond { to, bytes }).await {
-            debug!(%error, "an extension is not answered");
-        }
+        self.respond_to_peer(to, bytes).await;
     }
 
     /// The response of an extension's handler; `None` for an unknown name or an illegal body.
     async fn extension(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
         match envelope.name() {
+            "withdrawals" => self.answer_withdrawals(from, envelope),
             "attachment" => self.take_part(envelope),
             "last-message" => self.take_last_message(from, envelope),
             <Collect as knackmesh_protocol::extension::Extension>::NAME => {

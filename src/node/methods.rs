@@ -8,6 +8,10 @@ use crate::api::{
     Error,
     admin::SendExtension,
     hiring::methods as hiring,
+    hub::exchange,
+    hub::membership,
+    hub::operation,
+    hub::series,
     jobs::postings,
     method::{Call, Method, decode, encode},
 };
@@ -37,6 +41,7 @@ macro_rules! dispatch {
                     Err(error) => Err(error),
                 },)*
                 $(<$later>::NAME => match decode::<$later>(call.params) {
+                    #[allow(unused_variables, reason = "some methods have no parameters")]
                     Ok($params) => return $begin,
                     Err(error) => Err(error),
                 },)*
@@ -52,16 +57,43 @@ macro_rules! dispatch {
 
 dispatch! { node, params, sender:
     now {
+        exchange::ListChannels => node.channels().await,
+        exchange::NoteFetched => node.note_fetched(params.asked),
+        exchange::NoteParcel => node.note_parcel(&params),
+        exchange::SealParcel => node.seal_parcel(&params),
+        exchange::TakeMessages => node.take_messages(&params),
         hiring::CountLeads => node.count_leads(params),
         hiring::ListCandidates => node.own.candidates(params, |view| node.peer.has_withdrawn(view)),
         hiring::TendJobs => node.tend_jobs(params),
+        crate::api::hub::employer::AddJoinedHub => node.add_joined_hub(params).await,
+        crate::api::hub::employer::RemoveJoinedHub => node.remove_joined_hub(params).await,
+        operation::CheckHideToken => node.check_hide_token(&params.token),
+        operation::CreateInvitation => node.create_invitation(params),
+        operation::GetHubStatus => node.hub_status(),
+        operation::ListDueMails => node.list_due_mails(),
+        operation::ReloadHub => node.reload_hub().await,
+        operation::RemoveMailbox => node.remove_mailbox(params.member),
+        operation::SettleMail => node.settle_mail(params).await,
+        operation::UseHideToken => node.use_hide_token(&params.token),
+        series::GetDeposit => node.series_deposit(params),
+        series::GetDuties => node.series_duties(),
+        series::NoteMailbox => node.note_mailbox(params),
+        series::NoteWithdrawn => node.note_withdrawn(params),
+        series::SignAnew => Box::pin(node.sign_series_anew()).await,
         postings::ListPostings => node.listings(params.skip, params.most).map(Some),
         postings::Post => node.post_with_details(params),
         postings::RenewPostings => node.renew_postings(),
         postings::WithdrawPosting => node.withdraw_posting(params.0),
     }
     later {
+        membership::ApplyMemberships => node.apply_memberships(sender).await,
+        membership::AwaitSought => node.await_sought(sender),
+        membership::TellLocation => node.take_location(params, sender).await,
+        membership::VisitCorrespondents => node.visit_correspondents(sender).await,
+        exchange::AwaitSignals => node.await_signals(params.seen, sender),
+        exchange::FetchNow => node.fetch_now(params.waits, sender),
         hiring::SearchJob => node.search_job(params, sender),
+        operation::AnswerRequest => node.answer_hub_over_http(params, sender).await,
         SendExtension => node.send_extension(params, sender).await,
     }
 }

@@ -5,9 +5,11 @@
 
 mod applications;
 mod calls;
+mod error;
 mod events;
 mod extensions;
 mod hiring;
+mod hub;
 mod joining;
 mod keeping;
 mod methods;
@@ -48,19 +50,20 @@ use tracing::{debug, info, warn};
 use self::{
     calls::Calls,
     extensions::Extensions,
+    hub::withdrawals::Spreading,
     obtaining::{Obtaining, Refresh},
     outbox::Post,
     requests::Wait,
     shelf::Shelf,
     team::Rounds,
 };
-pub use self::{opened::Opened, requests::read_query, shelf::ShelfError, witness::Witness};
+pub use self::{error::NodeError, opened::Opened, requests::read_query, shelf::ShelfError, witness::Witness};
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, error::as_refusal, method::Method},
+    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Method},
     home::{Config, Home, HomeError},
-    network::{self, Network, NetworkConfig, NetworkError, Protocols, Trial},
-    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, open_home::OpenError},
+    network::{self, Network, NetworkError, Trial},
+    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL},
     socket::{self, Handle, Pending},
     store::{Mended, Store, StoreError},
 };
@@ -81,68 +84,6 @@ const COMMIT_AFTER: Duration = Duration::from_secs(20);
 /// How long the control socket rests after it refused a connection.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(200);
 
-/// Why a node cannot start or go on.
-#[derive(Debug, thiserror::Error)]
-pub enum NodeError {
-    /// The home.
-    #[error(transparent)]
-    Home(#[from] HomeError),
-    /// The store or the index.
-    #[error(transparent)]
-    Shelf(#[from] ShelfError),
-    /// The network.
-    #[error(transparent)]
-    Network(#[from] NetworkError),
-    /// The control socket.
-    #[error("the control socket: {0}")]
-    Control(#[from] std::io::Error),
-}
-
-impl NodeError {
-    /// Whether another process has the home open.
-    pub(crate) fn is_locked(&self) -> bool {
-        matches!(self, NodeError::Shelf(ShelfError::Store(StoreError::Locked(_))))
-    }
-}
-
-impl From<StoreError> for NodeError {
-    fn from(e: StoreError) -> Self {
-        NodeError::Shelf(e.into())
-    }
-}
-
-impl From<OpenError> for NodeError {
-    fn from(e: OpenError) -> Self {
-        match e {
-            OpenError::Home(e) => e.into(),
-            OpenError::Store(e) => e.into(),
-        }
-    }
-}
-
-impl From<NodeError> for Refusal {
-    fn from(e: NodeError) -> Self {
-        let hint = match &e {
-            NodeError::Home(e) => return Refusal::new(Exit::Failed, e.to_string(), e.hint()),
-            NodeError::Shelf(ShelfError::Store(e)) => e.hint().to_owned(),
-            NodeError::Shelf(ShelfError::Index(_)) => {
-                "stop the node, then `knack node index rebuild`: the index is derived from the store"
-                    .to_owned()
-            }
-            NodeError::Network(_) => "check --listen, --bootstrap and config.toml".to_owned(),
-            NodeError::Control(_) => "check that you own the home folder".to_owned(),
-        };
-        let exit = match e {
-            NodeError::Network(NetworkError::Address { .. } | NetworkError::Entry { .. }) => Exit::Usage,
-            NodeError::Network(_) => Exit::Network,
-            _ => Exit::Failed,
-        };
-        Refusal::new(exit, e.to_string(), hint)
-    }
-}
-
-as_refusal!(NodeError);
-
 /// One home's node, with or without a network.
 pub struct Node {
     obtaining: Obtaining,
@@ -151,6 +92,7 @@ pub struct Node {
     peer: Peer,
     /// Roles and offers, one's own and those of others.
     notices: Notices,
+    spreading: Spreading,
     network: Option<Network>,
     inputs: VecDeque<Input>,
     waiting: BTreeMap<CommandId, Wait>,
@@ -167,6 +109,8 @@ pub struct Node {
     admitted: u64,
     /// What the holder did and is not durable yet: nothing that follows it may leave before.
     unkept: Vec<Change>,
+    /// The state of the own series, while the disk refuses it.
+    unsaved_series: Option<api::hub::series::SeriesState>,
     /// Why the disk refused it.
     own_refused: Option<String>,
     /// What is to be delivered to other people.
@@ -176,12 +120,15 @@ pub struct Node {
     /// What cosigners were asked.
     calls: Calls,
     extensions: Extensions,
+    /// The hub that this node runs, if it is one.
+    hub_server: Option<hub::server::Server>,
     /// How many inquiries have news for the owner.
     news: watch::Sender<usize>,
     summaries: watch::Sender<usize>,
     trial: Trial,
     /// Whether it looks for peers beyond its bootstrap nodes.
     discovery: bool,
+    mode: hub::client_mode::Mode,
     witness: Option<Box<dyn Witness>>,
     /// Dropped last: whoever can open the home finds its other parts let go of.
     own: OpenHome,
@@ -264,6 +211,7 @@ impl Node {
         let notices = Notices::new(&shelf.items.notices(), now());
         let mut node = Node {
             own,
+            spreading: Spreading::new(&shelf.items, &seed),
             obtaining: Obtaining::new(),
             refresh: None,
             shelf,
@@ -283,15 +231,18 @@ impl Node {
             searches: 0,
             admitted: 0,
             unkept: Vec::new(),
+            unsaved_series: None,
             own_refused: None,
             post: Post::default(),
             rounds: Rounds::default(),
             calls: Calls::default(),
             extensions: Extensions::default(),
+            hub_server: None,
             news: watch::Sender::new(0),
             summaries: watch::Sender::new(0),
             trial: Trial::default(),
             discovery: true,
+            mode: Default::default(),
             witness: None,
         };
         node.resume_notices()?;
@@ -356,28 +307,18 @@ impl Node {
     /// When an address cannot be listened on, or the control socket cannot be opened.
     pub async fn start(mut self, config: &Config) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
-        self.peer = self.peer.keeping(config.keeping.keeping());
-        let remembered = joining::contacts(self.shelf.items.nodes()?);
-        if let Some(until) = joining::expected(&config.bootstrap, &remembered) {
-            self.peer = self.peer.joining(until);
+        self.load_hub()?;
+        self.mode = hub::client_mode::Mode::new(config, &self.own)?;
+        self.peer.set_keeping(self.mode.keeping());
+        let mut settings = self.mode.role.restrict(self.network_config(config)?);
+        if self.hub_server.is_some() && settings.reach == network::Reach::Tested {
+            settings.reach = network::Reach::Always;
         }
-        let (network, events) = Network::start(NetworkConfig {
-            key_seed: self.own.identity.node.seed(),
-            listen: config.listen.clone(),
-            announce: config.network.announce.clone(),
-            bootstrap: config.bootstrap.clone(),
-            remembered,
-            topics: with_others(self.peer.topics()),
-            protocols: Protocols::default(),
-            discovery: self.discovery,
-            reach: joining::reach(config.network.reachable),
-            lan: config.network.lan,
-            upnp: config.network.upnp,
-            crowding: joining::crowding(&config.network),
-            metrics: config.network.metrics,
-            trial: self.trial.clone(),
-        })
-        .await?;
+        if let Some(until) = joining::expected(&settings.bootstrap, &settings.remembered) {
+            self.peer = self.peer.joining(until);
+            self.hold_leases_back(until);
+        }
+        let (network, events) = Network::start_as(settings, &self.mode.role).await?;
         let listen = network.snapshot().await?.listen;
         self.network = Some(network.clone());
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
@@ -416,6 +357,7 @@ impl Node {
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
         self.own.recall_kept().await;
+        self.connect_joined_hubs().await;
         self.own.enforce_retention();
         let mut sweep = tokio::time::interval(SWEEP_INTERVAL);
         sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
@@ -423,6 +365,7 @@ impl Node {
         self.inputs.push_back(Input::Wake);
         let mut pause = None;
         let result = loop {
+            self.maintain_hub().await;
             if let Err(e) = self.settle().await {
                 break Err(e);
             }
@@ -433,8 +376,9 @@ impl Node {
             let refresh = self.refresh.map(|refresh| refresh.at);
             pause = pause.filter(|until| *until > Instant::now());
             let is_pausing = pause.is_some();
-            let notices = self.notices.wake_at().map(|at| Instant::now() + at.until(now()));
-            let others = [notices, self.post.next_at(), self.rounds.next_at()];
+            let beside = self.notices.wake_at().into_iter().chain(self.spreading.wake_at()).min();
+            let notices = beside.map(|at| Instant::now() + at.until(now()));
+            let others = [notices, self.hub_due_at(), self.post.next_at(), self.rounds.next_at()];
             let next =
                 [wake, self.commit_at, refresh, Some(self.remember_at), pause].into_iter().chain(others);
             let next = next.flatten().min();
@@ -522,6 +466,7 @@ impl Node {
         }
         self.tell().await?;
         self.settle_notices().await?;
+        self.settle_series().await?;
         if !self.waiting.values().any(|wait| matches!(wait, Wait::Query { .. })) {
             self.own.knowledge.end_searches();
             self.own.erasures.during_search.clear();
@@ -542,6 +487,7 @@ impl Node {
     }
 
     fn decide(&mut self, input: Input) -> Vec<Output> {
+        self.gate_input(&input);
         let (index, wallet) = (&self.shelf, &self.own);
         let (trust, known) = (&self.own.trust.list, self.own.knowledge.lent());
         let lent = Lent { index, wallet, trust, known, vocabulary: &self.own.vocabulary };
@@ -580,6 +526,8 @@ impl Node {
                 Output::Persist(change) => {
                     self.shelf.apply(&change);
                     self.note_for_jobs(&change);
+                    self.note_for_routes(&change);
+                    self.note_for_series(&change);
                     if let Some(witness) = &mut self.witness {
                         witness.changed(&change);
                     }
@@ -642,12 +590,12 @@ impl Node {
     }
 
     async fn request(&mut self, request: RequestId, to: NodeId, bytes: Vec<u8>) -> Result<(), NodeError> {
-        if self.network.is_none() {
+        if self.network.is_none() || !(self.mode.may_ask(&to) || self.peer.has_joined(&to)) {
             self.inputs.push_back(Input::Response { request, result: Err(Failure::Unreachable) });
             return Ok(());
         }
-        self.send(network::Command::Request { token: request.0, peer: to, addresses: Vec::new(), bytes })
-            .await
+        let addresses = self.joined_hub_addresses(&to);
+        self.send(network::Command::Request { token: request.0, peer: to, addresses, bytes }).await
     }
 
     /// Without a network, what would be sent is dropped: the peer repeats what matters once it has one.

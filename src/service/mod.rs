@@ -4,6 +4,7 @@
 
 pub(crate) mod admin;
 pub(crate) mod hiring;
+pub(crate) mod hub;
 pub(crate) mod inquiry;
 pub(crate) mod issuer;
 pub(crate) mod jobs;

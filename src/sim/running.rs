@@ -51,7 +51,9 @@ trait Engine {
 /// Runs a plan to its end, to a broken promise, or until `stop` is set; whatever came of it is recorded.
 pub fn run(plan: &Plan, seed: u64, stop: &AtomicBool, tell: impl FnMut(Progress)) -> Record {
     match &plan.file {
-        File::Full(file) if file.is_about_hubs() => drive(plan, seed, || hubs::engine(file, seed), stop, tell),
+        File::Full(file) if file.is_about_hubs() => {
+            drive(plan, seed, || hubs::engine(file, seed), stop, tell)
+        }
         File::Full(file) => drive(plan, seed, || full::engine(file, seed), stop, tell),
         File::Overlay(file) => drive(plan, seed, || overlay::engine(file, seed), stop, tell),
     }

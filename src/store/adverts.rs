@@ -27,7 +27,8 @@ impl Store {
     ) -> Result<(), StoreError> {
         let sql = "insert or replace into own_adverts (posting, digest, ends, text) values (?1, ?2, ?3, ?4)";
         self.database.write(|c| {
-            c.execute(sql, params![&posting.as_bytes()[..], &digest.0[..], integer(ends.unix_ms()), text]).map(drop)
+            c.execute(sql, params![&posting.as_bytes()[..], &digest.0[..], integer(ends.unix_ms()), text])
+                .map(drop)
         })
     }
 
@@ -37,7 +38,8 @@ impl Store {
             c.prepare_cached("select posting from own_adverts")?.query_map([], |row| row.get(0))?.collect()
         })?;
         for key in stored.into_iter().filter(|key| !postings.contains(&PublicKey::from_bytes(*key))) {
-            self.database.write(|c| c.execute("delete from own_adverts where posting = ?1", [&key[..]]).map(drop))?;
+            self.database
+                .write(|c| c.execute("delete from own_adverts where posting = ?1", [&key[..]]).map(drop))?;
         }
         Ok(())
     }

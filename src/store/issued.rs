@@ -220,7 +220,11 @@ impl Issued {
     }
 
     /// Keeps a page before any place of it is given, instead of the unused pages of its series. `None` only drops those.
-    pub(crate) fn reserve(&mut self, series: Option<&str>, page: Option<(u32, &Page)>) -> Result<(), StoreError> {
+    pub(crate) fn reserve(
+        &mut self,
+        series: Option<&str>,
+        page: Option<(u32, &Page)>,
+    ) -> Result<(), StoreError> {
         let outdated = self.outdated()?;
         for (number, old) in self.pages()? {
             if old.series.as_deref() == series && !outdated.contains(&number) && self.given(number)? == 0 {

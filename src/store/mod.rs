@@ -15,6 +15,7 @@ mod database;
 mod disclosures;
 mod erasure;
 mod former;
+pub(crate) mod hub;
 mod inquiries;
 mod issued;
 mod items;
@@ -59,6 +60,7 @@ pub use self::{
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
     credentials::{KeptBadge, KeptCopy, KeptCredential, address_of},
     disclosures::{Disclosed, Disclosures},
+    hub::mailboxes::Mailboxes,
     inquiries::{Askers, Inquiries, Parcel, Progress, Rules, Thread},
     issued::{Issued, IssuedRecord, Mark, Page, Place, Registered},
     items::{Items, KnownNode, Mended},
@@ -98,6 +100,8 @@ const FORM: Form = Form {
             adverts::TABLES,
             applications::TABLES,
             pickups::TABLES,
+            hub::routes::TABLES,
+            hub::mailboxes::TABLES,
         ],
     ],
 };
@@ -269,7 +273,7 @@ impl Store {
     pub fn is_blank(&self) -> Result<bool, StoreError> {
         let sql = "select not exists (select 1 from settings) and not exists (select 1 from credentials)
             and not exists (select 1 from saved_jobs) and not exists (select 1 from disclosures) and not exists (select 1 from issued)
-            and not exists (select 1 from pickups)";
+            and not exists (select 1 from hub_rows) and not exists (select 1 from pickups)";
         self.database.read(|c| c.query_row(sql, [], |row| row.get(0)))
     }
 

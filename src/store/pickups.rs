@@ -108,8 +108,10 @@ impl Pickups<'_> {
         let credential = record.collected.as_ref().map(|one| Id::of(one.credential.as_bytes()).0);
         let search = format!("{}\n{}\n{}", record.name, record.email, record.achievement).to_lowercase();
         let number = self.0.write(|c| {
-            c.prepare_cached("insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)")?
-                .execute(params![
+            c.prepare_cached(
+                "insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
+            )?
+            .execute(params![
                 number,
                 record.batch,
                 record.achievement,
@@ -162,11 +164,23 @@ impl Pickups<'_> {
         let (expired, at) = query.expired.map(|(is, at)| (is, integer(at.unix_ms()))).unzip();
         let total = self.0.read(|c| {
             c.prepare_cached(&format!("select count(*) from pickups where {MATCHES}"))?
-                .query_row(params![batch, achievement, text, stage, expired, at, without_email], |row| row.get(0))
+                .query_row(params![batch, achievement, text, stage, expired, at, without_email], |row| {
+                    row.get(0)
+                })
         })?;
         let records = self.select(
             &format!("{MATCHES} order by number desc limit ?8 offset ?9"),
-            params![batch, achievement, text, stage, expired, at, without_email, integer(most), integer(skip)],
+            params![
+                batch,
+                achievement,
+                text,
+                stage,
+                expired,
+                at,
+                without_email,
+                integer(most),
+                integer(skip)
+            ],
         )?;
         Ok((records, natural(total)))
     }

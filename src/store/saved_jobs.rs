@@ -3,15 +3,8 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    hub::series,
-    id::Id,
-    key::PublicKey,
-    limits::SERIES_MAX_MS,
-    ranking::Term,
-    signed::Signed,
-    summary::Summary,
-    time::Timestamp,
-    wire,
+    hub::series, id::Id, key::PublicKey, limits::SERIES_MAX_MS, ranking::Term, signed::Signed,
+    summary::Summary, time::Timestamp, wire,
 };
 use rusqlite::{OptionalExtension, Params, Row, params};
 use serde::{Deserialize, Serialize};
@@ -114,7 +107,8 @@ impl SavedJobs<'_> {
         let known =
             self.rows("select view from job_matches where job = ?1", [integer(job)], |row| row.get(0))?;
         let (mut former, mut has_new): (BTreeSet<String>, _) = (known.into_iter().collect(), false);
-        let sql = "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen)
+        let sql =
+            "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen)
             values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
             on conflict (job, view) do update set rank = ?3, is_nearby = ?4, expires = ?5, value = ?8";
         for (rank, one) in (0_i64..).zip(matches) {
@@ -150,7 +144,8 @@ impl SavedJobs<'_> {
         let (job, digest) = (integer(job), digest(&summary.view()));
         let sql = "select found, seen from job_members where job = ?1 and digest = ?2";
         let history = self.rows(sql, params![job, digest], |row| Ok((row.get(0)?, row.get(1)?)))?.pop();
-        let sql = "insert into job_members (job, digest, sequence, expires, found) values (?1, ?2, ?3, ?4, ?5)
+        let sql =
+            "insert into job_members (job, digest, sequence, expires, found) values (?1, ?2, ?3, ?4, ?5)
             on conflict (job, digest) do update set sequence = ?3, expires = ?4";
         let expires = integer(series::signed_at(summary).plus_ms(SERIES_MAX_MS).unix_ms());
         self.change(sql, params![job, digest, integer(summary.sequence()), expires, integer(now.unix_ms())])?;

@@ -279,6 +279,14 @@ fn answers_are_as_described_and_as_commands_print_them() {
         let (all, rest) = (own.get(path), ask(&own.host, &own.token, "GET", &format!("{path}?from=1"), "").1);
         assert_eq!(rest, json!(all.as_array().expect("rows")[1..]), "{path}");
     }
+    let mut guild = Knack::new("guild");
+    guild.up_with(&["--hub", "--listen", "/ip4/127.0.0.1/tcp/0"]);
+    let code = guild.json(&["hub", "invite", "--employer"])["code"].clone();
+    let invitation = format!("{}#{}", guild.listen()[0], code.as_str().expect("a code"));
+    assert_eq!(
+        theirs.call("post", "joined-hubs", &json!({ "invitation": invitation })),
+        theirs.get("joined-hubs")[0]
+    );
     own.call("post", "block", &json!({ "who": number("Driver").to_string() }));
     own.call("post", "withdraw", &json!({}));
     let certificate = json!({ "name": "Ada", "email": "ada@example.org", "achievement": "Induction", "issuer_name": "Clinic" });
@@ -300,6 +308,19 @@ fn answers_are_as_described_and_as_commands_print_them() {
     assert_eq!(own.get("applications"), home.json(&["job", "applications"]));
     own.call("post", "applications/cancel", &posting);
     assert_eq!(own.call("post", "postings/withdraw", &posting), json!([]));
+    let mut hub = Knack::new("hub");
+    let mails = hub.file("mails");
+    let settings = format!("[mail]\nfrom = \"hub@example.org\"\ncommand = [\"tee\", \"-a\", {mails:?}]\n");
+    std::fs::write(hub.home().join("hub.toml"), settings).expect("written");
+    hub.up(&[]);
+    own.call("post", "hubs", &json!({ "address": hub.listen()[1], "mail": "ada@example.org" }));
+    let code = until("the code is sent", || {
+        let text = std::fs::read_to_string(&mails).ok()?;
+        Some(text.split_once("in Knack:")?.1.split_whitespace().next()?.to_owned())
+    });
+    assert_eq!(own.call("post", "hubs/confirm", &json!({ "code": code }))["mail_confirmed"], true);
+    assert_eq!(own.get("hubs")["hubs"][0]["role"], "first");
+    assert_eq!(own.call("post", "hubs/leave", &json!({}))["hub"]["role"], "left");
     let seen: BTreeSet<_> = own.seen.union(&theirs.seen).cloned().collect();
     let described = own.description["paths"].as_object().expect("paths").iter();
     let described = described.flat_map(|(path, methods)| {

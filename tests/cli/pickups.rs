@@ -121,12 +121,17 @@ fn names_stay_text_in_every_file_and_a_second_run_issues_nothing() {
 fn somebody_without_an_address_collects_with_the_printed_code() {
     let (school, mut ole) = (school(), Knack::new("ole"));
     let [table, template, out] = ["class.csv", "course.toml", "out"].map(|name| school.file(name));
-    fs::write(&template, "achievement = \"Wound care\"\nskills = [\"wound care\"]\nlevel = 3\n").expect("written");
+    fs::write(&template, "achievement = \"Wound care\"\nskills = [\"wound care\"]\nlevel = 3\n")
+        .expect("written");
     let batch = |rows: &str| {
         fs::write(&table, rows).expect("written");
         school.run(&["issue", "batch", &table, "--template", &template, "--pickup", "--out", &out])
     };
-    assert!(batch("Name,E-mail\nOle Berg,\nOle Berg,ole@example.org\n").stderr.contains("Ole Berg is listed twice"));
+    assert!(
+        batch("Name,E-mail\nOle Berg,\nOle Berg,ole@example.org\n")
+            .stderr
+            .contains("Ole Berg is listed twice")
+    );
     let said = batch("Name,E-mail\nOle Berg,\nPia Lund,\nIda Roth,ida@example.org\n").ok().stderr;
     assert!(said.contains("Ole Berg has no address") && !said.contains("Ida Roth has no"), "{said}");
     let read = |name: &str| fs::read_to_string(format!("{out}/{name}"));

@@ -420,7 +420,8 @@ fn what_real_nodes_cannot_do_is_refused_before_anything_runs() {
 #[test]
 fn a_hub_carries_the_inquiries_of_people_who_are_never_online_together() {
     let desk = Desk::new();
-    let shorter = ["--set", "duration=5 d", "--set", "queries.0.until=30 h", "--set", "queries.0.who=employer 0"];
+    let shorter =
+        ["--set", "duration=5 d", "--set", "queries.0.until=30 h", "--set", "queries.0.who=employer 0"];
     let report = finish(desk.sim(&["run", "hubs", "--out", "a", "--json"]).args(shorter)).ok().json();
     assert_eq!(report["summary"]["answered_with_hub_share"], 1.0, "{report:#}");
     assert_eq!(report["summary"]["answered_without_hub_share"], 0.0, "{report:#}");

@@ -102,7 +102,8 @@ fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
         let input = Input::new("advert.txt", text.as_bytes()).expect("a text");
         let advert = client(&hospital).jobs().read_advert(&input, &vocabulary).expect("an advert");
         let [required, preferred] = [&advert.required, &advert.preferred].map(|needs| {
-            let names = needs.iter().map(|need| need.any_of().iter().map(|id| vocabulary.label(id)).collect());
+            let names =
+                needs.iter().map(|need| need.any_of().iter().map(|id| vocabulary.label(id)).collect());
             names.map(|names: Vec<&str>| names.join(" or ")).collect::<Vec<_>>()
         });
         (required, preferred, advert.pay.map(|pay| (pay.from / 100, pay.to / 100, pay.per)))
@@ -158,7 +159,9 @@ fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
     for (text, musts, wishes, pay) in cases {
         let found = read(text);
         let has = |names: &[String], parts: &[&str]| {
-            parts.iter().all(|part| names.iter().any(|name| name.to_lowercase().contains(&part.to_lowercase())))
+            parts
+                .iter()
+                .all(|part| names.iter().any(|name| name.to_lowercase().contains(&part.to_lowercase())))
         };
         if !(has(&found.0, musts) && has(&found.1, wishes) && found.2 == pay) {
             wrong.push((text.lines().next(), found));

@@ -11,6 +11,7 @@ mod delivery;
 mod erasure;
 mod hiring;
 mod histories;
+mod hub;
 mod inquiries;
 mod licences;
 mod network;

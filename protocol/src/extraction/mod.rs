@@ -148,7 +148,8 @@ pub fn extract(text: &str, genre: Genre, linker: &mut Linker, vocabulary: &Vocab
 pub fn advert_clauses(text: &str) -> Vec<(String, Importance)> {
     let outline = Outline::of(text, Genre::Advert);
     let is_english = outline.language == "en";
-    let all = outline.sentences.iter().flat_map(|sentence| clauses::split(sentence, Genre::Advert, is_english));
+    let all =
+        outline.sentences.iter().flat_map(|sentence| clauses::split(sentence, Genre::Advert, is_english));
     all.map(|clause| {
         let denied = clause.denied.iter().position(|is_denied| *is_denied);
         let end = denied.map_or(clause.text.len(), |at| clause.words[at].at.start);

@@ -250,7 +250,9 @@ fn announced(text: &str, current: Section, genre: Genre) -> Section {
         _ if genre == Genre::Advert && (cues.has("optional") || cues.has("wishes")) => Section::Preferred,
         Some((_, section)) if genre == Genre::Advert && current != Section::Preferred => *section,
         // Other lead-ins below `Desirable` only divide that section.
-        _ if genre == Genre::Advert && current == Section::Preferred && cues.has("insists") => Section::Skills,
+        _ if genre == Genre::Advert && current == Section::Preferred && cues.has("insists") => {
+            Section::Skills
+        }
         _ if current.counts() || cues.has("employer") => current,
         _ => Section::Work,
     }

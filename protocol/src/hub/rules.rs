@@ -353,7 +353,9 @@ impl Hub {
 
     /// The outcome of a valid withdrawal, for when the storage has failed at it. [`Hub::announcements`] deletes its leases later.
     pub fn withdrawal_without_storage(&self, now: Timestamp, bytes: &[u8]) -> Option<Outcome> {
-        let Ok(Request::Order(order)) = wire::decode::<Request>(bytes, MESSAGE_BYTES_MAX) else { return None };
+        let Ok(Request::Order(order)) = wire::decode::<Request>(bytes, MESSAGE_BYTES_MAX) else {
+            return None;
+        };
         self.check(now, order.body()).ok()?;
         match &order.body().action {
             Action::Withdraw(tombstones) if tombstones.view() == order.body().signer => {
@@ -477,7 +479,9 @@ impl Hub {
                 Response::Mailbox(self.status(storage, now, &signer)?).into()
             }
             Action::Status => Response::Mailbox(self.status(storage, now, &account?.view)?).into(),
-            Action::Close => done(self.close(storage, &signer)?.then_some(Effect::Closed(signer)).into_iter().collect()),
+            Action::Close => {
+                done(self.close(storage, &signer)?.then_some(Effect::Closed(signer)).into_iter().collect())
+            }
             Action::Join { code } => {
                 admission::join(storage, now, &NodeId::of(&signer), &code)?;
                 done(Vec::new())
@@ -512,7 +516,9 @@ impl Hub {
                 self.withdrawn(storage, now, &signer, tombstones.ceiling())?;
                 self.confirm_withdrawal(now, tombstones, is_member)
             }
-            Action::Notify { address, language } => self.notify(storage, now, from, account?, address, language)?,
+            Action::Notify { address, language } => {
+                self.notify(storage, now, from, account?, address, language)?
+            }
             Action::Confirm { code } => {
                 self.confirm(storage, now, account?, &code)?;
                 done(Vec::new())

@@ -22,10 +22,10 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
-        CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, RECONCILE_AGAIN_MS, RECONCILE_EVERY_MS, RECONCILE_FRAME_TARGET_BYTES,
-        RECONCILE_ROUNDS_MAX, RECONCILE_SESSION_MAX_MS, RECONCILE_SESSIONS_MAX, SERIES_LENGTH_MAX,
-        SERIES_STEP_MS, TOMBSTONE_DELAY_MAX_MS, TOMBSTONE_SERIES_COMPARE_MS, TOMBSTONE_SERIES_MAX,
-        TOMBSTONE_SERIES_PER_OFFER, TOMBSTONE_SERIES_PER_PARTY,
+        CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, RECONCILE_AGAIN_MS, RECONCILE_EVERY_MS,
+        RECONCILE_FRAME_TARGET_BYTES, RECONCILE_ROUNDS_MAX, RECONCILE_SESSION_MAX_MS, RECONCILE_SESSIONS_MAX,
+        SERIES_LENGTH_MAX, SERIES_STEP_MS, TOMBSTONE_DELAY_MAX_MS, TOMBSTONE_SERIES_COMPARE_MS,
+        TOMBSTONE_SERIES_MAX, TOMBSTONE_SERIES_PER_OFFER, TOMBSTONE_SERIES_PER_PARTY,
     },
     message::{Frame, Refusal},
     peer::{Contact, RequestId, party_of, storage_of},
@@ -247,12 +247,20 @@ impl Withdrawals {
     }
 
     /// The response to a request of ours; `None` when there was none.
-    pub fn answered(&mut self, now: Timestamp, request: RequestId, response: Option<&[u8]>, archive: &dyn Archive) {
+    pub fn answered(
+        &mut self,
+        now: Timestamp,
+        request: RequestId,
+        response: Option<&[u8]>,
+        archive: &dyn Archive,
+    ) {
         let Some(session) = self.sessions.remove(&request) else { return };
         match response.map_or(Err(Refusal::Busy), extension::read_response::<Request>) {
             Ok(Response::Full) => {}
             // Others wait for their turn meanwhile.
-            Ok(_) if session.deadline <= now => self.compare_by(&session.with, now.plus_ms(RECONCILE_AGAIN_MS)),
+            Ok(_) if session.deadline <= now => {
+                self.compare_by(&session.with, now.plus_ms(RECONCILE_AGAIN_MS))
+            }
             Ok(Response::Compared(frame)) => self.compared(session, &frame, archive),
             Ok(Response::Taken) => self.offer(session, archive),
             Err(Refusal::Busy) => self.compare_by(&session.with, now.plus_ms(RECONCILE_EVERY_MS / 2)),
@@ -293,7 +301,13 @@ impl Withdrawals {
     }
 
     /// Keeps a series unless it is outdated. False when there is no room for it.
-    fn admit(&mut self, now: Timestamp, series: &Tombstones, party: Option<u64>, archive: &mut dyn Archive) -> bool {
+    fn admit(
+        &mut self,
+        now: Timestamp,
+        series: &Tombstones,
+        party: Option<u64>,
+        archive: &mut dyn Archive,
+    ) -> bool {
         let head = Head::of(series, party);
         let rivals: Vec<Head> = self.heads_of(&head.view).collect();
         let all = || rivals.iter().chain([&head]);
@@ -414,14 +428,17 @@ impl Withdrawals {
 
     fn compared(&mut self, mut session: Session, frame: &Frame, archive: &dyn Archive) {
         let (mut have, mut need) = (Vec::new(), Vec::new());
-        let next = Negentropy::borrowed(&*session.ids, RECONCILE_FRAME_TARGET_BYTES).and_then(|mut negentropy| {
-            negentropy.set_initiator();
-            negentropy.reconcile_with_ids(frame.as_bytes(), &mut have, &mut need)
-        });
+        let next =
+            Negentropy::borrowed(&*session.ids, RECONCILE_FRAME_TARGET_BYTES).and_then(|mut negentropy| {
+                negentropy.set_initiator();
+                negentropy.reconcile_with_ids(frame.as_bytes(), &mut have, &mut need)
+            });
         session.lacking.extend(have.iter().map(|id| Id(id.to_bytes())));
         session.rounds += 1;
         match next.map(|bytes| bytes.and_then(|bytes| Frame::new(bytes).ok())) {
-            Ok(Some(frame)) if session.rounds < RECONCILE_ROUNDS_MAX => self.send(session, &Request::Compare(frame)),
+            Ok(Some(frame)) if session.rounds < RECONCILE_ROUNDS_MAX => {
+                self.send(session, &Request::Compare(frame))
+            }
             Ok(_) => self.offer(session, archive),
             Err(_) => {}
         }

@@ -7,9 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{
-    Change, ChannelId, Contact, Lent, Output, Peer, admission::Source, party::Party, room::Origin,
-};
+use super::{Change, ChannelId, Contact, Lent, Output, Peer, admission::Source, party::Party, room::Origin};
 use crate::{
     id::NodeId,
     key::PublicKey,
@@ -178,9 +176,10 @@ impl Peer {
         let is_allowed = self.audience.hub.as_mut()?.allowed.take() == Some(channel);
         match request {
             Request::Find { cell: None, .. } if is_allowed => None,
-            Request::Find { .. } | Request::Reconcile { .. } | Request::Fetch { .. } | Request::Store { .. } => {
-                Some(Response::Refused(Refusal::NotKept))
-            }
+            Request::Find { .. }
+            | Request::Reconcile { .. }
+            | Request::Fetch { .. }
+            | Request::Store { .. } => Some(Response::Refused(Refusal::NotKept)),
             // Other nodes answer with a newer summary, so an old tombstone would be a way to ask for it.
             Request::Withdraw(tombstone) => {
                 if !tombstone.body().is_current(now) {
@@ -203,7 +202,12 @@ impl Peer {
     }
 
     /// Judges a lead that does not enter the catalogue. A restricted one counts only from the hub that it names.
-    pub(super) fn accept_unkept_lead(&mut self, now: Timestamp, from: &NodeId, lead: &Signed<Summary>) -> bool {
+    pub(super) fn accept_unkept_lead(
+        &mut self,
+        now: Timestamp,
+        from: &NodeId,
+        lead: &Signed<Summary>,
+    ) -> bool {
         let summary = lead.body();
         let is_accepted = (!lead.is_restricted() || summary.reach().node() == from)
             && self.catalogue.is_believed(lead, now)

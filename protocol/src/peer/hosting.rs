@@ -7,7 +7,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Admission, Change, Contact, Lent, Output, Peer, admission::Source, hosting_cells::Shards, party::Party};
+use super::{
+    Admission, Change, Contact, Lent, Output, Peer, admission::Source, hosting_cells::Shards, party::Party,
+};
 use crate::{
     id::Id,
     key::PublicKey,
@@ -139,7 +141,8 @@ impl Peer {
 
     /// With those that still wait since the start: applied later, the end of a former lease would delete the new one.
     fn take_item_changes(&mut self) -> Vec<Output> {
-        let is_change = |output: &mut Output| matches!(output, Output::Persist(Change::Keep(_) | Change::Forget(_)));
+        let is_change =
+            |output: &mut Output| matches!(output, Output::Persist(Change::Keep(_) | Change::Forget(_)));
         self.outputs.extract_if(.., is_change).collect()
     }
 
@@ -173,7 +176,8 @@ impl Peer {
                 (self.catalogue.tombstone(&view).cloned().map(Item::Tombstone), true)
             } else if let Some(view) = self.hosting.new_leases.pop_first() {
                 (self.lease_to_record(now, view, lent), true)
-            } else if let Some((_, view)) = self.hosting.records.first().copied().filter(|(at, _)| *at <= now) {
+            } else if let Some((_, view)) = self.hosting.records.first().copied().filter(|(at, _)| *at <= now)
+            {
                 (self.lease_to_record(now, view, lent), false)
             } else {
                 break;

@@ -131,7 +131,8 @@ impl Peer {
         for cell in targets.keys() {
             self.look_up(now, cell, Reach::Network, LookUp::Host(cell.clone()));
         }
-        let batch = Batch { leases, epoch, looking: targets.len(), targets, asking: 0, settled: BTreeSet::new() };
+        let batch =
+            Batch { leases, epoch, looking: targets.len(), targets, asking: 0, settled: BTreeSet::new() };
         self.hosting.shards.batches.insert(shard.clone(), batch);
         self.ask_keepers(now, shard);
     }
@@ -139,7 +140,8 @@ impl Peer {
     /// As many waiting leases as the keepers take. Members who no longer belong to the shard are dropped on the way.
     fn next_leases(&mut self, now: Timestamp, shard: &Shard, lent: &Lent<'_>) -> Vec<Signed<Summary>> {
         let Some(mut queue) = self.hosting.shards.queues.remove(shard) else { return Vec::new() };
-        let turns = CELL_PARTY_BURST.saturating_sub(queue.full_at.since_ms(now).div_ceil(CELL_PARTY_EVERY_MS));
+        let turns =
+            CELL_PARTY_BURST.saturating_sub(queue.full_at.since_ms(now).div_ceil(CELL_PARTY_EVERY_MS));
         let wanted = Some(wanted_epoch(now));
         let waiting = queue.members.iter().filter(|(_, progress)| progress.placed < wanted);
         let mut waiting: Vec<_> = waiting.map(|(view, progress)| (progress.tried, *view)).collect();
@@ -178,7 +180,8 @@ impl Peer {
 
     /// When everything is looked up: asks as many nodes as are lacking, or ends the batch.
     fn ask_keepers(&mut self, now: Timestamp, shard: Shard) {
-        let Some(batch) = self.hosting.shards.batches.get_mut(&shard).filter(|batch| batch.looking == 0) else {
+        let Some(batch) = self.hosting.shards.batches.get_mut(&shard).filter(|batch| batch.looking == 0)
+        else {
             return;
         };
         let asked = Target::next_keepers(&mut batch.targets);
@@ -242,7 +245,9 @@ impl Peer {
         let jitter_ms = self.jitter_ms(EPOCH_OVERLAP_MS / 2);
         let (sent, has_failed) = (batch.leases.len() as u64, batch.settled.is_empty());
         // A lease that was replaced meanwhile leaves its member waiting.
-        batch.leases.retain(|one| batch.settled.contains(&one.id()) && self.hosting.has(&one.body().view(), one.id()));
+        batch.leases.retain(|one| {
+            batch.settled.contains(&one.id()) && self.hosting.has(&one.body().view(), one.id())
+        });
         let Some(queue) = self.hosting.shards.queues.get_mut(&shard) else { return };
         for view in batch.leases.iter().map(|lease| lease.body().view()) {
             if shard.1 == Path::ALL {

@@ -60,8 +60,11 @@ impl Peer {
 
     fn invitation(&self, now: Timestamp, party: u64, inquiry: &Signed<Inquiry>) -> Option<Change> {
         let asked = inquiry.body();
-        (asked.view() == self.view() && self.had_consented(asked.issued()))
-            .then(|| Change::Invited { inquiry: Box::new(inquiry.clone()), party, at: now })
+        (asked.view() == self.view() && self.had_consented(asked.issued())).then(|| Change::Invited {
+            inquiry: Box::new(inquiry.clone()),
+            party,
+            at: now,
+        })
     }
 
     /// Whether a lease may have been running at `issued`, by the seeker's clock, and was not withdrawn since.
@@ -119,7 +122,10 @@ impl Peer {
             return (Response::Refused(Refusal::NotKept), None);
         }
         let word = Acknowledgement { node: self.identity.node.public(), tombstone: recall.id(), at: now };
-        (Response::Deleted(Signed::sign(word, &self.identity.node)), Some(Change::Recalled { recall, at: now }))
+        (
+            Response::Deleted(Signed::sign(word, &self.identity.node)),
+            Some(Change::Recalled { recall, at: now }),
+        )
     }
 
     /// Charges an [extension](crate::extension) of so many bytes to the sender's rate limit for requests.

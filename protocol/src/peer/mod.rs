@@ -12,6 +12,7 @@
 
 mod admission;
 mod answer;
+mod audience;
 mod budget;
 mod catalogue;
 mod cells;
@@ -21,6 +22,8 @@ mod contact;
 mod coverage;
 mod crowding;
 mod disclosure;
+mod hosting;
+mod hosting_cells;
 mod inbox;
 mod joining;
 mod leads_only;
@@ -29,7 +32,7 @@ mod look_ups;
 mod names;
 mod notices;
 mod objection;
-mod party;
+pub(crate) mod party;
 mod placing;
 mod publication;
 mod reconciliation;
@@ -52,21 +55,25 @@ pub use clocks::ClockDifference;
 pub use contact::{Contact, Group, LookUpId, Reach, place_in_table};
 pub use coverage::{CellCoverage, Coverage};
 pub use disclosure::Answering;
+pub(crate) use hosting::party_of;
 pub use lent::{Index, Lent, Nominated, Wallet};
 pub use names::{ChannelId, CommandId, GossipId, Identity, RequestId};
 pub use notices::{Act, Notices};
 pub use objection::Objection;
 pub use placing::Placement;
 pub use publication::{Publication, PublishError, Published};
+pub(crate) use reconciliation::storage_of;
 pub use search::{Found, Outcome, Proof, SearchError, Specification, Withheld};
 pub use withdrawing::Withdrawn;
 
 use self::{
+    audience::Audience,
     budget::Budgets,
     catalogue::Catalogue,
     cells::Cells,
     clocks::Clocks,
     crowding::Census,
+    hosting::Hosting,
     joining::Joining,
     look_ups::UnderWay,
     party::{Party, Turns},
@@ -306,6 +313,7 @@ pub struct Memory {
 enum Pending {
     Find {
         search: CommandId,
+        node: NodeId,
     },
     Inquire {
         search: CommandId,
@@ -330,6 +338,10 @@ enum Pending {
         cells: Vec<Cell>,
         item: Id,
     },
+    Host {
+        to: NodeId,
+        cells: Vec<Cell>,
+    },
     Seek(Asked),
     /// A node was told what replaces something that it keeps; nothing follows from its answer.
     Told,
@@ -342,6 +354,7 @@ pub struct Peer {
     connected: BTreeSet<NodeId>,
     clocks: Clocks,
     catalogue: Catalogue,
+    audience: Audience,
     publication: Option<Publication>,
     last_sequence: u64,
     greatest_expiry: Timestamp,
@@ -358,6 +371,7 @@ pub struct Peer {
     /// Cells that were kept before the start, until they are taken up.
     recalled: Option<Vec<Cell>>,
     places: Places,
+    hosting: Hosting,
     routes: Routes,
     look_ups: BTreeMap<LookUpId, UnderWay>,
     census: Census,
@@ -377,7 +391,7 @@ impl Peer {
     pub fn new(identity: Identity, seed: [u8; 32], memory: Memory, now: Timestamp) -> Self {
         let mut catalogue = Catalogue::default();
         let mut outputs = Vec::new();
-        for item in &memory.items {
+        for item in memory.items.iter().filter(|item| !audience::is_restricted(item)) {
             // What expired while nothing ran is forgotten like what expires while something does.
             // Who brought it is forgotten: it stands for itself.
             let origin = Origin::brought(Party::view(&item.view()));
@@ -391,6 +405,7 @@ impl Peer {
             connected: BTreeSet::new(),
             clocks: Clocks::default(),
             catalogue,
+            audience: Audience::recalling(&memory.items, now),
             publication: memory.publication,
             last_sequence: memory.last_sequence,
             greatest_expiry: memory.greatest_expiry,
@@ -404,6 +419,7 @@ impl Peer {
             cells: Cells::default(),
             recalled: Some(memory.cells),
             places: Places::default(),
+            hosting: Hosting::default(),
             routes: Routes::default(),
             look_ups: BTreeMap::new(),
             census: Census::default(),
@@ -422,6 +438,7 @@ impl Peer {
     /// Takes one input and returns what is to be done, in order.
     pub fn handle(&mut self, now: Timestamp, input: Input, lent: &Lent<'_>) -> Vec<Output> {
         self.watch_clock(now);
+        self.forget_recalled();
         if let Some(cells) = self.recalled.take() {
             for cell in cells {
                 if self.replica == Replica::None {
@@ -475,7 +492,7 @@ impl Peer {
         let is_connected = !self.connected.is_empty();
         let record = self.record_due.filter(|_| is_connected);
         let placing = self.places.due().filter(|_| is_connected && !self.is_placing());
-        let cells = [self.tend_cells_at(), self.review_at()];
+        let cells = [self.tend_cells_at(), self.review_at(), self.hosting_at()];
         let joining = self.joining.wake_at();
         [self.catalogue.next_expiry(), publication, record, placing, joining, self.sessions.wake_at()]
             .into_iter()
@@ -547,6 +564,11 @@ impl Peer {
             return respond(Response::Refused(Refusal::Busy));
         }
         let request = lent.request(bytes);
+        if let Ok(request) = &request
+            && let Some(response) = self.screen(now, from, channel, request, lent)
+        {
+            return respond(response);
+        }
         let more = match &request {
             // To compare, all that is held is gone through.
             Ok(Request::Reconcile { .. }) => self.summaries() / RECONCILE_SUMMARIES_PER_REQUEST,
@@ -591,7 +613,7 @@ impl Peer {
         let Some(pending) = self.pending.remove(&request) else { return };
         let response = result.and_then(|bytes| lent.response(&bytes).map_err(|_| Failure::Unreachable));
         match *pending {
-            Pending::Find { search } => self.leads(now, search, response, lent),
+            Pending::Find { search, node } => self.leads(now, search, &node, response, lent),
             Pending::Inquire { search, view } => self.answered(now, search, view, response, lent),
             Pending::Withdraw { command, to, tombstone } => {
                 self.acknowledged(now, command, &to, tombstone, response);
@@ -600,6 +622,7 @@ impl Peer {
             Pending::Fetch { with } => self.fetched(now, with, request, response, lent),
             Pending::Give { with } => self.given(now, with, request, response, lent),
             Pending::Place { to, cells, item } => self.stored(now, &to, &cells, item, response),
+            Pending::Host { to, cells } => self.batch_stored(now, &to, &cells, response),
             Pending::Seek(asked) => self.sought(now, asked, response, lent),
             Pending::Told => {}
         }
@@ -615,6 +638,7 @@ impl Peer {
         self.correct_publication(now);
         self.tend_withdrawals(now);
         self.tend_placing(now);
+        self.tend_hosting(now, lent);
         self.tend_cells(now);
         self.tend_sessions(now);
         self.tend_joining(now, lent);

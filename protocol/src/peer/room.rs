@@ -10,7 +10,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::party::Party;
-use crate::{key::Did, limits::{HOSTED_PART, ISSUER_PART}};
+use crate::{
+    key::Did,
+    limits::{HOSTED_PART, ISSUER_PART},
+};
 
 /// Where a summary comes from.
 #[derive(Clone, Debug)]

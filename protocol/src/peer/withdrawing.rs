@@ -220,7 +220,8 @@ impl Peer {
 
     /// Whether the view has withdrawn what it published, as far as is known here.
     pub fn has_withdrawn(&self, view: &PublicKey) -> bool {
-        let stands = |tombstone: &Signed<Tombstone>| !self.audience.has_republished(view, tombstone.body().ceiling());
+        let stands =
+            |tombstone: &Signed<Tombstone>| !self.audience.has_republished(view, tombstone.body().ceiling());
         self.catalogue.tombstone(view).is_some_and(stands) && self.catalogue.summary_of(view).is_none()
     }
 

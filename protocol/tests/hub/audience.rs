@@ -11,8 +11,8 @@ use knackmesh_protocol::{
     limits::LEASE_MAX_MS,
     message::{Envelope, Frame, Item, Leads, Refusal, Replica, Request, Response, Scope},
     peer::{
-        Change, ChannelId, Command, CommandId, Contact, Failure, GossipId, Group, Identity, Index, Input, Keeping,
-        Lent, Memory, Nominated, Output, Peer, Reply, RequestId, Specification, Verdict, Wallet,
+        Change, ChannelId, Command, CommandId, Contact, Failure, GossipId, Group, Identity, Index, Input,
+        Keeping, Lent, Memory, Nominated, Output, Peer, Reply, RequestId, Specification, Verdict, Wallet,
     },
     query::{self, Query},
     signed::{self, Signed, SignedError},
@@ -104,7 +104,8 @@ impl Machine {
     fn new(seed: u8, summaries: &[Signed<Summary>]) -> Machine {
         let identity =
             Identity { root: key(seed + 10), view: key(seed + 20), node: key(seed), node_id: node(seed) };
-        let memory = Memory { items: summaries.iter().cloned().map(Item::Summary).collect(), ..Memory::default() };
+        let memory =
+            Memory { items: summaries.iter().cloned().map(Item::Summary).collect(), ..Memory::default() };
         let stored = Stored(summaries.iter().map(|one| (one.body().view(), one.clone())).collect());
         Machine { peer: Peer::new(identity, [seed; 32], memory, NOW), stored, now: NOW }
     }
@@ -126,7 +127,9 @@ impl Machine {
                 Output::Persist(Change::Keep(Item::Summary(one))) => {
                     self.stored.0.insert(one.body().view(), one.clone())
                 }
-                Output::Persist(Change::Keep(Item::Tombstone(one))) => self.stored.0.remove(&one.body().view()),
+                Output::Persist(Change::Keep(Item::Tombstone(one))) => {
+                    self.stored.0.remove(&one.body().view())
+                }
                 Output::Persist(Change::Forget(view)) => self.stored.0.remove(view),
                 _ => None,
             };
@@ -135,7 +138,8 @@ impl Machine {
     }
 
     fn ask(&mut self, request: &Request) -> Response {
-        let input = Input::Request { from: contact(STRANGER), channel: ChannelId(7), bytes: request.encode() };
+        let input =
+            Input::Request { from: contact(STRANGER), channel: ChannelId(7), bytes: request.encode() };
         let response = self.handle(input).into_iter().find_map(|output| match output {
             Output::Respond { bytes, .. } => Some(Response::decode(&bytes).unwrap()),
             _ => None,
@@ -147,7 +151,9 @@ impl Machine {
     fn search(&mut self) -> BTreeMap<NodeId, RequestId> {
         let search = Command::Search(Specification::leads_only(rust(), 10, 20_000));
         let asked = |output| match output {
-            Output::Send { request, to, bytes } if matches!(Request::decode(&bytes), Ok(Request::Find { .. })) => {
+            Output::Send { request, to, bytes }
+                if matches!(Request::decode(&bytes), Ok(Request::Find { .. })) =>
+            {
                 Some((to, request))
             }
             _ => None,
@@ -157,7 +163,8 @@ impl Machine {
 
     /// Answers the last open request of a search with the restricted summary, and says what the search found.
     fn finish(&mut self, request: RequestId) -> Vec<Signed<Summary>> {
-        let leads = Leads { summaries: vec![Envelope(restricted().encode())], matched: 1, ..Leads::default() };
+        let leads =
+            Leads { summaries: vec![Envelope(restricted().encode())], matched: 1, ..Leads::default() };
         let outputs = self.handle(Input::Response { request, result: Ok(Response::Leads(leads).encode()) });
         let found = outputs.into_iter().find_map(|output| match output {
             Output::Reply(_, Reply::Found(Ok(outcome))) => Some(outcome.results),
@@ -210,7 +217,9 @@ fn a_leaked_summary_is_kept_by_no_other_node() {
         let (from, topic) = (contact(EMPLOYER), item.topic());
         let outputs = other.handle(Input::Gossip { message: GossipId(1), from, topic, bytes: item.encode() });
         assert!(matches!(outputs[..], [Output::Verdict(_, Verdict::Reject)]), "{outputs:?}");
-        assert!(other.handle(Input::RecordOffered { key: item.record_key(), value: item.encode() }).is_empty());
+        assert!(
+            other.handle(Input::RecordOffered { key: item.record_key(), value: item.encode() }).is_empty()
+        );
         other.ask(&Request::Store { cells: vec![cell()], items: vec![item.clone()] });
         other.handle(Input::Connected(node(EMPLOYER)));
         let asked = other.search();
@@ -244,7 +253,9 @@ fn a_members_only_hub_answers_a_stranger_as_an_empty_one_does() {
     let find = Request::find(rust(), 50);
     assert!(hub.peer.needs_admission(&find.encode()));
     hub.peer.allow_find(ChannelId(7));
-    assert!(matches!(hub.ask(&find), Response::Leads(leads) if leads.summaries == [Envelope(restricted().encode())]));
+    assert!(
+        matches!(hub.ask(&find), Response::Leads(leads) if leads.summaries == [Envelope(restricted().encode())])
+    );
     assert_eq!(hub.ask(&find), Response::Refused(Refusal::NotKept), "one search is allowed at a time");
     hub.ask(&Request::Withdraw(tombstone(10)));
     assert!(hub.holds_nothing());

@@ -55,7 +55,8 @@ fn a_stranger_cannot_tell_open_closed_and_unknown_mailboxes_apart() {
     bench.order(&closed, opening(&closed, ""));
     assert_eq!(bench.order(&closed, Action::Close), DONE);
     for member in [open, closed, unknown] {
-        let answers: Vec<_> = [1, 1, 2, 3, 4, 5, 6, 1].map(|n| bench.put(1, &stranger, &member, message(n))).into();
+        let answers: Vec<_> =
+            [1, 1, 2, 3, 4, 5, 6, 1].map(|n| bench.put(1, &stranger, &member, message(n))).into();
         assert_eq!(answers, [DONE, DONE, DONE, DONE, DONE, DONE, denied(Denial::Busy), DONE]);
         assert_eq!(bench.put(2, &stranger, &member, message_of(7, 256 * 1024)), denied(Denial::TooLarge));
         assert_eq!(bench.fetch(&stranger, member.public()), (Vec::new(), false));
@@ -86,15 +87,19 @@ fn in_a_full_mailbox_the_party_with_most_gives_way_and_established_conversations
         assert_eq!(bench.put(100 + (n / 5) as u16, &stranger, &member, message(n)), DONE);
     }
     // Each of the 39 flooding parties gives up two of its five.
-    let answers: Vec<_> = (0..79).map(|n| bench.put(500 + n, &stranger, &member, message(3000 + u32::from(n)))).collect();
+    let answers: Vec<_> =
+        (0..79).map(|n| bench.put(500 + n, &stranger, &member, message(3000 + u32::from(n)))).collect();
     assert!(answers[..78].iter().all(|answer| *answer == DONE));
     assert_eq!(answers[78], denied(Denial::Full));
     kept.extend((3000..3078).map(message));
 
-    let large: Vec<_> = (0..9).map(|n| bench.put(1, &known, &member, message_of(n, SEALED_BYTES_MAX))).collect();
+    let large: Vec<_> =
+        (0..9).map(|n| bench.put(1, &known, &member, message_of(n, SEALED_BYTES_MAX))).collect();
     assert_eq!(large[7..], [DONE, denied(Denial::Full)], "one conversation has a quarter of the bytes");
     let (first, more) = bench.fetch(&member, member.public());
-    assert!(more && wire::encode(&Response::Messages { messages: first, more }).len() < MESSAGE_BYTES_MAX - 64);
+    assert!(
+        more && wire::encode(&Response::Messages { messages: first, more }).len() < MESSAGE_BYTES_MAX - 64
+    );
     let all = bench.drain(&member, &member);
     assert_eq!(all.len(), MAILBOX_MESSAGES_MAX / 2 + 8);
     assert!(kept.iter().all(|one| all.contains(one)));
@@ -145,11 +150,15 @@ fn everything_expires_and_erasure_requests_last() {
     assert!(bench.hub.has_mailbox(&bench.storage, &member.public()).unwrap());
     bench.wait(DAY_MS);
     assert_eq!(bench.order(&member, Action::Status), denied(Denial::NotMember));
-    let left: Vec<_> = bench.fetch(&searcher, member.public()).0.into_iter().map(|stored| stored.message).collect();
+    let left: Vec<_> =
+        bench.fetch(&searcher, member.public()).0.into_iter().map(|stored| stored.message).collect();
     assert_eq!(left, [message(3)]);
     bench.wait(215 * DAY_MS);
     let statistics = bench.hub.statistics(&bench.storage).unwrap();
-    assert_eq!((statistics.mailboxes, statistics.messages, statistics.bytes, statistics.series), (0, 0, 0, 0));
+    assert_eq!(
+        (statistics.mailboxes, statistics.messages, statistics.bytes, statistics.series),
+        (0, 0, 0, 0)
+    );
     assert_eq!(bench.hub.next_at(&bench.storage, Work::Expiry).unwrap(), None);
     let rows = bench.storage.range(&[], &[u8::MAX], 100).unwrap();
     assert!(rows.iter().all(|(key, _)| key.len() < 16), "only counters are left: {rows:?}");
@@ -159,8 +168,12 @@ fn everything_expires_and_erasure_requests_last() {
 fn an_order_is_for_one_hub_and_a_fresh_challenge() {
     let member = key(1);
     let mut bench = Bench::with_member(&member);
-    let Response::Info(info) = bench.send(&party(0), &wire::encode(&Request::Info)) else { panic!("no info") };
-    let order = |hub, challenge| wire::encode(&Request::Order(Order::sign(&member, hub, challenge, Action::Close).unwrap()));
+    let Response::Info(info) = bench.send(&party(0), &wire::encode(&Request::Info)) else {
+        panic!("no info")
+    };
+    let order = |hub, challenge| {
+        wire::encode(&Request::Order(Order::sign(&member, hub, challenge, Action::Close).unwrap()))
+    };
     assert_eq!(bench.send(&party(0), &order(node(&key(9)), info.challenge)), denied(Denial::Illegal));
     bench.wait(HUB_CHALLENGE_TTL_MS + 1);
     let mut renewed = info.challenge;
@@ -183,7 +196,8 @@ fn a_flood_uses_up_no_budget_of_a_member_or_of_another_party() {
     assert_eq!(bench.put(1, &key(4), &member, message(1)), DONE);
     assert_eq!(bench.drain(&member, &member), [message(1)], "from the flooding address");
 
-    let reply = Action::Reply { conversation: key(4).public(), message: message_of(1, 256 * 1024), erasure: false };
+    let reply =
+        Action::Reply { conversation: key(4).public(), message: message_of(1, 256 * 1024), erasure: false };
     let mut forged = bench.signed(&member, reply);
     *forged.last_mut().unwrap() ^= 1;
     let answers: Vec<_> = (0..100).map(|_| bench.send(&party(2), &forged)).collect();
@@ -225,7 +239,8 @@ fn a_members_only_hub_serves_admitted_nodes_within_a_daily_budget() {
     (settings.members_only, settings.finds_per_day, settings.puts_per_day) = (true, 1, 1);
     let from = Contact { node: node(&employer), ..party(1) };
     let put = |n, member| Action::Put { member, message: message(n) };
-    let find = |bench: &mut Bench, key| bench.hub.charge_find(&mut bench.storage, bench.now, &node(key)).unwrap();
+    let find =
+        |bench: &mut Bench, key| bench.hub.charge_find(&mut bench.storage, bench.now, &node(key)).unwrap();
     for view in [member.public(), key(9).public()] {
         assert_eq!(bench.order_from(&from, &conversation, put(1, view)), denied(Denial::NotMember));
     }

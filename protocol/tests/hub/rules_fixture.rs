@@ -76,7 +76,11 @@ pub fn series(view: &SecretKey, now: Timestamp, days: u64) -> Series {
 }
 
 pub fn deposit(series: &Series) -> Action {
-    Action::Deposit { leases: series.leases[0].clone(), tombstones: series.tombstones.clone(), standby_for: None }
+    Action::Deposit {
+        leases: series.leases[0].clone(),
+        tombstones: series.tombstones.clone(),
+        standby_for: None,
+    }
 }
 
 pub fn opening(view: &SecretKey, code: &str) -> Action {

@@ -52,7 +52,8 @@ fn a_deposit_is_for_this_hub_and_signer_and_never_goes_back() {
     bench.order(&member, Action::Withdraw(old.tombstones.clone()));
     assert_eq!(bench.status(&member).series, new.first().sequence());
 
-    let Response::Withdrawn(confirmation) = bench.order(&member, Action::Withdraw(new.tombstones.clone())) else {
+    let Response::Withdrawn(confirmation) = bench.order(&member, Action::Withdraw(new.tombstones.clone()))
+    else {
         panic!("not confirmed")
     };
     assert_eq!(confirmation.body().tombstone, new.tombstones.all()[0].id());
@@ -77,7 +78,12 @@ fn after_a_start_withdrawals_count_first_and_current_leases_come_again() {
     let (withdrawn, ceiling) = (key(12).public(), bench.now.unix_ms() + 100);
     let mut views = Vec::new();
     while bench.hub.next_at(&bench.storage, Work::Leases).unwrap().unwrap() <= bench.now {
-        let leases = bench.hub.announcements(&mut bench.storage, bench.now, &|view| if *view == withdrawn { ceiling } else { 0 }, 2);
+        let leases = bench.hub.announcements(
+            &mut bench.storage,
+            bench.now,
+            &|view| if *view == withdrawn { ceiling } else { 0 },
+            2,
+        );
         views.extend(leases.unwrap().iter().map(|lease| lease.body().view()));
     }
     assert!(views.len() == 4 && !views.contains(&withdrawn), "{views:?}");
@@ -91,7 +97,10 @@ fn a_standby_announces_only_while_the_first_hub_has_been_silent_for_six_hours() 
     let end = bench.now.plus_ms(30 * DAY_MS);
     let series = plan(&member, &[first.clone(), node(&hub_key())], end).sign(&member, bench.now).unwrap();
     let (leases, standby_for) = (series.leases[1].clone(), Some(HubAddress::of(first.clone())));
-    bench.order(&member, Action::Deposit { leases: leases.clone(), tombstones: series.tombstones, standby_for });
+    bench.order(
+        &member,
+        Action::Deposit { leases: leases.clone(), tombstones: series.tombstones, standby_for },
+    );
     let probe = |bench: &mut Bench, hours: u64, answered| {
         bench.wait(hours * HOUR_MS);
         assert_eq!(bench.hub.due_probes(&mut bench.storage, bench.now, 10).unwrap().len(), 1);

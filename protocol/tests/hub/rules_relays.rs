@@ -26,8 +26,17 @@ fn inquiry(member: &SecretKey, searcher: &SecretKey) -> Signed<Inquiry> {
     let lease = series(member, start(), 7).leases[0].all()[0].clone();
     let skills = vec![lease.body().content().claims()[0].skill().clone()];
     let terms = Undertaking { purpose: "a job".into(), retention_days: 30, contact: "hr@example.org".into() };
-    let inquiry = Inquiry::new(searcher.public(), &lease, skills, terms, Nonce([8; 32]), start(), start().plus_ms(5000));
-    let invitation = Invitation { node: node(searcher), role: ROLE.into(), text: String::new(), organisation: None };
+    let inquiry = Inquiry::new(
+        searcher.public(),
+        &lease,
+        skills,
+        terms,
+        Nonce([8; 32]),
+        start(),
+        start().plus_ms(5000),
+    );
+    let invitation =
+        Invitation { node: node(searcher), role: ROLE.into(), text: String::new(), organisation: None };
     Signed::sign(inquiry.unwrap().inviting(invitation, start().plus_ms(7 * DAY_MS)).unwrap(), searcher)
 }
 
@@ -51,7 +60,10 @@ fn a_plain_inquiry_is_sealed_on_arrival() {
     let [sealed] = fetched.as_slice() else { panic!("{} messages", fetched.len()) };
     let opened = sealed.open(&member).unwrap();
     let bytes = Request::Inquire(inquiry(&member, &searcher)).encode();
-    assert_eq!((opened.from, opened.body), (hub_key().public(), Body::Unsealed { node: node(&searcher), bytes }));
+    assert_eq!(
+        (opened.from, opened.body),
+        (hub_key().public(), Body::Unsealed { node: node(&searcher), bytes })
+    );
     bench.wait(10 * DAY_MS);
     assert_eq!(arrive(&mut bench, &member), Some(Response::Refused(Refusal::NotCurrent)));
 }
@@ -62,18 +74,28 @@ fn relayed_requests_leave_in_order_until_they_are_answered() {
     let mut bench = Bench::with_member(&member);
     let asked = inquiry(&member, &searcher);
     let letters = [1, 2].map(|number| {
-        let letter = Letter::write(&asked, member.public(), number, start(), Tidings::Wrote { text: "Hello".into() });
-        Request::Letter { letter: Box::new(Signed::sign(letter.unwrap(), &member)), disclosure: None }.encode()
+        let letter =
+            Letter::write(&asked, member.public(), number, start(), Tidings::Wrote { text: "Hello".into() });
+        Request::Letter { letter: Box::new(Signed::sign(letter.unwrap(), &member)), disclosure: None }
+            .encode()
     });
     let relay = |request: &[u8]| Action::Relay { to: node(&searcher), request: request.to_vec() };
-    let due = |bench: &mut Bench| -> Vec<Relay> { bench.hub.due_relays(&mut bench.storage, bench.now, 10).unwrap() };
+    let due = |bench: &mut Bench| -> Vec<Relay> {
+        bench.hub.due_relays(&mut bench.storage, bench.now, 10).unwrap()
+    };
     assert_eq!(bench.order(&key(9), relay(&letters[0])), denied(Denial::NotMember));
-    assert_eq!(bench.order(&member, relay(&Request::Fetch { ids: Vec::new() }.encode())), denied(Denial::Illegal));
+    assert_eq!(
+        bench.order(&member, relay(&Request::Fetch { ids: Vec::new() }.encode())),
+        denied(Denial::Illegal)
+    );
     for letter in [&letters[0], &letters[1], &letters[0]] {
         assert_eq!(bench.order(&member, relay(letter)), DONE);
     }
     let first = due(&mut bench).remove(0);
-    bench.hub.relayed(&mut bench.storage, bench.now, &first, &Response::Refused(Refusal::Busy).encode()).unwrap();
+    bench
+        .hub
+        .relayed(&mut bench.storage, bench.now, &first, &Response::Refused(Refusal::Busy).encode())
+        .unwrap();
     assert_eq!(due(&mut bench), []);
     bench.wait(HOUR_MS);
     assert_eq!(due(&mut bench), [first]);
@@ -88,8 +110,12 @@ fn relayed_requests_leave_in_order_until_they_are_answered() {
     }
     assert_eq!(bench.order(&member, relay(&letters[0])), DONE);
     assert_eq!(due(&mut bench), []);
-    let bodies: Vec<_> = bench.drain(&member, &member).iter().map(|one| one.open(&member).unwrap().body).collect();
-    assert_eq!(bodies, letters.map(|letter| Body::Response { request: Id::of(&letter), bytes: received.clone() }));
+    let bodies: Vec<_> =
+        bench.drain(&member, &member).iter().map(|one| one.open(&member).unwrap().body).collect();
+    assert_eq!(
+        bodies,
+        letters.map(|letter| Body::Response { request: Id::of(&letter), bytes: received.clone() })
+    );
 }
 
 #[derive(Serialize, Deserialize)]
@@ -106,7 +132,10 @@ fn only_members_have_only_applications_and_adverts_forwarded() {
     let mut bench = Bench::with_member(&member);
     let (advert, other) = (extension::request(&Named::<true>(0)), extension::request(&Named::<false>(0)));
     let forward = |request: &[u8]| Action::Forward { to: to.clone(), request: request.to_vec() };
-    assert_eq!(bench.next(&member, forward(&advert)), Next::Forward { to: to.clone(), request: advert.clone() });
+    assert_eq!(
+        bench.next(&member, forward(&advert)),
+        Next::Forward { to: to.clone(), request: advert.clone() }
+    );
     assert_eq!(bench.order(&member, forward(&other)), denied(Denial::Illegal));
     assert_eq!(bench.order(&key(9), forward(&advert)), denied(Denial::NotMember));
     assert_eq!(bench.next(&member, Action::Locate(to.clone())), Next::Locate(to.clone()));

@@ -42,7 +42,8 @@ fn skill() -> SkillId {
 }
 
 fn plan(hubs: u8, end: Timestamp) -> Plan {
-    let drafted = Content::draft(&[], &[(skill(), Level::MIN)], Terms::default(), &Vocabulary::sample(), &view());
+    let drafted =
+        Content::draft(&[], &[(skill(), Level::MIN)], Terms::default(), &Vocabulary::sample(), &view());
     Plan::new(drafted.unwrap().0, (0..hubs).map(|hub| NodeId::of(&key(10 + hub).public())).collect(), end)
 }
 
@@ -69,7 +70,10 @@ fn ninety_days_are_thirty_leases_for_each_hub() {
         assert_eq!(leases.all().len(), 30);
         for (lease, step) in leases.all().iter().zip(0..) {
             let (lease, issued) = (lease.body(), NOW.plus_ms(1000 + step * SERIES_STEP_MS));
-            assert_eq!((lease.issued(), lease.expires()), (issued, issued.plus_ms(LEASE_MAX_MS).min(day(90))));
+            assert_eq!(
+                (lease.issued(), lease.expires()),
+                (issued, issued.plus_ms(LEASE_MAX_MS).min(day(90)))
+            );
             assert_eq!(lease.sequence(), NOW.unix_ms() + 2 * step + rank);
             assert_eq!((hub_of(lease), lease.present()), (Some(hub), Present::Ask));
             assert!(signed_at(lease).since_ms(NOW) < SEQUENCE_SPAN);

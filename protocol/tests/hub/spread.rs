@@ -19,8 +19,8 @@ use knackmesh_protocol::{
     limits::{HOSTED_PART, LEASE_MAX_MS, SERIES_STEP_MS, TOMBSTONE_SERIES_PER_OFFER},
     message::{Frame, Item, Refusal, Replica},
     peer::{
-        Change, ChannelId, Contact, GossipId, Identity, Index, Input, Keeping, Lent, Memory, Nominated, Output,
-        Peer, Verdict, Wallet,
+        Change, ChannelId, Contact, GossipId, Identity, Index, Input, Keeping, Lent, Memory, Nominated,
+        Output, Peer, Verdict, Wallet,
     },
     query::Query,
     signed::Signed,
@@ -61,10 +61,18 @@ fn summary(view: &SecretKey, sequence: u64, issued: Timestamp, lease_ms: u64) ->
     summary_of(&[0], view, sequence, issued, lease_ms)
 }
 
-fn summary_of(skills: &[usize], view: &SecretKey, sequence: u64, issued: Timestamp, lease_ms: u64) -> Signed<Summary> {
-    let bare: Vec<_> = skills.iter().map(|n| (format!("urn:skill:s{n}").parse().unwrap(), Level::MIN)).collect();
+fn summary_of(
+    skills: &[usize],
+    view: &SecretKey,
+    sequence: u64,
+    issued: Timestamp,
+    lease_ms: u64,
+) -> Signed<Summary> {
+    let bare: Vec<_> =
+        skills.iter().map(|n| (format!("urn:skill:s{n}").parse().unwrap(), Level::MIN)).collect();
     let (content, _) = Content::draft(&[], &bare, Terms::default(), &VOCABULARY, view).unwrap();
-    let consent = Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, lease_ms).unwrap(), view);
+    let consent =
+        Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, lease_ms).unwrap(), view);
     Signed::sign(Summary::new(&consent, sequence, Reach::Direct(node_id(0)), issued).unwrap(), view)
 }
 
@@ -135,7 +143,8 @@ impl Network {
 
     fn add(&mut self, is_new: bool, keeping: Keeping) -> usize {
         let at = self.nodes.len();
-        let identity = Identity { root: key(2, at), view: key(3, at), node: key(1, at), node_id: node_id(at) };
+        let identity =
+            Identity { root: key(2, at), view: key(3, at), node: key(1, at), node_id: node_id(at) };
         self.nodes.push(Node {
             peer: Peer::new(identity, [7; 32], Memory::default(), self.now).keeping(keeping),
             shelf: Shelf::default(),
@@ -168,7 +177,8 @@ impl Network {
     fn handle(&mut self, at: usize, input: Input) -> Vec<Output> {
         let Node { peer, shelf, .. } = &mut self.nodes[at];
         let (trust, known) = (TrustList::default(), Known::new());
-        let lent = Lent { index: &*shelf, wallet: &*shelf, trust: &trust, known: &known, vocabulary: &VOCABULARY };
+        let lent =
+            Lent { index: &*shelf, wallet: &*shelf, trust: &trust, known: &known, vocabulary: &VOCABULARY };
         let outputs = peer.handle(self.now, input, &lent);
         self.persist(at, &outputs);
         outputs
@@ -178,7 +188,9 @@ impl Network {
         let Node { shelf, withdrawals, .. } = &mut self.nodes[at];
         for output in outputs {
             match output {
-                Output::Persist(Change::Keep(Item::Summary(one))) => drop(shelf.0.insert(one.body().view(), one.clone())),
+                Output::Persist(Change::Keep(Item::Summary(one))) => {
+                    drop(shelf.0.insert(one.body().view(), one.clone()))
+                }
                 Output::Persist(Change::Keep(item)) => drop(shelf.0.remove(&item.view())),
                 Output::Persist(Change::Forget(view)) => {
                     shelf.0.remove(view);
@@ -210,7 +222,9 @@ impl Network {
                     }
                 };
                 let Some((topic, bytes)) = spread else { continue };
-                for to in self.nodes[at].links.iter().filter(|to| self.nodes[**to].peer.topics().contains(&topic)) {
+                for to in
+                    self.nodes[at].links.iter().filter(|to| self.nodes[**to].peer.topics().contains(&topic))
+                {
                     let (from, topic, bytes) = (NODE_IDS[at].clone().into(), topic.clone(), bytes.clone());
                     inputs.push_back((*to, Input::Gossip { message: GossipId(0), from, topic, bytes }));
                 }
@@ -296,7 +310,10 @@ impl Network {
     /// A stranger's gossip.
     fn tell(&mut self, at: usize, party: usize, item: &Item) {
         let from = NodeId::from_bytes(party.to_be_bytes().to_vec()).unwrap().into();
-        self.handle(at, Input::Gossip { message: GossipId(0), from, topic: item.topic(), bytes: item.encode() });
+        self.handle(
+            at,
+            Input::Gossip { message: GossipId(0), from, topic: item.topic(), bytes: item.encode() },
+        );
     }
 
     fn shows(&self, at: usize, view: &SecretKey) -> bool {
@@ -315,7 +332,8 @@ static NODE_IDS: LazyLock<Vec<NodeId>> = LazyLock::new(|| (0..8).map(node_id).co
 fn days_found(tombstones: usize) -> Vec<u64> {
     let (view, mut network) = (person(0), Network::new());
     let leases = Leases::try_from((0..30).map(|step| lease(&view, step)).collect::<Vec<_>>()).unwrap();
-    let [hub, standby, other, released] = [true, true, true, false].map(|is_new| network.add(is_new, Keeping::default()));
+    let [hub, standby, other, released] =
+        [true, true, true, false].map(|is_new| network.add(is_new, Keeping::default()));
     network.link(standby, other);
     network.link(other, released);
     if tombstones == 0 {
@@ -396,7 +414,12 @@ fn nodes_without_series_say_nothing_and_a_newcomer_is_offered_all() {
     assert_eq!(network.nodes[late].asked, before + 1, "one request while nothing differs");
 }
 
-fn offer(series: &mut Withdrawals, disk: &mut Disk, party: u8, offered: Vec<Tombstones>) -> Result<withdrawals::Response, Refusal> {
+fn offer(
+    series: &mut Withdrawals,
+    disk: &mut Disk,
+    party: u8,
+    offered: Vec<Tombstones>,
+) -> Result<withdrawals::Response, Refusal> {
     let from: Contact = NodeId::from_bytes(vec![party]).unwrap().into();
     series.respond(START, &from, &withdrawals::Request::Offer(offered), disk)
 }
@@ -422,8 +445,13 @@ fn a_series_that_is_cut_short_or_has_not_begun_replaces_no_longer_one() {
 #[test]
 fn a_flood_of_series_gives_way_to_other_parties_and_to_members() {
     let (mut series, mut disk) = (Withdrawals::new(Vec::new(), 0, START).with_room(6), Disk::default());
-    let of = |people: std::ops::Range<usize>| people.map(|n| Tombstones::sign(&person(n), 1, START, day(1))).collect::<Vec<_>>();
-    assert_eq!(offer(&mut series, &mut disk, 1, of(0..TOMBSTONE_SERIES_PER_OFFER + 1)), Err(Refusal::Malformed));
+    let of = |people: std::ops::Range<usize>| {
+        people.map(|n| Tombstones::sign(&person(n), 1, START, day(1))).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        offer(&mut series, &mut disk, 1, of(0..TOMBSTONE_SERIES_PER_OFFER + 1)),
+        Err(Refusal::Malformed)
+    );
     assert_eq!(offer(&mut series, &mut disk, 1, of(0..10)), Ok(withdrawals::Response::Full));
     assert_eq!(offer(&mut series, &mut disk, 2, of(20..22)), Ok(withdrawals::Response::Taken));
     series.take(START, &of(30..31)[0], &mut disk);
@@ -462,7 +490,11 @@ fn a_hub_places_its_members_within_a_keepers_rate_limit_and_again_for_the_next_d
     (0..MEMBERS).for_each(|number| network.host(hub, &lease(&person(number), 1)));
     for _ in 0..7 {
         network.run(10);
-        assert_eq!(network.nodes[keeper].peer.summaries(), MEMBERS, "no refusal costs a member the former lease");
+        assert_eq!(
+            network.nodes[keeper].peer.summaries(),
+            MEMBERS,
+            "no refusal costs a member the former lease"
+        );
     }
     assert!(network.nodes[keeper].shelf.0.values().all(|lease| lease.body().issued() == day(3)));
 
@@ -492,7 +524,8 @@ fn long_five_thousand_members_with_eight_skills_are_placed_in_four_hours() {
 fn a_hub_that_restarts_after_a_lease_ended_shows_the_next_one() {
     let (view, mut network) = (person(0), Network::new());
     let hub = network.add(true, Keeping::default());
-    let identity = Identity { root: key(2, hub), view: key(3, hub), node: key(1, hub), node_id: node_id(hub) };
+    let identity =
+        Identity { root: key(2, hub), view: key(3, hub), node: key(1, hub), node_id: node_id(hub) };
     let memory = Memory { items: vec![Item::Summary(lease(&view, 0))], ..Memory::default() };
     network.now = day(9);
     network.nodes[hub].peer = Peer::new(identity, [7; 32], memory, network.now);
@@ -505,7 +538,8 @@ fn a_hub_that_restarts_after_a_lease_ended_shows_the_next_one() {
 fn members_follow_a_cell_that_is_split() {
     let mut network = Network::new();
     let hub = network.add(true, Keeping::default());
-    let keeping = Keeping { replica: Some(Replica::Cells), split_above: 8, merge_below: 2, ..Keeping::default() };
+    let keeping =
+        Keeping { replica: Some(Replica::Cells), split_above: 8, merge_below: 2, ..Keeping::default() };
     let keeper = network.add(false, keeping);
     network.link(hub, keeper);
     (0..24).for_each(|number| network.host(hub, &lease(&person(number), 0)));
@@ -532,7 +566,9 @@ fn a_full_node_keeps_a_share_for_hubs_and_a_hub_keeps_all_its_members() {
         let item = plain(number);
         [unmarked, other, hub].into_iter().for_each(|at| network.tell(at, number, &item));
     }
-    let shown = |network: &Network, at, people: std::ops::Range<usize>| people.filter(|n| network.shows(at, &person(*n))).count();
+    let shown = |network: &Network, at, people: std::ops::Range<usize>| {
+        people.filter(|n| network.shows(at, &person(*n))).count()
+    };
     assert_eq!([unmarked, other, hub].map(|at| shown(&network, at, 0..40)), [1, ROOM / HOSTED_PART, 40]);
     // A second hub gets half of that share, and nothing of the others' room.
     (40..80).for_each(|number| network.tell(other, 1, &Item::Summary(lease(&person(number), 0))));

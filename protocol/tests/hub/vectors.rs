@@ -45,7 +45,9 @@ fn outcome(case: &Value) -> Value {
         return json!({ "conversation": hex(key.public().as_bytes()) });
     }
     if let Some(sealed) = case.get("sealed") {
-        return match Sealed::from_bytes(bytes(sealed)).and_then(|sealed| sealed.open(&secret(&case["secret"]))) {
+        return match Sealed::from_bytes(bytes(sealed))
+            .and_then(|sealed| sealed.open(&secret(&case["secret"])))
+        {
             Ok(message) => json!({ "message": hex(&wire::encode(&message)) }),
             Err(_) => json!({ "error": "illegal" }),
         };
@@ -91,16 +93,18 @@ fn cases() -> Vec<(&'static str, Value)> {
     let late = json!({ "at_ms": HUB_CHALLENGE_TTL_MS + 1, "request": open["request"] });
     let steps = |description: &str, steps: Value| json!({ "description": description, "steps": steps });
 
-    let sealed = Sealed::new(&key(2), member, conversation, Vec::new(), Body::Request(b"request".to_vec())).unwrap();
+    let sealed =
+        Sealed::new(&key(2), member, conversation, Vec::new(), Body::Request(b"request".to_vec())).unwrap();
     let mut flipped = sealed.as_bytes().to_vec();
     flipped[100] ^= 1;
-    let opened = |description: &str, receiver: u8, sealed: &[u8]| {
-        json!({ "description": description, "secret": hex(&[receiver; 32]), "sealed": hex(sealed) })
-    };
+    let opened = |description: &str, receiver: u8, sealed: &[u8]| json!({ "description": description, "secret": hex(&[receiver; 32]), "sealed": hex(sealed) });
     let derived = json!({ "description": "the key of a conversation", "secret": hex(&[2; 32]), "inquiry": hex(&[7; 32]) });
     vec![
         ("conversation-key", derived),
-        ("sealed", opened("a request, sealed by the key whose seed is the byte 02, 32 times", 1, sealed.as_bytes())),
+        (
+            "sealed",
+            opened("a request, sealed by the key whose seed is the byte 02, 32 times", 1, sealed.as_bytes()),
+        ),
         ("bad-sealed-bit", opened("one bit is flipped", 1, &flipped)),
         ("bad-sealed-receiver", opened("it is for somebody else", 5, sealed.as_bytes())),
         ("bad-sealed-size", opened("its length is no size class", 1, &sealed.as_bytes()[..128])),
@@ -109,7 +113,15 @@ fn cases() -> Vec<(&'static str, Value)> {
             "delivery",
             steps(
                 "a message waits until it is acknowledged, and its repeat is not delivered",
-                json!([open, put(0, 1), fetch(0, 1), fetch(0, 1), acknowledge, put(DAY_MS, 1), fetch(DAY_MS, 1)]),
+                json!([
+                    open,
+                    put(0, 1),
+                    fetch(0, 1),
+                    fetch(0, 1),
+                    acknowledge,
+                    put(DAY_MS, 1),
+                    fetch(DAY_MS, 1)
+                ]),
             ),
         ),
         (
@@ -121,13 +133,22 @@ fn cases() -> Vec<(&'static str, Value)> {
         ),
         (
             "established",
-            steps("a reply lifts the limit of size", json!([open, large, reply(1, false), large, fetch(0, 4)])),
+            steps(
+                "a reply lifts the limit of size",
+                json!([open, large, reply(1, false), large, fetch(0, 4)]),
+            ),
         ),
         (
             "erasure",
             steps(
                 "an erasure request outlives the mailbox",
-                json!([open, reply(1, false), reply(2, true), order(0, 1, Action::Close), fetch(300 * DAY_MS, 4)]),
+                json!([
+                    open,
+                    reply(1, false),
+                    reply(2, true),
+                    order(0, 1, Action::Close),
+                    fetch(300 * DAY_MS, 4)
+                ]),
             ),
         ),
         (
@@ -163,7 +184,11 @@ fn the_files_are_the_cases_with_their_outcomes() {
     }
     assert_eq!(fs::read_dir(&folder).unwrap().count(), written.len());
     for (path, text) in written {
-        assert!(fs::read_to_string(&path).unwrap() == text, "{} changed; KNACK_BLESS=1 rewrites it", path.display());
+        assert!(
+            fs::read_to_string(&path).unwrap() == text,
+            "{} changed; KNACK_BLESS=1 rewrites it",
+            path.display()
+        );
     }
 }
 
@@ -188,7 +213,8 @@ fn every_wire_type_is_as_the_schema_says() {
     let (leases, tombstones) = (series.leases[0].clone(), series.tombstones.clone());
     let mut bench = Bench::new();
     let (info, mut samples) = (bench.hub.info(start()), Vec::new());
-    let mut responses = vec![Response::Info(info.clone()), Response::Forwarded(vec![1]), Response::Addresses(Vec::new())];
+    let mut responses =
+        vec![Response::Info(info.clone()), Response::Forwarded(vec![1]), Response::Addresses(Vec::new())];
     for action in [
         opening(&view, ""),
         Action::Status,
@@ -222,7 +248,8 @@ fn every_wire_type_is_as_the_schema_says() {
         Body::Response { request: id, bytes: vec![1] },
         Body::Unsealed { node: to, bytes: vec![1] },
     ] {
-        let message = Sealed::new(&view, member, member, vec![address.clone()], body).unwrap().open(&view).unwrap();
+        let message =
+            Sealed::new(&view, member, member, vec![address.clone()], body).unwrap().open(&view).unwrap();
         samples.push(("mailbox-message", wire::encode(&message)));
     }
     samples.push(("withdrawals-request", wire::encode(&withdrawals::Request::Offer(vec![tombstones]))));

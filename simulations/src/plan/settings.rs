@@ -51,7 +51,11 @@ pub(super) fn read(text: &str) -> Result<File, PlanError> {
             let position = super::sense::position(text, "fidelity");
             let name =
                 table.get("fidelity").map(|value| value.to_string().replace('"', "")).unwrap_or_default();
-            return Err(error::unknown_name(position, name, vec!["full".into(), "overlay".into(), "hubs".into()]));
+            return Err(error::unknown_name(
+                position,
+                name,
+                vec!["full".into(), "overlay".into(), "hubs".into()],
+            ));
         }
     };
     read.map_err(|e| not_modelled(error::of_toml(text, &e), &table))

@@ -48,11 +48,15 @@ impl From<Denial> for Error {
             Denial::Stale | Denial::Busy => (Exit::Network, "try again in a few minutes", Code::HUB_BUSY),
             Denial::Full => (Exit::Network, "try again later, or tell its operator", Code::HUB_FULL),
             Denial::TooLarge => (Exit::Refused, "send less", Code::HUB_TOO_LARGE),
-            Denial::Code => (Exit::Refused, "copy the whole code or link, or ask for a new one", Code::HUB_CODE),
+            Denial::Code => {
+                (Exit::Refused, "copy the whole code or link, or ask for a new one", Code::HUB_CODE)
+            }
             Denial::NotMember => (Exit::Refused, "ask its operator for an invitation", Code::HUB_NOT_MEMBER),
             Denial::Unsupported => (Exit::Refused, "ask its operator", Code::HUB_UNSUPPORTED),
             Denial::Unreachable => (Exit::Network, "try again later", Code::PEER_UNREACHABLE),
-            _ => (Exit::Refused, "check your clock with `knack doctor`, and upgrade knack", Code::HUB_ILLEGAL),
+            _ => {
+                (Exit::Refused, "check your clock with `knack doctor`, and upgrade knack", Code::HUB_ILLEGAL)
+            }
         };
         Error::new(exit, denial.to_string(), hint).with_code(code)
     }
@@ -128,9 +132,19 @@ pub(crate) enum Change {
     /// The hub carried out an order.
     Contact,
     /// The hub described itself.
-    Described { addresses: Vec<String>, name: String, contact: String },
-    Offers { members_only: bool, mail: bool },
-    Mail { address: String, confirmed: bool },
+    Described {
+        addresses: Vec<String>,
+        name: String,
+        contact: String,
+    },
+    Offers {
+        members_only: bool,
+        mail: bool,
+    },
+    Mail {
+        address: String,
+        confirmed: bool,
+    },
     Lost(bool),
     Leave,
     Forget,

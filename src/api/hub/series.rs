@@ -120,7 +120,12 @@ methods! {
 impl HubReceipt {
     pub(crate) fn of(hub: &Membership, confirmed: &[NodeId]) -> Self {
         let node = &hub.hub.node;
-        HubReceipt { node: node.to_string(), label: hub.label(), confirmed: confirmed.contains(node), trouble: None }
+        HubReceipt {
+            node: node.to_string(),
+            label: hub.label(),
+            confirmed: confirmed.contains(node),
+            trouble: None,
+        }
     }
 }
 
@@ -154,10 +159,13 @@ impl Withdrawal {
 impl Duties {
     /// Whether some hub has yet to confirm something.
     pub fn is_pending(&self) -> bool {
-        let lacks_leases = |series: &SignedSeries| series.hubs.iter().any(|hub| !series.confirmed.contains(hub));
-        let lacks_tombstones =
-            |withdrawal: &Withdrawal| self.hubs.iter().any(|hub| !withdrawal.confirmed.contains(&hub.hub.node));
-        self.series.as_ref().is_some_and(lacks_leases) || self.withdrawal.as_ref().is_some_and(lacks_tombstones)
+        let lacks_leases =
+            |series: &SignedSeries| series.hubs.iter().any(|hub| !series.confirmed.contains(hub));
+        let lacks_tombstones = |withdrawal: &Withdrawal| {
+            self.hubs.iter().any(|hub| !withdrawal.confirmed.contains(&hub.hub.node))
+        };
+        self.series.as_ref().is_some_and(lacks_leases)
+            || self.withdrawal.as_ref().is_some_and(lacks_tombstones)
     }
 }
 

@@ -117,15 +117,21 @@ impl CertificateSource {
         ];
         let is_under = |zone: &&str| format!(".{domain}").ends_with(&format!(".{zone}"));
         let is_private = !domain.contains('.') || RESERVED.iter().any(is_under);
-        let is_lets_encrypt = matches!(self, CertificateSource::Acme { directory, .. } if directory == LETS_ENCRYPT);
-        (is_private && is_lets_encrypt)
-            .then(|| format!("{domain} is not a public domain, so no certificate is ordered from Let's Encrypt"))
+        let is_lets_encrypt =
+            matches!(self, CertificateSource::Acme { directory, .. } if directory == LETS_ENCRYPT);
+        (is_private && is_lets_encrypt).then(|| {
+            format!("{domain} is not a public domain, so no certificate is ordered from Let's Encrypt")
+        })
     }
 }
 
 impl From<CertificateError> for Error {
     fn from(e: CertificateError) -> Self {
-        Error::new(Exit::Failed, e.to_string(), "name readable PEM files, such as fullchain.pem and privkey.pem")
+        Error::new(
+            Exit::Failed,
+            e.to_string(),
+            "name readable PEM files, such as fullchain.pem and privkey.pem",
+        )
     }
 }
 
@@ -228,7 +234,8 @@ mod tests {
 
     #[test]
     fn the_settings_name_exactly_one_source() {
-        let (loopback, anywhere) = (SocketAddr::from(([127, 0, 0, 1], 8080)), SocketAddr::from(([0; 4], 8080)));
+        let (loopback, anywhere) =
+            (SocketAddr::from(([127, 0, 0, 1], 8080)), SocketAddr::from(([0; 4], 8080)));
         let files = CertificateSource::Files { cert: "a.pem".into(), key: "b.pem".into() };
         for source in [CertificateSource::lets_encrypt(), files.clone(), CertificateSource::Proxy] {
             assert_eq!(CertificateSource::of(&source.settings(loopback)).ok(), Some(source));

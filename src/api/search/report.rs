@@ -18,7 +18,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::confirmation;
-use crate::api::{ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, publication::certified::title_among, rfc3339, schemas};
+use crate::api::{
+    ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, publication::certified::title_among, rfc3339,
+    schemas,
+};
 
 /// The outcome of a query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]

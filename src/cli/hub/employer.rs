@@ -53,7 +53,10 @@ impl Args {
             let joined = joined?;
             screen.show(&joined, || {
                 data!("joined: {}", label(&joined));
-                screen.say("searches and saved jobs now ask this hub too; do not pass its members' profiles on");
+                screen.say(
+                    "searches and saved jobs now ask this hub too; do not pass its members' profiles on",
+                );
+                screen.say("next: `knack up`, unless your node runs, then `knack query`");
             });
         }
         Ok(ExitCode::SUCCESS)

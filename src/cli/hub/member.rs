@@ -37,7 +37,8 @@ impl Use {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let mut request = UseHub::new(self.hub.join(" "));
         if let Some(address) = self.mail {
-            request = request.with_mail(if address == "none" { String::new() } else { address }, self.language);
+            request =
+                request.with_mail(if address == "none" { String::new() } else { address }, self.language);
         }
         let progress = screen.progress("asking the hub");
         let joined = client(home).hub().use_hub(&request).await;
@@ -141,13 +142,25 @@ impl Leave {
 
 /// A hub's line in `knack status` and `knack hub list`.
 pub(in crate::cli) fn print(hub: &HubRow) {
-    let contact = hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
+    let contact =
+        hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
     let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.label);
     match hub.closes {
         Some(at) => data!("left       {label}; its mailbox is emptied until {}", instant(at)),
-        None if hub.lost => data!("{role}    {label} no longer has your mailbox: `knack hub use` opens it again"),
+        None if hub.lost => {
+            data!("{role}    {label} no longer has your mailbox: `knack hub use` opens it again")
+        }
         None if hub.silent => data!("{role}    {label}, silent: {contact}"),
         None => data!("{role}    {label}, {contact}"),
+    }
+}
+
+/// Exchanges messages with the hubs, and says what failed.
+pub(in crate::cli) async fn catch_up(home: &Home, screen: &Screen) {
+    // What the home has is shown all the same.
+    let troubles = client(home).hub().catch_up().await.unwrap_or_else(|error| vec![error.message]);
+    for trouble in troubles {
+        screen.say(&format!("{trouble}; `knack up` keeps trying"));
     }
 }
 
@@ -165,7 +178,9 @@ pub(in crate::cli) fn dialled_by(command: &str) -> Option<&'static str> {
 pub(in crate::cli) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
     // The command reports a home that cannot be read.
     if client(home).hub().is_member().await.unwrap_or(false) {
-        screen.say(&format!("not through your hub: your node connects directly to {whom}, who can see its IP address"));
+        screen.say(&format!(
+            "not through your hub: your node connects directly to {whom}, who can see its IP address"
+        ));
     }
 }
 

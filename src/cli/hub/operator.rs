@@ -7,7 +7,12 @@ use serde_json::json;
 
 use crate::{
     api::hub::site::InvitationLink,
-    cli::{Outcome, Screen, client, invite::qr_code, lasting_ms, screen::{counted, instant}},
+    cli::{
+        Outcome, Screen, client,
+        invite::qr_code,
+        lasting_ms,
+        screen::{counted, instant},
+    },
     home::Home,
     hub_settings::HubSettings,
 };
@@ -19,11 +24,11 @@ use crate::{
 #[command(after_help = "\
 Examples:
   knack hub invite --uses 500 --for 30d --qr
-  knack hub invite --employer --uses 1")]
+  knack hub invite --employer")]
 pub struct Invite {
-    /// How many people may use it
-    #[arg(long, value_name = "N", default_value_t = 500, value_parser = clap::value_parser!(u32).range(1..))]
-    uses: u32,
+    /// How many people may use it [default: 500, or 1 with --employer]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    uses: Option<u32>,
 
     /// How long it is valid
     #[arg(long = "for", value_name = "DURATION", default_value = "30d", value_parser = lasting_ms)]
@@ -41,7 +46,14 @@ pub struct Invite {
 impl Invite {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let valid_for = Duration::from_millis(self.valid_ms);
-        let link = client(home).hub().invite_by_link(self.uses, valid_for, self.employer).await?;
+        let link = client(home)
+            .hub()
+            .invite_by_link(
+                self.uses.unwrap_or(if self.employer { 1 } else { 500 }),
+                valid_for,
+                self.employer,
+            )
+            .await?;
         screen.show(&link, || print_invitation(&link, self.qr, screen));
         Ok(ExitCode::SUCCESS)
     }
@@ -79,9 +91,15 @@ impl Status {
             line("mailboxes", &format!("{} of {}", status.mailboxes, status.mailboxes_max));
             line("findable", &status.series.to_string());
             line("employers", &status.employers.to_string());
-            line("messages", &format!("{}, in {} of {} MiB", status.messages, status.bytes >> 20, status.bytes_max >> 20));
+            line(
+                "messages",
+                &format!("{}, in {} of {} MiB", status.messages, status.bytes >> 20, status.bytes_max >> 20),
+            );
             line("on disk", &format!("{} MiB", status.store_bytes >> 20));
-            status.denials.iter().for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
+            status
+                .denials
+                .iter()
+                .for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
         });
         Ok(ExitCode::SUCCESS)

@@ -113,7 +113,10 @@ impl Args {
             domain: self.domain,
             contact: self.contact,
             name: self.name,
-            audience: self.members_only.then_some(Audience::Members).or(self.public.then_some(Audience::Network)),
+            audience: self
+                .members_only
+                .then_some(Audience::Members)
+                .or(self.public.then_some(Audience::Network)),
             mail: self.smtp.zip(self.mail_from).map(|(url, from)| MailSettings::smtp(url, from)),
             certificate,
             listen: self.listen,
@@ -141,13 +144,17 @@ fn next_steps(report: &SetUpReport) -> Vec<String> {
         _ => format!("open the ports {} (TCP) and {port} (TCP and UDP) in the firewall", listen.port()),
     });
     if report.needs_restart {
-        lines.push("restart the running hub: `sudo systemctl restart knackmesh-hub`, or `knack down` and `knack up`".to_owned());
+        lines.push(
+            "restart the running hub: `sudo systemctl restart knackmesh-hub`, or `knack down` and `knack up`"
+                .to_owned(),
+        );
     } else {
         let file = report.service_file.replace('\'', r"'\''");
         lines.push("start it with `knack up`, or as a service, which may use port 443:".to_owned());
         lines.push(format!("  sudo install -m 644 '{file}' /etc/systemd/system/"));
         lines.push("  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned());
     }
+    lines.push(format!("employers find the members of a public hub after `knack join {url}`"));
     lines.push("then check it with `knack doctor`; `knack hub invite` prints another invitation".to_owned());
     lines
 }

@@ -47,7 +47,9 @@ const RUNNING: &str = "{msg} {wide_bar} {percent} % ({elapsed}, {eta} left)";
 const PARTS: u64 = 1000;
 
 /// Metrics in the table; all are in `runs.csv`.
-const SHOWN: [&str; 9] = ["answered_with_hub_share", "answered_without_hub_share", 
+const SHOWN: [&str; 9] = [
+    "answered_with_hub_share",
+    "answered_without_hub_share",
     "recall_mean",
     "discoverable_p50_s",
     "messages_per_query",

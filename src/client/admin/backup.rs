@@ -54,8 +54,13 @@ impl Admin<'_> {
     /// The same backup in memory, for a download. A hub's may be larger than the memory, or than the web UI can restore.
     pub(crate) async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
         if is_hub(self.client.home()?) && self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64 {
-            let message = format!("this hub holds more than the {} MiB of a download", PAGE_BODY_BYTES_MAX >> 20);
-            return Err(Error::new(Exit::Refused, message, "write the backup to a file: `knack node backup FILE`"));
+            let message =
+                format!("this hub holds more than the {} MiB of a download", PAGE_BODY_BYTES_MAX >> 20);
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "write the backup to a file: `knack node backup FILE`",
+            ));
         }
         let in_memory = |plain: &Path, phrase| {
             let mut sealed = NamedTempFile::new().map_err(no_room)?;
@@ -85,7 +90,8 @@ impl Admin<'_> {
                 return error;
             }
             // The node answers nothing while it copies its store, and a command waits only so long.
-            let hint = format!("{}; a hub with gigabytes of messages has to be stopped for its backup", error.hint);
+            let hint =
+                format!("{}; a hub with gigabytes of messages has to be stopped for its backup", error.hint);
             Error { hint, ..error }
         });
         let Reply::Archived { path, credentials, issued } = archived? else {

@@ -111,7 +111,7 @@ impl Admin<'_> {
         for entry in invitation.split_whitespace().chain(invitation.is_empty().then_some("")) {
             let checked = check_entry(entry);
             let is_link = Hubs::is_invitation(entry);
-            if is_link || (checked.is_ok() && !entry.starts_with('/')) {
+            if is_link || (!entry.starts_with('/') && (checked.is_ok() || entry.contains(':'))) {
                 match self.client.hub().resolve(entry).await {
                     Ok((hub, _)) if hub.addresses.iter().any(|address| check_entry(address).is_ok()) => {
                         addresses.extend(hub.addresses.iter().flat_map(|address| check_entry(address)));

@@ -61,10 +61,14 @@ impl Hubs<'_> {
             checks.push(resolved);
             checks.extend(settings.https.as_ref().map(|https| certificate(home, domain, https, &condition)));
             if can_probe {
-                let (web, node) = tokio::join!(web_site(&config, &settings, &status), node_port(domain, &config.network.announce));
+                let (web, node) = tokio::join!(
+                    web_site(&config, &settings, &status),
+                    node_port(domain, &config.network.announce)
+                );
                 checks.extend([web, node]);
             } else {
-                let skipped = |check: &str| row(check, State::Skipped, "needs a running hub whose name resolves", "");
+                let skipped =
+                    |check: &str| row(check, State::Skipped, "needs a running hub whose name resolves", "");
                 checks.extend(["https", "node-port"].map(skipped));
             }
         }
@@ -93,7 +97,9 @@ fn wrong(check: &str, error: Error) -> CheckRow {
 fn allow_no_peers(checks: &mut [CheckRow], settings: &HubSettings) {
     for check in checks {
         match check.check.as_str() {
-            "peers" if check.state == State::Wrong => *check = good("peers", "none is connected at the moment"),
+            "peers" if check.state == State::Wrong => {
+                *check = good("peers", "none is connected at the moment")
+            }
             "bootstrap" if settings.audience == Audience::Members => {
                 *check = good("bootstrap", "a members-only hub needs none");
             }
@@ -142,7 +148,8 @@ async fn name(domain: &str) -> CheckRow {
         return row("name", State::Wrong, format!("{domain} does not resolve"), hint);
     };
     let found: Vec<_> = found.map(|address| address.ip()).collect();
-    let listed = format!("{domain} is {}", found.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "));
+    let listed =
+        format!("{domain} is {}", found.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "));
     if found.iter().all(|address| address.is_loopback()) {
         row("name", State::Weak, format!("{listed}, which others cannot reach"), hint)
     } else {
@@ -158,15 +165,21 @@ async fn web_site(config: &Config, settings: &HubSettings, status: &HubStatus) -
         Some(https) if https.behind_proxy => {
             format!("have the proxy pass {url} to http://{} and add X-Forwarded-For", https.listen)
         }
-        _ => "check the certificate, the DNS records and the firewall; restart the hub after a set-up".to_owned(),
+        _ => "check the certificate, the DNS records and the firewall; restart the hub after a set-up"
+            .to_owned(),
     };
     let fetched = async {
         // Many servers resolve their own name to loopback.
-        let fetcher = Fetcher::new(&FetchConfig { allow_loopback: true, ..FetchConfig::from(&config.fetch) }, None)?;
-        fetcher.get(&format!("{url}{WELL_KNOWN_PATH}"), Kind::DidConfiguration, Freshness { max_age_ms: 0 }).await
+        let fetcher =
+            Fetcher::new(&FetchConfig { allow_loopback: true, ..FetchConfig::from(&config.fetch) }, None)?;
+        fetcher
+            .get(&format!("{url}{WELL_KNOWN_PATH}"), Kind::DidConfiguration, Freshness { max_age_ms: 0 })
+            .await
     };
     match fetched.await.map(|fetched| serde_json::from_slice::<WellKnown>(&fetched.bytes)) {
-        Ok(Ok(hub)) if hub.peer_id == status.peer_id => good(CHECK, format!("{url} answers, seen from this machine")),
+        Ok(Ok(hub)) if hub.peer_id == status.peer_id => {
+            good(CHECK, format!("{url} answers, seen from this machine"))
+        }
         Ok(_) => row(CHECK, State::Wrong, format!("another server answers at {url}"), hint),
         Err(error @ FetchError::Address { .. }) => {
             row(CHECK, State::Skipped, error.to_string(), format!("open {url} on another computer"))
@@ -176,7 +189,9 @@ async fn web_site(config: &Config, settings: &HubSettings, status: &HubStatus) -
 }
 
 async fn node_port(domain: &str, announce: &[String]) -> CheckRow {
-    let Some(port) = announce.iter().rev().find_map(|address| address.split_once("/tcp/")?.1.parse::<u16>().ok()) else {
+    let Some(port) =
+        announce.iter().rev().find_map(|address| address.split_once("/tcp/")?.1.parse::<u16>().ok())
+    else {
         let hint = "knack hub set-up DOMAIN";
         return row("node-port", State::Weak, "the node announces no TCP port for employers", hint);
     };
@@ -193,9 +208,10 @@ fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &Sit
     let (read, hint) = match CertificateSource::of(https) {
         Err(error) => return wrong(CHECK, error),
         Ok(CertificateSource::Proxy) => return row(CHECK, State::Skipped, "the proxy has it", ""),
-        Ok(CertificateSource::Files { cert, key }) => {
-            (ServerCertificate::read(&cert, &key, domain).map(Some), "renew the files; the hub reloads them by itself")
-        }
+        Ok(CertificateSource::Files { cert, key }) => (
+            ServerCertificate::read(&cert, &key, domain).map(Some),
+            "renew the files; the hub reloads them by itself",
+        ),
         Ok(CertificateSource::Acme { directory, .. }) => (
             AcmeFiles::new(home, domain, &directory).certificate(),
             "the running hub orders it, and the authority must reach port 443 of the domain; a restart orders at once",
@@ -204,14 +220,20 @@ fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &Sit
     let expires = match (read, &condition.certificate_error) {
         (Ok(Some(certificate)), _) => certificate.expires,
         (Ok(None), None) => return row(CHECK, State::Weak, "there is none yet", hint),
-        (Ok(None), Some(reason)) => return row(CHECK, State::Wrong, format!("there is none: {reason}"), hint),
+        (Ok(None), Some(reason)) => {
+            return row(CHECK, State::Wrong, format!("there is none: {reason}"), hint);
+        }
         (Err(error), _) => return row(CHECK, State::Wrong, error.to_string(), hint),
     };
     let until = expires.to_rfc3339_seconds();
     match (expires.since_ms(now()), &condition.certificate_error) {
         (0, _) => row(CHECK, State::Wrong, format!("expired at {until}"), hint),
-        (_, Some(reason)) => row(CHECK, State::Weak, format!("valid until {until}, and not renewed: {reason}"), hint),
-        (left, None) if left < CERTIFICATE_DAYS_LOW * DAY_MS => row(CHECK, State::Weak, format!("expires at {until}"), hint),
+        (_, Some(reason)) => {
+            row(CHECK, State::Weak, format!("valid until {until}, and not renewed: {reason}"), hint)
+        }
+        (left, None) if left < CERTIFICATE_DAYS_LOW * DAY_MS => {
+            row(CHECK, State::Weak, format!("expires at {until}"), hint)
+        }
         (_, None) => good(CHECK, format!("valid until {until}")),
     }
 }
@@ -222,7 +244,8 @@ fn turned_away(status: &HubStatus, condition: &SiteCondition) -> CheckRow {
         return row(CHECK, State::Skipped, "the hub does not run", "knack up");
     }
     let denials = status.denials.iter().map(|(reason, count)| (reason.as_str(), *count));
-    let counts: Vec<_> = denials.chain([("overloaded", condition.turned_away)]).filter(|(_, count)| *count > 0).collect();
+    let counts: Vec<_> =
+        denials.chain([("overloaded", condition.turned_away)]).filter(|(_, count)| *count > 0).collect();
     if counts.is_empty() {
         return good(CHECK, "nobody since the start");
     }
@@ -230,9 +253,19 @@ fn turned_away(status: &HubStatus, condition: &SiteCondition) -> CheckRow {
     let found = format!("since the start: {}", listed.join(", "));
     let has = |wanted: &[&str]| counts.iter().any(|(reason, _)| wanted.contains(reason));
     if has(&["full", "busy", "overloaded"]) {
-        row(CHECK, State::Weak, found, "check the quotas and the disk; a flood also counts here, and needs no action")
+        row(
+            CHECK,
+            State::Weak,
+            found,
+            "check the quotas and the disk; a flood also counts here, and needs no action",
+        )
     } else if has(&["code"]) {
-        row(CHECK, State::Weak, found, "an invitation may be used up or expired: `knack hub invite` makes a new one")
+        row(
+            CHECK,
+            State::Weak,
+            found,
+            "an invitation may be used up or expired: `knack hub invite` makes a new one",
+        )
     } else {
         good(CHECK, found)
     }

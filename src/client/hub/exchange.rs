@@ -24,8 +24,8 @@ use crate::{
     api::{
         Code, Error,
         hub::exchange::{
-            AwaitSignals, Channel, Encoded, FetchNow, ListChannels, NoteFetched, NoteParcel, SealParcel, Signals,
-            TakeMessages,
+            AwaitSignals, Channel, Encoded, FetchNow, ListChannels, NoteFetched, NoteParcel, SealParcel,
+            Signals, TakeMessages,
         },
     },
     client::{Client, mismatch},
@@ -37,6 +37,9 @@ const LIST_INTERVAL: Duration = Duration::from_secs(60);
 /// How long a command waits for a fetch before it shows what the home has.
 const FETCH_WAIT: Duration = Duration::from_secs(2);
 
+/// The same for a command that runs its own node.
+const CATCH_UP_WAIT: Duration = Duration::from_secs(20);
+
 /// Fetches in one visit, so that a hub that always has more keeps nothing from being sent.
 const FETCHES_IN_A_ROW: usize = 64;
 
@@ -47,7 +50,34 @@ impl Hubs<'_> {
         let _ = timeout(FETCH_WAIT, self.fetch_now(true)).await;
     }
 
-    /// The same without waiting.
+    /// Fetches and sends now. A member whose node is stopped gets one for as long as that takes.
+    /// Returns what could not be done.
+    pub(crate) async fn catch_up(&self) -> Result<Vec<String>, Error> {
+        let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
+        let Some(node) = temporary else {
+            self.fetch_soon().await;
+            return Ok(Vec::new());
+        };
+        let client = Client::of_node(self.client.home()?, &node);
+        let troubles = Box::pin(client.hub().exchange_once()).await;
+        node.stop().await?;
+        troubles
+    }
+
+    async fn exchange_once(self) -> Result<Vec<String>, Error> {
+        let mut troubles = self.deliver_series().await?.troubles();
+        self.client.call(&ListChannels {}).await?;
+        tokio::select! {
+            () = self.exchange_messages() => {}
+            fetched = timeout(CATCH_UP_WAIT, self.client.call(&FetchNow { waits: true })) => match fetched {
+                Ok(fetched) => fetched?,
+                Err(_) => troubles.push("not every message was fetched and sent in time".to_owned()),
+            },
+        }
+        Ok(troubles)
+    }
+
+    /// Starts a fetch without waiting for it.
     pub(crate) async fn start_fetching(&self) {
         self.fetch_now(false).await;
     }
@@ -154,7 +184,9 @@ impl Hubs<'_> {
     async fn fetch_messages(&self, channel: &Channel, key: &SecretKey) -> Result<bool, Error> {
         let (hub, member) = (&channel.hub, channel.member);
         for round in 0..FETCHES_IN_A_ROW {
-            let Response::Messages { messages, more } = self.order(hub, key, Action::Fetch { member }).await? else {
+            let Response::Messages { messages, more } =
+                self.order(hub, key, Action::Fetch { member }).await?
+            else {
                 return Err(mismatch());
             };
             if messages.is_empty() {

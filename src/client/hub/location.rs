@@ -37,7 +37,8 @@ impl Location {
         if code.len() > HUB_TEXT_BYTES_MAX || !code.bytes().all(|byte| byte.is_ascii_graphic()) {
             return None;
         }
-        let place = if target.starts_with('/') { Place::Node(node(target)?) } else { Place::Site(origin(target)?) };
+        let place =
+            if target.starts_with('/') { Place::Node(node(target)?) } else { Place::Site(origin(target)?) };
         Some(Location { place, code: code.to_owned() })
     }
 
@@ -49,11 +50,15 @@ impl Location {
 
 /// The only link in a text, or else its invitation link.
 fn link_in(text: &str) -> Option<&str> {
-    let words = text.split_whitespace().map(|word| word.trim_matches(['<', '>', '(', ')', '"', '\'', '.', ',']));
-    let links: Vec<&str> = words.filter(|word| word.starts_with("https://") || word.starts_with("http://")).collect();
+    let words =
+        text.split_whitespace().map(|word| word.trim_matches(['<', '>', '(', ')', '"', '\'', '.', ',']));
+    let links: Vec<&str> =
+        words.filter(|word| word.starts_with("https://") || word.starts_with("http://")).collect();
     match links[..] {
         [only] => Some(only),
-        _ => links.into_iter().find(|link| link.split('#').next().is_some_and(|url| url.ends_with(JOIN_PATH))),
+        _ => {
+            links.into_iter().find(|link| link.split('#').next().is_some_and(|url| url.ends_with(JOIN_PATH)))
+        }
     }
 }
 
@@ -80,8 +85,10 @@ impl Hubs<'_> {
     /// The hub that a text names, and its invitation code. For a link or a domain, its web site is asked.
     pub(crate) async fn resolve(&self, text: &str) -> Result<(HubAddress, String), Error> {
         let Location { place, code } = Location::parse(text).ok_or_else(|| {
-            let hint = "give the whole invitation link, a domain, or an address that ends in /p2p/12D3KooW...";
-            Error::new(Exit::Usage, "that is no link, domain or address of a hub", hint).with_code(Code::HUB_ADDRESS)
+            let hint =
+                "give the whole invitation link, a domain, or an address that ends in /p2p/12D3KooW...";
+            Error::new(Exit::Usage, "that is no link, domain or address of a hub", hint)
+                .with_code(Code::HUB_ADDRESS)
         })?;
         match place {
             Place::Node(hub) => Ok((hub, code)),
@@ -127,14 +134,16 @@ mod tests {
         let address = "/ip4/127.0.0.1/tcp/1/p2p/12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
         assert_eq!(Location::parse(&format!("{address} {address}#c")).unwrap().code, "c");
         assert!(!Location::is_invitation(address) && !Location::is_invitation("guild.example"));
-        for text in ["", "a friend", "/ip4/127.0.0.1/tcp/1", "ftp://guild.example", "https://a@guild.example"] {
+        for text in ["", "a friend", "/ip4/127.0.0.1/tcp/1", "ftp://guild.example", "https://a@guild.example"]
+        {
             assert_eq!(Location::parse(text), None, "{text}");
         }
     }
 
     #[test]
     fn any_text_gives_a_plain_origin_or_nothing() {
-        const PARTS: [&str; 12] = ["https://", "http://", "a.b", "/join", "#", " ", "/", "@", "ü", ":1", "?", "."];
+        const PARTS: [&str; 12] =
+            ["https://", "http://", "a.b", "/join", "#", " ", "/", "@", "ü", ":1", "?", "."];
         let mut seed = 37_u64;
         for _ in 0..5000 {
             let mut part = || {

@@ -23,8 +23,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::membership::{
-            AddMembership, ApplyMemberships, AwaitSought, Change, ChangeMembership, HubChange, HubJoined, HubLeft,
-            HubList, HubRow, ListMemberships, Membership, TellLocation, UseHub, VisitCorrespondents,
+            AddMembership, ApplyMemberships, AwaitSought, Change, ChangeMembership, HubChange, HubJoined,
+            HubLeft, HubList, HubRow, ListMemberships, Membership, TellLocation, UseHub, VisitCorrespondents,
         },
     },
     client::Connection,
@@ -63,7 +63,11 @@ impl Hubs<'_> {
     pub async fn use_hub(&self, request: &UseHub) -> Result<HubJoined, Error> {
         if HubSettings::path(self.client.home()?).exists() {
             let hint = "keep your profile in another home: `knack --home DIR hub use ...`";
-            return Err(Error::new(Exit::Refused, "this home runs a hub, and cannot be a member of one", hint));
+            return Err(Error::new(
+                Exit::Refused,
+                "this home runs a hub, and cannot be a member of one",
+                hint,
+            ));
         }
         if let Some(address) = &request.mail {
             check_address(address)?;
@@ -74,7 +78,8 @@ impl Hubs<'_> {
             _ => self.resolve(&request.address).await?,
         };
         if is_employer_code(&code) {
-            let error = Error::new(Exit::Usage, "that invitation is for employers", "use it with `knack hub join`");
+            let error =
+                Error::new(Exit::Usage, "that invitation is for employers", "use it with `knack hub join`");
             return Err(error.with_code(Code::HUB_CODE));
         }
         check_room(&all, &hub.node)?;
@@ -120,7 +125,8 @@ impl Hubs<'_> {
         let mut waiting = self.memberships().await?;
         waiting.retain(|one| one.is_used() && !one.mail.is_empty() && !one.mail_confirmed);
         let hint = "name one: `knack hub use HUB --mail ADDRESS`";
-        let none = Error::new(Exit::Usage, "no e-mail address waits for a code", hint).with_code(Code::HUB_NONE);
+        let none =
+            Error::new(Exit::Usage, "no e-mail address waits for a code", hint).with_code(Code::HUB_NONE);
         let mut confirmed = Err(none);
         let temporary = if waiting.is_empty() { None } else { self.node_for_a_while().await? };
         for one in waiting {
@@ -181,7 +187,12 @@ impl Hubs<'_> {
         Ok(Some(Box::pin(Node::open(home)?.without_discovery().start(&config)).await?))
     }
 
-    async fn become_member(&self, mut hub: HubAddress, code: String, request: &UseHub) -> Result<HubJoined, Error> {
+    async fn become_member(
+        &self,
+        mut hub: HubAddress,
+        code: String,
+        request: &UseHub,
+    ) -> Result<HubJoined, Error> {
         let info = self.info(&hub).await?;
         if request.mail.as_ref().is_some_and(|address| !address.is_empty()) && !info.mail {
             let error = Error::new(Exit::Refused, "this hub sends no e-mail", "leave out --mail");
@@ -189,14 +200,24 @@ impl Hubs<'_> {
         }
         let known = self.memberships().await?.into_iter().find(|one| one.hub.node == hub.node);
         hub.addresses = addresses(&hub.addresses, &info);
+        let lacks_invitation = info.invited_only && code.is_empty();
         // The hub's own word for its URL comes last, and only for HTTPS.
-        let stated = info.address.url.as_deref().and_then(location::origin).filter(|url| url.starts_with("https:"));
+        let stated =
+            info.address.url.as_deref().and_then(location::origin).filter(|url| url.starts_with("https:"));
         hub.url = hub.url.or_else(|| known.as_ref().and_then(|known| known.hub.url.clone())).or(stated);
         let node = NodeId::of(&self.client.home()?.keys()?.node.public());
-        let Response::Mailbox(mailbox) = self.order_as_member(&hub, Action::Open { code, node }).await? else {
+        let opened = self.order_as_member(&hub, Action::Open { code, node }).await.map_err(|error| {
+            if !lacks_invitation || error.code != Code::HUB_CODE {
+                return error;
+            }
+            Error::new(Exit::Refused, "this hub needs an invitation", "ask its operator for a link")
+                .with_code(Code::HUB_CODE)
+        });
+        let Response::Mailbox(mailbox) = opened? else {
             return Err(unexpected());
         };
-        let unconfirmed = known.filter(|known| !known.mail_confirmed).map(|known| known.mail).unwrap_or_default();
+        let unconfirmed =
+            known.filter(|known| !known.mail_confirmed).map(|known| known.mail).unwrap_or_default();
         let membership = Membership {
             hub: hub.clone(),
             name: plain(&info.name),
@@ -213,7 +234,9 @@ impl Hubs<'_> {
         self.client.call(&AddMembership { membership }).await?;
         let mut problems = Vec::new();
         if let Some(address) = &request.mail {
-            problems.extend(self.ask_for_mail(&hub, address, request.language.as_deref().unwrap_or("en")).await.err());
+            problems.extend(
+                self.ask_for_mail(&hub, address, request.language.as_deref().unwrap_or("en")).await.err(),
+            );
         }
         self.follow_change(&hub.node, problems).await
     }
@@ -229,7 +252,10 @@ impl Hubs<'_> {
             }
         };
         let end = Instant::now() + RECONNECTING;
-        while self.is_member().await? && self.client.admin().status().await?.peers == 0 && Instant::now() < end {
+        while self.is_member().await?
+            && self.client.admin().status().await?.peers == 0
+            && Instant::now() < end
+        {
             tokio::time::sleep(POLL).await;
         }
         Ok(HubChange { hub: self.hub_row(hub).await?, published_until, notes, problems })
@@ -237,7 +263,8 @@ impl Hubs<'_> {
 
     async fn ask_for_mail(&self, hub: &HubAddress, address: &str, language: &str) -> Result<(), Error> {
         let address = address.trim().to_owned();
-        self.order_as_member(hub, Action::Notify { address: address.clone(), language: language.to_owned() }).await?;
+        self.order_as_member(hub, Action::Notify { address: address.clone(), language: language.to_owned() })
+            .await?;
         self.change_membership(&hub.node, Change::Mail { address, confirmed: false }).await
     }
 
@@ -257,7 +284,9 @@ impl Hubs<'_> {
         hubs.retain(|one| one.is_used() && name.is_none_or(|name| one.is_named(name.trim())));
         let (message, hint) = match (hubs.pop(), name) {
             (Some(only), _) if hubs.is_empty() => return Ok(only),
-            (Some(_), _) => ("you use two hubs", "name one by its domain or peer id, as `knack hub list` shows them"),
+            (Some(_), _) => {
+                ("you use two hubs", "name one by its domain or peer id, as `knack hub list` shows them")
+            }
             (None, Some(_)) => ("you use no hub of that name", "see `knack hub list`"),
             (None, None) => ("you use no hub", "`knack hub use LINK` joins one"),
         };
@@ -306,7 +335,8 @@ impl Hubs<'_> {
     /// Learns a hub's new addresses and name, and whether it still has the e-mail address.
     async fn check_on(&self, one: &Membership) -> Result<(), Error> {
         let (info, node) = (self.info(&one.hub).await?, &one.hub.node);
-        let (addresses, name, contact) = (addresses(&one.hub.addresses, &info), plain(&info.name), plain(&info.contact));
+        let (addresses, name, contact) =
+            (addresses(&one.hub.addresses, &info), plain(&info.name), plain(&info.contact));
         let has_moved = addresses != one.hub.addresses;
         self.change_membership(node, Change::Described { addresses, name, contact }).await?;
         if has_moved {
@@ -328,7 +358,10 @@ impl Hubs<'_> {
         }
         match self.order_as_member(&one.hub, Action::Close).await {
             // In the end the hub drops an idle mailbox by itself.
-            Err(error) if error.code != Code::HUB_NOT_MEMBER && left_for_ms < Membership::DRAIN_MS + MAILBOX_IDLE_MS => {
+            Err(error)
+                if error.code != Code::HUB_NOT_MEMBER
+                    && left_for_ms < Membership::DRAIN_MS + MAILBOX_IDLE_MS =>
+            {
                 Err(error)
             }
             _ => self.change_membership(&one.hub.node, Change::Forget).await,
@@ -360,7 +393,9 @@ fn addresses(given: &[String], info: &Info) -> Vec<String> {
     for address in stated.iter().filter(|address| audience(address) == Some(Audience::Internet)) {
         if !all.contains(address) {
             if all.len() == ADDRESSES_MAX {
-                let Some(outdated) = all.iter().skip(1).position(|known| !stated.contains(known)) else { break };
+                let Some(outdated) = all.iter().skip(1).position(|known| !stated.contains(known)) else {
+                    break;
+                };
                 all.remove(outdated + 1);
             }
             all.push(address.clone());

@@ -60,7 +60,12 @@ impl Hubs<'_> {
     ///
     /// # Errors
     /// When the home is no hub, or the code could never be used.
-    pub async fn invite(&self, uses: u32, valid_for: Duration, for_employers: bool) -> Result<Invitation, Error> {
+    pub async fn invite(
+        &self,
+        uses: u32,
+        valid_for: Duration,
+        for_employers: bool,
+    ) -> Result<Invitation, Error> {
         let valid_ms = u64::try_from(valid_for.as_millis()).unwrap_or(u64::MAX);
         self.client.call(&CreateInvitation { uses, valid_ms, for_employers }).await
     }

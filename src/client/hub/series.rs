@@ -55,7 +55,18 @@ impl Delivery {
     /// Which hubs have the tombstones.
     pub fn of_withdrawal(&self) -> Vec<HubReceipt> {
         let Some(withdrawal) = &self.duties.withdrawal else { return Vec::new() };
-        self.duties.hubs.iter().map(|hub| self.explained(HubReceipt::of(hub, &withdrawal.confirmed))).collect()
+        self.duties
+            .hubs
+            .iter()
+            .map(|hub| self.explained(HubReceipt::of(hub, &withdrawal.confirmed)))
+            .collect()
+    }
+
+    /// What went wrong at each hub that is in use.
+    pub fn troubles(&self) -> Vec<String> {
+        let trouble =
+            |hub: &Membership| Some(format!("hub {}: {}", hub.label(), self.troubles.get(&hub.hub.node)?));
+        self.duties.hubs.iter().filter(|hub| hub.is_used()).filter_map(trouble).collect()
     }
 
     fn explained(&self, mut receipt: HubReceipt) -> HubReceipt {
@@ -72,6 +83,15 @@ impl Hubs<'_> {
     pub(crate) async fn sign_anew(&self) -> Result<SignedAnew, Error> {
         let signed = self.client.call(&SignAnew {}).await?;
         Ok(SignedAnew { hubs: self.deliver_series().await?.of_series(), ..signed })
+    }
+
+    /// The hubs that have not confirmed a withdrawal, and so may still announce the profile. Nobody is asked.
+    pub(crate) async fn unconfirmed_withdrawal(&self) -> Result<Vec<HubReceipt>, Error> {
+        let mut duties = self.client.call_if_known(&GetDuties {}).await?;
+        duties.withdrawal.take_if(|_| duties.series.is_some());
+        let mut receipts = Delivery { duties, ..Delivery::default() }.of_withdrawal();
+        receipts.retain(|receipt| !receipt.confirmed);
+        Ok(receipts)
     }
 
     /// Brings every hub up to date. One that cannot be reached is noted in the result.
@@ -130,7 +150,8 @@ impl Hubs<'_> {
 
     async fn contact_hub(&self, hub: &Membership, duties: &Duties) -> Result<(), Error> {
         let (series, mut withdrawal) = (duties.series.as_ref(), duties.withdrawal.as_ref());
-        let is_unconfirmed = withdrawal.is_some_and(|withdrawal| !withdrawal.confirmed.contains(&hub.hub.node));
+        let is_unconfirmed =
+            withdrawal.is_some_and(|withdrawal| !withdrawal.confirmed.contains(&hub.hub.node));
         if let Some(urgent) = withdrawal.take_if(|_| is_unconfirmed && series.is_none()) {
             self.withdraw_at(hub, urgent).await?;
         }
@@ -142,7 +163,8 @@ impl Hubs<'_> {
             if let Some(wait) = wait.filter(|wait| !wait.is_zero() && *wait <= BEGINNING_MAX) {
                 tokio::time::sleep(wait + ANNOUNCING).await;
             }
-            let is_lost = |own: &Withdrawal| matches!(&mailbox, Some(Ok(held)) if held.withdrawn < own.ceiling);
+            let is_lost =
+                |own: &Withdrawal| matches!(&mailbox, Some(Ok(held)) if held.withdrawn < own.ceiling);
             if let Some(withdrawal) = withdrawal.filter(|own| is_unconfirmed || is_lost(own)) {
                 self.withdraw_at(hub, withdrawal).await?;
             }
@@ -156,7 +178,9 @@ impl Hubs<'_> {
         if series.and_then(|series| series.first_at(node)).is_none_or(|first| first == mailbox.series) {
             return Ok(mailbox);
         }
-        let Some(hex) = self.client.call(&GetDeposit { hub: node.clone() }).await? else { return Ok(mailbox) };
+        let Some(hex) = self.client.call(&GetDeposit { hub: node.clone() }).await? else {
+            return Ok(mailbox);
+        };
         let deposit = wire::unhex(&hex).and_then(|bytes| wire::decode_kept::<Action>(&bytes).ok());
         self.mailbox_after(hub, deposit.ok_or_else(mismatch)?).await
     }

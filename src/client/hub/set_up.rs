@@ -48,7 +48,8 @@ impl Hubs<'_> {
         let earlier_port = if home.settings().exists() { fixed_port(&home.config()?.listen) } else { None };
         let port = options.port.or(earlier_port).unwrap_or(NODE_PORT);
         if port == 0 || port == listen.port() {
-            let message = format!("the node cannot have port {port}: it needs a fixed one, and not the web server's");
+            let message =
+                format!("the node cannot have port {port}: it needs a fixed one, and not the web server's");
             return Err(usage(message, "name another with --port"));
         }
 
@@ -72,7 +73,10 @@ impl Hubs<'_> {
             warnings.extend(effects_on_members(&earlier, &hub));
         }
         if owner == 0 {
-            warnings.push("the home belongs to root, so the service runs as root; a user of its own is safer".to_owned());
+            warnings.push(
+                "the home belongs to root, so the service runs as root; a user of its own is safer"
+                    .to_owned(),
+            );
         }
         Ok(SetUpReport {
             home: home.dir().display().to_string(),
@@ -91,11 +95,17 @@ impl Hubs<'_> {
     /// Refuses what the home's node could not follow.
     async fn check_ready(&self, earlier: Option<&HubSettings>, hub: &HubSettings) -> Result<(), Error> {
         if self.is_member().await? {
-            return Err(usage("this home uses a hub, so it cannot be one", "name another folder with --home DIR"));
+            return Err(usage(
+                "this home uses a hub, so it cannot be one",
+                "name another folder with --home DIR",
+            ));
         }
         let audience = earlier.map(|earlier| earlier.audience).unwrap_or_default();
         if audience != hub.audience && self.client.admin().node_status().await?.is_some() {
-            return Err(usage("the audience cannot change while the node runs", "stop it, and run this again"));
+            return Err(usage(
+                "the audience cannot change while the node runs",
+                "stop it, and run this again",
+            ));
         }
         Ok(())
     }
@@ -146,7 +156,8 @@ impl Origin {
                 && !label.starts_with('-')
                 && !label.ends_with('-')
         };
-        let is_address = domain.rsplit('.').next().is_some_and(|last| last.bytes().all(|byte| byte.is_ascii_digit()));
+        let is_address =
+            domain.rsplit('.').next().is_some_and(|last| last.bytes().all(|byte| byte.is_ascii_digit()));
         match port {
             Some(port) if domain.len() <= 253 && domain.split('.').all(is_label) && !is_address => {
                 Ok(Origin { domain: domain.to_owned(), port })
@@ -187,12 +198,20 @@ fn plan(
         hub.name.clone_from(&origin.domain);
     }
     if hub.name.len() > HUB_TEXT_BYTES_MAX || hub.name.contains(char::is_control) {
-        return Err(usage(format!("the name must be one line of at most {HUB_TEXT_BYTES_MAX} bytes"), "shorten --name"));
+        return Err(usage(
+            format!("the name must be one line of at most {HUB_TEXT_BYTES_MAX} bytes"),
+            "shorten --name",
+        ));
     }
     match options.contact.as_deref().map(str::trim) {
         Some(contact) if is_mail_address(contact) => contact.clone_into(&mut hub.contact),
         None if !hub.contact.is_empty() => {}
-        _ => return Err(usage("a hub needs its operator's e-mail address", "add --contact office@guild.example")),
+        _ => {
+            return Err(usage(
+                "a hub needs its operator's e-mail address",
+                "add --contact office@guild.example",
+            ));
+        }
     }
     hub.audience = options.audience.unwrap_or(hub.audience);
     if let Some(mail) = &options.mail {
@@ -208,12 +227,14 @@ fn plan(
     let certificate = check_files(certificate, &origin.domain)?;
     let is_proxy = certificate == CertificateSource::Proxy;
     let is_same_origin = hub.url == Some(origin.url());
-    let kept = hub.https.as_ref().filter(|https| https.behind_proxy == is_proxy && (is_proxy || is_same_origin));
-    let listen = options.listen.or(kept.map(|https| https.listen)).unwrap_or(match (is_proxy, origin.is_local()) {
-        (true, _) => BEHIND_PROXY,
-        (false, true) => SocketAddr::from((Ipv4Addr::LOCALHOST, origin.port)),
-        (false, false) => SocketAddr::from((Ipv6Addr::UNSPECIFIED, origin.port)),
-    });
+    let kept =
+        hub.https.as_ref().filter(|https| https.behind_proxy == is_proxy && (is_proxy || is_same_origin));
+    let listen =
+        options.listen.or(kept.map(|https| https.listen)).unwrap_or(match (is_proxy, origin.is_local()) {
+            (true, _) => BEHIND_PROXY,
+            (false, true) => SocketAddr::from((Ipv4Addr::LOCALHOST, origin.port)),
+            (false, false) => SocketAddr::from((Ipv6Addr::UNSPECIFIED, origin.port)),
+        });
     let https = certificate.settings(listen);
     CertificateSource::of(&https).map_err(|e| usage(e.message, "correct --listen or --acme-directory"))?;
     (hub.url, hub.https) = (Some(origin.url()), Some(https));
@@ -241,8 +262,11 @@ fn check_files(source: CertificateSource, domain: &str) -> Result<CertificateSou
 }
 
 fn is_mail_address(text: &str) -> bool {
-    let is_part = |part: &str| !part.is_empty() && !part.contains(|c: char| !c.is_ascii_graphic() || "@,:<>?".contains(c));
-    text.len() <= HUB_TEXT_BYTES_MAX && text.split_once('@').is_some_and(|(user, host)| is_part(user) && is_part(host))
+    let is_part = |part: &str| {
+        !part.is_empty() && !part.contains(|c: char| !c.is_ascii_graphic() || "@,:<>?".contains(c))
+    };
+    text.len() <= HUB_TEXT_BYTES_MAX
+        && text.split_once('@').is_some_and(|(user, host)| is_part(user) && is_part(host))
 }
 
 /// The first port in a node's addresses that stays the same at each start.
@@ -258,7 +282,9 @@ fn configure_node(
     port: u16,
     is_new_port: bool,
 ) -> Result<(), Error> {
-    let host = |domain: &str| if domain == "localhost" { "/ip4/127.0.0.1/".to_owned() } else { format!("/dns/{domain}/") };
+    let host = |domain: &str| {
+        if domain == "localhost" { "/ip4/127.0.0.1/".to_owned() } else { format!("/dns/{domain}/") }
+    };
     let own = host(&origin.domain);
     let addresses = [format!("{own}udp/{port}/quic-v1"), format!("{own}tcp/{port}")];
     let set = |key: &str, list: &[String]| {
@@ -292,7 +318,10 @@ fn effects_on_members(earlier: &HubSettings, hub: &HubSettings) -> Vec<String> {
 fn service(user: u32, program: &Path, home: &Path) -> String {
     let quoted = |path: &Path| {
         let text = path.display().to_string();
-        format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").replace('%', "%%"))
+        format!(
+            "\"{}\"",
+            text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").replace('%', "%%")
+        )
     };
     // systemd expands variables in arguments, but not in the program's path.
     let command = format!("{} --home {}", quoted(program), quoted(home).replace('$', "$$"));
@@ -315,7 +344,16 @@ mod tests {
     fn a_domain_is_read_as_people_paste_it() {
         assert_eq!(Origin::parse(" https://Guild.Example./ ").unwrap().url(), "https://guild.example");
         assert_eq!(Origin::parse("guild.example:8443").unwrap().url(), "https://guild.example:8443");
-        for text in ["", "192.0.2.1", "[::1]", "http://guild.example", "guild.example/hub", "a..b", "a:0", "zünft.example"] {
+        for text in [
+            "",
+            "192.0.2.1",
+            "[::1]",
+            "http://guild.example",
+            "guild.example/hub",
+            "a..b",
+            "a:0",
+            "zünft.example",
+        ] {
             assert!(Origin::parse(text).is_err(), "{text}");
         }
     }

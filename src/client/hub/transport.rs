@@ -68,20 +68,29 @@ impl Hubs<'_> {
     }
 
     /// Has a hub carry out an action. A denial is an error.
-    pub(crate) async fn order(&self, hub: &HubAddress, key: &SecretKey, action: Action) -> Result<Response, Error> {
+    pub(crate) async fn order(
+        &self,
+        hub: &HubAddress,
+        key: &SecretKey,
+        action: Action,
+    ) -> Result<Response, Error> {
         let own = self.membership_at(&hub.node).await?;
         let hub = completed(hub, own.as_ref());
-        let is_about_mailbox = matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
+        let is_about_mailbox =
+            matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
         let cached = sessions().get(&hub.node).copied();
         let mut response = self.send_order(&hub, cached, key, action.clone()).await?;
         if response == Response::Denied(Denial::Stale) {
             response = self.send_order(&hub, None, key, action).await?;
         }
         if let Some(own) = &own {
-            let is_due = own.last_contact.is_none_or(|at| at.unix_ms().abs_diff(now().unix_ms()) >= CONTACT_EVERY_MS);
+            let is_due =
+                own.last_contact.is_none_or(|at| at.unix_ms().abs_diff(now().unix_ms()) >= CONTACT_EVERY_MS);
             let change = match &response {
                 // It is not reopened unasked: the operator may have removed it.
-                Response::Denied(Denial::NotMember) if is_about_mailbox && !own.is_lost => Some(Change::Lost(true)),
+                Response::Denied(Denial::NotMember) if is_about_mailbox && !own.is_lost => {
+                    Some(Change::Lost(true))
+                }
                 Response::Denied(_) => None,
                 Response::Mailbox(_) if own.is_lost => Some(Change::Lost(false)),
                 _ => is_due.then_some(Change::Contact),
@@ -176,7 +185,8 @@ impl Hubs<'_> {
                 sessions().insert(hub.node.clone(), session);
                 let (members_only, mail) = (info.members_only, info.mail);
                 let own = self.membership_at(&hub.node).await?;
-                let differs = own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
+                let differs =
+                    own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
                 self.note_of_hub(&hub.node, differs.then_some(Change::Offers { members_only, mail })).await;
                 Ok((info, session))
             }
@@ -279,7 +289,8 @@ fn checked(response: Response, node: &NodeId) -> Result<Response, Error> {
 
 pub(super) fn unreachable(cause: impl std::fmt::Display) -> Error {
     let hint = "check this machine's connection and the hub's address, and try again later";
-    Error::new(Exit::Network, format!("the hub was not reached: {cause}"), hint).with_code(Code::HUB_UNREACHABLE)
+    Error::new(Exit::Network, format!("the hub was not reached: {cause}"), hint)
+        .with_code(Code::HUB_UNREACHABLE)
 }
 
 /// The hub's response does not fit the request.

@@ -8,8 +8,8 @@ use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
     inquiry::delivery::{
-        AcknowledgeEvent, AllowUnsealed, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents, Track,
-        Tracked, Tracking,
+        AcknowledgeEvent, AllowUnsealed, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents,
+        Track, Tracked, Tracking,
     },
 };
 

@@ -61,14 +61,19 @@ impl Issuer<'_> {
                 let asked = certificates.get(checked.len()).ok_or_else(mismatch)?;
                 checked.push(one.and_then(|(mut prepared, has_pickups)| {
                     let row = &prepared.pickup.row;
-                    let (award, has_none) = ((&asked.batch, &asked.achievement, &asked.skills), row.email.is_empty());
+                    let (award, has_none) =
+                        ((&asked.batch, &asked.achievement, &asked.skills), row.email.is_empty());
                     let namesake = names.insert((row.name.to_lowercase(), award), has_none);
                     let is_namesake = namesake.is_some_and(|had_none| had_none || has_none);
                     if is_namesake || (!has_none && !seen.insert((row.email.clone(), award))) {
                         let person = if is_namesake { &row.name } else { &row.email };
                         let message = format!("{person} is listed twice for this certificate");
-                        return Err(Error::new(Exit::Usage, message, "give each person their own address, or names that differ")
-                            .with_code(Code::PICKUP_DUPLICATE));
+                        return Err(Error::new(
+                            Exit::Usage,
+                            message,
+                            "give each person their own address, or names that differ",
+                        )
+                        .with_code(Code::PICKUP_DUPLICATE));
                     }
                     if !has_pickups {
                         prepared.verdict = by_register(&register, row, award_revoked);

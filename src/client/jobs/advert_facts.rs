@@ -150,14 +150,18 @@ fn pay_at(tokens: &[&str], at: usize, is_named: bool) -> Option<Pay> {
     let period =
         |word: &&str| PERIODS.iter().find(|(_, names)| has(names, &word.to_lowercase())).map(|(per, _)| *per);
     // A period after another number belongs to that: `brutto, 38 Std`.
-    let after = tokens[high.end..].iter().take_while(|token| !token.starts_with(|c: char| c.is_ascii_digit()));
+    let after =
+        tokens[high.end..].iter().take_while(|token| !token.starts_with(|c: char| c.is_ascii_digit()));
     let stated = after.take(PERIOD_WORDS).chain(tokens[..at].iter().rev().take(PERIOD_WORDS));
-    let is_next = |word: &str| tokens[high.end..].iter().take(2).any(|token| token.eq_ignore_ascii_case(word));
+    let is_next =
+        |word: &str| tokens[high.end..].iter().take(2).any(|token| token.eq_ignore_ascii_case(word));
     let opens_line = from < to && !tokens[..at].iter().any(|token| token.starts_with(char::is_alphanumeric));
     let is_salary = is_named || (to <= UNNAMED_MAX && (opens_line || is_next("brutto") || is_next("gross")));
     let is_annual = is_salary && has(ANNUAL_FROM.0, currency.as_str()) && from >= ANNUAL_FROM.1;
-    let is_monthly =
-        is_next("brutto") && currency.as_str() == "EUR" && from < to && [from, to].iter().all(|one| MONTHLY_GROSS.contains(one));
+    let is_monthly = is_next("brutto")
+        && currency.as_str() == "EUR"
+        && from < to
+        && [from, to].iter().all(|one| MONTHLY_GROSS.contains(one));
     let usual = is_annual.then_some(Per::Year).or(is_monthly.then_some(Per::Month));
     let per = stated.into_iter().find_map(period).or(usual)?;
     (0 < from && from <= to).then_some(Pay { currency, from, to, per })

@@ -185,7 +185,8 @@ fn proposals(found: &Extraction, text: &str) -> Vec<Asked> {
         all.push(Asked { any_of, level, importance: one.importance });
     }
     let clauses = if found.language == "de" { advert_clauses(text) } else { Vec::new() };
-    let is_new = |id: &SkillId| found.skills.iter().all(|one| one.skill != *id && !one.alternatives.contains(id));
+    let is_new =
+        |id: &SkillId| found.skills.iter().all(|one| one.skill != *id && !one.alternatives.contains(id));
     for (clause, importance) in clauses {
         for any_of in german_choices(&clause).into_iter().filter(|any_of| any_of.iter().any(is_new)) {
             all.push(Asked { any_of, level: Level::MIN, importance });

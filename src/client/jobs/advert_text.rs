@@ -39,8 +39,12 @@ impl Jobs<'_> {
             Err(_) => return Err(offline()),
         };
         let text = answer.and_then(|text| request.accept(&text)).ok_or_else(|| {
-            Error::new(Exit::Refused, "the employer has changed or withdrawn this advert", "try again in a few minutes")
-                .with_code(Code::ADVERT_CHANGED)
+            Error::new(
+                Exit::Refused,
+                "the employer has changed or withdrawn this advert",
+                "try again in a few minutes",
+            )
+            .with_code(Code::ADVERT_CHANGED)
         })?;
         self.client.call(&StoreAdvert { digest, text: text.clone() }).await?;
         Ok(PostedAdvert { title, text })

@@ -54,7 +54,8 @@ impl Jobs<'_> {
         replaces: Option<PublicKey>,
     ) -> Result<OwnPosting, Error> {
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
-        let options = PostingOptions { town, hours, closes, replaces, lease_ms: None, text: advert.text.clone() };
+        let options =
+            PostingOptions { town, hours, closes, replaces, lease_ms: None, text: advert.text.clone() };
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()

@@ -82,6 +82,7 @@ pub(super) fn page(state: &State, language: Language, title: &str, body: Markup)
 }
 
 pub(super) async fn stylesheet() -> Response {
-    let headers = [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=3600")];
+    let headers =
+        [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=3600")];
     (headers, include_str!("style.css")).into_response()
 }

@@ -5,7 +5,9 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use knackmesh_protocol::limits::{MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS, SERIES_MAX_MS};
+use knackmesh_protocol::limits::{
+    MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS, SERIES_MAX_MS,
+};
 use maud::{Markup, html};
 
 use super::{
@@ -30,7 +32,8 @@ pub(super) async fn welcome(extract::State(state): extract::State<State>, langua
             (steps(language))
         }
     };
-    let title = language.pick("Be found while your computer is off", "Gefunden werden, auch wenn Ihr Computer aus ist");
+    let title = language
+        .pick("Be found while your computer is off", "Gefunden werden, auch wenn Ihr Computer aus ist");
     page(&state, language, title, body)
 }
 
@@ -131,7 +134,8 @@ pub(super) async fn privacy(extract::State(state): extract::State<State>, langua
 
 fn stored(settings: &HubSettings, language: Language) -> Markup {
     let [profile, message, erasure, idle] =
-        [SERIES_MAX_MS, MAILBOX_MESSAGE_TTL_MS, MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS].map(|ms| ms / DAY_MS);
+        [SERIES_MAX_MS, MAILBOX_MESSAGE_TTL_MS, MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS]
+            .map(|ms| ms / DAY_MS);
     html! {
         ul {
             li { (language.pick(

@@ -41,7 +41,8 @@ pub(super) async fn describe(
     ClientAddress(from): ClientAddress,
 ) -> Response {
     let answer = state.client.hub().answer(&wire::encode(&request::Request::Info), from).await;
-    let response = answer.ok().and_then(|bytes| wire::decode::<request::Response>(&bytes, MESSAGE_BYTES_MAX).ok());
+    let response =
+        answer.ok().and_then(|bytes| wire::decode::<request::Response>(&bytes, MESSAGE_BYTES_MAX).ok());
     let Some(request::Response::Info(info)) = response else { return unavailable() };
     let peer_id = info.address.node.to_string();
     let suffix = format!("/p2p/{peer_id}");

@@ -5,9 +5,11 @@
 
 mod hiring;
 mod home;
+mod hubs;
 mod input;
 mod inquiring;
 mod jobs;
+mod joined_hubs;
 mod openapi;
 mod operation;
 mod pickups;
@@ -58,6 +60,11 @@ operations! {
     GET "/issued", Read => home::issued, "One page of issued credentials, with the rows of `knack issuer list`";
     GET "/trust", Read => home::trust, "Recognised and distrusted issuers, as `knack trust list`";
 
+    GET "/hubs", Read => hubs::list, "The hubs that this home uses, as `knack hub list`";
+    POST "/hubs", Publish => hubs::use_hub, "Use a hub, or change its e-mail address, as `knack hub use`";
+    POST "/hubs/confirm", Publish => hubs::confirm, "Confirm an e-mail address, as `knack hub confirm`";
+    POST "/hubs/leave", Publish => hubs::leave, "Leave a hub, as `knack hub leave`";
+
     GET "/pickups", Read => pickups::list, "At most 256 pickups without their codes, as `knack issuer pickup list`";
     GET "/pickups/{number}", Issue => pickups::show, "A pickup with its collection code";
     POST "/pickups", Issue => pickups::create, "Issue to names and e-mail addresses, as `knack issue --pickup`";
@@ -78,6 +85,8 @@ operations! {
     POST "/withdraw", Publish => publication::withdraw, "End the publication, as `knack withdraw`";
 
     GET "/shortlist", Read => search::shortlist, "The shortlist, as `knack shortlist list`";
+    GET "/joined-hubs", Read => joined_hubs::list, "The members-only hubs that searches ask, as `knack hub join`";
+    POST "/joined-hubs", Publish => joined_hubs::join, "Join a members-only hub as an employer, as `knack hub join LINK`";
     POST "/query", Query => search::query, "Search the network for candidates, as `knack query`";
 
     GET "/jobs", Read => jobs::list, "At most 256 posted jobs: near ones first, then the best matches";

@@ -219,13 +219,14 @@ async fn framed(site: &Site, language: Language, here: Option<String>, outcome: 
     let here = here.as_deref().unwrap_or(screen.place);
     let of_profile = state.as_ref().filter(|_| role == Role::Work && screen.place != Screen::NO_MENU);
     let unpublished = super::profile::changes::banner(site, language, of_profile, here).await;
+    let direct = super::admin::hubs::direct_notice(site, language, here).await;
     let frame = Frame {
         language,
         state: state.as_ref(),
         role,
         here,
         name: site.client().inquiry().organisation_name().await.ok().flatten(),
-        banner: maud::html! { (site.0.sample.banner(language)) (unpublished) },
+        banner: maud::html! { (site.0.sample.banner(language)) (unpublished) (direct) },
     };
     (status, frame.around(&screen)).into_response()
 }

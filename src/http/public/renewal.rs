@@ -16,7 +16,9 @@ use rustls::{
     server::{ClientHello, ResolvesServerCert},
     sign::CertifiedKey,
 };
-use rustls_acme::{AccountCache, AcmeConfig, AcmeState, CertCache, EventError, EventOk, acme::ACME_TLS_ALPN_NAME};
+use rustls_acme::{
+    AccountCache, AcmeConfig, AcmeState, CertCache, EventError, EventOk, acme::ACME_TLS_ALPN_NAME,
+};
 use tokio::time::{Instant, Interval, MissedTickBehavior};
 
 use crate::{
@@ -132,7 +134,8 @@ impl Orders {
                 Some(Ok(EventOk::DeployedNewCert | EventOk::AccountCacheStore)) => {}
                 Some(Err(error)) => {
                     if matches!(error, EventError::Order(_) | EventError::NewCertParse(_)) {
-                        self.resume = Instant::now() + ORDER_PAUSES[self.failures.min(ORDER_PAUSES.len() - 1)];
+                        self.resume =
+                            Instant::now() + ORDER_PAUSES[self.failures.min(ORDER_PAUSES.len() - 1)];
                         self.failures += 1;
                     }
                     return Err(error.to_string());

@@ -62,6 +62,9 @@ impl Node {
         }
         // Without them the network looks the hub up.
         let hubs = self.own.joined_hubs().unwrap_or_default();
-        hubs.into_iter().filter(|joined| joined.hub.node == *node).flat_map(|joined| joined.hub.addresses).collect()
+        hubs.into_iter()
+            .filter(|joined| joined.hub.node == *node)
+            .flat_map(|joined| joined.hub.addresses)
+            .collect()
     }
 }

@@ -4,7 +4,11 @@ use knackmesh_protocol::{id::NodeId, message::Replica, peer::Keeping};
 use tracing::debug;
 
 use crate::{
-    api::{Error, hub::membership::{Membership, TellLocation}, method::encode},
+    api::{
+        Error,
+        hub::membership::{Membership, TellLocation},
+        method::encode,
+    },
     home::Config,
     network::{Contact, NetworkError, Role},
     node::{Node, NodeError, methods::Sender},
@@ -99,7 +103,11 @@ impl Node {
     }
 
     /// Tells the network where a hub says that a node is.
-    pub(in crate::node) async fn take_location(&mut self, params: TellLocation, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) async fn take_location(
+        &mut self,
+        params: TellLocation,
+        sender: Sender,
+    ) -> Result<(), NodeError> {
         if let Some(network) = &self.network {
             network.located(Contact { node: params.node, addresses: params.addresses }).await?;
         }

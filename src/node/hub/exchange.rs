@@ -158,7 +158,7 @@ impl Node {
             }
         }
         let (memberships, routes) = (self.own.memberships()?, self.own.store.inquiries.searcher_routes()?);
-        let mut parcels: BTreeMap<(Option<Id>, NodeId), Vec<(u64, Id)>> = BTreeMap::new();
+        let mut parcels: BTreeMap<_, Vec<(u64, Id)>> = BTreeMap::new();
         let outbox = match memberships.is_empty() && routes.is_empty() {
             true => Vec::new(),
             false => self.own.store.inquiries.outbox()?,
@@ -166,7 +166,9 @@ impl Node {
         for (number, parcel) in outbox {
             let (inquiry, hubs) = match self.own.way(&parcel)? {
                 Way::Direct(_) => continue,
-                Way::Put(route) => (Some(route.inquiry), route.all_hubs().into_iter().map(|hub| hub.node).collect()),
+                Way::Put(route) => {
+                    (Some(route.inquiry), route.all_hubs().into_iter().map(|hub| hub.node).collect())
+                }
                 Way::Reply { hubs, .. } => (None, hubs),
                 Way::Relay(hub) => (None, vec![hub]),
                 Way::Held => (None, Vec::new()),
@@ -183,7 +185,10 @@ impl Node {
         let own = memberships.into_iter().map(|one| (one.hub, view, None, true, true));
         let sent = routes.iter().flat_map(|route| {
             let (is_open, is_expected) = (now() < route.open_until, now() < route.until);
-            route.all_hubs().into_iter().map(move |hub| (hub, route.view, Some(route.inquiry), is_open, is_expected))
+            route
+                .all_hubs()
+                .into_iter()
+                .map(move |hub| (hub, route.view, Some(route.inquiry), is_open, is_expected))
         });
         let mut channels = Vec::new();
         for (hub, member, inquiry, is_open, is_expected) in own.chain(sent) {
@@ -203,7 +208,8 @@ impl Node {
         for (number, thread) in self.own.store.inquiries.all(true)? {
             let view = thread.other();
             let held = self.shelf.items.summary(&view)?;
-            let newest = held.iter().chain(found.get(&view)).map(Signed::body).max_by_key(|one| one.sequence());
+            let newest =
+                held.iter().chain(found.get(&view)).map(Signed::body).max_by_key(|one| one.sequence());
             if self.own.update_route(number, &thread, newest)? {
                 watched.insert(view);
             }
@@ -220,7 +226,8 @@ impl Node {
         }
         let looked_up = &self.post.exchange.looked_up;
         let sent = channels.iter().filter(|channel| channel.inquiry.is_some());
-        let mut due: Vec<_> = sent.map(|channel| (looked_up.get(&channel.member).copied(), channel.member)).collect();
+        let mut due: Vec<_> =
+            sent.map(|channel| (looked_up.get(&channel.member).copied(), channel.member)).collect();
         due.retain(|(at, _)| at.is_none_or(|at| at.elapsed() >= LOOK_UP_INTERVAL));
         due.sort_unstable();
         due.dedup();
@@ -234,13 +241,17 @@ impl Node {
         Ok(())
     }
 
-    pub(in crate::node) fn seal_parcel(&mut self, params: &SealParcel) -> Result<Option<(Encoded, usize)>, Error> {
+    pub(in crate::node) fn seal_parcel(
+        &mut self,
+        params: &SealParcel,
+    ) -> Result<Option<(Encoded, usize)>, Error> {
         let SealParcel { number, hub, step } = params;
         let Some(parcel) = self.own.store.inquiries.parcel(*number)? else { return Ok(None) };
         let (identity, requests) = (&self.own.identity, OpenHome::requests_in(&parcel));
         let (action, steps) = match self.own.way(&parcel)? {
             Way::Put(route) => {
-                let (key, body) = (conversation_key(&identity.root, route.inquiry), Body::Request(parcel.request));
+                let (key, body) =
+                    (conversation_key(&identity.root, route.inquiry), Body::Request(parcel.request));
                 let sealed = Sealed::new(&identity.root, route.view, key.public(), Vec::new(), body);
                 (sealed.map(|message| Action::Put { member: route.view, message }), 1)
             }
@@ -249,7 +260,8 @@ impl Node {
                 let request = self.own.request_of(&parcel, step % requests)?;
                 let erasure = matches!(Request::decode(&request), Ok(Request::Recall(_)));
                 let used = self.own.used_hubs()?.into_iter().map(|one| one.hub).collect();
-                let sealed = Sealed::new(&identity.view, searcher, conversation, used, Body::Request(request));
+                let sealed =
+                    Sealed::new(&identity.view, searcher, conversation, used, Body::Request(request));
                 let reply = |message| Action::Reply { conversation, message, erasure };
                 (sealed.map(reply), requests * conversations.len())
             }

@@ -83,7 +83,8 @@ impl Node {
         let mut relays = server.transact(&self.own.store, |hub, table| hub.due_relays(table, now(), room))?;
         relays.retain(|relay| !server.outgoing.is_under_way(relay));
         for relay in relays {
-            self.send_as_hub(relay.to.clone(), Vec::new(), relay.request.clone(), Purpose::Relay(relay)).await;
+            self.send_as_hub(relay.to.clone(), Vec::new(), relay.request.clone(), Purpose::Relay(relay))
+                .await;
         }
         Ok(())
     }
@@ -93,10 +94,12 @@ impl Node {
         let room = server.outgoing.room();
         let own = server.hub.settings().address.addresses.iter();
         // Members name these addresses, so a hub dials none that is more private than its own.
-        let nearest = own.filter_map(|address| network::audience(address)).max().unwrap_or(Audience::Internet);
+        let nearest =
+            own.filter_map(|address| network::audience(address)).max().unwrap_or(Audience::Internet);
         for first in server.transact(&self.own.store, |hub, table| hub.due_probes(table, now(), room))? {
             let (node, mut addresses) = (first.node, first.addresses);
-            addresses.retain(|address| network::audience(address).is_some_and(|audience| audience >= nearest));
+            addresses
+                .retain(|address| network::audience(address).is_some_and(|audience| audience >= nearest));
             let request = extension::request(&Request::Info);
             self.send_as_hub(node.clone(), addresses, request, Purpose::Probe(node)).await;
         }
@@ -112,7 +115,11 @@ impl Node {
     }
 
     /// One of the hub's requests has ended. What the disk refuses to record is sent again.
-    pub(in crate::node) async fn hub_request_ended(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
+    pub(in crate::node) async fn hub_request_ended(
+        &mut self,
+        token: u64,
+        result: Result<Vec<u8>, RequestFailure>,
+    ) {
         let Some(server) = &mut self.hub_server else { return };
         let Some(purpose) = server.outgoing.waiting.remove(&token) else { return };
         server.due_at = Instant::now();
@@ -129,7 +136,8 @@ impl Node {
             Purpose::Probe(node) => {
                 // A hub that is busy is there.
                 let response = result.ok().and_then(|bytes| extension::read_response::<Request>(&bytes).ok());
-                let _ = server.transact(store, |hub, table| hub.probed(table, now(), &node, response.is_some()));
+                let _ =
+                    server.transact(store, |hub, table| hub.probed(table, now(), &node, response.is_some()));
             }
             Purpose::Relay(relay) => {
                 if let Ok(response) = result {

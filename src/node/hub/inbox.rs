@@ -53,7 +53,9 @@ impl Carried {
         }
         let envelope = Envelope::decode(bytes).ok()?;
         let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal());
-        part.map(Box::new).map(Carried::Part).or_else(|| envelope.open().map(Box::new).map(Carried::LastMessage))
+        part.map(Box::new)
+            .map(Carried::Part)
+            .or_else(|| envelope.open().map(Box::new).map(Carried::LastMessage))
     }
 }
 
@@ -148,7 +150,9 @@ impl Node {
                 Way::Relay(_) => NodeId::of(&message.from) == *hub,
                 _ => false,
             };
-            if is_theirs && Id::of(&self.own.request_of(&parcel, OpenHome::requests_in(&parcel) - 1)?) == request {
+            if is_theirs
+                && Id::of(&self.own.request_of(&parcel, OpenHome::requests_in(&parcel) - 1)?) == request
+            {
                 // A failure to record the response would undo what earlier messages have changed.
                 self.own.store.flush()?;
                 return self.parcel_fetched(number, bytes, at).then_some(()).ok_or_else(not_saved);
@@ -156,7 +160,8 @@ impl Node {
         }
         // A hub keeps an erasure request for longer than the outbox does.
         if let Ok(Response::Deleted(word)) = Response::decode(bytes) {
-            let (consents, id, node) = (&self.own.store.consents, word.body().tombstone, NodeId::of(&word.body().node));
+            let (consents, id, node) =
+                (&self.own.store.consents, word.body().tombstone, NodeId::of(&word.body().node));
             if let Some(asked) = consents.deletion(id, &node)?.filter(|asked| asked.confirmed.is_none()) {
                 consents.ask(id, &node, &Deletion { confirmed: Some(at), trouble: None, ..asked })?;
             }
@@ -166,7 +171,8 @@ impl Node {
 
     fn take_as_searcher(&mut self, inquiry: Id, message: Message) -> Result<Option<Action>, Error> {
         let Some(mut route) = self.own.store.inquiries.searcher_route(inquiry)? else { return Ok(None) };
-        let (member, conversation) = (route.view, conversation_key(&self.own.identity.root, inquiry).public());
+        let (member, conversation) =
+            (route.view, conversation_key(&self.own.identity.root, inquiry).public());
         let Body::Request(request) = &message.body else { return Ok(None) };
         if (message.from, message.conversation) != (member, conversation) {
             debug!("a fetched message is not from the member of its conversation, and is dropped");
@@ -195,7 +201,9 @@ impl Node {
                 Ok(Some(self.handle_carried(Carried::Part(part), 0)?).filter(|_| is_last))
             }
             Some(Carried::Request(request)) => match &*request {
-                Request::Letter { letter, .. } if is_theirs(letter.body().inquiry(), letter.body().from()) => {
+                Request::Letter { letter, .. }
+                    if is_theirs(letter.body().inquiry(), letter.body().from()) =>
+                {
                     let written = letter.body().written();
                     // The erasure request overtook it, at another hub or in another conversation.
                     if route.withdrawn.is_some_and(|withdrawn| written <= withdrawn) {

@@ -56,7 +56,8 @@ impl Mails {
     }
 
     fn take_overdue(&mut self) -> Option<Requester> {
-        let first = self.confirmations.first_entry().filter(|first| first.get().deadline <= Instant::now())?;
+        let first =
+            self.confirmations.first_entry().filter(|first| first.get().deadline <= Instant::now())?;
         Some(first.remove().requester)
     }
 }
@@ -117,7 +118,8 @@ impl Node {
                 false => hub.postpone_mail(table, &mail, now().plus_ms(POSTPONE_MS)),
             })?;
         } else if let Some(confirmation) = server.mails.confirmations.remove(&params.number) {
-            let response = if params.is_sent { Response::Done } else { Response::Denied(Denial::Unreachable) };
+            let response =
+                if params.is_sent { Response::Done } else { Response::Denied(Denial::Unreachable) };
             self.respond_as_hub(confirmation.requester, response).await;
         }
         Ok(())

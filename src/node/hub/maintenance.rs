@@ -95,7 +95,8 @@ impl Node {
     fn announce_due_leases(&mut self) -> Result<(), StorageError> {
         let Some(mut server) = self.hub_server.take() else { return Ok(()) };
         let ceiling = |view: &PublicKey| self.withdrawn_ceiling(view);
-        let decision = server.decide(&self.own.store, |hub, table| hub.announcements(table, now(), &ceiling, STEP));
+        let decision =
+            server.decide(&self.own.store, |hub, table| hub.announcements(table, now(), &ceiling, STEP));
         let is_public = !server.hub.settings().members_only;
         self.hub_server = Some(server);
         let decision = decision?;
@@ -109,7 +110,8 @@ impl Node {
         let (Some(network), Some(server)) = (&self.network, &mut self.hub_server) else { return };
         server.addresses_at = Instant::now() + PAUSE_MAX;
         if let Ok(snapshot) = network.snapshot().await {
-            server.hub.settings_mut().address.addresses = advertised(snapshot.listen, server.settings.domain());
+            server.hub.settings_mut().address.addresses =
+                advertised(snapshot.listen, server.settings.domain());
         }
     }
 }
@@ -139,7 +141,8 @@ mod tests {
 
     #[test]
     fn members_are_given_the_domain_and_the_most_public_addresses() {
-        let listen = |hosts: &[&str]| hosts.iter().map(|host| format!("/ip4/{host}/tcp/4001")).collect::<Vec<_>>();
+        let listen =
+            |hosts: &[&str]| hosts.iter().map(|host| format!("/ip4/{host}/tcp/4001")).collect::<Vec<_>>();
         assert_eq!(
             advertised(listen(&["127.0.0.1", "10.0.0.7", "10.0.0.8"]), Some("guild.example")),
             ["/dns/guild.example/tcp/4001", "/ip4/10.0.0.7/tcp/4001", "/ip4/10.0.0.8/tcp/4001"]

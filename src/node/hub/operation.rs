@@ -47,7 +47,10 @@ impl Node {
         server.status(store, running)
     }
 
-    pub(in crate::node) fn create_invitation(&mut self, params: CreateInvitation) -> Result<Invitation, Error> {
+    pub(in crate::node) fn create_invitation(
+        &mut self,
+        params: CreateInvitation,
+    ) -> Result<Invitation, Error> {
         let CreateInvitation { uses, valid_ms, for_employers } = params;
         let (server, store) = self.operated_hub()?;
         if uses == 0 || valid_ms == 0 {

@@ -85,11 +85,12 @@ impl Node {
         plan.proof_keys = self.own.proof_keys(&plan.content)?;
         let series = plan.sign(&self.own.identity.view, now).map_err(unsigned)?;
 
-        let is_extension = self.current_series(&state).zip(self.peer.publication()).is_some_and(|(old, published)| {
-            (&old.hubs, old.members_only) == (&plan.hubs, plan.members_only)
-                && plan.greatest_expiry <= series.end()
-                && *published.summary.body().content() == plan.content
-        });
+        let is_extension =
+            self.current_series(&state).zip(self.peer.publication()).is_some_and(|(old, published)| {
+                (&old.hubs, old.members_only) == (&plan.hubs, plan.members_only)
+                    && plan.greatest_expiry <= series.end()
+                    && *published.summary.body().content() == plan.content
+            });
         let is_withdrawn = state.withdrawal.as_ref().is_some_and(|old| old.ceiling >= plan.last_sequence);
         if !is_extension && !is_withdrawn && plan.greatest_expiry > now {
             state.withdrawal = Some(self.new_withdrawal(plan.last_sequence, plan.greatest_expiry));
@@ -179,7 +180,10 @@ impl Node {
     fn known_until(&self, state: &SeriesState) -> Result<Timestamp, StoreError> {
         let restored = self.own.store.restored()?.map(|restored| restored.at.plus_ms(SERIES_MAX_MS));
         let foreign = state.elsewhere.map(|foreign| foreign.until);
-        Ok(restored.into_iter().chain(foreign).fold(state.until.max(self.peer.greatest_expiry()), Timestamp::max))
+        Ok(restored
+            .into_iter()
+            .chain(foreign)
+            .fold(state.until.max(self.peer.greatest_expiry()), Timestamp::max))
     }
 
     fn series_state(&self) -> Result<SeriesState, StoreError> {
@@ -210,7 +214,8 @@ impl Node {
             return Ok(());
         }
         // The rows of `knack withdraw status`.
-        let (consents, id) = (&self.own.store.consents, withdrawal.sign(&self.own.identity.view).all()[0].id());
+        let (consents, id) =
+            (&self.own.store.consents, withdrawal.sign(&self.own.identity.view).all()[0].id());
         let mut rows = Vec::new();
         for Membership { hub: HubAddress { node, .. }, .. } in self.own.memberships()? {
             let earlier = consents.deletion(id, &node)?.and_then(|row| row.confirmed);
@@ -262,8 +267,10 @@ impl Node {
             return Ok(None);
         };
         let first_hub = series.hubs.first().filter(|first| **first != params.hub);
-        let standby_for = self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
-        let tombstones = Tombstones::sign(&self.own.identity.view, series.ceiling, series.signed, state.until);
+        let standby_for =
+            self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
+        let tombstones =
+            Tombstones::sign(&self.own.identity.view, series.ceiling, series.signed, state.until);
         Ok(Some(wire::hex(&wire::encode(&Action::Deposit { leases, tombstones, standby_for }))))
     }
 
@@ -274,7 +281,9 @@ impl Node {
         // These numbers are unsigned: a hub must not be able to use up the view's sequences.
         let latest = now().plus_ms(2 * CLOCK_SKEW_MAX_MS).unix_ms().max(self.peer.last_sequence());
         let (listed, withdrawn) = (listed.min(latest), withdrawn.min(latest));
-        if let Some(series) = self.current_series(&state).filter(|own| withdrawn >= own.first || listed > own.ceiling) {
+        if let Some(series) =
+            self.current_series(&state).filter(|own| withdrawn >= own.first || listed > own.ceiling)
+        {
             let (ceiling, until) = (series.ceiling.max(withdrawn), self.known_until(&state)?);
             self.retire(state, ceiling, until);
             self.tell_change();
@@ -285,9 +294,11 @@ impl Node {
             confirm_series(&mut state, hub, listed);
         } else if listed > withdrawn.max(state.withdrawal.as_ref().map_or(0, |own| own.ceiling)) {
             let remembered = state.series.as_ref().filter(|series| series.contains(listed));
-            let until = remembered.map_or(Timestamp::from_unix_ms(listed).plus_ms(SERIES_MAX_MS), |own| own.end);
+            let until =
+                remembered.map_or(Timestamp::from_unix_ms(listed).plus_ms(SERIES_MAX_MS), |own| own.end);
             let is_newer = state.elsewhere.is_none_or(|known| known.first < listed);
-            state.elsewhere = if is_newer { Some(ForeignSeries { first: listed, until }) } else { state.elsewhere };
+            state.elsewhere =
+                if is_newer { Some(ForeignSeries { first: listed, until }) } else { state.elsewhere };
         } else {
             state.elsewhere = state.elsewhere.filter(|foreign| foreign.first > withdrawn);
         }
@@ -319,7 +330,11 @@ impl Node {
         Ok(SignedAnew { published_until, notes, hubs: Vec::new() })
     }
 
-    async fn move_publication(&mut self, publication: Publication, notes: &mut Vec<String>) -> Result<(), Error> {
+    async fn move_publication(
+        &mut self,
+        publication: Publication,
+        notes: &mut Vec<String>,
+    ) -> Result<(), Error> {
         let Publication { summary, openings, .. } = publication;
         let (summary, state) = (summary.body(), self.series_state()?);
         let (old, mut hubs) = (self.current_series(&state).cloned(), publishing_hubs(self.own.used_hubs()?));
@@ -336,38 +351,54 @@ impl Node {
         if is_over || (restricted.is_some() && hubs.is_empty()) {
             let (ceiling, until) = (self.known_ceiling(&state), self.known_until(&state)?);
             self.retire(state, ceiling, until);
-            let why = if is_over { "it was about to expire" } else { "it was for the members of one hub only" };
+            let why =
+                if is_over { "it was about to expire" } else { "it was for the members of one hub only" };
             notes.push(format!("your publication is withdrawn, since {why}: `knack publish` publishes anew"));
         } else if hubs.is_empty() {
             let left_ms = summary.expires().since_ms(now());
-            self.publish_directly(summary.content(), openings, left_ms.clamp(LEASE_MIN_MS, LEASE_MAX_MS)).await?;
-            notes.push("your publication now names your own node, whose peers see your IP address".to_owned());
+            self.publish_directly(summary.content(), openings, left_ms.clamp(LEASE_MIN_MS, LEASE_MAX_MS))
+                .await?;
+            notes
+                .push("your publication now names your own node, whose peers see your IP address".to_owned());
             if left_ms > LEASE_MAX_MS {
                 notes.push("without a hub it ends after 7 days".to_owned());
             }
         } else {
             let series = self.sign_series(summary.content().clone(), openings, &hubs, summary.expires())?;
             if series.end() < summary.expires() {
-                notes.push("your publication now ends earlier, with a credential in it that expires".to_owned());
+                notes.push(
+                    "your publication now ends earlier, with a credential in it that expires".to_owned(),
+                );
             }
             if summary.present() != Present::Ask {
-                notes.push("credentials are no longer presented automatically: each inquiry waits for you".to_owned());
+                notes.push(
+                    "credentials are no longer presented automatically: each inquiry waits for you"
+                        .to_owned(),
+                );
             }
             if restricted.is_none() && hubs.iter().any(|hub| hub.members_only) {
-                notes.push("from now on only those who have joined the members-only hub can find you".to_owned());
+                notes.push(
+                    "from now on only those who have joined the members-only hub can find you".to_owned(),
+                );
             }
         }
         Ok(())
     }
 
-    async fn publish_directly(&mut self, content: &Content, openings: Vec<Opening>, lease_ms: u64) -> Result<(), Error> {
+    async fn publish_directly(
+        &mut self,
+        content: &Content,
+        openings: Vec<Opening>,
+        lease_ms: u64,
+    ) -> Result<(), Error> {
         let keys = self.own.proof_keys(content)?;
         let content = signing::rebind(content, &keys, &self.peer.view(), now()).map_err(unsigned)?;
         let (sender, mut receiver) = oneshot::channel();
         let wait = Wait::Publish { sender, linked: false, left_out: Vec::new() };
         self.command(Command::Publish { content, openings, present: Present::Ask, lease_ms }, wait);
         self.settle().await?;
-        let unanswered = |_| Error::new(Exit::Failed, "the publication was not signed anew", "run `knack publish`");
+        let unanswered =
+            |_| Error::new(Exit::Failed, "the publication was not signed anew", "run `knack publish`");
         receiver.try_recv().map_err(unanswered)?.map(drop)
     }
 }
@@ -385,7 +416,9 @@ fn confirm_series(state: &mut SeriesState, hub: NodeId, listed: u64) {
 fn unsigned(error: SigningError) -> Error {
     let hint = match error {
         SigningError::TooLong => "choose a shorter time with --for",
-        SigningError::TooShort(_) => "choose a longer time with --for, or leave out a credential that expires",
+        SigningError::TooShort(_) => {
+            "choose a longer time with --for, or leave out a credential that expires"
+        }
         _ => "see `knack preview` and `knack publish --help`",
     };
     Error::new(Exit::Refused, error.to_string(), hint)

@@ -270,7 +270,9 @@ impl Node {
 
     pub(super) async fn respond_as_hub(&mut self, requester: Requester, response: Response) {
         match requester {
-            Requester::Peer(to) => self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await,
+            Requester::Peer(to) => {
+                self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await
+            }
             Requester::Http(sender) => drop(sender.send(encode(&wire::hex(&wire::encode(&response))))),
         }
     }
@@ -323,7 +325,8 @@ impl Node {
     /// Deletes the deposited leases that a tombstone from the network covers. If the disk refuses, that happens when the next is due.
     pub(super) fn hub_saw_withdrawal(&mut self, view: PublicKey, ceiling: u64) {
         if let Some(server) = &mut self.hub_server {
-            let _ = server.transact(&self.own.store, |hub, table| hub.withdrawn(table, now(), &view, ceiling));
+            let _ =
+                server.transact(&self.own.store, |hub, table| hub.withdrawn(table, now(), &view, ceiling));
         }
     }
 

@@ -187,7 +187,11 @@ impl Node {
     }
 
     /// The response to the extension `withdrawals`; `None` for an illegal body.
-    pub(in crate::node) fn answer_withdrawals(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
+    pub(in crate::node) fn answer_withdrawals(
+        &mut self,
+        from: &Contact,
+        envelope: &Envelope,
+    ) -> Option<Vec<u8>> {
         let refused = |refusal| Some(extension::response::<Request>(Err(refusal)));
         if !self.exchanges_series() {
             return refused(Refusal::NotKept);

@@ -207,7 +207,10 @@ impl OpenHome {
         let claim = |standing: knackmesh_protocol::ranking::Standing| {
             let shown = presented.iter().find(|row| row.skill == standing.skill);
             CandidateClaim {
-                label: shown.map_or_else(|| content.label(&standing.skill, &self.vocabulary), |row| row.label.clone()),
+                label: shown.map_or_else(
+                    || content.label(&standing.skill, &self.vocabulary),
+                    |row| row.label.clone(),
+                ),
                 level: shown.and_then(|row| row.level).unwrap_or(standing.level),
                 support: match standing.named {
                     _ if shown.is_some() || standing.award.is_some() => Support::Certificate,

@@ -57,7 +57,9 @@ impl OpenHome {
             Change::Described { addresses, name, contact } => {
                 (one.hub.addresses, one.name, one.contact) = (addresses, name, contact);
             }
-            Change::Offers { members_only, mail } => (one.members_only, one.offers_mail) = (members_only, mail),
+            Change::Offers { members_only, mail } => {
+                (one.members_only, one.offers_mail) = (members_only, mail)
+            }
             Change::Mail { address, confirmed } => (one.mail, one.mail_confirmed) = (address, confirmed),
             Change::Lost(is_lost) => one.is_lost = is_lost,
             Change::Leave => one.left = one.left.or(Some(now())),
@@ -78,7 +80,8 @@ impl OpenHome {
             return Ok(BTreeSet::new());
         };
         let (mut nodes, at) = (BTreeSet::new(), now());
-        for (_, thread) in self.store.inquiries.all(true)?.into_iter().chain(self.store.inquiries.all(false)?) {
+        for (_, thread) in self.store.inquiries.all(true)?.into_iter().chain(self.store.inquiries.all(false)?)
+        {
             let inquiry = thread.inquiry.body();
             let is_open = match thread.state {
                 Progress::Delivered => thread.sent && at < inquiry.reply_by(),
@@ -87,7 +90,9 @@ impl OpenHome {
             };
             let node = match thread.summary.as_ref().map(|summary| summary.body()) {
                 Some(summary) if thread.sent => hub_of(summary).is_none().then(|| summary.reach().node()),
-                _ if !thread.sent && thread.at < joined => inquiry.invitation().map(|invitation| &invitation.node),
+                _ if !thread.sent && thread.at < joined => {
+                    inquiry.invitation().map(|invitation| &invitation.node)
+                }
                 _ => None,
             };
             nodes.extend(node.filter(|_| is_open).cloned());
@@ -101,6 +106,7 @@ pub(crate) fn check_room(all: &[Membership], hub: &NodeId) -> Result<(), Error> 
     if all.iter().filter(|one| one.is_used() && one.hub.node != *hub).count() < HUBS_MAX {
         return Ok(());
     }
-    let error = Error::new(Exit::Refused, "you have a hub and a standby already", "leave one: `knack hub leave HUB`");
+    let error =
+        Error::new(Exit::Refused, "you have a hub and a standby already", "leave one: `knack hub leave HUB`");
     Err(error.with_code(Code::HUB_LIMIT))
 }

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     letter::{Letter, LetterError, Tidings},
     limits::{LETTER_DELIVERY_MS, LETTERS_MAX},
     message::Request as PeerRequest,
+    place::is_place_claim,
     signed::Signed,
     skill::SkillId,
     text::shown,
@@ -117,6 +118,7 @@ impl OpenHome {
         let listed = self.trust.list.get(&other).and_then(|entry| entry.name.clone());
         let organisation = || asked.organisation(&self.verifier()).map(|organisation| organisation.name);
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
+        let skills = asked.skills().iter().filter(|skill| !is_place_claim(skill));
         Ok(InquiryRow {
             number,
             sent: thread.sent,
@@ -125,7 +127,7 @@ impl OpenHome {
             state: state_of(thread),
             role: shown(role),
             purpose: shown(&asked.undertaking().purpose),
-            skills: asked.skills().iter().map(|skill| self.label(skill, thread)).collect(),
+            skills: skills.map(|skill| self.label(skill, thread)).collect(),
             at: thread.at,
             reply_by: asked.reply_by(),
             news: thread.has_news,

@@ -68,7 +68,7 @@ impl OpenHome {
         self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;
         self.erase_shortlisted(&mut erasure, |listed| views.contains(&listed.view))?;
         for view in views.iter().chain([&holder]) {
-            self.store.saved_jobs().forget(view)?;
+            self.store.saved_jobs().forget(view, u64::MAX)?;
         }
         // A request to our DID is reported even if nothing was left here: other systems may have copies.
         if views.is_empty() && recall.body().seeker != self.identity.root.public() {

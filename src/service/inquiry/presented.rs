@@ -65,7 +65,8 @@ impl OpenHome {
     fn unclaimed(&self, proven: &Proven, thread: &Thread) -> Vec<SkillRow> {
         let mut rows = Vec::new();
         for (at, (credential, checks)) in proven.credentials.iter().enumerate() {
-            let is_verified = checks.verdict(Shown::Presentation).verified && credential.issuer_did().is_some();
+            let is_verified =
+                checks.verdict(Shown::Presentation).verified && credential.issuer_did().is_some();
             if is_verified && proven.claims.iter().all(|claim| claim.credential != at) {
                 rows.extend(credential.skills().iter().map(|achieved| {
                     let skill = achieved.known_by(&self.vocabulary);

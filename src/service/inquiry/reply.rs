@@ -117,7 +117,9 @@ impl OpenHome {
         reply.check()?;
         if reply.cv.is_some() && self.is_unsealed(&thread)? {
             let message = "the sender's version of knack cannot receive a CV";
-            return Err(Error::new(Exit::Refused, message, "accept without one").with_code(Code::CV_UNSUPPORTED));
+            return Err(
+                Error::new(Exit::Refused, message, "accept without one").with_code(Code::CV_UNSUPPORTED)
+            );
         }
         let asked = thread.inquiry.body();
         let has_proof = openings.iter().any(|opening| asked.skills().contains(&opening.skill));
@@ -145,10 +147,20 @@ impl OpenHome {
         })?;
         self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
         let text = reply.letter_text().map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it"))?;
+        // Such a sender drops an acceptance without a presentation, and keeps a message.
+        let repeated = (disclosure.is_none() && self.is_unsealed(&thread)?).then(|| {
+            let lines = ["Accepted, without a credential.", reply.contact.as_str(), &text];
+            lines.into_iter().filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+        });
         let tidings = Tidings::Accepted { contact: reply.contact.clone(), text };
         let acceptance = self.queue_letter(&mut thread, tidings, |letter| {
             PeerRequest::Letter { letter: Box::new(letter), disclosure }.encode()
         })?;
+        if let Some(text) = repeated {
+            self.queue_letter(&mut thread, Tidings::Wrote { text }, |letter| {
+                PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
+            })?;
+        }
         if let Some((name, bytes)) = cv {
             let file = File::after(&acceptance, name, bytes.len());
             self.store.inquiries.attach(number, &file, bytes)?;
@@ -180,7 +192,8 @@ impl OpenHome {
             known: self.knowledge.own(),
             vocabulary: &self.vocabulary,
         };
-        let answer = answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, openings);
+        let answer =
+            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills";
             let hint =
@@ -233,7 +246,8 @@ impl OpenHome {
     pub(crate) fn advance_parcel(&self, queued: u64) -> Result<bool, StoreError> {
         let inquiries = &self.store.inquiries;
         let Some(parcel) = inquiries.parcel(queued)? else { return Ok(false) };
-        let (Some(sent), Some((number, _))) = (part_in(&parcel), inquiries.of_inquiry(parcel.inquiry)?) else {
+        let (Some(sent), Some((number, _))) = (part_in(&parcel), inquiries.of_inquiry(parcel.inquiry)?)
+        else {
             return Ok(false);
         };
         let (file, next) = (&sent.body().file, sent.body().offset + sent.body().bytes.len());

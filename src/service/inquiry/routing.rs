@@ -70,7 +70,11 @@ impl OpenHome {
     pub(crate) fn way(&self, parcel: &Parcel) -> Result<Way, Error> {
         let inquiries = &self.store.inquiries;
         if let Some(route) = inquiries.searcher_route(parcel.inquiry)? {
-            return Ok(if route.newest.is_hub { Way::Put(Box::new(route)) } else { Way::Direct(route.newest.node) });
+            return Ok(if route.newest.is_hub {
+                Way::Put(Box::new(route))
+            } else {
+                Way::Direct(route.newest.node)
+            });
         }
         // An earlier release queued it for a hub's member, and `update_route` has yet to make its route.
         if let Some((_, thread)) = inquiries.of_inquiry(parcel.inquiry)?
@@ -125,7 +129,16 @@ impl OpenHome {
         let first = || {
             let newest = location_of(thread.summary.as_ref()?.body());
             let (view, hubs, erasures) = (thread.other(), Vec::new(), Vec::new());
-            Some(SearcherRoute { inquiry: id, view, hubs, newest, open_until, until, withdrawn: None, erasures })
+            Some(SearcherRoute {
+                inquiry: id,
+                view,
+                hubs,
+                newest,
+                open_until,
+                until,
+                withdrawn: None,
+                erasures,
+            })
         };
         let Some(mut route) = known.clone().or_else(first) else { return Ok(false) };
         let later = newest.map(location_of).filter(|later| later.sequence > route.newest.sequence);
@@ -215,10 +228,16 @@ impl OpenHome {
     /// Refuses an answer that the hub could read without the owner's agreement, and keeps the route of any other.
     pub(super) fn prepare_answer(&self, thread: &Thread) -> Result<(), Error> {
         let Some(mut route) = self.store.inquiries.member_route(thread.inquiry.id())? else { return Ok(()) };
-        if route.is_unsealed() && matches!(self.way_of_answer(std::slice::from_ref(&route), &route.node)?, Way::Held) {
+        if route.is_unsealed()
+            && matches!(self.way_of_answer(std::slice::from_ref(&route), &route.node)?, Way::Held)
+        {
             let message = "the sender's version of knack cannot open sealed messages, so your hub could read this answer";
-            return Err(Error::new(Exit::Refused, message, "nothing was sent; add --unsealed to send it anyway")
-                .with_code(Code::ANSWER_UNSEALED));
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "nothing was sent; add --unsealed to send it anyway",
+            )
+            .with_code(Code::ANSWER_UNSEALED));
         }
         route.kept_until = Some(kept_until(now(), RETENTION_DAYS_MAX).plus_ms(LETTER_DELIVERY_MS));
         Ok(self.store.inquiries.put_member_route(&route)?)

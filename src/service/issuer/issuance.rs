@@ -194,7 +194,8 @@ impl OpenHome {
         let Some(url) = url else {
             if self.has_open_pickups_with_status()? {
                 let message = "certificates that are not collected yet need the status URL";
-                return Err(Error::new(Exit::Refused, message, "revoke them first").with_code(Code::STATUS_URL_NEEDED));
+                return Err(Error::new(Exit::Refused, message, "revoke them first")
+                    .with_code(Code::STATUS_URL_NEEDED));
             }
             settings::unset(&self.home, KEY)?;
             let series = self.store.issued.series(|| random_number().map_err(Error::from))?;

@@ -32,7 +32,9 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
     let term = |name: &str| json!({ "@id": format!("dpv:{name}") });
     let status = if *act == Act::Withdrawn { "ConsentWithdrawn" } else { "ConsentGiven" };
     let (recipient, by) = match (audience.as_str(), act) {
-        (NETWORK, _) if purpose == AMONG_MEMBERS => (json!(format!("those who joined {contact}")), "knack publish"),
+        (NETWORK, _) if purpose == AMONG_MEMBERS => {
+            (json!(format!("those who joined {contact}")), "knack publish")
+        }
         (NETWORK, _) => (json!("every node of the network"), "knack publish"),
         (did, Act::Accepted) => (json!({ "@id": did }), "knack inquiry accept"),
         (did, Act::Answered) => (json!({ "@id": did }), "knack publish --present"),

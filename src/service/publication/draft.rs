@@ -118,7 +118,9 @@ impl OpenHome {
                 Present::Ask => Ok(Present::Ask),
                 other => Err(Error::new(
                     Exit::Refused,
-                    format!("the policy `{other}` is impossible with a hub, which has neither your credentials nor your keys"),
+                    format!(
+                        "the policy `{other}` is impossible with a hub, which has neither your credentials nor your keys"
+                    ),
                     "leave out --present; `knack publish --proofs` shows proofs while you are offline",
                 )),
             };

@@ -36,11 +36,14 @@ impl OpenHome {
             summary.expires().since_ms(now) <= (summary.expires().since_ms(began) / 4).min(LEASE_MAX_MS)
         };
         let series = self.stored_series()?.series;
-        let series = series.filter(|series| current.is_some_and(|summary| series.contains(summary.sequence())));
+        let series =
+            series.filter(|series| current.is_some_and(|summary| series.contains(summary.sequence())));
         let (shared, hubs) = match &series {
             Some(series) => (!series.confirmed.is_empty(), series.receipts(&self.used_hubs()?)),
             // A publication of an earlier release has no record, and may have spread.
-            None => (self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new()),
+            None => {
+                (self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new())
+            }
         };
         Ok(PublicationState {
             published: current.map(|summary| summary.content().clone()),

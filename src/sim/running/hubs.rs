@@ -53,11 +53,13 @@ impl Engine for Run {
 
 /// The news is the holder's answer, and its observer the employer.
 fn lines(inquiry: &Inquiry) -> [SpreadLine; 2] {
-    [(WITH_HUB, inquiry.with_hub_ms), (WITHOUT_HUB, inquiry.without_hub_ms)].map(|(what, answered_ms)| SpreadLine {
-        what: what.to_owned(),
-        node: inquiry.holder,
-        observer: inquiry.employer,
-        since_s: seconds(inquiry.asked_ms),
-        after_s: answered_ms.map(|at| seconds(at - inquiry.asked_ms)),
+    [(WITH_HUB, inquiry.with_hub_ms), (WITHOUT_HUB, inquiry.without_hub_ms)].map(|(what, answered_ms)| {
+        SpreadLine {
+            what: what.to_owned(),
+            node: inquiry.holder,
+            observer: inquiry.employer,
+            since_s: seconds(inquiry.asked_ms),
+            after_s: answered_ms.map(|at| seconds(at - inquiry.asked_ms)),
+        }
     })
 }

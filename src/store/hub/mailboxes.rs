@@ -40,7 +40,8 @@ impl Mailboxes {
         if !self.is_changed() {
             return Ok(());
         }
-        let put = "insert into hub_rows (key, value) values (?1, ?2) on conflict (key) do update set value = ?2";
+        let put =
+            "insert into hub_rows (key, value) values (?1, ?2) on conflict (key) do update set value = ?2";
         let written = self.database.write(|c| {
             for (key, value) in &self.changes {
                 match value {

@@ -26,16 +26,23 @@ fn a_member_publishes_for_ninety_days_shows_less_and_withdraws() {
     let mut hub = fixture::hub("hub");
     let (mut member, mut employer) = (fixture::member("member", &hub), fixture::employer("employer", &hub));
     member.json(&["profile", "--claim", "python=3"]);
-    for (args, why) in [(["--for", "91d"], "90 days"), (["--present", "anyone"], "neither your credentials")] {
+    for (args, why) in [(["--for", "91d"], "90 days"), (["--present", "anyone"], "neither your credentials")]
+    {
         let refused = member.run(&[&["publish"][..], &args].concat());
         assert!(refused.code == Some(5) && refused.stderr.contains(why), "{refused:?}");
     }
     let preview = member.run(&["preview"]).ok();
     assert!(preview.stdout.contains(&text(&hub.status()["peer_id"])), "{preview:?}");
-    assert!(preview.stderr.contains("you are a member of") && preview.stderr.contains("dishonest"), "{preview:?}");
+    assert!(
+        preview.stderr.contains("you are a member of") && preview.stderr.contains("dishonest"),
+        "{preview:?}"
+    );
 
     let published = member.json(&["publish", "--for", "90d"]);
-    assert_eq!((days_until(&published["published_until"]), &published["hubs"][0]["confirmed"]), (90, &json!(true)));
+    assert_eq!(
+        (days_until(&published["published_until"]), &published["hubs"][0]["confirmed"]),
+        (90, &json!(true))
+    );
     member.kill();
     finds(&employer, "python", 1);
     assert_eq!(days_until(&member.status()["published_until"]), 90);
@@ -80,7 +87,9 @@ fn a_restored_home_learns_of_its_series_and_withdraws_it() {
     finds(&employer, "rust", 1);
 
     fixture::start_member(&mut copy);
-    let end = until("the copy learns of it", || Some(copy.status()["published_elsewhere_until"].clone()).filter(Value::is_string));
+    let end = until("the copy learns of it", || {
+        Some(copy.status()["published_elsewhere_until"].clone()).filter(Value::is_string)
+    });
     assert!(days_until(&end) > 0);
     assert_eq!(copy.json(&["withdraw"])["was_published"], false);
     finds(&employer, "rust", 0);

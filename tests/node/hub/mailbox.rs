@@ -35,7 +35,8 @@ struct Story {
 impl Story {
     fn new() -> Story {
         let hub = fixture::hub("hub");
-        let (mut member, mut employer) = (fixture::member("member", &hub), fixture::employer("employer", &hub));
+        let (mut member, mut employer) =
+            (fixture::member("member", &hub), fixture::employer("employer", &hub));
         employer.award(&member, "rust", 4);
         member.json(&["publish"]);
         member.stop();
@@ -78,7 +79,9 @@ impl Story {
     fn accept(&mut self) {
         self.member.json(&["accept", "1"]);
         self.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
-        self.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/presented/verified", true));
+        self.turn(Party::Employer, |employer| {
+            sees(employer, &["inquiries", "1"], "/presented/verified", true)
+        });
     }
 
     /// Each writes once more, and the other has it.
@@ -90,7 +93,9 @@ impl Story {
             member.json(&["message", "1", "Friday"]);
             sees(member, &["inbox"], "/0/delivery/state", "at_hub");
         });
-        self.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/letters/2/text", "Friday"));
+        self.turn(Party::Employer, |employer| {
+            sees(employer, &["inquiries", "1"], "/letters/2/text", "Friday")
+        });
         assert_eq!(count(&self.employer.json(&["inquiries", "1"])["letters"]), 3);
         assert_eq!(count(&self.member.json(&["inbox", "1"])["letters"]), 3);
     }
@@ -102,7 +107,10 @@ fn count(list: &Value) -> usize {
 
 fn files(folder: &Path) -> Vec<std::path::PathBuf> {
     let entries = fs::read_dir(folder).expect("a folder").flatten().map(|entry| entry.path());
-    entries.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).filter(|path| path.is_file()).collect()
+    entries
+        .flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] })
+        .filter(|path| path.is_file())
+        .collect()
 }
 
 fn holds(home: &Knack, text: &str) -> bool {
@@ -117,7 +125,10 @@ fn whole_conversation(kills: &'static [u64]) {
 
     let (cv, saved) = (story.member.file("cv.txt"), story.employer.file("saved.txt"));
     fs::write(&cv, "Sample CV. ".repeat(30_000)).expect("written");
-    assert_eq!(story.member.json(&["accept", "1", "--contact", CONTACT, "--cv", &cv])["delivery"]["state"], "queued");
+    assert_eq!(
+        story.member.json(&["accept", "1", "--contact", CONTACT, "--cv", &cv])["delivery"]["state"],
+        "queued"
+    );
     story.turn(Party::Member, |member| {
         sees(member, &["inbox"], "/0/cv/delivery/state", "at_hub");
         assert!(Visitor::of(member).get("/inbox/1").contains("At the hub"));
@@ -125,7 +136,9 @@ fn whole_conversation(kills: &'static [u64]) {
     for secret in ["Engineer", CONTACT, "Sample CV.", &story.member.did()] {
         assert!(!holds(&story.hub, secret), "the hub's files contain {secret}");
     }
-    story.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/cv/delivery/state", "delivered"));
+    story.turn(Party::Employer, |employer| {
+        sees(employer, &["inquiries", "1"], "/cv/delivery/state", "delivered")
+    });
     assert_eq!(story.employer.json(&["inquiries", "1"])["presented"]["verified"], true);
     story.employer.run(&["inquiry", "cv", "1", "--out", &saved]).ok();
     assert_eq!(fs::read(saved).expect("saved"), fs::read(cv).expect("the CV"));
@@ -137,10 +150,14 @@ fn whole_conversation(kills: &'static [u64]) {
     assert_eq!(count(&story.member.json(&["inbox"])), 1);
 
     story.member.json(&["withdraw", "--from", &story.employer.did()]);
-    story.turn(Party::Member, |member| sees(member, &["withdraw", "status"], "/waiting/0/delivery/state", "at_hub"));
+    story.turn(Party::Member, |member| {
+        sees(member, &["withdraw", "status"], "/waiting/0/delivery/state", "at_hub")
+    });
     story.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/presented", Value::Null));
     assert!(!holds(&story.employer, CONTACT) && !holds(&story.employer, "Sample CV."));
-    story.turn(Party::Member, |member| sees(member, &["withdraw", "status"], "/confirmed/0/what", "presented"));
+    story.turn(Party::Member, |member| {
+        sees(member, &["withdraw", "status"], "/confirmed/0/what", "presented")
+    });
 }
 
 #[test]
@@ -227,7 +244,9 @@ fn long_rules_apply_when_fetching_and_an_erasure_request_overtakes_no_answer() {
         sees(member, &["withdraw", "status"], "/waiting/0/delivery/state", "at_hub");
     });
     story.turn(Party::Employer, |employer| {
-        until("the erasure request arrives", || employer.json(&["inquiries", "1"])["erased"].is_string().then_some(()));
+        until("the erasure request arrives", || {
+            employer.json(&["inquiries", "1"])["erased"].is_string().then_some(())
+        });
     });
     assert!(!holds(&story.employer, CONTACT));
     assert_eq!(count(&story.member.json(&["inbox"])), 2);

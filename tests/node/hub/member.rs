@@ -47,14 +47,16 @@ fn post_job(employer: &Knack) {
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(client.inquiry().set_organisation(profile)).expect("named");
     fs::write(employer.file("advert.txt"), ADVERT).expect("written");
-    let closes = knackmesh_protocol::terms::Availability::from_now(knackmesh::node::now().plus_ms(30 * 86_400_000));
+    let closes =
+        knackmesh_protocol::terms::Availability::from_now(knackmesh::node::now().plus_ms(30 * 86_400_000));
     employer.json(&["job", "publish", &employer.file("advert.txt"), "--until", &closes.to_string()]);
 }
 
 #[test]
 fn a_member_connects_to_nobody_but_its_hub() {
     let hub = fixture::hub("hub");
-    let (mut employer, mut bystander, mut member) = (watched("employer"), watched("bystander"), Knack::new("member"));
+    let (mut employer, mut bystander, mut member) =
+        (watched("employer"), watched("bystander"), Knack::new("member"));
     fixture::start_employer(&mut employer, &hub);
     fixture::start_employer(&mut bystander, &hub);
     Knack::new("school").award(&bystander, "haskell", 3);
@@ -104,10 +106,15 @@ fn a_running_node_becomes_a_client_and_a_peer_again() {
     let (hub, [mut friend, mut member]) = (fixture::hub("hub"), Knack::cast(["friend", "member"]));
     friend.up(&[]);
     join(&mut member, &friend);
-    let refusal = |args: &[&str]| -> Value { member.run(&[args, &["--json"]].concat()).json()["error"]["code"].clone() };
+    let refusal = |args: &[&str]| -> Value {
+        member.run(&[args, &["--json"]].concat()).json()["error"]["code"].clone()
+    };
     assert_eq!(refusal(&["hub", "use", "a friend"]), "hub_address");
     assert_eq!(refusal(&["hub", "use", &friend.listen()[0]]), "hub_unsupported");
-    assert_eq!(refusal(&["hub", "use", &fixture::address(&hub), "--mail", "ada@example.org"]), "hub_unsupported");
+    assert_eq!(
+        refusal(&["hub", "use", &fixture::address(&hub), "--mail", "ada@example.org"]),
+        "hub_unsupported"
+    );
     assert_eq!(refusal(&["hub", "leave"]), "hub_none");
     assert!(roles(&member).is_empty());
 

@@ -47,7 +47,8 @@ fn peer_id(home: &Knack) -> NodeId {
 fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
     let (node, address, view) = (peer_id(hub), fixture::address(hub), member.view());
     tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime").block_on(async {
-        let config = NetworkConfig { key_seed: [9; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
+        let config =
+            NetworkConfig { key_seed: [9; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
         let (network, mut events) = Network::start(config).await.expect("a network");
         let mut ask = async |bytes: Vec<u8>| {
             let (peer, addresses) = (node.clone(), vec![address.clone()]);
@@ -66,17 +67,22 @@ fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
             Request::Reconcile { as_of: now(), frame, scope: Scope::Withdrawals },
             Request::Fetch { ids: Vec::new() },
         ] {
-            assert_eq!(Response::decode(&ask(request.encode()).await), Ok(Response::Refused(Refusal::NotKept)));
+            assert_eq!(
+                Response::decode(&ask(request.encode()).await),
+                Ok(Response::Refused(Refusal::NotKept))
+            );
         }
         let read = |bytes: Vec<u8>| extension::read_response::<request::Request>(&bytes).expect("an answer");
-        let request::Response::Info(info) = read(ask(extension::request(&request::Request::Info)).await) else {
+        let request::Response::Info(info) = read(ask(extension::request(&request::Request::Info)).await)
+        else {
             panic!("no information about the hub");
         };
         let put = Action::Put {
             member: view.parse().expect("a key"),
             message: Sealed::from_bytes(vec![0; 4096]).expect("a size class"),
         };
-        let order = Order::sign(&SecretKey::from_seed([8; 32]), node.clone(), info.challenge, put).expect("small");
+        let order =
+            Order::sign(&SecretKey::from_seed([8; 32]), node.clone(), info.challenge, put).expect("small");
         let answer = read(ask(extension::request(&request::Request::Order(order))).await);
         assert_eq!(answer, request::Response::Denied(Denial::NotMember));
         network.shutdown().await;
@@ -85,7 +91,8 @@ fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
 
 #[test]
 fn only_an_admitted_employer_finds_and_contacts_a_member() {
-    let [mut hub, mut member, mut employer, mut stranger] = Knack::cast(["hub", "member", "employer", "stranger"]);
+    let [mut hub, mut member, mut employer, mut stranger] =
+        Knack::cast(["hub", "member", "employer", "stranger"]);
     set_audience(&hub, "members");
     fixture::start_hub(&mut hub);
     member.json(&["profile", "--claim", "rust=4", "--claim", "wound care=3", "--claim", NURSE]);

@@ -45,8 +45,10 @@ impl Searcher {
     /// Starts the node, and waits until it has compared its index with the hub's.
     fn start(&mut self, hub: &Knack) {
         self.stop();
-        let mut up = self.command(&["up", "--listen", "/ip4/127.0.0.1/tcp/0", "--bootstrap", &fixture::address(hub)]);
-        let node = self.node.insert(up.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it runs"));
+        let mut up =
+            self.command(&["up", "--listen", "/ip4/127.0.0.1/tcp/0", "--bootstrap", &fixture::address(hub)]);
+        let node =
+            self.node.insert(up.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it runs"));
         let lines = BufReader::new(node.stdout.as_mut().expect("piped")).lines();
         assert!(lines.map_while(Result::ok).any(|line| line == "ready"));
         until("the searcher has reconciled", || self.search()["coverage"]["index_age_seconds"].as_u64());
@@ -169,7 +171,9 @@ fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_t
             start_from(&mut hub, "dishonest", &clock);
             member.environment.clone_from(&clock);
             fixture::start_member(&mut member);
-            until("the hub confirms the withdrawal", || (member.run(&["withdraw"]).code == Some(0)).then_some(()));
+            until("the hub confirms the withdrawal", || {
+                (member.run(&["withdraw"]).code == Some(0)).then_some(())
+            });
             member.stop();
             witness.start(&hub);
             if released().is_none() {

@@ -48,7 +48,8 @@ fn member() -> SecretKey {
 
 /// A message for the member in a conversation.
 fn sealed(conversation: &SecretKey, bytes: Vec<u8>) -> Sealed {
-    Sealed::new(conversation, member().public(), conversation.public(), Vec::new(), Body::Request(bytes)).expect("sealed")
+    Sealed::new(conversation, member().public(), conversation.public(), Vec::new(), Body::Request(bytes))
+        .expect("sealed")
 }
 
 /// A node on loopback that sends one request at a time to a hub.
@@ -64,7 +65,8 @@ struct Caller {
 impl Caller {
     fn new(hub: &Knack, seed: u8) -> Self {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-        let config = NetworkConfig { key_seed: [seed; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
+        let config =
+            NetworkConfig { key_seed: [seed; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
         let (network, events) = runtime.block_on(Network::start(config)).expect("a network");
         let address = fixture::address(hub);
         let hub = address.rsplit('/').next().and_then(|id| id.parse().ok()).expect("a peer id");
@@ -74,7 +76,10 @@ impl Caller {
     fn send(&mut self, bytes: Vec<u8>) -> Vec<u8> {
         let (peer, addresses) = (self.hub.clone(), vec![self.address.clone()]);
         self.runtime.block_on(async {
-            self.network.send(network::Command::Request { token: 1, peer, addresses, bytes }).await.expect("sent");
+            self.network
+                .send(network::Command::Request { token: 1, peer, addresses, bytes })
+                .await
+                .expect("sent");
             loop {
                 if let Event::Response { result, .. } = self.events.recv().await.expect("an event") {
                     return result.expect("a response");
@@ -88,12 +93,15 @@ impl Caller {
     }
 
     fn sign(&mut self, signer: &SecretKey, action: Action) -> Vec<u8> {
-        let challenge = self.challenge.unwrap_or_else(|| match self.ask(extension::request(&Request::Info)) {
-            Response::Info(info) => info.challenge,
-            other => panic!("{other:?}"),
-        });
+        let challenge =
+            self.challenge.unwrap_or_else(|| match self.ask(extension::request(&Request::Info)) {
+                Response::Info(info) => info.challenge,
+                other => panic!("{other:?}"),
+            });
         self.challenge = Some(challenge);
-        extension::request(&Request::Order(Order::sign(signer, self.hub.clone(), challenge, action).expect("it fits")))
+        extension::request(&Request::Order(
+            Order::sign(signer, self.hub.clone(), challenge, action).expect("it fits"),
+        ))
     }
 
     fn order(&mut self, signer: &SecretKey, action: Action) -> Response {
@@ -110,8 +118,8 @@ impl Caller {
         let open = Action::Open { code: String::new(), node: self.network.node_id().clone() };
         assert!(matches!(self.order(&member(), open), Response::Mailbox(_)));
         let claims = [(skill(), Level::MAX)];
-        let (content, _) =
-            Content::draft(&[], &claims, Terms::default(), &Vocabulary::sample(), &member()).expect("a draft");
+        let (content, _) = Content::draft(&[], &claims, Terms::default(), &Vocabulary::sample(), &member())
+            .expect("a draft");
         let plan = Plan::new(content, vec![self.hub.clone()], now().plus_ms(SERIES_DEFAULT_MS));
         let mut series = plan.sign(&member(), now()).expect("a series");
         let (leases, tombstones) = (series.leases.remove(0), series.tombstones);
@@ -123,7 +131,9 @@ impl Caller {
 
     fn fetch(&mut self) -> Vec<Sealed> {
         match self.order(&member(), Action::Fetch { member: member().public() }) {
-            Response::Messages { messages, .. } => messages.into_iter().map(|stored| stored.message).collect(),
+            Response::Messages { messages, .. } => {
+                messages.into_iter().map(|stored| stored.message).collect()
+            }
             other => panic!("{other:?}"),
         }
     }
@@ -137,7 +147,10 @@ impl Caller {
                 return all;
             }
             let ids = messages.iter().map(Sealed::id).collect();
-            assert_eq!(self.order(&member(), Action::Acknowledge { member: member().public(), ids }), Response::Done);
+            assert_eq!(
+                self.order(&member(), Action::Acknowledge { member: member().public(), ids }),
+                Response::Done
+            );
             all.extend(messages);
         }
     }
@@ -150,9 +163,13 @@ impl Caller {
 }
 
 fn holds(folder: &Path, needle: &[u8]) -> bool {
-    fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).any(|path| match path.is_dir() {
-        true => holds(&path, needle),
-        false => fs::read(&path).is_ok_and(|bytes| bytes.windows(needle.len()).any(|window| window == needle)),
+    fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).any(|path| {
+        match path.is_dir() {
+            true => holds(&path, needle),
+            false => {
+                fs::read(&path).is_ok_and(|bytes| bytes.windows(needle.len()).any(|window| window == needle))
+            }
+        }
     })
 }
 
@@ -206,18 +223,32 @@ fn an_inquiry_of_an_earlier_release_is_sealed_on_arrival() {
     let hub = fixture::hub("hub");
     let mut caller = Caller::new(&hub, 1);
     let (lease, _) = caller.publish();
-    let undertaking = Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: "jobs@clinic.example".to_owned() };
-    let inquiry =
-        Inquiry::new(key(1).public(), &lease, vec![skill()], undertaking, Nonce([1; 32]), now(), now().plus_ms(5000));
+    let undertaking = Undertaking {
+        purpose: "recruitment".to_owned(),
+        retention_days: 1,
+        contact: "jobs@clinic.example".to_owned(),
+    };
+    let inquiry = Inquiry::new(
+        key(1).public(),
+        &lease,
+        vec![skill()],
+        undertaking,
+        Nonce([1; 32]),
+        now(),
+        now().plus_ms(5000),
+    );
     let inquiry = inquiry.expect("an inquiry");
     let node = caller.network.node_id().clone();
-    let invitation = Invitation { node: node.clone(), role: "Nurse".into(), text: SECRET.into(), organisation: None };
+    let invitation =
+        Invitation { node: node.clone(), role: "Nurse".into(), text: SECRET.into(), organisation: None };
     let inviting = inquiry.clone().inviting(invitation, now().plus_ms(86_400_000)).expect("an invitation");
-    let [searching, bytes] = [inquiry, inviting].map(|one| message::Request::Inquire(Signed::sign(one, &key(1))).encode());
+    let [searching, bytes] =
+        [inquiry, inviting].map(|one| message::Request::Inquire(Signed::sign(one, &key(1))).encode());
     for request in [searching, bytes.clone()] {
         assert_eq!(caller.send(request), message::Response::Received.encode());
     }
-    let bodies: Vec<_> = caller.fetch().iter().map(|one| one.open(&member()).expect("for the member").body).collect();
+    let bodies: Vec<_> =
+        caller.fetch().iter().map(|one| one.open(&member()).expect("for the member").body).collect();
     assert_eq!(bodies, [Body::Unsealed { node, bytes }]);
     assert!(!holds(hub.home(), SECRET.as_bytes()));
 }
@@ -253,7 +284,9 @@ fn a_full_disk_takes_no_message_loses_none_and_lets_a_member_withdraw() {
 
     drop(file);
     fs::remove_file(filler).expect("removed");
-    until("the hub takes messages again", || (caller.put(&conversation, &refused) == Response::Done).then_some(()));
+    until("the hub takes messages again", || {
+        (caller.put(&conversation, &refused) == Response::Done).then_some(())
+    });
     acknowledged.push(refused);
     hub.stop();
     fixture::start_hub(&mut hub);
@@ -264,7 +297,8 @@ fn a_full_disk_takes_no_message_loses_none_and_lets_a_member_withdraw() {
 
 fn rerun_with_own_mounts() {
     let disk = tempfile::tempdir().expect("a folder");
-    let probe = Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disk.path()).output();
+    let probe =
+        Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disk.path()).output();
     if !probe.is_ok_and(|output| output.status.success()) {
         return eprintln!("skipped: no mount namespace (unshare -rm)");
     }
@@ -279,7 +313,9 @@ fn settings_make_a_home_a_hub_and_its_quota_and_metrics_follow_them() {
     let mut hub = Knack::new("hub");
     hub.run(&["config", "unset", "hub.name"]).ok();
     assert!(hub.json(&["config", "show"])["hub"].is_null());
-    for (key, value) in [("hub.url", "https://guild.example/path"), ("hub.members", "all"), ("hub.nmae", "Guild")] {
+    for (key, value) in
+        [("hub.url", "https://guild.example/path"), ("hub.members", "all"), ("hub.nmae", "Guild")]
+    {
         assert_eq!(hub.run(&["config", "set", key, value]).code, Some(2), "{key}");
     }
     hub.run(&["config", "set", "hub.quotas.mailboxes", "1"]).ok();

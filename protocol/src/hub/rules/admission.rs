@@ -39,7 +39,12 @@ fn invitation_key(code: &str) -> Vec<u8> {
 }
 
 /// Takes one use of a code, if it is valid. Nothing records who took it.
-pub(super) fn redeem(storage: &mut dyn Storage, now: Timestamp, code: &str, invited: Invited) -> Result<bool> {
+pub(super) fn redeem(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    code: &str,
+    invited: Invited,
+) -> Result<bool> {
     let key = invitation_key(code);
     let is_valid = |found: &Invitation| found.invited == invited && found.uses > 0 && now < found.expires;
     let Some(mut invitation) = storage.read::<Invitation>(&key)?.filter(is_valid) else { return Ok(false) };
@@ -61,7 +66,12 @@ pub(super) fn member_key(node: &NodeId, view: &PublicKey) -> Vec<u8> {
     Table::Admitted.key(&[&node_key(node), view.as_bytes()])
 }
 
-pub(super) fn join(storage: &mut dyn Storage, now: Timestamp, node: &NodeId, code: &str) -> Result<(), Failure> {
+pub(super) fn join(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    node: &NodeId,
+    code: &str,
+) -> Result<(), Failure> {
     let key = employer_key(node);
     if !storage.contains(&key)? {
         require(redeem(storage, now, code, Invited::Employers)?, Denial::Code)?;
@@ -112,7 +122,12 @@ impl Hub {
     }
 
     /// Charges a search to a node's daily budget, if the hub is members-only.
-    pub fn charge_find(&self, storage: &mut dyn Storage, now: Timestamp, node: &NodeId) -> Result<Result<(), Denial>> {
+    pub fn charge_find(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        node: &NodeId,
+    ) -> Result<Result<(), Denial>> {
         if !self.settings.members_only {
             return Ok(Ok(()));
         }

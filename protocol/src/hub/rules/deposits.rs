@@ -37,7 +37,9 @@ pub(super) enum Announcing {
     /// It may have missed withdrawals.
     Paused,
     /// It announces each current lease once more, and has come to this key.
-    Repeating { after: Option<Vec<u8>> },
+    Repeating {
+        after: Option<Vec<u8>>,
+    },
     Running,
 }
 
@@ -155,7 +157,8 @@ impl Hub {
             Announcing::Repeating { after } => {
                 let mut due = storage.due_rows::<Deposit>(Work::Leases, now, limit)?;
                 let room = limit - due.len();
-                let mut page = storage.rows_after::<Deposit>(&Table::Deposit.key(&[]), after.as_deref(), room)?;
+                let mut page =
+                    storage.rows_after::<Deposit>(&Table::Deposit.key(&[]), after.as_deref(), room)?;
                 if page.len() < room {
                     progress = Some(Announcing::Running);
                 } else if let Some((key, _)) = page.last() {
@@ -174,7 +177,8 @@ impl Hub {
             } else if deposit.expires <= now {
                 end(storage, &deposit.view)?;
             } else {
-                let next = if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };
+                let next =
+                    if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };
                 storage.reschedule(&key, next)?;
                 leases.extend(self.current(storage, now, &deposit)?);
             }
@@ -186,12 +190,23 @@ impl Hub {
     }
 
     /// The lease that the hub announces for a view now.
-    pub fn lease(&self, storage: &dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Option<Signed<Summary>>> {
+    pub fn lease(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+    ) -> Result<Option<Signed<Summary>>> {
         load(storage, view)?.map_or(Ok(None), |deposit| self.current(storage, now, &deposit))
     }
 
     /// Takes note of a member's withdrawal, from wherever it is known, and deletes a series that it covers.
-    pub fn withdrawn(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey, ceiling: u64) -> Result<()> {
+    pub fn withdrawn(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+        ceiling: u64,
+    ) -> Result<()> {
         if !self.has_mailbox(storage, view)? {
             return Ok(());
         }
@@ -221,7 +236,12 @@ impl Hub {
     }
 
     /// The first hubs to probe now. Each is due again after [`STANDBY_PROBE_MS`].
-    pub fn due_probes(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<HubAddress>> {
+    pub fn due_probes(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        limit: usize,
+    ) -> Result<Vec<HubAddress>> {
         let mut addresses = Vec::new();
         for (key, first) in storage.due_rows::<First>(Work::Probes, now, limit)? {
             if standing_by(storage, &first.address.node, 1)?.is_empty() {
@@ -235,7 +255,13 @@ impl Hub {
     }
 
     /// Takes the result of a probe. A failure after [`STANDBY_SILENCE_MS`] without an answer makes that hub's members' leases due.
-    pub fn probed(&self, storage: &mut dyn Storage, now: Timestamp, first: &NodeId, answered: bool) -> Result<()> {
+    pub fn probed(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        first: &NodeId,
+        answered: bool,
+    ) -> Result<()> {
         let key = first_key(first);
         let Some(mut probed) = storage.read::<First>(&key)? else { return Ok(()) };
         if answered {
@@ -252,7 +278,12 @@ impl Hub {
         Ok(())
     }
 
-    fn current(&self, storage: &dyn Storage, now: Timestamp, deposit: &Deposit) -> Result<Option<Signed<Summary>>> {
+    fn current(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        deposit: &Deposit,
+    ) -> Result<Option<Signed<Summary>>> {
         let Some(position) = deposit.position(now).0 else { return Ok(None) };
         if deposit.is_restricted != self.settings.members_only || !deposit.is_active(storage)? {
             return Ok(None);
@@ -285,7 +316,8 @@ impl Hub {
             && standby_for.as_ref().is_none_or(|other| other.is_legal() && other.node != self.id);
         require(is_legal, Denial::Illegal)?;
 
-        let mut rows: Vec<(u8, Vec<u8>)> = (0..TOMBSTONES).zip(leases.all().iter().map(Signed::encode)).collect();
+        let mut rows: Vec<(u8, Vec<u8>)> =
+            (0..TOMBSTONES).zip(leases.all().iter().map(Signed::encode)).collect();
         let count = u8::try_from(rows.len()).map_err(|_| Denial::Illegal)?;
         rows.push((TOMBSTONES, wire::encode(tombstones)));
         let bytes: usize = rows.iter().map(|(_, row)| row.len()).sum();
@@ -332,13 +364,20 @@ impl Hub {
         if load(storage, view)?.is_none() {
             return Ok(None);
         }
-        let tombstones: Tombstones = wire::decode_kept(&read_lease(storage, view, TOMBSTONES)?).map_err(damaged)?;
+        let tombstones: Tombstones =
+            wire::decode_kept(&read_lease(storage, view, TOMBSTONES)?).map_err(damaged)?;
         self.withdrawn(storage, now, view, tombstones.ceiling())?;
         Ok(Some(Effect::Withdraw { tombstones, is_member: true }))
     }
 
-    pub(super) fn confirm_withdrawal(&self, now: Timestamp, tombstones: Tombstones, is_member: bool) -> Outcome {
-        let confirmation = Acknowledgement { node: self.node.public(), tombstone: tombstones.all()[0].id(), at: now };
+    pub(super) fn confirm_withdrawal(
+        &self,
+        now: Timestamp,
+        tombstones: Tombstones,
+        is_member: bool,
+    ) -> Outcome {
+        let confirmation =
+            Acknowledgement { node: self.node.public(), tombstone: tombstones.all()[0].id(), at: now };
         let response = Response::Withdrawn(Signed::sign(confirmation, &self.node));
         Outcome::new(response, vec![Effect::Withdraw { tombstones, is_member }])
     }

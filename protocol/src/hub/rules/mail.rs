@@ -152,7 +152,8 @@ impl Hub {
         }
         let mail = |(_, Notification { view, kind }): (Vec<u8>, Notification)| {
             let recipient = Account::load(storage, &view)?.and_then(|account| account.recipient);
-            let Recipient { address, language } = recipient.ok_or_else(|| damaged("an e-mail has no address"))?;
+            let Recipient { address, language } =
+                recipient.ok_or_else(|| damaged("an e-mail has no address"))?;
             Ok(Mail { token: self.token(&view, &address), address, language, kind, view })
         };
         storage.due_rows::<Notification>(Work::Mails, now, limit)?.into_iter().map(mail).collect()
@@ -183,7 +184,12 @@ impl Hub {
     }
 
     /// Withdraws the series of a token's member with the deposited tombstones; `None` for an unknown token.
-    pub fn hide(&self, storage: &mut dyn Storage, now: Timestamp, token: &str) -> Result<Option<Vec<Effect>>> {
+    pub fn hide(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        token: &str,
+    ) -> Result<Option<Vec<Effect>>> {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };
         Ok(Some(self.withdraw_deposit(storage, now, &view)?.into_iter().collect()))
     }
@@ -226,7 +232,12 @@ impl Hub {
         let party = Party::of(from).number().to_be_bytes();
         let allowances = [
             self.allowance(now, "codes of mailbox", &[account.view.as_bytes()], MAIL_CODES_PER_DAY.into()),
-            self.allowance(now, "codes to address", &[address.to_lowercase().as_bytes()], MAIL_CODES_PER_DAY.into()),
+            self.allowance(
+                now,
+                "codes to address",
+                &[address.to_lowercase().as_bytes()],
+                MAIL_CODES_PER_DAY.into(),
+            ),
             self.allowance(now, "codes of party", &[&party], HUB_OPENINGS_PER_PARTY.into()),
         ];
         require(storage.spend(&allowances)?, Denial::Busy)?;

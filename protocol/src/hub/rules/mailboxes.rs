@@ -99,7 +99,12 @@ impl Hub {
     }
 
     /// The account of an order's signer, which is then not idle. It is written once a day, so that most fetches write nothing.
-    pub(super) fn visit(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Option<Account>> {
+    pub(super) fn visit(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+    ) -> Result<Option<Account>> {
         let Some(mut account) = Account::load(storage, view)? else { return Ok(None) };
         let today = now.unix_ms() / DAY_MS;
         if account.day < today {
@@ -128,7 +133,10 @@ impl Hub {
                 require(!storage.contains(&self.mark("removed", &[view.as_bytes()]))?, Denial::NotMember)?;
                 require(!self.is_full(storage)?, Denial::Full)?;
                 if !admission::redeem(storage, now, code, Invited::Members)? {
-                    require(!self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX), Denial::Code)?;
+                    require(
+                        !self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX),
+                        Denial::Code,
+                    )?;
                     let party = Party::of(from).number().to_be_bytes();
                     let openings = self.allowance(now, "openings", &[&party], HUB_OPENINGS_PER_PARTY.into());
                     require(storage.spend(&[openings])?, Denial::Busy)?;

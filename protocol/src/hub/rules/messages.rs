@@ -254,7 +254,12 @@ impl Hub {
     ) -> Result<Vec<Allowance>, Failure> {
         let party = Party::of(from).number().to_be_bytes();
         let mut allowances = vec![
-            self.allowance(now, "mailbox", &[&party, member.as_bytes()], STRANGER_MESSAGES_PER_MAILBOX as u64),
+            self.allowance(
+                now,
+                "mailbox",
+                &[&party, member.as_bytes()],
+                STRANGER_MESSAGES_PER_MAILBOX as u64,
+            ),
             self.allowance(now, "hub", &[&party], STRANGER_MESSAGES_PER_HUB as u64),
         ];
         if self.settings.members_only {
@@ -275,7 +280,9 @@ impl Hub {
     ) -> Result<Option<&'a [u8]>> {
         let mut parties: BTreeMap<u64, Vec<&[u8]>> = BTreeMap::new();
         for (key, head) in heads {
-            if head.room == Room::Stranger && !storage.contains(&self.established(member, &head.conversation))? {
+            if head.room == Room::Stranger
+                && !storage.contains(&self.established(member, &head.conversation))?
+            {
                 parties.entry(head.party).or_default().push(key);
             }
         }

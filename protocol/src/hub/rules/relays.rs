@@ -118,10 +118,13 @@ impl Hub {
                 return refused(Refusal::NotCurrent);
             }
         }
-        let Ok(message) = self.seal(member, Body::Unsealed { node: from.node.clone(), bytes: bytes.to_vec() }) else {
+        let Ok(message) =
+            self.seal(member, Body::Unsealed { node: from.node.clone(), bytes: bytes.to_vec() })
+        else {
             return refused(Refusal::Malformed);
         };
-        let incoming = Incoming { member, conversation: conversation_of(&from.node), message, notifies: true };
+        let incoming =
+            Incoming { member, conversation: conversation_of(&from.node), message, notifies: true };
         let result = self.put(storage, now, from, &incoming);
         match self.counted(result)? {
             Ok(effects) => Ok(Some((Response::Received, effects))),
@@ -143,14 +146,24 @@ impl Hub {
             let wait_ms = (FIRST_RETRY_MS << route.tries.min(16)).min(HUB_RELAY_RETRY_MAX_MS);
             route.tries = route.tries.saturating_add(1);
             storage.write(&key, &route, Some(now.plus_ms(wait_ms)))?;
-            relays.push(Relay { request: messages::body(storage, &oldest)?, to: route.to, member: route.member });
+            relays.push(Relay {
+                request: messages::body(storage, &oldest)?,
+                to: route.to,
+                member: route.member,
+            });
         }
         Ok(relays)
     }
 
     /// Seals a response to the member, and makes the next request for that node due. After `busy`, or while the member's mailbox is
     /// full, the request stays and is sent again.
-    pub fn relayed(&self, storage: &mut dyn Storage, now: Timestamp, relay: &Relay, response: &[u8]) -> Result<()> {
+    pub fn relayed(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        relay: &Relay,
+        response: &[u8],
+    ) -> Result<()> {
         let route = Route { to: relay.to.clone(), member: relay.member, tries: 0 };
         let (queue, request) = (route.queue(), Id::of(&relay.request));
         let oldest = queue.heads(storage, 1)?.pop().filter(|(_, head)| head.id == request);
@@ -161,7 +174,8 @@ impl Hub {
         // After a mailbox is closed, only its erasure requests are left, and nobody fetches their responses.
         if self.has_mailbox(storage, &relay.member)? {
             let is_legal = response.len() <= STRANGER_MESSAGE_BYTES_MAX;
-            let bytes = if is_legal { response.to_vec() } else { Response::Refused(Refusal::Malformed).encode() };
+            let bytes =
+                if is_legal { response.to_vec() } else { Response::Refused(Refusal::Malformed).encode() };
             let message = self.seal(relay.member, Body::Response { request, bytes }).map_err(damaged)?;
             let new = Head::new(now, message.as_bytes(), Room::Established, conversation_of(&relay.to));
             let inbox = Queue::to_member(&relay.member);

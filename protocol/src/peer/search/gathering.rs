@@ -40,7 +40,8 @@ impl Peer {
     /// Asks the nodes that are connected, whatever they keep.
     pub(super) fn ask_connected(&mut self, now: Timestamp, id: CommandId, search: &mut Search) {
         search.has_asked_connected = true;
-        let mut asked: Vec<NodeId> = self.connected.iter().filter(|node| !self.has_joined(node)).cloned().collect();
+        let mut asked: Vec<NodeId> =
+            self.connected.iter().filter(|node| !self.has_joined(node)).cloned().collect();
         // Which of too many are asked is chance: an id that sorts first is no advantage.
         while asked.len() > SEARCH_PEERS_MAX {
             let at = self.rng.next_u32() as usize % asked.len();

@@ -2,7 +2,9 @@
 
 use super::Senseless;
 use crate::{
-    plan::full::{Aims, Churn, Full, Keeping, Metrics, Nat, Network, Population, Queries, a_hundred, a_skill},
+    plan::full::{
+        Aims, Churn, Full, Keeping, Metrics, Nat, Network, Population, Queries, a_hundred, a_skill,
+    },
     streams::entry,
 };
 
@@ -21,7 +23,10 @@ pub(super) fn check(file: &Full) -> Result<(), Senseless> {
         ("arrivals", !file.arrivals.is_empty()),
         ("publications", !file.publications.is_empty()),
         ("withdrawals", !file.withdrawals.is_empty()),
-        ("queries", file.queries.iter().any(|queries| queries.ask != a_skill() || queries.top != a_hundred())),
+        (
+            "queries",
+            file.queries.iter().any(|queries| queries.ask != a_skill() || queries.top != a_hundred()),
+        ),
         ("outages", !file.outages.is_empty()),
         ("partitions", !file.partitions.is_empty()),
         ("metrics", file.metrics != Metrics::default()),

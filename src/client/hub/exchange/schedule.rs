@@ -153,15 +153,18 @@ impl Schedule {
     /// Whether the fetches that the owner waits for are done. Nobody waits for what has failed before.
     pub fn has_fetched(&self) -> bool {
         let is_up = |hub: &NodeId| !self.down.contains_key(hub);
-        let is_pending = |state: &State| state.is_asked && state.backoff.is_none() && is_up(&state.channel.hub.node);
-        !self.visited.iter().any(|(hub, fetches)| *fetches && is_up(hub)) && !self.channels.values().any(is_pending)
+        let is_pending =
+            |state: &State| state.is_asked && state.backoff.is_none() && is_up(&state.channel.hub.node);
+        !self.visited.iter().any(|(hub, fetches)| *fetches && is_up(hub))
+            && !self.channels.values().any(is_pending)
     }
 
     /// When a channel is due; `None` while its hub is being visited.
     fn due_at(&self, state: &State, now: Instant) -> Option<Instant> {
         let hub = &state.channel.hub.node;
         let wanted = if state.has_unsent() { now } else { state.fetch_at(now) };
-        let waits = state.backoff.iter().chain(self.down.get(hub)).map(|backoff| backoff.since + backoff.pause);
+        let waits =
+            state.backoff.iter().chain(self.down.get(hub)).map(|backoff| backoff.since + backoff.pause);
         (!self.visited.contains_key(hub)).then(|| waits.fold(wanted, Instant::max))
     }
 
@@ -172,12 +175,16 @@ impl Schedule {
 
     /// Begins a visit to each hub that has a channel due: one with something to send, else the one fetched longest ago.
     pub fn start_due(&mut self, now: Instant) -> Vec<Visit> {
-        let due = self.channels.iter().filter(|(_, state)| self.due_at(state, now).is_some_and(|at| at <= now));
-        let mut due: Vec<_> = due.map(|(key, state)| (!state.has_unsent(), state.fetched, state.position, key.clone())).collect();
+        let due =
+            self.channels.iter().filter(|(_, state)| self.due_at(state, now).is_some_and(|at| at <= now));
+        let mut due: Vec<_> = due
+            .map(|(key, state)| (!state.has_unsent(), state.fetched, state.position, key.clone()))
+            .collect();
         due.sort_unstable();
         let mut visits = Vec::new();
         for (.., key) in due {
-            let Some(state) = self.channels.get_mut(&key).filter(|_| !self.visited.contains_key(&key.0)) else {
+            let Some(state) = self.channels.get_mut(&key).filter(|_| !self.visited.contains_key(&key.0))
+            else {
                 continue;
             };
             let fetches = state.fetch_at(now) <= now;
@@ -186,7 +193,14 @@ impl Schedule {
             }
             self.visited.insert(key.0, fetches);
             let (channel, progress) = (state.channel.clone(), state.progress.clone());
-            visits.push(Visit { channel, fetches, progress, was_active: false, has_failed: false, is_hub_down: false });
+            visits.push(Visit {
+                channel,
+                fetches,
+                progress,
+                was_active: false,
+                has_failed: false,
+                is_hub_down: false,
+            });
         }
         visits
     }
@@ -235,7 +249,9 @@ mod tests {
             for mut visit in schedule.start_due(now) {
                 counts.0 += u32::from(visit.fetches);
                 (visit.has_failed, visit.is_hub_down) = (is_hub_down, is_hub_down);
-                if !is_hub_down && visit.progress.insert(1, Progress { steps: 1, is_complete: true }).is_none() {
+                if !is_hub_down
+                    && visit.progress.insert(1, Progress { steps: 1, is_complete: true }).is_none()
+                {
                     counts.1 += 1;
                 }
                 schedule.finish(visit, now);

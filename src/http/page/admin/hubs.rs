@@ -170,7 +170,9 @@ pub(super) async fn set_mail(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn end_mail(site: &Site, mut form: Form) -> Outcome {
     let hub = form.sent.get("hub").to_owned();
-    let Err(error) = site.client().hub().set_mail(Some(&hub), "", form.language.tag()).await else { return done() };
+    let Err(error) = site.client().hub().set_mail(Some(&hub), "", form.language.tag()).await else {
+        return done();
+    };
     form.error("", &error);
     settings::show(site, form).await
 }
@@ -181,7 +183,9 @@ pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
     if !form.has_faults() {
         match site.client().hub().confirm_mail(&code).await {
             Ok(_) => return done(),
-            Err(error) if error.code == Code::HUB_CODE => form.fault(&field, form.language.say("hubs-mail-wrong")),
+            Err(error) if error.code == Code::HUB_CODE => {
+                form.fault(&field, form.language.say("hubs-mail-wrong"))
+            }
             Err(error) => form.error(&field, &error),
         }
     }

@@ -132,10 +132,12 @@ const fn kind(state: State) -> &'static str {
 }
 
 fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow], has_hub: bool) -> Markup {
-    let lines = condition.network.as_ref().map(|network| lines(condition, network, has_hub)).unwrap_or_default();
+    let lines =
+        condition.network.as_ref().map(|network| lines(condition, network, has_hub)).unwrap_or_default();
     let is_due = |check: &&CheckRow| matches!(check.state, State::Weak | State::Wrong);
     // Without an invitation there is nobody who fails to answer.
-    let is_invited = !has_hub && condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
+    let is_invited =
+        !has_hub && condition.network.as_ref().is_some_and(|network| !network.bootstrap.is_empty());
     let checks: Vec<&CheckRow> =
         checks.iter().filter(|check| is_invited || check.check != "bootstrap").collect();
     let due: Vec<&CheckRow> =

@@ -4,10 +4,10 @@ use knackmesh_protocol::{growth::has_levels, place::Town};
 use maud::{Markup, html};
 
 use super::{
-    requirements::fit_name,
     card::{Backing, Card},
     labels::Labels,
     parts,
+    requirements::fit_name,
     sent::Sent,
     site::Site,
     words::Language,
@@ -99,8 +99,11 @@ impl Cards<'_> {
         let (language, labels) = (self.language, Labels::new(self.site, self.language));
         let first = people.first().map(|person| person.profile);
         let has_preferred = first.is_some_and(|profile| !profile.preferred.is_empty());
-        let columns: Vec<String> =
-            first.iter().flat_map(|profile| &profile.required).map(|fit| fit_name(language, labels, fit)).collect();
+        let columns: Vec<String> = first
+            .iter()
+            .flat_map(|profile| &profile.required)
+            .map(|fit| fit_name(language, labels, fit))
+            .collect();
         html! {
             div.panel role="region" tabindex="0" aria-label=(language.say("hire-comparison")) {
                 table.table.comparison {

@@ -14,7 +14,9 @@ use super::{
 use crate::client::hiring::RequirementFit;
 
 fn joined<'s>(language: Language, labels: Labels<'_>, skills: impl Iterator<Item = &'s SkillId>) -> String {
-    let or = |first: String, next: String| format!("{first} {}", language.with("grow-or", [("others", next.into())]));
+    let or = |first: String, next: String| {
+        format!("{first} {}", language.with("grow-or", [("others", next.into())]))
+    };
     skills.map(|id| labels.of(id)).reduce(or).unwrap_or_default()
 }
 

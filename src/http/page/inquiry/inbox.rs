@@ -6,7 +6,11 @@ use knackmesh_protocol::text::shown;
 use maud::{Markup, html};
 
 use super::{
-    super::{jobs::{applying, facts::request_pay}, navigation::Role, preferences::Preferences},
+    super::{
+        jobs::{applying, facts::request_pay},
+        navigation::Role,
+        preferences::Preferences,
+    },
     dates, frame,
     names::Names,
     parts::tag,
@@ -76,7 +80,11 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 
 fn line(language: Language, row: &InquiryRow, tracking: &Tracking, names: &Names) -> Markup {
     let details = &tracking.details;
-    let facts = details.job.iter().filter(|_| !row.sent).flat_map(|job| [job.place.clone(), request_pay(&job.pay, language)]);
+    let facts = details
+        .job
+        .iter()
+        .filter(|_| !row.sent)
+        .flat_map(|job| [job.place.clone(), request_pay(&job.pay, language)]);
     let has_lost_cv = details.cv.as_ref().is_some_and(|cv| matches!(cv.delivery, Delivery::Failed { .. }));
     html! {
         div.row-head {

@@ -55,7 +55,12 @@ pub(super) fn check_button(language: Language) -> Markup {
 }
 
 /// The lists that others read, each to be saved and put on the issuer's website. `check` is the form that asks the website.
-pub(super) async fn lists(site: &Site, language: Language, health: &[Health], check: &Markup) -> Result<Markup, Error> {
+pub(super) async fn lists(
+    site: &Site,
+    language: Language,
+    health: &[Health],
+    check: &Markup,
+) -> Result<Markup, Error> {
     let lists = site.client().issuer().status_lists(Format::Jcs, Vec::new()).await?;
     Ok(html! {
         @if !lists.is_empty() {

@@ -107,8 +107,7 @@ fn template(sent: &Sent, skills: &str, has_status: bool) -> Result<Template, Err
         level => level,
     };
     written.insert("level".to_owned(), level.into());
-    let skill =
-        if skills.is_empty() { format!("credential:{}", plain("badge")) } else { escaped(skills) };
+    let skill = if skills.is_empty() { format!("credential:{}", plain("badge")) } else { escaped(skills) };
     written.insert("skills".to_owned(), vec![toml::Value::from(skill)].into());
     if !["", "none"].contains(&sent.get("valid")) {
         written.insert("expires".to_owned(), sent.get("valid").into());
@@ -132,7 +131,8 @@ fn draw(site: &Site, form: &Form, faults: &[Fault]) -> Outcome {
     let (language, has_status) = (form.language, site.has_status_lists()?);
     let levels = (1..=5_u8).map(|level| (level.to_string(), language.say(&format!("level-{level}"))));
     let levels = levels.chain([("table".to_owned(), language.say("award-level-table"))]);
-    let years = YEARS.map(|years| (format!("{years}y"), language.with("certs-years", [("years", years.into())])));
+    let years =
+        YEARS.map(|years| (format!("{years}y"), language.with("certs-years", [("years", years.into())])));
     let validity = [("none".to_owned(), language.say("award-no-end"))].into_iter().chain(years);
     let choice = |name: &str, label: &str| {
         html! { label.pick { input type="checkbox" name=(name) value="1" checked[!form.sent.get(name).is_empty()]; (language.say(label)) } }
@@ -198,7 +198,8 @@ pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcom
     form.required("badge");
     let typed = form.sent.get("skill").to_owned();
     let mut checked = plan(site, &mut form, &typed).await;
-    let names_skill = |fault: &Fault| typed.split(';').any(|name| fault.message.contains(&format!("`{}`", name.trim())));
+    let names_skill =
+        |fault: &Fault| typed.split(';').any(|name| fault.message.contains(&format!("`{}`", name.trim())));
     // A skill is part of an award's identity as it was typed, so only a name that the node does not know is replaced.
     if !typed.is_empty() && checked.as_ref().is_err_and(|faults| faults.iter().any(names_skill)) {
         let skills = Labels::new(site, language).read_all(&mut form, "skill", Wanted::Either);

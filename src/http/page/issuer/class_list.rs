@@ -245,7 +245,13 @@ fn columns(language: Language, list: &List) -> Markup {
 /// Rows with problems come first, then those of people who did not pass, then those without an address.
 fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
     let mut order: Vec<usize> = (0..draft.findings.len()).collect();
-    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.has_failed(*at), !draft.is_print_only(*at)));
+    order.sort_by_key(|at| {
+        (
+            !matches!(draft.findings[*at], Finding::Problem(..)),
+            !draft.has_failed(*at),
+            !draft.is_print_only(*at),
+        )
+    });
     let (all, has_dates) = (order.len(), draft.list.columns.date.is_some());
     let cells = [("name", "certs-name"), ("email", "certs-email"), ("date", "certs-date")];
     let cells = &cells[..if has_dates { 3 } else { 2 }];

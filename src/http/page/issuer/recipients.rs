@@ -31,7 +31,15 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         None => (None, None),
     };
     let (text, skip) = (asked.parsed("q")?, asked.parsed("from")?.unwrap_or(0));
-    Ok(PickupFilter { text, batch, achievement, state: None, without_email: false, skip, most: Some(ROWS_A_PAGE) })
+    Ok(PickupFilter {
+        text,
+        batch,
+        achievement,
+        state: None,
+        without_email: false,
+        skip,
+        most: Some(ROWS_A_PAGE),
+    })
 }
 
 /// This screen's address with the same search, and one more parameter.
@@ -104,8 +112,13 @@ async fn class(
         *total = site.client().issuer().pickups(&all).await?.total;
     }
     let ([waiting, expired, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
-    let print_only =
-        PickupFilter { text: None, state: Some(PickupState::Waiting), without_email: true, skip: 0, ..filter.clone() };
+    let print_only = PickupFilter {
+        text: None,
+        state: Some(PickupState::Waiting),
+        without_email: true,
+        skip: 0,
+        ..filter.clone()
+    };
     let print_only = site.client().issuer().pickups(&print_only).await?;
     let has_emails = waiting > print_only.total;
     let reach = if waiting > 0 { Some(reach(site, language).await) } else { None };
@@ -306,9 +319,10 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
 pub(super) async fn change(site: &Site, language: Language, number: u64, sent: Sent) -> Outcome {
     let issuer = site.client().issuer();
     let (field, done) = match sent.get("do") {
-        "resend" => {
-            ("email", issuer.resend_pickup(number, Some(sent.get("email").to_owned()), None).await.map(|_| "?resent=1"))
-        }
+        "resend" => (
+            "email",
+            issuer.resend_pickup(number, Some(sent.get("email").to_owned()), None).await.map(|_| "?resent=1"),
+        ),
         "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
         _ => return Ok(Answer::Nothing),
     };

@@ -68,7 +68,9 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let page =
         html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
     let advert = match job.text {
-        Some(digest) => advert(language, job.key, site.client().jobs().stored_advert(digest).await?.as_deref()),
+        Some(digest) => {
+            advert(language, job.key, site.client().jobs().stored_advert(digest).await?.as_deref())
+        }
         None => Markup::default(),
     };
     let body = html! {

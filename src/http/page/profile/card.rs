@@ -12,7 +12,10 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{frame::sentence, labels::Labels, parts, places, site::Site, words::Language};
-use crate::{api::{place::AreaAndHours, search::confirmation}, http::page::jobs::facts::day_text};
+use crate::{
+    api::{place::AreaAndHours, search::confirmation},
+    http::page::jobs::facts::day_text,
+};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Card {

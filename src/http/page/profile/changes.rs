@@ -23,7 +23,8 @@ pub(super) async fn read(
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let own_levels = site.client().publication().own_levels().await?;
-    let inputs = (&state.published, profile, place, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
+    let inputs =
+        (&state.published, profile, place, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
     let key = blake3::hash(&serde_json::to_vec(&inputs).unwrap_or_default());
     let known = site.profile().changes.clone().filter(|(known, _)| *known == key);
     if let Some((_, changes)) = known {

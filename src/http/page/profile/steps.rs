@@ -16,10 +16,11 @@ use super::{
 use crate::{
     api::Exit,
     client::{
+        hub::Hubs,
         issuer::CollectionState,
         wallet::{ImportOutcome, draft::ProfileDraft},
     },
-    http::page::issuer::collecting,
+    http::page::{admin::hubs, issuer::collecting},
 };
 
 /// A step's number, title and introduction.
@@ -42,6 +43,8 @@ pub(super) async fn invitation(site: &Site, form: &Form) -> Outcome {
         form.flow.narrow method="post" action="/start" {
             (form.summary())
             (form.field("invitation", "start-invitation").hint("start-invitation-hint").lines(4))
+            p.soft { (language.say("hubs-invitation")) }
+            (hubs::explanation(language))
             p.actions {
                 button.main-action[!is_connected] { (language.say("start-connect")) }
                 @if !is_connected { a href="/start/cv" { (language.say("start-skip")) } }
@@ -62,6 +65,9 @@ pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
             Ok(collection) => collection.error.filter(|_| collection.state == CollectionState::Refused),
             Err(error) => Some(error),
         }
+    } else if Hubs::is_invitation(&text) {
+        hubs::accept(site, &mut form, "invitation", &text).await;
+        None
     } else {
         match site.client().admin().join(&text).await {
             Err(error) if error.exit == Exit::Network => {

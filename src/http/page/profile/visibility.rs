@@ -50,7 +50,9 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         Some(until) if has_hub && publication.shared => visible(language, until, &publication),
         Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
         Some(until) if status.peers > 0 => visible(language, until, &publication),
-        Some(until) if publication.shared => unconnected(language, until, ("home-offline", "home-offline-why")),
+        Some(until) if publication.shared => {
+            unconnected(language, until, ("home-offline", "home-offline-why"))
+        }
         Some(until) => unconnected(language, until, ("home-unconnected", "home-unconnected-why")),
         None => hidden(language, hiding, has_profile, has_hub),
     };

@@ -206,7 +206,10 @@ fn discoverability(record: &Record, file: &Full) -> Option<Picture> {
 
 fn answers(record: &Record) -> Option<Picture> {
     let all = record.spreading.iter().filter(|line| line.what == WITH_HUB).count();
-    let x = Axis::logarithmic("time since the inquiry (h)", (1.0, (record.manifest.reached_ms as f64 / 3.6e6).max(10.0)));
+    let x = Axis::logarithmic(
+        "time since the inquiry (h)",
+        (1.0, (record.manifest.reached_ms as f64 / 3.6e6).max(10.0)),
+    );
     let curve = |(what, name): (&str, &'static str)| {
         let hours: Vec<f64> = spreads(record, what).iter().map(|seconds| seconds / 3600.0).collect();
         Curve::new(name, Course::Steps, cumulative(&hours, all, 1.0))

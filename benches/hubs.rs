@@ -72,20 +72,28 @@ async fn main() {
     for number in 0..count {
         let (view, conversation) = (key(number), random_key());
         let (member, body) = (view.public(), Body::Request(vec![0; 600]));
-        let message = Sealed::new(&conversation, member, conversation.public(), Vec::new(), body).expect("sealed");
+        let message =
+            Sealed::new(&conversation, member, conversation.public(), Vec::new(), body).expect("sealed");
         puts.push(caller.sign(&conversation, Action::Put { member, message }));
         fetches.push(caller.sign(&view, Action::Fetch { member }));
     }
     let put = caller.measure(&hub, puts, |response| *response == Response::Done).await;
-    let has_messages = |response: &Response| matches!(response, Response::Messages { messages, .. } if !messages.is_empty());
+    let has_messages =
+        |response: &Response| matches!(response, Response::Messages { messages, .. } if !messages.is_empty());
     let fetch = caller.measure(&hub, fetches, has_messages).await;
 
     println!("| a hub of {members} members | |\n|---|---|");
     println!("| ready after | {} ms |", ready.as_millis());
-    println!("| every lease findable after | {} ms ({announcing_ms} ms of processor time) |", announced.as_millis());
+    println!(
+        "| every lease findable after | {} ms ({announcing_ms} ms of processor time) |",
+        announced.as_millis()
+    );
     for (name, (elapsed, processor_ms)) in [("puts", put), ("fetches", fetch)] {
         let each = processor_ms as f64 / count as f64;
-        println!("| {count} {name} from one address | {} ms ({each:.2} ms of processor time each) |", elapsed.as_millis());
+        println!(
+            "| {count} {name} from one address | {} ms ({each:.2} ms of processor time each) |",
+            elapsed.as_millis()
+        );
     }
     println!("| peak resident memory | {} MB |", hub.peak_bytes() / 1_000_000);
     println!("| on disk | {} MB |", size(&folder) / 1_000_000);
@@ -125,15 +133,21 @@ fn fill(home: &Home, members: usize) -> NodeId {
                 (id.parse::<SkillId>().expect("a URI"), Level::MAX)
             };
             let claims: Vec<_> = (0..8).map(skill).collect();
-            let (content, _) = Content::draft(&[], &claims, Terms::default(), &vocabulary, &view).expect("a draft");
+            let (content, _) =
+                Content::draft(&[], &claims, Terms::default(), &vocabulary, &view).expect("a draft");
             let plan = Plan::new(content, vec![node.clone()], now().plus_ms(SERIES_DEFAULT_MS));
             let mut series = plan.sign(&view, now()).expect("a series");
             let from = Contact::from(NodeId::of(&view.public()));
             for action in [
                 Action::Open { code: String::new(), node: from.node.clone() },
-                Action::Deposit { leases: series.leases.remove(0), tombstones: series.tombstones, standby_for: None },
+                Action::Deposit {
+                    leases: series.leases.remove(0),
+                    tombstones: series.tombstones,
+                    standby_for: None,
+                },
             ] {
-                let order = Order::sign(&view, node.clone(), hub.info(now()).challenge, action).expect("it fits");
+                let order =
+                    Order::sign(&view, node.clone(), hub.info(now()).challenge, action).expect("it fits");
                 let outcome = hub.handle(&mut table, now(), &from, &wire::encode(&Request::Order(order)));
                 assert!(matches!(outcome.expect("stored").next, Next::Respond(Response::Mailbox(_))));
             }
@@ -210,7 +224,10 @@ impl Caller {
 
     async fn ask(&mut self, bytes: Vec<u8>) -> Response {
         let (peer, addresses) = (self.hub.clone(), vec![self.address.clone()]);
-        self.network.send(network::Command::Request { token: 1, peer, addresses, bytes }).await.expect("sent");
+        self.network
+            .send(network::Command::Request { token: 1, peer, addresses, bytes })
+            .await
+            .expect("sent");
         loop {
             if let Event::Response { result, .. } = self.events.recv().await.expect("an event") {
                 return extension::read_response::<Request>(&result.expect("a response")).expect("a hub");
@@ -219,7 +236,12 @@ impl Caller {
     }
 
     /// The time that requests take, and the hub's processor time in milliseconds.
-    async fn measure(&mut self, hub: &Process, requests: Vec<Vec<u8>>, is_right: fn(&Response) -> bool) -> (Duration, u64) {
+    async fn measure(
+        &mut self,
+        hub: &Process,
+        requests: Vec<Vec<u8>>,
+        is_right: fn(&Response) -> bool,
+    ) -> (Duration, u64) {
         let (began, before) = (Instant::now(), hub.processor_ms());
         for request in requests {
             let response = self.ask(request).await;

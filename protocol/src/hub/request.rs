@@ -1,0 +1,289 @@
+//! What is asked of a hub, and what it answers: the extension `hub`, and the body of `POST /hub/1`.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    HubAddress,
+    sealed::Sealed,
+    series::{Leases, Tombstones},
+};
+use crate::{
+    extension::Extension,
+    id::{Id, NodeId},
+    key::{PublicKey, SecretKey},
+    limits::HUB_ORDER_BYTES_MAX,
+    message::Acknowledgement,
+    signed::{Signed, Statement},
+    time::Timestamp,
+    wire,
+};
+
+/// A request to a hub.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Request {
+    /// Who are you? The answer has a challenge for orders.
+    Info,
+    /// Everything else.
+    Order(Signed<Order>),
+}
+
+impl Extension for Request {
+    const NAME: &'static str = "hub";
+    type Response = Response;
+}
+
+/// A hub's proof of freshness: its time, and a keyed hash of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Challenge {
+    /// When the hub gave it out.
+    pub at: Timestamp,
+    /// What only the hub can compute.
+    pub tag: Id,
+}
+
+/// An action, signed for one hub and one challenge.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Order {
+    /// A member's view, the key of a conversation, or an employer's node.
+    pub signer: PublicKey,
+    /// The hub that is asked.
+    pub hub: NodeId,
+    /// From that hub's [`Info`].
+    pub challenge: Challenge,
+    /// What is asked.
+    pub action: Action,
+}
+
+impl Order {
+    /// Signs an action; `None` when it is too large for a request.
+    pub fn sign(key: &SecretKey, hub: NodeId, challenge: Challenge, action: Action) -> Option<Signed<Order>> {
+        let order = Order { signer: key.public(), hub, challenge, action };
+        (wire::encode(&order).len() <= HUB_ORDER_BYTES_MAX).then(|| Signed::sign(order, key))
+    }
+}
+
+impl Statement for Order {
+    const DOMAIN: &'static str = "hub";
+    const BYTES_MAX: usize = HUB_ORDER_BYTES_MAX;
+
+    fn signer(&self) -> PublicKey {
+        self.signer
+    }
+}
+
+/// What an order asks. The member signs it and the answer is [`Response::Done`], unless a variant says otherwise.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub enum Action {
+    /// Opens the signer's mailbox, if it is not open. Answered by [`Response::Mailbox`].
+    Open {
+        /// An invitation code; empty for none.
+        code: String,
+        /// The member's node, which a members-only hub then admits.
+        node: NodeId,
+    },
+    /// Asks how the mailbox stands. Answered by [`Response::Mailbox`].
+    Status,
+    /// Deletes the mailbox, its messages, its leases and its e-mail address.
+    Close,
+    /// Signed by an employer's node: a members-only hub admits that node from now on.
+    Join {
+        /// An invitation code for employers.
+        code: String,
+    },
+    /// Signed by the key of a conversation: leaves a message for a member. The answer is the same if there is no such mailbox.
+    Put {
+        /// The member's view.
+        member: PublicKey,
+        /// The message.
+        message: Sealed,
+    },
+    /// Like `Put`, for the response to a message of the member: it causes no e-mail.
+    Receipt {
+        /// The member's view.
+        member: PublicKey,
+        /// The message.
+        message: Sealed,
+    },
+    /// Leaves a message for the other party of a conversation.
+    Reply {
+        /// The key of the conversation.
+        conversation: PublicKey,
+        /// The message.
+        message: Sealed,
+        /// Whether it is an erasure request, which is kept longer.
+        erasure: bool,
+    },
+    /// Lists the oldest messages for the signer: the member, or the key of a conversation. Answered by [`Response::Messages`].
+    Fetch {
+        /// The member's view.
+        member: PublicKey,
+    },
+    /// Deletes messages for the signer, who has made them durable.
+    Acknowledge {
+        /// The member's view.
+        member: PublicKey,
+        /// Their ids.
+        ids: Vec<Id>,
+    },
+    /// Replaces the leases that the hub announces. Answered by [`Response::Mailbox`].
+    Deposit {
+        /// The leases.
+        leases: Leases,
+        /// What withdraws them when the member presses "Hide me" without a key.
+        tombstones: Tombstones,
+        /// The first hub, if this one is the standby.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        standby_for: Option<HubAddress>,
+    },
+    /// Deletes the leases that the tombstones cover, and spreads these. Answered by [`Response::Withdrawn`].
+    Withdraw(Tombstones),
+    /// Has a confirmation code sent to an e-mail address.
+    Notify {
+        /// The address; empty to end notifications.
+        address: String,
+        /// The language of the e-mails: `en` or `de`.
+        language: String,
+    },
+    /// Confirms that address.
+    Confirm {
+        /// The code from the e-mail.
+        code: String,
+    },
+    /// Has the hub send a request now, so that its receiver sees no address of the member. Answered by [`Response::Forwarded`].
+    Forward {
+        /// The receiver.
+        to: NodeId,
+        /// The request, which the hub can read.
+        #[serde(with = "wire::bytes")]
+        request: Vec<u8>,
+    },
+    /// Has the hub keep a request until a node of an earlier release takes it. The response comes as a message.
+    Relay {
+        /// The receiver.
+        to: NodeId,
+        /// The request, which the hub can read.
+        #[serde(with = "wire::bytes")]
+        request: Vec<u8>,
+    },
+    /// Asks where a node listens. Answered by [`Response::Addresses`].
+    Locate(NodeId),
+}
+
+/// A hub's answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub enum Response {
+    /// To [`Request::Info`].
+    Info(Info),
+    /// The action is carried out and durable.
+    Done,
+    /// How the signer's mailbox stands.
+    Mailbox(Mailbox),
+    /// Messages, oldest first.
+    Messages {
+        /// As many as fit.
+        messages: Vec<Stored>,
+        /// Whether more are waiting.
+        more: bool,
+    },
+    /// The hub's signed confirmation, which names the first tombstone.
+    Withdrawn(Signed<Acknowledgement>),
+    /// The receiver's response.
+    Forwarded(#[serde(with = "wire::bytes")] Vec<u8>),
+    /// Multiaddresses.
+    Addresses(Vec<String>),
+    /// Nothing was changed.
+    Denied(Denial),
+}
+
+/// What a hub says of itself.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Info {
+    /// Its peer id and addresses.
+    pub address: HubAddress,
+    /// The name that its operator gave it; may be empty.
+    pub name: String,
+    /// Where its operator is reached; may be empty.
+    pub contact: String,
+    /// Whether a mailbox needs an invitation code.
+    pub invited_only: bool,
+    /// Whether only those who joined by a code can find and contact its members.
+    pub members_only: bool,
+    /// Whether it can send e-mail notifications.
+    pub mail: bool,
+    /// For the next orders.
+    pub challenge: Challenge,
+}
+
+/// How a mailbox stands.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Mailbox {
+    /// Messages that wait for the member.
+    pub waiting: u32,
+    /// The sequence of the first deposited lease; 0 without any.
+    pub series: u64,
+    /// The ceiling of the last withdrawal, also of one by "Hide me"; 0 without any.
+    pub withdrawn: u64,
+    /// The confirmed e-mail address; empty without one.
+    pub mail: String,
+}
+
+/// A message in a mailbox.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Stored {
+    /// When the hub took it.
+    pub at: Timestamp,
+    /// A keyed hash of the sender's address group, different in each mailbox, so that the member can share its inbox fairly.
+    pub party: u64,
+    /// The message, whose id acknowledges it.
+    pub message: Sealed,
+}
+
+/// Why a hub refuses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Denial {
+    /// The order is for another hub, out of bounds, or not the signer's to give.
+    #[error("the hub does not accept this request")]
+    Illegal,
+    /// Ask for a new challenge.
+    #[error("the hub's challenge has expired")]
+    Stale,
+    /// A rate limit, or the disk; try later.
+    #[error("the hub is busy")]
+    Busy,
+    /// The mailbox or the hub is full; try later.
+    #[error("the hub has no room")]
+    Full,
+    /// A first message is larger than a stranger's may be.
+    #[error("the message is too large for the hub")]
+    TooLarge,
+    /// The code is missing, wrong, used up or expired.
+    #[error("the code is missing, wrong, used up or expired")]
+    Code,
+    /// The signer has no mailbox, or is not admitted.
+    #[error("the hub does not know you as a member")]
+    NotMember,
+    /// The hub does not offer this, such as e-mail.
+    #[error("the hub does not offer this")]
+    Unsupported,
+    /// The hub did not reach the receiver or its mail relay.
+    #[error("the hub did not reach the receiver")]
+    Unreachable,
+}

@@ -1,0 +1,104 @@
+//! Bounds of hubs.
+
+limits! {
+    /// A sealed message: the largest size class.
+    SEALED_BYTES_MAX: usize = 1000 * 1024;
+    /// The body of a signed request to a hub.
+    HUB_ORDER_BYTES_MAX: usize = 1016 * 1024;
+    /// How long a hub accepts a challenge that it gave out.
+    HUB_CHALLENGE_TTL_MS: u64 = 600_000;
+    /// Hubs that one member uses: the first and a standby.
+    HUBS_MAX: usize = 2;
+    /// Members-only hubs that one employer joins.
+    JOINED_HUBS_MAX: usize = 16;
+    /// A hub's name or URL, an invitation code, or an e-mail address.
+    HUB_TEXT_BYTES_MAX: usize = 320;
+    /// Messages in one response to a fetch, and ids in one acknowledgement.
+    HUB_FETCH_MAX: usize = 200;
+    /// How long a hub keeps a message, and the id of one that was acknowledged.
+    MAILBOX_MESSAGE_TTL_MS: u64 = 2_592_000_000;
+    /// How long a hub keeps an erasure request.
+    MAILBOX_ERASURE_TTL_MS: u64 = 31_536_000_000;
+    /// How long a mailbox outlives its member's last request.
+    MAILBOX_IDLE_MS: u64 = 10_368_000_000;
+    /// Messages in each direction of a mailbox. Strangers get half of those to the member.
+    MAILBOX_MESSAGES_MAX: usize = 400;
+    /// Bytes in each direction of a mailbox. Strangers get half of those to the member.
+    MAILBOX_BYTES_MAX: usize = 32 * 1024 * 1024;
+    /// A message in a conversation in which the member has not written.
+    STRANGER_MESSAGE_BYTES_MAX: usize = 64 * 1024;
+    /// Such messages that one party may leave in one mailbox in a day.
+    STRANGER_MESSAGES_PER_MAILBOX: usize = 5;
+    /// Such messages that one party may leave at one hub in a day.
+    STRANGER_MESSAGES_PER_HUB: usize = 500;
+    /// Mailboxes of a hub, unless its operator sets another quota.
+    HUB_MAILBOXES_DEFAULT: usize = 10_000;
+    /// Bytes of a hub's messages, unless its operator sets another quota.
+    HUB_BYTES_DEFAULT: u64 = 21_474_836_480;
+    /// Connections to a public HTTPS server at once.
+    PUBLIC_CONNECTIONS_MAX: usize = 1024;
+    /// Of those, from one address group (IPv4 /24, IPv6 /48), such as a campus.
+    PUBLIC_CONNECTIONS_PER_GROUP_MAX: usize = 512;
+    /// Bytes of request bodies that a hub holds in memory at once.
+    HUB_HTTP_BUFFERED_BYTES_MAX: usize = 64 * 1024 * 1024;
+    /// How long a request to a hub over HTTP may take, its body included.
+    HUB_HTTP_TIMEOUT_MS: u64 = 120_000;
+    /// Such messages of one party that never give way in a full mailbox.
+    STRANGER_MESSAGES_KEPT: usize = 3;
+    /// A sealed erasure request.
+    MAILBOX_ERASURE_BYTES_MAX: usize = 16 * 1024;
+    /// Orders that one mailbox, or the strangers of one party, may give at once.
+    HUB_ORDERS_BURST: u64 = 6000;
+    /// The time until they may give one more.
+    HUB_ORDERS_EVERY_MS: u64 = 10;
+    /// Bytes of an order that count as one more order.
+    HUB_BYTES_PER_ORDER: usize = 4096;
+    /// Mailboxes that one party may open without a code in a day, and confirmation codes that it may have sent.
+    HUB_OPENINGS_PER_PARTY: u32 = 1000;
+    /// Searches of one admitted node at a members-only hub in a day, unless the operator sets another budget.
+    HUB_FINDS_DEFAULT: u32 = 5000;
+    /// Its first messages in a day, unless the operator sets another budget.
+    HUB_PUTS_DEFAULT: u32 = 200;
+    /// Confirmation codes for one mailbox, and for one e-mail address, in a day.
+    MAIL_CODES_PER_DAY: u32 = 5;
+    /// Tries to enter one confirmation code.
+    MAIL_CODE_TRIES: u32 = 5;
+    /// How long a confirmation code is valid.
+    MAIL_CODE_TTL_MS: u64 = 86_400_000;
+    /// The time between the notification of a waiting message and its one reminder.
+    MAIL_REMINDER_MS: u64 = 259_200_000;
+    /// How long before the end of a series its member is notified.
+    MAIL_ENDING_MS: u64 = 604_800_000;
+    /// The time between two probes of a first hub by its standby.
+    STANDBY_PROBE_MS: u64 = 1_800_000;
+    /// The longest time between two tries to deliver a relayed request.
+    HUB_RELAY_RETRY_MAX_MS: u64 = 3_600_000;
+    /// Requests that a hub has under way for its members, and confirmation codes that wait for its mail relay.
+    HUB_OUTGOING_MAX: usize = 128;
+    /// Free space below which a hub acts as full; on a small disk, a twentieth of it.
+    HUB_DISK_RESERVE_BYTES: u64 = 268_435_456;
+    /// How long a series of leases lasts at most.
+    SERIES_MAX_MS: u64 = 7_776_000_000;
+    /// How long it lasts unless the holder says otherwise.
+    SERIES_DEFAULT_MS: u64 = 2_592_000_000;
+    /// The time between two leases, or two tombstones, of a series.
+    SERIES_STEP_MS: u64 = 259_200_000;
+    /// Series of tombstones that a node keeps.
+    TOMBSTONE_SERIES_MAX: usize = 50_000;
+    /// Those of them that one party may have brought.
+    TOMBSTONE_SERIES_PER_PARTY: usize = 25_000;
+    /// Series of tombstones in one offer.
+    TOMBSTONE_SERIES_PER_OFFER: usize = 16;
+    /// Time between two comparisons of those series with one neighbour.
+    TOMBSTONE_SERIES_COMPARE_MS: u64 = 600_000;
+    /// How long after its time of issue a node announces the next tombstone of a series, at most.
+    TOMBSTONE_DELAY_MAX_MS: u64 = 600_000;
+    /// Time between two leases or tombstones that a node gossips or records for others, after a burst.
+    HOSTED_ANNOUNCE_EVERY_MS: u64 = 250;
+    /// In a full node, leases of hubs together keep 1/N of the room for summaries.
+    HOSTED_PART: usize = 8;
+    /// Leases or tombstones in a series.
+    SERIES_LENGTH_MAX: usize = 32;
+    /// How long the first hub must be silent before the standby announces its leases.
+    STANDBY_SILENCE_MS: u64 = 21_600_000;
+}

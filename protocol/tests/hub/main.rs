@@ -1,0 +1,13 @@
+//! Hubs, without a network.
+
+#![allow(clippy::unwrap_used)]
+
+mod audience;
+mod rules;
+mod rules_fixture;
+mod rules_leases;
+mod rules_relays;
+mod sealed;
+mod series;
+mod spread;
+mod vectors;

@@ -1,0 +1,8 @@
+//! Requests and reports about hubs.
+
+pub mod employer;
+pub(crate) mod exchange;
+pub mod membership;
+pub mod operation;
+pub mod series;
+pub mod site;

@@ -1,0 +1,37 @@
+//! Hubs: using one as a member, writing to its members, and running one.
+
+mod diagnosis;
+pub(crate) mod employer;
+mod exchange;
+mod location;
+mod membership;
+mod notifications;
+mod operation;
+mod series;
+pub mod set_up;
+mod transport;
+
+use super::Client;
+pub use crate::api::hub::{
+    employer::JoinedHub,
+    membership::{HubChange, HubJoined, HubLeft, HubList, HubRole, HubRow, UseHub},
+    operation::{HubStatus, Invitation},
+    series::{HubReceipt, SignedAnew},
+    site::{CertificateSource, InvitationLink, SetUp, SetUpReport},
+};
+
+/// Using a hub, and running one.
+///
+/// ```no_run
+/// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
+/// use knackmesh::client::hub::UseHub;
+///
+/// let joined = client.hub().use_hub(&UseHub::new("https://guild.example/join#CODE")).await?;
+/// println!("{} keeps your messages", joined.hub.label);
+/// # Ok(()) }
+/// ```
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Hubs<'a> {
+    pub(super) client: &'a Client,
+}

@@ -1,0 +1,80 @@
+//! A welder is found and asked while her computer is off, and answers through a hub.
+
+use std::path::Path;
+
+use knackmesh_protocol::{limits::SERIES_DEFAULT_MS, skill::Level};
+use serde::Serialize;
+
+use super::{Actor, broken, inquiries, question};
+use crate::{
+    api::{InquiryState, ProfileOrder, Refusal},
+    client::{hub::UseHub, inquiry::Accept},
+    hub_settings::HubSettings,
+};
+
+const NAME: &str = "Pia";
+const SKILL: &str = "welding";
+
+/// Who answered after being offline.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct OfflineAnswer {
+    pub who: &'static str,
+    pub answer: String,
+}
+
+pub(super) async fn answered(
+    employer: &Actor,
+    dir: &Path,
+    bootstrap: &[String],
+) -> Result<OfflineAnswer, Refusal> {
+    let known = employer.status().await?.index.summaries;
+    let hub = Actor::start(dir, "Hub", bootstrap).await?;
+    hub.named(hub.client.hub().serve(&HubSettings::default()).await)?;
+    hub.knows(known).await?;
+
+    let member = Actor::start(dir, NAME, &[]).await?;
+    member.named(member.client.hub().use_hub(&UseHub::new(hub.node.listen.join(" "))).await)?;
+    let claim = vec![(SKILL.to_owned(), Level::UNSTATED)];
+    member.named(member.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
+    member.publish(SERIES_DEFAULT_MS, None).await?;
+    let view = member.view.clone();
+    member.node.stop().await?;
+
+    employer.knows(known + 1).await?;
+    let found = employer.query(question(SKILL.to_owned())).await?;
+    let row =
+        found.results.iter().find(|row| row.view == view).ok_or_else(|| broken(NAME, "was not found"))?;
+    let sent = employer
+        .named(employer.client.inquiry().send(inquiries::invitation(vec![row.rank], "Welder")).await)?;
+    let number = sent.first().map_or(0, |row| row.number);
+    exchanging(employer, inquiries::settled(employer, number, InquiryState::Waiting)).await?;
+
+    let member = Actor::start(dir, NAME, &[]).await?;
+    let answering = async {
+        let received = inquiries::arrived(&member).await?;
+        let accept = Accept { text: "I just saw this. Yes, gladly.".to_owned(), ..Accept::default() };
+        member.named(member.client.inquiry().accept(received, accept).await)?;
+        let fetching = async {
+            loop {
+                employer.client.hub().fetch_soon().await;
+                tokio::time::sleep(std::time::Duration::from_millis(200)).await;
+            }
+        };
+        tokio::select! {
+            report = exchanging(employer, inquiries::settled(employer, number, InquiryState::Accepted)) => report,
+            never = fetching => never,
+        }
+    };
+    let report = exchanging(&member, answering).await?;
+    tokio::try_join!(member.node.stop(), hub.node.stop())?;
+    let answer = report.letters.first().map(|letter| letter.text.clone()).unwrap_or_default();
+    Ok(OfflineAnswer { who: NAME, answer })
+}
+
+/// Does `work` while the actor sends and fetches messages, as `knack up` would.
+async fn exchanging<T>(actor: &Actor, work: impl Future<Output = Result<T, Refusal>>) -> Result<T, Refusal> {
+    tokio::select! {
+        result = work => result,
+        () = actor.client.hub().exchange_messages() => Err(broken(&actor.name, "stopped fetching messages")),
+    }
+}

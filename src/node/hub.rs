@@ -1,0 +1,13 @@
+//! What a running node does about hubs.
+
+pub(super) mod audience;
+pub(super) mod client_mode;
+pub(super) mod exchange;
+pub(super) mod forwarding;
+mod inbox;
+mod mails;
+mod maintenance;
+mod operation;
+mod series;
+pub(super) mod server;
+pub(super) mod withdrawals;

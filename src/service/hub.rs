@@ -1,0 +1,5 @@
+//! What an open home does about hubs.
+
+mod employer;
+pub(crate) mod membership;
+mod series;
