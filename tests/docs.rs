@@ -216,6 +216,10 @@ fn the_page_of_settings_has_every_key_and_its_default() {
     let mut section = String::new();
     let mut found = BTreeMap::new();
     for (_, line) in page.prose() {
+        // The rest of the page is about another file.
+        if line == "## `hub.toml`" {
+            break;
+        }
         if let Some(heading) = line.strip_prefix("## ") {
             section =
                 heading.trim_matches('`').strip_prefix('[').map_or(String::new(), |s| s.replace(']', "."));

@@ -140,6 +140,7 @@ fn the_demonstration_tells_everything_in_one_object() {
             ("inquiries.declined", Value::is_string),
             ("growth.percent_after", |v| v.as_u64() == Some(100)),
             ("by_advert.results.1.score", Value::is_u64),
+            ("through_hub.answer", |v| v.as_str().is_some_and(|answer| answer.contains("gladly"))),
             ("timings_ms.query", Value::is_u64),
         ],
     );

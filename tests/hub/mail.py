@@ -41,9 +41,9 @@ class Notifications(Case):
         )
         self.link = str(report["invitation"]["link"])
 
-    def relay(self) -> Process:
+    def relay(self, *options: str) -> Process:
         listen = ["-n", "-l", f"127.0.0.1:{self.smtp_port}", "-c", "aiosmtpd.handlers.Mailbox", str(self.maildir)]
-        relay = self.start("smtp", ["/usr/bin/python3", "-m", "aiosmtpd", *listen])
+        relay = self.start("smtp", ["/usr/bin/python3", "-m", "aiosmtpd", *options, *listen])
 
         def listens() -> bool:
             with socket.create_connection(("127.0.0.1", self.smtp_port)):
@@ -69,6 +69,12 @@ class Notifications(Case):
         self.hub.run("hub", "test-mail", MEMBER)
         mail = self.next_mail()
         self.assertEqual((mail["X-MailFrom"], mail["X-RcptTo"], self.unread()), (SENDER, MEMBER, []))
+
+    def test_nothing_is_sent_over_tls_that_no_known_authority_vouches_for(self) -> None:
+        self.relay("--smtpscert", str(self.folder / "own.pem"), "--smtpskey", str(self.folder / "own.key"))
+        self.hub.run("node", "config", "set", "hub.mail.smtp", f"smtps://localhost:{self.smtp_port}")
+        self.assertIn("certificate", self.hub.run("hub", "test-mail", MEMBER, code=6).stderr)
+        self.assertEqual(self.unread(), [])
 
     def test_a_member_is_notified_once_without_content_and_hides_by_the_link(self) -> None:
         self.relay()
@@ -100,6 +106,12 @@ class Notifications(Case):
         time.sleep(2)
         self.assertEqual(self.unread(), [])
 
+        # Her node has never run.
+        self.assertRegex(member.run("inquiry", "inbox").stdout, "(?s)Day nurse.*Night nurse|Night nurse.*Day nurse")
+        member.run("inquiry", "accept", "1", "--contact", MEMBER)
+        member.run("inquiry", "inbox")
+        until("the employer has her answer", lambda: MEMBER in employer.run("inquiry", "show", "1").stdout)
+
         path = found(r"/hide/\w+", notification)
         self.assertIn("Hide me", site.page(path))
         self.assertEqual(self.hub.json("hub", "status")["series"], 1)
@@ -107,9 +119,8 @@ class Notifications(Case):
         self.assertIn("is hidden", site.ask(path, b"").body.decode())
         until("the employer finds nobody", lambda: not employer.json("query", '"wound care"')["results"])
 
-        member.up()
-        until("her home knows that she is hidden", lambda: member.json("status")["published_until"] is None)
-        until("her inquiries arrive", lambda: "Day nurse" in member.run("inquiry", "inbox").stdout)
+        member.run("inquiry", "inbox")
+        self.assertIsNone(member.json("status")["published_until"])
         self.assertNotIn(MEMBER, node.output())
 
 

@@ -41,8 +41,8 @@ fn show(state: &State, language: Language, found: Result<HideState, Error>) -> R
             StatusCode::OK,
             language.pick("Hide your profile", "Profil verbergen"),
             language.pick(
-                "Employers will stop finding you. Your messages stay, and you can publish again in Knack.",
-                "Arbeitgeber finden Sie dann nicht mehr. Ihre Nachrichten bleiben, und Sie können in Knack erneut veröffentlichen.",
+                "Employers will stop finding you. Your conversations stay, but requests that you have not fetched may be discarded.",
+                "Arbeitgeber finden Sie dann nicht mehr. Ihre Gespräche bleiben, aber noch nicht abgerufene Anfragen können verworfen werden.",
             ),
         ),
         Ok(HideState::Hidden) => (
