@@ -371,7 +371,14 @@ pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeR
     steps.done("wait", "Grace changed a stored credential; Farid's credential expired");
 
     steps.begin("the employer asks", 1);
-    let query = employer.query(question(QUERY.to_owned())).await?;
+    let until = Instant::now() + PATIENCE;
+    let query = loop {
+        let query = employer.query(question(QUERY.to_owned())).await?;
+        // A search does not wait for slow nodes, and on a busy machine all of them can be slow at first.
+        if query.coverage.answered > 0 || until < Instant::now() {
+            break query;
+        }
+    };
     steps.done("query", &format!("the employer asked: {QUERY}"));
 
     steps.begin("the employer asks the three best whether they want to talk", 1);
