@@ -4,7 +4,10 @@
 //! those summaries of the catalogue that belong there. A cell that is full is split: it keeps whom it has until they end, takes
 //! nobody more, and says into which of its parts it sent whoever came since; when few are left there, it takes them again.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    num::NonZeroUsize,
+};
 
 use super::{
     Change, Contact, Lent, Output, Peer,
@@ -17,8 +20,8 @@ use crate::{
     key::PublicKey,
     limits::{
         CELL_CHILDREN_MAX, CELL_GRACE_MS, CELL_HANDED_PART, CELL_MERGE_BELOW, CELL_PARTIES_MAX,
-        CELL_PARTY_BURST, CELL_PARTY_EVERY_MS, CELL_SPLIT_ABOVE, CELL_TEND_MS, CELLS_MAX, CLOCK_SKEW_MAX_MS,
-        EPOCH_OVERLAP_MS, SUMMARIES_MAX,
+        CELL_PARTY_BURST, CELL_PARTY_EVERY_MS, CELL_REPLICAS, CELL_SPLIT_ABOVE, CELL_TEND_MS, CELLS_MAX,
+        CLOCK_SKEW_MAX_MS, EPOCH_OVERLAP_MS, SUMMARIES_MAX,
     },
     message::{self, Item, Placed, Refusal, Replica, Response},
     query::{Expr, Query, SkillTerm},
@@ -62,6 +65,8 @@ pub(super) struct Cells {
     narrowed: Timestamp,
     /// When what changes slowly is looked at next.
     review_at: Timestamp,
+    /// What a simulation uses instead of [`CELL_REPLICAS`].
+    replication_factor: Option<NonZeroUsize>,
 }
 
 /// Time between two looks at what changes slowly: how many there are in all, and what is left in the parts of a cell.
@@ -90,6 +95,11 @@ pub(super) struct Kept {
 const PLACING: Rate = Rate { burst: CELL_PARTY_BURST, every_ms: CELL_PARTY_EVERY_MS };
 
 impl Cells {
+    /// Replicas in each replica group of a shard.
+    pub fn replication_factor(&self) -> usize {
+        self.replication_factor.map_or(CELL_REPLICAS, NonZeroUsize::get)
+    }
+
     pub fn kept(&self) -> impl Iterator<Item = (&Cell, &Kept)> {
         self.kept.iter()
     }
@@ -259,6 +269,14 @@ impl Peer {
         self.keeping = keeping;
         self.replica = keeping.replica.unwrap_or_default();
         self.catalogue.set_room(keeping.summaries_max);
+    }
+
+    /// Has the peer place, repair and search `factor` replicas in each replica group of a shard, instead of [`CELL_REPLICAS`].
+    ///
+    /// For simulations: all nodes of a network must agree on it, or searchers ask nodes that publishers did not store on.
+    pub fn with_replication_factor(mut self, factor: NonZeroUsize) -> Self {
+        self.cells.replication_factor = Some(factor);
+        self
     }
 
     /// How much of the network's summaries is kept now.

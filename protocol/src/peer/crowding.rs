@@ -14,7 +14,7 @@ use rand_core::Rng;
 use super::{Contact, contact::place_in_table};
 use crate::{
     id::{Id, NodeId},
-    limits::{ASIDE_BITS_MAX, CELL_NODES_MAX, CELL_REPLICAS, CROWD_REPLICAS},
+    limits::{ASIDE_BITS_MAX, CELL_NODES_MAX, CROWD_REPLICAS},
     time::Timestamp,
 };
 
@@ -60,12 +60,14 @@ pub(super) struct Neighbourhood {
     /// How many of them have one bit more in common with the key. These are so few that a holder who stores reaches nearly all, and
     /// a seeker who asks one asks a node that knows.
     pub closer: usize,
+    /// The replication factor: how many of the nearest are to keep the cell.
+    pub factor: usize,
 }
 
 impl Neighbourhood {
     /// Those who are to keep the cell, no two of one group of addresses: the nearest, and where they crowd also those beside them.
     pub fn keepers(&self) -> Vec<Contact> {
-        let mut keepers = Contact::diverse(&self.nearest, &[], CELL_REPLICAS);
+        let mut keepers = Contact::diverse(&self.nearest, &[], self.factor);
         let taken: Vec<_> = keepers.iter().map(|contact| contact.group).collect();
         let others: Vec<Contact> = self.beside.iter().filter(|one| !keepers.contains(one)).cloned().collect();
         keepers.extend(Contact::diverse(&others, &taken, CROWD_REPLICAS));
@@ -89,7 +91,7 @@ impl Neighbourhood {
 
     /// On how many nodes a summary is to be stored.
     pub fn replicas(&self) -> usize {
-        if self.is_crowded() { CELL_REPLICAS + CROWD_REPLICAS } else { CELL_REPLICAS }
+        if self.is_crowded() { self.factor + CROWD_REPLICAS } else { self.factor }
     }
 }
 
@@ -222,7 +224,7 @@ mod tests {
     use rand_core::SeedableRng;
 
     use super::*;
-    use crate::peer::contact::Group;
+    use crate::{limits::CELL_REPLICAS, peer::contact::Group};
 
     const KEY: Id = Id([7; 32]);
 
@@ -327,10 +329,9 @@ mod tests {
         let one_subnet: Vec<Contact> =
             crowd.iter().map(|one| Contact { group: Group::v4([10, 0, 0, 1]), ..one.clone() }).collect();
         let beside = nodes(30);
-        let calm = Neighbourhood { nearest: beside.clone(), ..Neighbourhood::default() };
+        let calm = Neighbourhood { nearest: beside.clone(), factor: CELL_REPLICAS, ..Neighbourhood::default() };
         assert_eq!((calm.keepers(), calm.replicas()), (beside[..CELL_REPLICAS].to_vec(), CELL_REPLICAS));
-        let crowded =
-            Neighbourhood { nearest: one_subnet, place: 0, crowd: Crowd::Suspected, beside, closer: 0 };
+        let crowded = Neighbourhood { nearest: one_subnet, crowd: Crowd::Suspected, beside, ..calm };
         assert_eq!(crowded.keepers().len(), 1 + CROWD_REPLICAS);
     }
 }

@@ -116,7 +116,9 @@ impl Peer {
             self.census.saw(&place_of_key, nodes);
         }
         let crowd = self.census.crowd(&place_of_key, nodes);
-        let found = Neighbourhood { nearest: nodes.to_vec(), place, crowd, beside: Vec::new(), closer: 0 };
+        let factor = self.cells.replication_factor();
+        let found =
+            Neighbourhood { nearest: nodes.to_vec(), place, crowd, factor, ..Neighbourhood::default() };
         if !found.is_crowded() || reach == Reach::Known {
             return self.use_look_up(now, what, found, lent);
         }

@@ -20,8 +20,7 @@ use crate::{
     cell::{Cell, Epoch, Half, Path},
     key::PublicKey,
     limits::{
-        CELL_REPLICAS, CROWD_ANSWERS, CROWD_TRIES_MAX, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX,
-        SEARCH_TRIES_MAX,
+        CROWD_ANSWERS, CROWD_TRIES_MAX, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX, SEARCH_TRIES_MAX,
     },
     message::{Leads, Replica, Request, Response},
     skill::SkillId,
@@ -322,12 +321,12 @@ impl Peer {
         probe: usize,
         found: &Neighbourhood,
     ) {
-        let mut first = Contact::diverse(&found.nearest, &[], CELL_REPLICAS);
+        let mut first = Contact::diverse(&found.nearest, &[], found.factor);
         self.shuffle(&mut first);
         let mut found = found.clone();
         self.shuffle_beside(&mut found);
         // One of the crowd is enough before those beside it.
-        let later = first.split_off(first.len().min(if found.is_crowded() { 1 } else { CELL_REPLICAS }));
+        let later = first.split_off(first.len().min(if found.is_crowded() { 1 } else { found.factor }));
         first.extend(found.beside.iter().cloned().chain(later));
         let Some(one) = search.routing.probes.get_mut(probe) else { return };
         one.candidates = found.beginning_with(&first, &self.identity.node_id);

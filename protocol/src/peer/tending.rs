@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     cell::Cell,
-    limits::{CELL_COMPARED, CELL_GRACE_MS, CELL_NODES_MAX, CELL_REPLICAS, CELL_TEND_MS, PLACE_LOOKUPS_MAX},
+    limits::{CELL_COMPARED, CELL_GRACE_MS, CELL_NODES_MAX, CELL_TEND_MS, PLACE_LOOKUPS_MAX},
     message::Replica,
     time::Timestamp,
 };
@@ -87,7 +87,7 @@ impl Peer {
             return;
         }
         kept.is_far = is_far;
-        let mut others = Contact::diverse(&found.nearest, &[], CELL_REPLICAS);
+        let mut others = Contact::diverse(&found.nearest, &[], found.factor);
         self.shuffle(&mut others);
         for contact in others.into_iter().take(CELL_COMPARED) {
             // Between two that keep everything there is nothing to compare that is not compared anyway.
