@@ -329,7 +329,8 @@ mod tests {
         let one_subnet: Vec<Contact> =
             crowd.iter().map(|one| Contact { group: Group::v4([10, 0, 0, 1]), ..one.clone() }).collect();
         let beside = nodes(30);
-        let calm = Neighbourhood { nearest: beside.clone(), factor: CELL_REPLICAS, ..Neighbourhood::default() };
+        let calm =
+            Neighbourhood { nearest: beside.clone(), factor: CELL_REPLICAS, ..Neighbourhood::default() };
         assert_eq!((calm.keepers(), calm.replicas()), (beside[..CELL_REPLICAS].to_vec(), CELL_REPLICAS));
         let crowded = Neighbourhood { nearest: one_subnet, crowd: Crowd::Suspected, beside, ..calm };
         assert_eq!(crowded.keepers().len(), 1 + CROWD_REPLICAS);
