@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 use knackmesh_words::dot;
 
 use super::{
-    Model, SKILL_ROWS,
+    NAMES, SKILL_ROWS, WORDS,
     vectors::{self, DIMENSIONS, Sum},
 };
 use crate::{
@@ -21,9 +21,8 @@ use crate::{
 static OCCUPATIONS: LazyLock<Vec<&str>> = LazyLock::new(|| knackmesh_occupations::IDS.lines().collect());
 
 /// The row of each ESCO skill.
-static SKILLS: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
-    Model::get().names.lines().filter_map(|line| line.split('\t').next()).zip(0..).collect()
-});
+static SKILLS: LazyLock<BTreeMap<&str, usize>> =
+    LazyLock::new(|| NAMES.lines().filter_map(|line| line.split('\t').next()).zip(0..).collect());
 
 /// Words from which a longer sentence weighs no more.
 const SENTENCE_WORDS: usize = 12;
@@ -40,10 +39,10 @@ pub struct Embedding {
 impl Embedding {
     /// The embedding of an English phrase or sentence.
     pub fn of_text(text: &str) -> Embedding {
-        let (model, text) = (Model::get(), normalised(text));
+        let text = normalised(text);
         let mut sum = [0; DIMENSIONS];
         let words = vectors::words(&text).into_iter().take(LINKING_WORDS_MAX);
-        for word in words.filter_map(|word| model.words.word(word)) {
+        for word in words.filter_map(|word| WORDS.word(word)) {
             sum.iter_mut().zip(word).for_each(|(total, n)| *total += n);
         }
         Embedding::of_sum(&sum)
@@ -70,13 +69,14 @@ impl Embedding {
         }
     }
 
+    /// Whether a table has its embedding, whatever the vocabulary.
+    pub(crate) fn has_row(id: &SkillId) -> bool {
+        occupation_number(id).is_some() || SKILLS.contains_key(id.as_str())
+    }
+
     /// The weighted sum of the parts, each scaled to the same length first.
     pub(crate) fn mixture<'a>(parts: impl IntoIterator<Item = (&'a Embedding, u32)>) -> Embedding {
-        let mut sum = [0; DIMENSIONS];
-        for (part, weight) in parts {
-            part.add_to(&mut sum, i64::from(weight) * 1_000_000 / i64::from(part.length));
-        }
-        Embedding::of_sum(&sum)
+        Embedding::of_sum(&weighted_sum(parts))
     }
 
     /// The cosine in thousandths, rounded towards zero.
@@ -105,6 +105,45 @@ impl Embedding {
 
     fn add_to(&self, sum: &mut Sum, factor: i64) {
         sum.iter_mut().zip(&self.components).for_each(|(total, n)| *total += i64::from(*n) * factor);
+    }
+}
+
+fn weighted_sum<'a>(parts: impl IntoIterator<Item = (&'a Embedding, u32)>) -> Sum {
+    let mut sum = [0; DIMENSIONS];
+    for (part, weight) in parts {
+        part.add_to(&mut sum, i64::from(weight) * 1_000_000 / i64::from(part.length));
+    }
+    sum
+}
+
+/// Bounds the cosine of a mixture with any embedding by the cosines of its parts, without the mixture at hand.
+///
+/// Before it is rounded, a mixture is linear in its parts. So its cosine is at most `gain` times the weighted sum of
+/// [`Spread::part`] of their cosines, plus `rounding`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Spread {
+    pub gain: f64,
+    /// In thousandths.
+    pub rounding: u32,
+}
+
+impl Spread {
+    pub fn of<'a>(parts: impl IntoIterator<Item = (&'a Embedding, u32)>) -> Spread {
+        let sum = weighted_sum(parts);
+        let largest = sum.iter().map(|n| n.abs()).max().unwrap_or_default();
+        if largest == 0 {
+            return Spread { gain: 0.0, rounding: 0 };
+        }
+        let length = Embedding::of_sum(&sum).length.unsigned_abs();
+        // 256 components are each off by at most a half, which is a vector of length 8. Lengths are at least 127 and
+        // rounded down, which adds less than 8 thousandths.
+        let rounding = (8 * 1008_u32).div_ceil(length);
+        Spread { gain: 127e6 / (largest as f64 * f64::from(length)), rounding }
+    }
+
+    /// The most that a part with this [`Embedding::cosine`] adds: the cosine was rounded, or clamped, and so was its weight.
+    pub const fn part(cosine: i32) -> i32 {
+        if cosine >= 1000 { 1017 } else { cosine + 4 }
     }
 }
 

@@ -13,13 +13,13 @@ mod signals;
 mod vectors;
 mod words;
 
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use serde::Deserialize;
 
 pub use self::document::{named, read};
 pub use self::embedding::Embedding;
-pub(crate) use self::embedding::{occupation_id, occupation_number};
+pub(crate) use self::embedding::{Spread, occupation_id, occupation_number};
 use self::{
     signals::Context,
     vectors::{DIMENSIONS, Direction, SkillVectors, Sum, WordVectors},
@@ -76,8 +76,8 @@ impl Confidence {
 struct Model {
     constants: Constants,
     skills: SkillVectors,
-    words: WordVectors,
-    names: String,
+    words: &'static WordVectors,
+    names: &'static str,
     stems: String,
 }
 
@@ -99,6 +99,12 @@ struct Constants {
 static SKILL_ROWS: &[u8] = include_bytes!("../../assets/linker/skill.i8");
 static STEMS: &[u8] = include_bytes!("../../assets/linker/stems.tsv.gz");
 
+// Apart from the model, since embeddings need nothing else of it.
+static WORDS: LazyLock<WordVectors> = LazyLock::new(|| {
+    WordVectors::read(knackmesh_words::PIECES, knackmesh_words::ROWS, knackmesh_words::SCALES)
+});
+static NAMES: LazyLock<String> = LazyLock::new(|| asset::text(ESCO_NAMES));
+
 impl Model {
     /// The embedded model, read once in a process.
     ///
@@ -110,8 +116,8 @@ impl Model {
             constants: serde_json::from_str(include_str!("../../assets/linker/meta.json"))
                 .unwrap_or_else(|e| panic!("the embedded model: {e}")),
             skills: SkillVectors::read(SKILL_ROWS),
-            words: WordVectors::read(knackmesh_words::PIECES, knackmesh_words::ROWS, knackmesh_words::SCALES),
-            names: asset::text(ESCO_NAMES),
+            words: &WORDS,
+            names: &NAMES,
             stems: asset::text(STEMS),
         })
     }
@@ -146,7 +152,7 @@ impl Linker {
     /// A reader with the embedded model.
     pub fn new() -> Linker {
         let model = Model::get();
-        Linker { model, names: NameWords::read(&model.names, &model.stems) }
+        Linker { model, names: NameWords::read(model.names, &model.stems) }
     }
 
     /// The model's version.

@@ -33,7 +33,14 @@ impl Direction {
 /// A sum scaled so that its largest component is 127, rounded to the nearest.
 pub(super) fn quantised(sum: &Sum) -> [i16; DIMENSIONS] {
     let largest = sum.iter().map(|n| n.abs()).max().unwrap_or_default().max(1);
-    sum.map(|n| (254 * n + largest).div_euclid(2 * largest) as i16)
+    // Dividing 64-bit integers is slow. The reciprocal is off by less than one, and the remainder says which way.
+    let (divisor, reciprocal) = (2 * largest, 0.5 / largest as f64);
+    sum.map(|n| {
+        let shifted = 254 * n + 255 * largest;
+        let near = (shifted as f64 * reciprocal) as i64;
+        let rest = shifted - near * divisor;
+        (near - i64::from(rest < 0) + i64::from(rest >= divisor) - 127) as i16
+    })
 }
 
 /// The directions of all skills.

@@ -4,9 +4,12 @@
 //!
 //! Specification: `spec/ranking.md`, "Version 4".
 
+mod ceiling;
+
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use super::{SCALE, Score, Standing, points, signals};
+pub use self::ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole};
+use super::{Concept, SCALE, Score, Standing, points, signals};
 use crate::{
     linking::Embedding,
     query::{Job, SkillTerm},
@@ -36,6 +39,8 @@ pub struct JobScorer {
     work: Embedding,
     /// The points that the requirements leave.
     rest: u64,
+    /// The part of them for the stated work.
+    stated_share: u64,
     /// The points of each requirement.
     requirements: Vec<u64>,
     meeting: BTreeMap<SkillId, Vec<Meeting>>,
@@ -56,11 +61,8 @@ struct Meeting {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Relevance {
-    embedding: Embedding,
+    concept: Concept,
     cosine: i32,
-    is_occupation: bool,
-    /// An occupation, or a licence to practise one.
-    names_work: bool,
     meetings: Vec<Meeting>,
 }
 
@@ -87,14 +89,12 @@ enum Ground<'a> {
 impl Relevance {
     /// A claim of it. `strength` is what the signals leave of [`SCALE`] points.
     pub fn claimed(&self, level: u8, tier: Tier, strength: u64) -> JobClaim<'_> {
-        // Only a distrusted issuer's credential is this weak.
-        let is_proven = tier > Tier::Claimed && strength > SCALE * 170 / 1000;
-        JobClaim { relevance: self, level, strength, is_proven }
+        JobClaim { relevance: self, level, strength, is_proven: is_proven(tier, strength) }
     }
 
     /// Whether a claim of it can earn points.
     pub(crate) fn counts(&self) -> bool {
-        self.is_occupation || self.cosine > TYPICAL_RAMP.0 || !self.meetings.is_empty()
+        self.concept.is_occupation || self.cosine > TYPICAL_RAMP.0 || !self.meetings.is_empty()
     }
 }
 
@@ -119,9 +119,11 @@ impl JobScorer {
             }
         }
         let part = |thousandths: u32| share * u64::from(thousandths) / 1000;
+        let rest = part(1000 - job.requirements_share());
         Some(JobScorer {
             work: job.work(vocabulary),
-            rest: part(1000 - job.requirements_share()),
+            rest,
+            stated_share: rest * WORK / 1000 * signals::BARE_WORD / 1000,
             requirements: job.requirements.iter().map(|(_, weight)| part(*weight)).collect(),
             meeting,
             asked: term.min,
@@ -130,34 +132,39 @@ impl JobScorer {
 
     /// What `id` means for this job.
     pub fn relevance(&self, id: &SkillId, vocabulary: &Vocabulary) -> Relevance {
-        let licence = licence::get(id);
-        let implied =
-            licence.map_or(&[][..], |l| if l.occupations.is_empty() { &l.skills } else { &l.occupations });
-        let implied: Vec<Embedding> =
-            implied.iter().map(|id| Embedding::of_concept(id, vocabulary)).collect();
-        let embedding = match implied.as_slice() {
-            [] => Embedding::of_concept(id, vocabulary),
-            parts => Embedding::mixture(parts.iter().map(|part| (part, 1))),
-        };
+        self.relevance_of(&Concept::of(id, vocabulary), Some(id))
+    }
+
+    /// The same for a concept that is at hand. Its id can be left out unless it is among [`JobScorer::asked`].
+    pub fn relevance_of(&self, concept: &Concept, id: Option<&SkillId>) -> Relevance {
         Relevance {
-            cosine: self.work.cosine(&embedding),
-            embedding,
-            is_occupation: id.is_occupation(),
-            names_work: id.is_occupation()
-                || licence.is_some_and(|l| l.is_statutory && !l.occupations.is_empty()),
-            meetings: self.meeting.get(id).cloned().unwrap_or_default(),
+            cosine: self.work.cosine(&concept.embedding),
+            concept: concept.clone(),
+            meetings: id.and_then(|id| self.meeting.get(id)).cloned().unwrap_or_default(),
         }
+    }
+
+    /// Everything that meets a requirement, wholly or in part.
+    pub fn asked(&self) -> impl Iterator<Item = &SkillId> {
+        self.meeting.keys()
     }
 
     /// The score of a person with these claims, each skill once.
     pub fn points(&self, claims: &[JobClaim<'_>]) -> u64 {
+        self.stated_work(claims).map_or(0, |(points, ..)| points) + self.points_by_claim(claims)
+    }
+
+    /// What the claims earn one by one: everything but the stated work, which costs most to compute.
+    fn points_by_claim(&self, claims: &[JobClaim<'_>]) -> u64 {
         self.credits(claims).iter().map(|(points, ..)| points).sum()
     }
 
-    /// The same with its explanation.
+    /// The same from claims as they stand, with the explanation if it is asked for.
     pub(super) fn score<'s>(
         &self,
         standing: impl Iterator<Item = &'s Standing>,
+        relevance: impl Fn(&SkillId) -> Relevance,
+        is_explained: bool,
         vocabulary: &Vocabulary,
         now: Month,
     ) -> Score {
@@ -166,16 +173,19 @@ impl JobScorer {
             standing.map(|s| (s, signals::apply(SCALE, &context(s)))).collect();
         // A skill that is proven without a level stands twice; the stronger entry counts.
         held.sort_by_key(|(standing, strength)| (&standing.skill, Reverse(*strength)));
-        held.dedup_by_key(|(standing, _)| standing.skill.clone());
-        let relevances: Vec<Relevance> =
-            held.iter().map(|(s, _)| self.relevance(&s.skill, vocabulary)).collect();
+        held.dedup_by_key(|(standing, _)| &standing.skill);
+        let relevances: Vec<Relevance> = held.iter().map(|(s, _)| relevance(&s.skill)).collect();
         let claims = relevances
             .iter()
             .zip(&held)
             .map(|(relevance, (s, strength))| relevance.claimed(s.level.get(), s.tier, *strength));
         let claims: Vec<JobClaim<'_>> = claims.collect();
+        if !is_explained {
+            return Score { points: points(self.points(&claims)), terms: Vec::new() };
+        }
         let mut score = Score::default();
-        for (earned, at, ground) in self.credits(&claims).into_iter().filter(|(earned, ..)| *earned > 0) {
+        let credits = self.stated_work(&claims).into_iter().chain(self.credits(&claims));
+        for (earned, at, ground) in credits.filter(|(earned, ..)| *earned > 0) {
             let (standing, label) = (held[at].0, vocabulary.display_name(&held[at].0.skill));
             let context = context(standing);
             let reasons = signals::ALL
@@ -188,7 +198,7 @@ impl JobScorer {
             let how = reasons.map(reason).collect::<Vec<_>>().join("; ");
             let text = match ground {
                 Ground::Occupation { cosine } => {
-                    let stated = held.iter().zip(&relevances).filter(|(_, r)| r.is_occupation);
+                    let stated = held.iter().zip(&relevances).filter(|(_, r)| r.concept.is_occupation);
                     let nearest =
                         stated.clone().max_by_key(|(_, r)| r.cosine).map_or(standing, |(held, _)| held.0);
                     let others = if stated.count() > 1 { " together with their others" } else { "" };
@@ -210,18 +220,19 @@ impl JobScorer {
         score
     }
 
-    /// Points, the claim that earns them, and why.
+    /// Points for proof, requirements and typical skills, the claim that earns them, and why.
     fn credits<'c>(&self, claims: &[JobClaim<'c>]) -> Vec<(u64, usize, Ground<'c>)> {
-        let mut credits = Vec::from_iter(self.stated_work(claims));
+        let mut credits = Vec::with_capacity(PROOF_PARTS.len() + self.requirements.len() + TYPICAL_SKILLS);
         let proof = self.rest * PROOF / 1000;
-        let by_skills =
-            best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| c.is_proven && !c.relevance.names_work);
+        let by_skills = best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| {
+            c.is_proven && !c.relevance.concept.names_work
+        });
         let by_skills = by_skills
             .zip(PROOF_PARTS)
             .map(|((fit, at), part)| (proof * part / 1000 * fit / SCALE, at, Ground::Proof));
         let by_skills: Vec<_> = by_skills.collect();
         let by_occupation =
-            best(claims, 1, PROVEN_OCCUPATION_RAMP, |c| c.is_proven && c.relevance.names_work);
+            best(claims, 1, PROVEN_OCCUPATION_RAMP, |c| c.is_proven && c.relevance.concept.names_work);
         match by_occupation.map(|(fit, at)| (proof * fit / SCALE, at, Ground::Proof)).next() {
             Some(credit) if credit.0 >= by_skills.iter().map(|(points, ..)| points).sum() => {
                 credits.push(credit)
@@ -242,7 +253,8 @@ impl JobScorer {
         credits.extend(met.into_iter().flatten());
 
         let each = self.rest * TYPICAL / 1000 / TYPICAL_SKILLS as u64;
-        let typical = best(claims, TYPICAL_SKILLS, TYPICAL_RAMP, |claim| !claim.relevance.is_occupation);
+        let typical =
+            best(claims, TYPICAL_SKILLS, TYPICAL_RAMP, |claim| !claim.relevance.concept.is_occupation);
         credits.extend(typical.map(|(fit, at)| (each * fit / SCALE, at, Ground::Typical)));
         credits
     }
@@ -252,19 +264,32 @@ impl JobScorer {
         let has_occupation = claims
             .first()
             .filter(|_| self.rest > 0)
-            .map(|_| claims.iter().any(|c| c.relevance.is_occupation))?;
-        let parts = claims.iter().filter(|claim| claim.relevance.is_occupation == has_occupation);
-        let weight = |claim: &JobClaim<'_>| if has_occupation { 1 << claim.level.min(5) } else { 1 };
-        let cosine = self
-            .work
-            .cosine(&Embedding::mixture(parts.map(|claim| (&claim.relevance.embedding, weight(claim)))));
-        let earned = self.rest * WORK / 1000 * signals::BARE_WORD / 1000 * u64::try_from(cosine).ok()? / 1000;
+            .map(|_| claims.iter().any(|c| c.relevance.concept.is_occupation))?;
+        let parts = work_parts(claims.iter().map(|claim| (&claim.relevance.concept, claim.level)));
+        let cosine = self.work.cosine(&Embedding::mixture(parts));
+        let earned = self.stated_share * u64::try_from(cosine).ok()? / 1000;
         Some((
             earned,
             0,
             if has_occupation { Ground::Occupation { cosine } } else { Ground::SkillsAsWork { cosine } },
         ))
     }
+}
+
+/// The weighted parts of a person's stated work, from their claims with the levels.
+fn work_parts<'c>(
+    claims: impl Iterator<Item = (&'c Concept, u8)> + Clone,
+) -> impl Iterator<Item = (&'c Embedding, u32)> {
+    let has_occupation = claims.clone().any(|(concept, _)| concept.is_occupation);
+    let weight =
+        move |concept: &Concept, level| WorkRole::of(concept.is_occupation, has_occupation).weight(level);
+    let parts = claims.map(move |(concept, level)| (&*concept.embedding, weight(concept, level)));
+    parts.filter(|(_, weight)| *weight > 0)
+}
+
+fn is_proven(tier: Tier, strength: u64) -> bool {
+    // Only a distrusted issuer's credential is this weak.
+    tier > Tier::Claimed && strength > SCALE * 170 / 1000
 }
 
 /// The `most` best of some claims with their places, by strength times how far up the ramp their cosine is.

@@ -11,6 +11,7 @@
 //!
 //! Specification: `spec/ranking.md`.
 
+mod concept;
 mod evidence;
 mod job;
 mod likeness;
@@ -18,10 +19,13 @@ mod shares;
 pub mod signals;
 mod statement;
 
+use std::{borrow::Cow, cell::RefCell, collections::BTreeMap};
+
 use serde::{Deserialize, Serialize};
 
+pub use concept::Concept;
 pub use evidence::Evidence;
-pub use job::{JobClaim, JobScorer, Relevance};
+pub use job::{ClaimWeights, Focus, JobClaim, JobScorer, Potential, Relevance, Tally, WorkRole};
 pub use likeness::likeness;
 pub use shares::Shares;
 pub use statement::{Recomputed, ScoreStatement, StatementError, version_of};
@@ -251,7 +255,7 @@ impl Score {
     }
 }
 
-/// Scores one candidate.
+/// Scores one candidate. A [`Ranker`] is quicker for several.
 pub fn score(
     query: &Query,
     summary: &Summary,
@@ -259,11 +263,68 @@ pub fn score(
     vocabulary: &Vocabulary,
     now: Timestamp,
 ) -> Score {
-    let scorer = Scorer { standing, summary, vocabulary, now: Month::of(now) };
-    scorer.score(&Shares::of(query, vocabulary))
+    Ranker::new(query, vocabulary, now).score(summary, standing)
+}
+
+/// A query that is prepared once, to score many candidates as [`score`] does.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Ranker<'q> {
+    shares: Shares<'q>,
+    jobs: Vec<PreparedJob<'q>>,
+    vocabulary: &'q Vocabulary,
+    now: Month,
+}
+
+#[derive(Debug)]
+struct PreparedJob<'q> {
+    term: &'q SkillTerm,
+    scorer: JobScorer,
+    /// Of the skills that came up so far.
+    relevances: RefCell<BTreeMap<SkillId, Relevance>>,
+}
+
+impl<'q> Ranker<'q> {
+    /// Prepares `query` for scoring at `now`.
+    pub fn new(query: &'q Query, vocabulary: &'q Vocabulary, now: Timestamp) -> Self {
+        let (shares, mut jobs) = (Shares::of(query, vocabulary), Vec::new());
+        let mut open = vec![&shares];
+        while let Some(part) = open.pop() {
+            match part {
+                Shares::Skill(Cow::Borrowed(term), share) => {
+                    let scorer = JobScorer::new(term, *share, vocabulary);
+                    jobs.extend(scorer.map(|scorer| PreparedJob {
+                        term,
+                        scorer,
+                        relevances: RefCell::default(),
+                    }));
+                }
+                Shares::Sum(parts) | Shares::Best(parts) => open.extend(parts),
+                Shares::Skill(..) | Shares::Text(..) => {}
+            }
+        }
+        Ranker { shares, jobs, vocabulary, now: Month::of(now) }
+    }
+
+    /// The score of a candidate whose claims count as `standing`, with its explanation.
+    pub fn score(&self, summary: &Summary, standing: &[Standing]) -> Score {
+        self.scored(summary, standing, true)
+    }
+
+    /// The points of [`Ranker::score`]. For a job this is much quicker.
+    pub fn points(&self, summary: &Summary, standing: &[Standing]) -> i64 {
+        self.scored(summary, standing, false).points
+    }
+
+    fn scored(&self, summary: &Summary, standing: &[Standing], is_explained: bool) -> Score {
+        let Ranker { jobs, vocabulary, now, .. } = self;
+        Scorer { jobs, is_explained, standing, summary, vocabulary, now: *now }.score(&self.shares)
+    }
 }
 
 struct Scorer<'a> {
+    jobs: &'a [PreparedJob<'a>],
+    is_explained: bool,
     standing: &'a [Standing],
     summary: &'a Summary,
     vocabulary: &'a Vocabulary,
@@ -309,9 +370,17 @@ impl Scorer<'_> {
     /// The best claim that meets the term, by the signals and by how like it is to what was asked for; and an eighth of the
     /// best that another issuer proved.
     fn skill(&self, term: &SkillTerm, share: u64) -> Score {
-        if let Some(job) = JobScorer::new(term, share, self.vocabulary) {
+        // By address: the same job can stand in a query twice, with different shares.
+        if let Some(job) = self.jobs.iter().find(|job| std::ptr::eq(job.term, term)) {
+            let relevance = |skill: &SkillId| {
+                let mut known = job.relevances.borrow_mut();
+                if let Some(relevance) = known.get(skill) {
+                    return relevance.clone();
+                }
+                known.entry(skill.clone()).or_insert(job.scorer.relevance(skill, self.vocabulary)).clone()
+            };
             let claims = self.standing.iter().filter(|s| (term.min..=term.max).contains(&s.level));
-            return job.score(claims, self.vocabulary, self.now);
+            return job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
         }
         let claims = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
         self.of_claims(claims, share, term.min, term.any_of.first(), |skill| {

@@ -52,6 +52,7 @@ impl OpenHome {
 
         let (criteria, within) =
             (Criteria::new(&record.draft.advert, &self.vocabulary), record.draft.within());
+        let ranker = ranking::Ranker::new(query, &self.vocabulary, at);
         let (mut matches, mut farther_away) = (Vec::new(), 0);
         for summary in newest.into_values() {
             let Some(met) = criteria.judge(&holdings(summary.body())) else { continue };
@@ -67,8 +68,7 @@ impl OpenHome {
             }
             let km = area.zip(record.draft.advert.town).map_or(u32::MAX, |(area, town)| area.km_from(town));
             let standing = self.published_standing(summary.body());
-            let ranking::Score { points, terms } =
-                ranking::score(query, summary.body(), &standing, &self.vocabulary, at);
+            let ranking::Score { points, terms } = ranker.score(summary.body(), &standing);
             let is_nearby = within.is_none() || area.is_some();
             matches
                 .push(((Reverse((is_nearby, met, points)), km), Match { summary, points, terms, is_nearby }));
