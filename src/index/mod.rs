@@ -7,35 +7,41 @@
 //! vocabulary (labels are text to search in), is replaced by an empty one, and [`SummaryIndex::serial`] tells the caller
 //! from which change on to put things again. Work happens in calls: when none is made, its threads sleep.
 
+mod best;
+mod ceiling;
+mod concepts;
 mod directory;
 mod files;
+mod forward;
 mod plan;
+mod request;
 mod schema;
 mod score;
+mod search;
 #[cfg(test)]
 mod tests;
+mod union;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::Path,
-    sync::Arc,
+    sync::{Arc, Mutex, PoisonError},
 };
 
 use knackmesh_protocol::{
     id::Id, key::PublicKey, query::Query, summary::Summary, time::Timestamp, vocabulary::Vocabulary,
 };
 use tantivy::{
-    Directory, Index, IndexReader, IndexSettings, IndexWriter, ReloadPolicy, TantivyError,
+    BitSet, Directory, DocSet, Index, IndexReader, IndexSettings, IndexWriter, ReloadPolicy, TERMINATED,
+    TantivyError,
     directory::{DirectoryLock, RamDirectory},
+    index::SegmentId,
     indexer::{IndexWriterOptions, LogMergePolicy},
-    query::EnableScoring,
+    schema::IndexRecordOption,
 };
 
-pub use self::score::Shuffle;
-use self::{
-    schema::{Fields, Views},
-    score::{Best, Scoring},
-};
+pub use self::best::Shuffle;
+use self::{forward::Forward, schema::Fields, search::Snapshot};
 
 /// The share of deleted summaries at which a part of the index is rewritten without them. Leases end, so all of it is
 /// replaced within days.
@@ -85,8 +91,9 @@ pub struct SummaryIndex {
     writer: Option<IndexWriter>,
     /// Views put since the last commit: what `reader` cannot know of.
     uncommitted: BTreeSet<PublicKey>,
-    /// Views put or removed since then, by the first eight bytes of their keys: what `reader` has of them is over.
-    outdated: BTreeMap<u64, BTreeSet<PublicKey>>,
+    /// The documents of `reader` whose views were put or removed since then.
+    outdated: BTreeMap<SegmentId, BitSet>,
+    forward: Mutex<Forward>,
     /// Whether anything changed since the last commit.
     changed: bool,
     /// The serial of the last commit.
@@ -154,6 +161,7 @@ impl SummaryIndex {
         let writer = Some(write(&index).map_err(|e| storage(&place, "written", &e))?);
         Ok(SummaryIndex {
             place,
+            forward: Mutex::new(Forward::new(vocabulary.clone())),
             vocabulary,
             fields,
             index,
@@ -204,6 +212,8 @@ impl SummaryIndex {
         self.committed = serial;
         // Should this fail, `changed` and `uncommitted` stay as they are: the next commit tries again.
         self.reader.reload().map_err(|e| storage(&self.place, "read", &e))?;
+        let searcher = self.reader.searcher();
+        self.forward().retain(&searcher);
         self.uncommitted.clear();
         self.outdated.clear();
         self.changed = false;
@@ -231,29 +241,14 @@ impl SummaryIndex {
     }
 
     fn try_nominate(&self, query: &Query, limit: usize, now: Timestamp) -> tantivy::Result<Candidates> {
-        let searcher = self.reader.searcher();
-        let search = plan::search(query, &self.fields);
-        let weight = search.weight(EnableScoring::disabled_from_searcher(&searcher))?;
-        let mut scoring = Scoring::new(query, &self.vocabulary, &self.fields, &searcher, now)?;
-        let mut best = Best::new(limit.min(self.summaries()), self.shuffle(query, now));
-        let mut matched = 0;
-        let mut views: Vec<Option<Views>> = Vec::new();
-        for (ordinal, segment) in (0..).zip(searcher.segment_readers()) {
-            views.push(Views::open(segment)?);
-            let Some(Some(views)) = views.last() else { continue };
-            let mut scoring = scoring.of_segment(segment)?;
-            let alive = segment.alive_bitset();
-            weight.for_each_no_score(segment, &mut |documents| {
-                for document in documents {
-                    let alive = alive.is_none_or(|alive| alive.is_alive(*document));
-                    if alive && !self.is_outdated(views, *document) {
-                        matched += 1;
-                        best.offer(scoring.score(*document), ordinal, *document, views);
-                    }
-                }
-            })?;
+        let snapshot =
+            Snapshot { searcher: self.reader.searcher(), fields: &self.fields, outdated: &self.outdated };
+        let limit = limit.min(self.summaries());
+        if limit == 0 {
+            return Ok(Candidates { views: Vec::new(), matched: snapshot.count(query)? });
         }
-        Ok(Candidates { views: best.into_views(&views), matched })
+        let mut forward = self.forward.lock().unwrap_or_else(PoisonError::into_inner);
+        snapshot.best(query, limit, self.shuffle(query, now), now, &mut forward)
     }
 
     /// The order of equals: another for each query, day and index.
@@ -263,17 +258,14 @@ impl SummaryIndex {
         Shuffle(hash.iter().take(8).fold(0, |seed, byte| seed << 8 | u64::from(*byte)))
     }
 
-    fn is_outdated(&self, views: &Views, document: u32) -> bool {
-        !self.outdated.is_empty()
-            && self
-                .outdated
-                .get(&views.prefix(document))
-                .is_some_and(|outdated| outdated.contains(&views.key(document)))
+    fn forward(&mut self) -> &mut Forward {
+        self.forward.get_mut().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn try_put(&mut self, summary: &Summary) -> tantivy::Result<()> {
         let view = summary.view();
-        let document = self.fields.document(summary, &self.vocabulary);
+        let focus = self.forward().concepts.focus(summary);
+        let document = self.fields.document(summary, focus, &self.vocabulary);
         self.forget(&view)?;
         self.changed = true;
         self.writer()?.add_document(document)?;
@@ -284,13 +276,22 @@ impl SummaryIndex {
     /// Deletes what the view has. tantivy looks for each deletion in every part of the index, so none is made in vain.
     fn forget(&mut self, view: &PublicKey) -> tantivy::Result<()> {
         let key = self.fields.key(view);
-        let committed = self.reader.searcher().doc_freq(&key)? > 0;
-        if self.uncommitted.contains(view) || committed {
+        let mut is_held = self.uncommitted.contains(view);
+        for segment in self.reader.searcher().segment_readers() {
+            let postings =
+                segment.inverted_index(key.field())?.read_postings(&key, IndexRecordOption::Basic)?;
+            let Some(mut postings) = postings else { continue };
+            let outdated = self.outdated.entry(segment.segment_id());
+            let outdated = outdated.or_insert_with(|| BitSet::with_max_value(segment.max_doc()));
+            while postings.doc() != TERMINATED {
+                outdated.insert(postings.doc());
+                postings.advance();
+            }
+            is_held = true;
+        }
+        if is_held {
             self.changed = true;
             self.writer()?.delete_term(key);
-        }
-        if committed {
-            self.outdated.entry(schema::prefix_of(view)).or_default().insert(*view);
         }
         Ok(())
     }

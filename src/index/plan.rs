@@ -14,7 +14,7 @@ use tantivy::{
     DocSet, SegmentReader, Term,
     query::{
         AllQuery, AllScorer, BooleanQuery, EmptyQuery, EnableScoring, Occur, PhraseQuery, Query as Search,
-        RangeQuery, Scorer, TermQuery, TermSetQuery,
+        RangeQuery, Scorer, TermQuery,
         doc_predicate_query::{
             ConstOrVariableSegmentPredicate, DocPredicate, DocPredicateQuery, SegmentDocPredicate,
         },
@@ -22,7 +22,10 @@ use tantivy::{
     schema::IndexRecordOption,
 };
 
-use super::schema::{ClaimColumns, Fields};
+use super::{
+    schema::{ClaimColumns, Fields},
+    union::Union,
+};
 
 /// The search that finds what `query` matches.
 pub(super) fn search(query: &Query, fields: &Fields) -> Box<dyn Search> {
@@ -75,13 +78,10 @@ impl<'q> Scope<'q> {
 fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn Search> {
     match expr {
         Expr::And(parts) => all_of(expr, parts, scope, fields),
-        Expr::Or(parts) => Box::new(BooleanQuery::new(
-            parts.iter().map(|part| (Occur::Should, translate(part, scope, fields))).collect(),
-        )),
+        Expr::Or(parts) => one_of(parts.iter(), scope, fields),
         Expr::Not(part) => {
             if let Some(any) = all_excluded(part) {
-                let search = |part| (Occur::Should, translate(part, &Scope::default(), fields));
-                return Box::new(BooleanQuery::new(any.into_iter().map(search).collect()));
+                return one_of(any.into_iter(), &Scope::default(), fields);
             }
             let of = translate(part, &Scope::default(), fields);
             Box::new(DocPredicateQuery::from(Complement { of, fields: fields.clone() }))
@@ -95,6 +95,26 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
         Expr::Available(day) => {
             Box::new(RangeQuery::new(Bound::Unbounded, Bound::Included(fields.available(day.days()))))
         }
+    }
+}
+
+/// Skill terms of the same levels become one: a job has several, and so has a filter by area.
+fn one_of<'q>(parts: impl Iterator<Item = &'q Expr>, scope: &Scope<'q>, fields: &Fields) -> Box<dyn Search> {
+    let (mut terms, mut searches) = (Vec::<SkillTerm>::new(), Vec::new());
+    for part in parts {
+        let Expr::Skill(term) = part else {
+            searches.push(translate(part, scope, fields));
+            continue;
+        };
+        match terms.iter_mut().find(|other| (other.min, other.max) == (term.min, term.max)) {
+            Some(other) => other.any_of.extend_from_slice(&term.any_of),
+            None => terms.push(term.clone()),
+        }
+    }
+    searches.extend(terms.iter().map(|term| skill(term, scope, fields)));
+    match <[_; 1]>::try_from(searches) {
+        Ok([only]) => only,
+        Err(searches) => Box::new(BooleanQuery::union(searches)),
     }
 }
 
@@ -170,7 +190,7 @@ fn any_of(mut terms: Vec<Term>) -> Box<dyn Search> {
         Some(single) if terms.is_empty() => Box::new(TermQuery::new(single, IndexRecordOption::Basic)),
         Some(last) => {
             terms.push(last);
-            Box::new(TermSetQuery::new(terms))
+            Box::new(Union(terms))
         }
         None => Box::new(EmptyQuery),
     }

@@ -9,7 +9,7 @@ use std::ops::Range;
 use knackmesh_protocol::{
     key::PublicKey,
     query::{NotWords, Words},
-    ranking,
+    ranking::{self, Focus},
     skill::{Level, SkillId, Tier},
     summary::{Claim, Month, Summary},
     time::Timestamp,
@@ -25,7 +25,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 1;
+pub(super) const VERSION: u32 = 2;
 
 /// The name under which [`WordsTokenizer`] is registered.
 const WORDS: &str = "words";
@@ -38,6 +38,7 @@ const VIEW: &str = "view";
 const SKILL: &str = "skill";
 const FACTS: &str = "facts";
 const ISSUER: &str = "issuer";
+const FOCUS: &str = "focus";
 
 /// The fields of the index.
 #[derive(Clone, Debug)]
@@ -54,6 +55,8 @@ pub(super) struct Fields {
     facts: Field,
     /// Each claim's issuer, as a term and as a column.
     issuer: Field,
+    /// Column: the [`Focus`] of the stated work.
+    focus: Field,
     /// Terms: each claim's skill with each level up to the one stated.
     grade: Field,
     /// Terms: each tier up to the best of the claims.
@@ -84,6 +87,7 @@ impl Fields {
             skill: schema.add_text_field(SKILL, TextOptions::default().set_fast(WHOLE)),
             facts: schema.add_u64_field(FACTS, FAST),
             issuer: schema.add_text_field(ISSUER, terms.clone().set_fast(WHOLE)),
+            focus: schema.add_u64_field(FOCUS, FAST),
             grade: schema.add_text_field("grade", terms.clone()),
             tier: schema.add_text_field("tier", terms.clone()),
             text: schema.add_text_field("text", indexed(WORDS, IndexRecordOption::WithFreqsAndPositions)),
@@ -103,12 +107,20 @@ impl Fields {
     }
 
     /// What is kept of `summary`.
-    pub fn document(&self, summary: &Summary, vocabulary: &Vocabulary) -> TantivyDocument {
+    pub fn document(
+        &self,
+        summary: &Summary,
+        focus: Option<Focus>,
+        vocabulary: &Vocabulary,
+    ) -> TantivyDocument {
         let mut document = TantivyDocument::default();
         let view = summary.view();
         document.add_bytes(self.key, view.as_bytes());
         for number in numbers_of(&view) {
             document.add_u64(self.view, number);
+        }
+        if let Some(focus) = focus {
+            document.add_u64(self.focus, focus.to_bits().into());
         }
         let content = summary.content();
         let mut best = Tier::Claimed;
@@ -274,16 +286,23 @@ impl ClaimColumns {
         Ok(self.skill.dictionary().term_ord(skill.as_str())?)
     }
 
-    /// How many different skills are claimed in this segment.
-    pub fn skill_count(&self) -> usize {
-        self.skill.num_terms()
+    /// Claims in this segment.
+    pub fn row_count(&self) -> usize {
+        self.facts.values.num_vals() as usize
     }
 
-    /// The skill that a number stands for.
-    pub fn skill_of_number(&self, number: u64) -> Option<SkillId> {
-        let mut uri = String::new();
-        self.skill.ord_to_str(number, &mut uri).ok()?;
-        uri.parse().ok()
+    /// Calls `each` with every URI that is claimed in this segment, in the order of their numbers.
+    pub fn each_skill(&self, mut each: impl FnMut(&str)) -> tantivy::Result<()> {
+        let mut uris = self.skill.dictionary().stream()?;
+        while uris.advance() {
+            each(str::from_utf8(uris.key()).unwrap_or_default());
+        }
+        Ok(())
+    }
+
+    /// The skill of a row.
+    pub fn skill(&self, row: u32) -> u64 {
+        self.skill.ords().values.get_val(row)
     }
 
     /// The number that stands for an issuer in this segment; `None` when nobody names it.
@@ -306,6 +325,11 @@ impl ClaimColumns {
     pub fn issuer(&self, row: u32) -> u64 {
         self.issuer.ords().values.get_val(row)
     }
+}
+
+/// The column of a segment that holds each person's [`Focus`]; `None` under a ranking without jobs.
+pub(super) fn focus_column(segment: &SegmentReader) -> tantivy::Result<Option<Column<u64>>> {
+    segment.fast_fields().column_opt(FOCUS)
 }
 
 /// The column of a segment that holds whose summaries they are.

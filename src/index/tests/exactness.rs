@@ -113,23 +113,31 @@ fn trusting_all() -> TrustList {
 
 /// Asserts that the index nominates exactly the summaries held that match, and the best of them first.
 fn check(index: &SummaryIndex, held: &BTreeMap<PublicKey, Summary>, query: &Query, vocabulary: &Vocabulary) {
-    let trust = trusting_all();
-    let mut scores: BTreeMap<PublicKey, i64> = BTreeMap::new();
+    check_at(index, held, query, vocabulary, now());
+}
+
+fn check_at(
+    index: &SummaryIndex,
+    held: &BTreeMap<PublicKey, Summary>,
+    query: &Query,
+    vocabulary: &Vocabulary,
+    at: Timestamp,
+) {
+    let (trust, ranker) = (trusting_all(), ranking::Ranker::new(query, vocabulary, at));
+    let shuffle = index.shuffle(query, at);
+    let mut expected = Vec::new();
     for (view, summary) in held {
         let stated = ranking::stated(summary, &trust);
         if ranking::matches(query, summary, &stated, vocabulary) {
-            scores.insert(*view, ranking::score(query, summary, &stated, vocabulary, now()).points);
+            expected.push((-ranker.points(summary, &stated), shuffle.place(view), *view));
         }
     }
-    let mut expected: Vec<i64> = scores.values().copied().collect();
-    expected.sort_by(|a, b| b.cmp(a));
-    for limit in [usize::MAX, 10, 1, 0] {
-        let found = index.nominate(query, limit, now()).unwrap();
-        assert_eq!(found.matched, scores.len(), "{query}");
-        let nominated: Vec<i64> = found.views.iter().map(|view| scores[view]).collect();
-        assert_eq!(nominated, expected[..limit.min(expected.len())], "{query}");
-        let distinct: std::collections::BTreeSet<_> = found.views.iter().collect();
-        assert_eq!(distinct.len(), found.views.len());
+    expected.sort();
+    let expected: Vec<PublicKey> = expected.into_iter().map(|(.., view)| view).collect();
+    for limit in [usize::MAX, 10, 3, 1, 0] {
+        let found = index.nominate(query, limit, at).unwrap();
+        assert_eq!(found.matched, expected.len(), "{query}");
+        assert_eq!(found.views, expected[..limit.min(expected.len())], "{query}");
     }
 }
 
@@ -285,5 +293,92 @@ fn jobs_and_related_skills_are_ordered_as_the_ranking_orders_them() {
     for query in &queries {
         assert!(index.nominate(query, 1, now()).unwrap().matched > 1, "{query}");
         check(&index, &held, query, &vocabulary);
+    }
+}
+
+/// People of related occupations, with licences and skills that the vocabulary lacks; jobs with every kind of requirement.
+#[test]
+fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
+    use knackmesh_protocol::{place, query::Job, vocabulary::licence};
+    use proptest::{strategy::ValueTree, test_runner::TestRunner};
+
+    fn draw<S: Strategy>(runner: &mut TestRunner, strategy: S) -> S::Value {
+        strategy.new_tree(runner).unwrap().current()
+    }
+    let vocabulary = Arc::new(Vocabulary::standard());
+    let id = |uri: &str| uri.parse::<SkillId>().unwrap();
+    let is_near = |label: &str| ["nurse", "midwife", "cook", "chef"].iter().any(|word| label.contains(word));
+    let near: Vec<_> = vocabulary.occupations().iter().filter(|o| is_near(&o.label)).take(12).collect();
+    let mut occupations: Vec<SkillId> = near.iter().map(|occupation| occupation.id.clone()).collect();
+    occupations.push(id("http://data.europa.eu/esco/occupation/made-up"));
+    let typical =
+        near.iter().flat_map(|o| vocabulary.essential(o).take(8).chain(vocabulary.tools(o).take(1)));
+    let mut skills: Vec<SkillId> = typical.map(|skill| skill.id.clone()).collect();
+    let odd = [id("urn:x:own"), id("urn:x:other"), licence::credential_id("Senior Ward Lead").unwrap()];
+    let odd = [&odd[..], &["RN", "CDL"].map(|name| licence::named(name).unwrap().id.clone())].concat();
+    skills.extend(odd.iter().cycle().take(15).cloned());
+    let areas = ["Bremen", "Munich"].map(|town| place::find(town).found().unwrap().area().id());
+
+    let mut runner = TestRunner::deterministic();
+    let mut index = SummaryIndex::in_memory(vocabulary.clone()).unwrap();
+    let mut held = BTreeMap::new();
+    let mut person = |view: u8| {
+        let facts = || (level(), select(&Tier::ALL[..]), select(&MONTHS[..]), select(&ISSUERS[..]));
+        let mut claims =
+            draw(&mut runner, btree_map(select(skills.clone()), facts(), 1..=1 + usize::from(view % 27)));
+        claims.extend(draw(&mut runner, btree_map(select(occupations.clone()), facts(), 0..4)));
+        let stated = claims.into_iter().map(|(skill, (level, tier, month, issuer))| {
+            // Every other person proves nothing, so that the stated work decides.
+            let tier = if view.is_multiple_of(2) { tier } else { Tier::Claimed };
+            (
+                skill,
+                level,
+                tier,
+                (tier > Tier::Claimed).then(|| (issuer.parse().unwrap(), month.parse().unwrap())),
+            )
+        });
+        let area = (areas[usize::from(view % 3 == 0)].clone(), Level::MIN, Tier::Claimed, None);
+        summary(view, stated.chain([area]).collect(), "patient care", Terms::default())
+    };
+    for (serial, view) in (1..).zip((0..150).chain(0..20)) {
+        let summary = person(view);
+        index.put(&summary, serial).unwrap();
+        held.insert(summary.view(), summary);
+        if serial % 85 == 0 {
+            index.commit().unwrap();
+        }
+    }
+    // Renewed, and so not in the index until its next commit.
+    for summary in (100..110).map(person) {
+        index.put(&summary, 200).unwrap();
+        held.remove(&summary.view());
+    }
+
+    let job = |runner: &mut TestRunner| loop {
+        let occupations = draw(runner, vec((select(occupations.clone()), 1..9_u32), 0..4));
+        let requirements = draw(runner, vec((vec(select(skills.clone()), 1..3), 1..9_u32), 0..8));
+        if let Some(job) = Job::of_parts(occupations, requirements) {
+            break job.to_string();
+        }
+    };
+    let patterns = [
+        "{}",
+        "{} within:\"Bremen + 30 km\"",
+        "{}>=3",
+        "{} tier:peer",
+        "{} OR {}",
+        "{} AND <urn:x:own>",
+        "{} text:\"patient\"",
+        "text:\"nursing care\" OR text:licence OR {}",
+    ];
+    for (round, pattern) in (0..).zip(patterns.iter().cycle().take(24)) {
+        let mut source = (*pattern).to_owned();
+        while source.contains("{}") {
+            source = source.replacen("{}", &job(&mut runner), 1);
+        }
+        let query = parse(&source, &vocabulary, now()).unwrap().query;
+        // The forward index follows the month, forwards and backwards.
+        let at = now().plus_ms(round % 3 * 40 * 86_400_000);
+        check_at(&index, &held, &query, &vocabulary, at);
     }
 }

@@ -1,0 +1,172 @@
+//! A ceiling of each match's score, from the forward index and two small tables: one by skill, one by class of claim.
+//!
+//! Entries are computed when they are first met. A missing one is NaN and shows in the sum, so the inner loops have no
+//! branch.
+
+use knackmesh_protocol::{
+    ranking::{ClaimWeights, Concept, Focus, JobScorer, Potential, SCALE, Tally},
+    skill::{Level, Tier},
+};
+
+use super::{
+    concepts::UNKNOWN,
+    forward::{CLASSES, Claims, Row},
+    request::{Levels, Request, Signals},
+};
+
+/// Far above what rounding can lose.
+const MARGIN: f32 = 1.0001;
+
+/// The ceilings of one query.
+pub(super) struct Ceilings<'q> {
+    request: &'q Request<'q>,
+    skills: Option<SkillCeiling>,
+    pub jobs: Vec<JobCeiling<'q>>,
+    is_choice: bool,
+}
+
+impl<'q> Ceilings<'q> {
+    pub fn new(request: &'q Request<'q>) -> Self {
+        let jobs = request.jobs.iter().map(|(levels, job)| JobCeiling::new(*levels, job, request)).collect();
+        Ceilings { request, skills: SkillCeiling::new(request), jobs, is_choice: request.shape.is_choice() }
+    }
+
+    /// At least what a document's claims earn.
+    #[inline]
+    pub fn of_claims(&mut self, claims: &Claims, document: u32, signals: &mut Signals) -> f32 {
+        let rows = claims.of(document);
+        let mut ceiling = self.skills.as_mut().map_or(0.0, |skills| skills.of(rows, signals));
+        for job in &mut self.jobs {
+            let tally = job.tally(rows, self.request, signals);
+            let points = job.scorer.ceiling(&tally, job.focus(claims, document));
+            ceiling = join(ceiling, points, self.is_choice);
+        }
+        ceiling
+    }
+
+    /// The same with the phrases whose bits are set in `texts`.
+    #[inline]
+    pub fn with_texts(&self, of_claims: f32, texts: u64) -> f32 {
+        let found = self.request.texts.iter().enumerate().filter(|(at, _)| texts >> at & 1 == 1);
+        found.fold(of_claims, |sum, (_, (_, share))| join(sum, *share as f32 * MARGIN, self.is_choice))
+    }
+}
+
+#[inline]
+fn join(a: f32, b: f32, is_choice: bool) -> f32 {
+    match is_choice {
+        true if a > b => a,
+        true => b,
+        false => a + b,
+    }
+}
+
+/// All skill terms together, as if every claim earned its points in every term that it meets.
+struct SkillCeiling {
+    levels: Levels,
+    /// By skill.
+    shares: Vec<f32>,
+    /// By class.
+    strengths: Vec<f32>,
+}
+
+impl SkillCeiling {
+    fn new(request: &Request<'_>) -> Option<Self> {
+        let levels = request.skills.iter().map(|(levels, _)| *levels);
+        let levels = levels.reduce(|(min, max), (low, high)| (min.min(low), max.max(high)))?;
+        let mut shares = vec![0.0_f32; request.concepts.count()];
+        for (number, meetings) in &request.meetings {
+            let share: u64 = meetings.iter().map(|met| request.skills[met.term].1 * met.factor).sum();
+            let at = if (*number as usize) < shares.len() { *number } else { UNKNOWN } as usize;
+            shares[at] = shares[at].max(share as f32 / 1000.0);
+        }
+        Some(SkillCeiling { levels, shares, strengths: vec![f32::NAN; CLASSES] })
+    }
+
+    #[inline]
+    fn of(&mut self, rows: &[Row], signals: &mut Signals) -> f32 {
+        loop {
+            let earned = |row: &Row| self.shares[row.concept() as usize] * self.strengths[row.class().0];
+            let sum: f32 = rows.iter().map(earned).sum();
+            if !sum.is_nan() {
+                return sum * MARGIN;
+            }
+            self.fill(rows, signals);
+        }
+    }
+
+    #[cold]
+    fn fill(&mut self, rows: &[Row], signals: &mut Signals) {
+        for class in rows.iter().map(|row| row.class()) {
+            if self.strengths[class.0].is_nan() {
+                let strength = signals.apply(SCALE, self.levels, class.facts(signals.month), None);
+                self.strengths[class.0] = strength as f32 / SCALE as f32;
+            }
+        }
+    }
+}
+
+/// One job term.
+pub(super) struct JobCeiling<'q> {
+    scorer: &'q JobScorer,
+    levels: Levels,
+    /// By skill.
+    potentials: Vec<Potential>,
+    /// By class.
+    weights: Vec<ClaimWeights>,
+}
+
+impl<'q> JobCeiling<'q> {
+    fn new(levels: Levels, scorer: &'q JobScorer, request: &Request<'_>) -> Self {
+        let (concepts, unknown) = (request.concepts, Concept::unknown(false));
+        let mut potentials = vec![Potential::PENDING; concepts.count()];
+        for id in scorer.asked() {
+            if let Some((number, meaning)) = concepts.number(id).and_then(|n| Some((n, concepts.meaning(n)?)))
+            {
+                potentials[number as usize] = scorer.potential(meaning, Some(id));
+            }
+        }
+        let asked = request.unknown.iter().map(|id| scorer.potential(&unknown, Some(id)));
+        potentials[UNKNOWN as usize] = asked.fold(scorer.potential(&unknown, None), Potential::max);
+        JobCeiling { scorer, levels, potentials, weights: vec![ClaimWeights::PENDING; CLASSES] }
+    }
+
+    /// A stored focus is that of all claims, so it says nothing where some levels do not count.
+    #[inline]
+    pub fn focus(&self, claims: &Claims, document: u32) -> Focus {
+        if self.levels == (Level::MIN, Level::MAX) { claims.focus(document) } else { Focus::UNKNOWN }
+    }
+
+    #[inline]
+    pub fn tally(&mut self, rows: &[Row], request: &Request<'_>, signals: &mut Signals) -> Tally {
+        loop {
+            let mut tally = Tally::default();
+            for row in rows {
+                tally.add(self.potentials[row.concept() as usize], self.weights[row.class().0]);
+            }
+            if !tally.is_pending() {
+                return tally;
+            }
+            self.fill(rows, request, signals);
+        }
+    }
+
+    #[cold]
+    fn fill(&mut self, rows: &[Row], request: &Request<'_>, signals: &mut Signals) {
+        for (concept, class) in rows.iter().map(|row| (row.concept(), row.class())) {
+            let potential = &mut self.potentials[concept as usize];
+            if potential.is_pending() {
+                *potential = match request.concepts.meaning(concept) {
+                    Some(meaning) => self.scorer.potential(meaning, None),
+                    None => self.scorer.potential(&Concept::unknown(false), None),
+                };
+            }
+            if self.weights[class.0].is_pending() {
+                let facts = class.facts(signals.month);
+                let tier = Tier::ALL.get(usize::from(facts.tier)).copied().unwrap_or(Tier::Claimed);
+                let strength = signals.apply(SCALE, self.levels, facts, None);
+                self.weights[class.0] = ClaimWeights::new(facts.level, tier, strength, class.role());
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! One number for each skill and occupation that somebody claims, across all segments, so that a query's tables are arrays.
+//!
+//! Only what the vocabulary knows gets a number of its own: made-up URIs cannot grow the table.
+
+use std::{cell::OnceCell, collections::HashMap, sync::Arc};
+
+use knackmesh_protocol::{
+    query::Words,
+    ranking::{Concept, Focus, WEIGHTS_VERSION_4, WorkRole},
+    skill::SkillId,
+    summary::Summary,
+    vocabulary::Vocabulary,
+};
+use tantivy::tokenizer::{TokenStream, Tokenizer};
+
+use super::schema::WordsTokenizer;
+
+/// The number that everything shares which the vocabulary does not know.
+pub(super) const UNKNOWN: u32 = 0;
+
+/// The numbered skills and occupations.
+pub(super) struct Concepts {
+    vocabulary: Arc<Vocabulary>,
+    numbers: HashMap<Box<str>, u32>,
+    /// From number 1 on, each with its meaning once a job asked for it.
+    known: Vec<(SkillId, OnceCell<Concept>)>,
+    /// The numbers whose labels have a word, ascending; as far as `worded` of them.
+    by_word: HashMap<String, Vec<u32>>,
+    worded: usize,
+}
+
+impl Concepts {
+    pub fn new(vocabulary: Arc<Vocabulary>) -> Self {
+        Concepts {
+            vocabulary,
+            numbers: HashMap::new(),
+            known: Vec::new(),
+            by_word: HashMap::new(),
+            worded: 0,
+        }
+    }
+
+    pub fn vocabulary(&self) -> &Vocabulary {
+        &self.vocabulary
+    }
+
+    /// All numbers are below this.
+    pub fn count(&self) -> usize {
+        self.known.len() + 1
+    }
+
+    /// The number of a claimed URI, which gets one if it has none yet.
+    pub fn enter(&mut self, uri: &str) -> u32 {
+        if let Some(number) = self.numbers.get(uri) {
+            return *number;
+        }
+        let Some(id) = uri.parse().ok().filter(|id| Concept::is_known(id, &self.vocabulary)) else {
+            return UNKNOWN;
+        };
+        let number = self.count() as u32;
+        self.known.push((id, OnceCell::new()));
+        self.numbers.insert(uri.into(), number);
+        number
+    }
+
+    /// The number of `id`, if it has one of its own.
+    pub fn number(&self, id: &SkillId) -> Option<u32> {
+        self.numbers.get(id.as_str()).copied()
+    }
+
+    pub fn id(&self, number: u32) -> Option<&SkillId> {
+        self.entry(number).map(|(id, _)| id)
+    }
+
+    /// What a number means for jobs; `None` for what the vocabulary does not know.
+    pub fn meaning(&self, number: u32) -> Option<&Concept> {
+        self.entry(number).map(|(id, meaning)| meaning.get_or_init(|| Concept::of(id, &self.vocabulary)))
+    }
+
+    /// The focus of a person's stated work; `None` under a ranking without jobs.
+    pub fn focus(&mut self, summary: &Summary) -> Option<Focus> {
+        if self.vocabulary.weights() < WEIGHTS_VERSION_4 {
+            return None;
+        }
+        let claims = summary.content().claims();
+        let has_occupation = claims.iter().any(|claim| claim.skill().is_occupation());
+        let is_part = |skill: &SkillId| WorkRole::of(skill.is_occupation(), has_occupation) != WorkRole::None;
+        let mut parts = Vec::new();
+        for claim in claims.iter().filter(|claim| is_part(claim.skill())) {
+            let number = self.enter(claim.skill().as_str());
+            let unknown = || Concept::unknown(claim.skill().is_occupation());
+            parts.push((self.meaning(number).cloned().unwrap_or_else(unknown), claim.level().get()));
+        }
+        Some(Focus::of(parts.iter().map(|(concept, level)| (concept, *level))))
+    }
+
+    fn entry(&self, number: u32) -> Option<&(SkillId, OnceCell<Concept>)> {
+        self.known.get(number.checked_sub(1)? as usize)
+    }
+
+    /// Tokenises the labels that came since the last call, for [`Concepts::labelled`].
+    pub fn read_labels(&mut self) {
+        for (number, (id, _)) in (1..).zip(&self.known).skip(self.worded) {
+            let Some(skill) = self.vocabulary.get(id) else { continue };
+            WordsTokenizer.token_stream(&skill.label).process(&mut |word| {
+                let numbers = self.by_word.entry(word.text.clone()).or_default();
+                if numbers.last() != Some(&number) {
+                    numbers.push(number);
+                }
+            });
+        }
+        self.worded = self.known.len();
+    }
+
+    /// The skills in whose labels the words occur.
+    pub fn labelled(&self, words: &Words) -> Vec<&SkillId> {
+        let with_word = |word| self.by_word.get(word).map_or(&[][..], Vec::as_slice);
+        let lists: Vec<&[u32]> = words.as_str().split(' ').map(with_word).collect();
+        let rarest = lists.iter().copied().min_by_key(|list| list.len()).unwrap_or_default();
+        let has_all = |number: &&u32| lists.iter().all(|list| list.binary_search(number).is_ok());
+        let is_in_order = |id: &&SkillId| lists.len() == 1 || words.occur_in(self.vocabulary.label(id));
+        rarest.iter().filter(has_all).filter_map(|number| self.id(*number)).filter(is_in_order).collect()
+    }
+}
