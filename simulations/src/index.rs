@@ -14,7 +14,6 @@ use knackmesh_protocol::{
     message::{Item, Request, Response},
     peer::{Change, Index, Memory, Nominated, Publication},
     query::Query,
-    ranking,
     signed::Signed,
     skill::SkillId,
     summary::Summary,
@@ -22,7 +21,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use crate::messages::Memo;
+use crate::{messages::Memo, scores::required_skills};
 
 /// What survives a node's restart.
 pub struct Store {
@@ -116,22 +115,16 @@ impl Store {
 
 impl Index for Store {
     fn nominate(&self, query: &Query, limit: usize, now: Timestamp) -> Nominated {
-        let mut matching = Vec::new();
-        // Every match claims one of these, where there are any, and most of what is held does not.
-        let cover = query.covering_skills(|skill| self.vocabulary.idf(skill));
+        // Most of what is held claims none of these.
+        let required = required_skills(query, &self.vocabulary);
         let claims_one = |summary: &&Signed<Summary>| {
             let claim = |skill: &&SkillId| summary.body().content().claim(skill).is_some();
-            cover.as_ref().is_none_or(|skills| skills.iter().any(claim))
+            required.as_ref().is_none_or(|skills| skills.iter().any(claim))
         };
-        for summary in self.summaries().filter(claims_one) {
-            let stated = ranking::stated_for_anyone(summary.body());
-            if ranking::matches(query, summary.body(), &stated, &self.vocabulary) {
-                let score = ranking::score(query, summary.body(), &stated, &self.vocabulary, now);
-                matching.push((-score.points, summary));
-            }
-        }
+        let candidates = self.summaries().filter(claims_one);
+        let mut matching = self.memo.scores.matching(query, candidates, &self.vocabulary, now);
         // Stable: equal scores stay in the order of their views.
-        matching.sort_by_key(|(points, _)| *points);
+        matching.sort_by_key(|(points, _)| -points);
         let matched = matching.len();
         Nominated { summaries: matching.into_iter().take(limit).map(|(_, s)| s.clone()).collect(), matched }
     }

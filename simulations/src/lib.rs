@@ -28,6 +28,7 @@ pub mod sightings;
 pub mod traffic;
 
 pub mod scenario;
+mod scores;
 
 pub mod messages;
 
@@ -46,6 +47,7 @@ pub mod world;
 mod coming;
 mod measures;
 mod network;
+mod oracle;
 
 pub mod plan;
 

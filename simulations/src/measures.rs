@@ -1,6 +1,12 @@
 //! What can be measured of a world. Nothing here changes it.
 
-use crate::{messages::Message, traffic::Traffic, world::World};
+use knackmesh_protocol::peer::CommandId;
+
+use crate::{
+    messages::Message,
+    traffic::{SearchCost, Traffic},
+    world::World,
+};
 
 impl World {
     /// Everything that has happened, inputs of peers or not: what a simulator is asked to do many of in a second.
@@ -45,6 +51,11 @@ impl World {
         let mut total = Traffic::default();
         self.nodes.iter().for_each(|node| total += &node.site.traffic);
         total
+    }
+
+    /// What was sent for a search so far.
+    pub fn search_cost(&self, search: CommandId) -> SearchCost {
+        self.network.costs.get(&search).copied().unwrap_or_default()
     }
 
     /// Every gossip message so far, with whom it reached when.

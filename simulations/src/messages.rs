@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-use crate::traffic::Kind;
+use crate::{scores::Scores, traffic::Kind};
 
 /// Bytes of a topic's name, as `/knack/1/announce/63`, and of the tags and lengths of both fields in protobuf.
 const ENVELOPE_BYTES: usize = 26;
@@ -114,6 +114,7 @@ pub struct Memo {
     last: RefCell<Option<(Id, Rc<[u8]>)>>,
     /// The message that arrives next, and what it says.
     arriving: RefCell<Option<(Vec<u8>, Read)>>,
+    pub(crate) scores: Scores,
 }
 
 /// How the encoding of an item that is a summary begins: a map of one entry, its name. Its envelope follows.

@@ -1,6 +1,6 @@
 //! One node: a person, a peer while it runs, what survives a restart, and its place in the network.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, num::NonZeroUsize};
 
 use knackmesh_protocol::{
     credential::Known,
@@ -18,7 +18,7 @@ use crate::{
     index::Store,
     mesh::{Gossip, Mesh, Router},
     population::Person,
-    scenario::{Role, Scenario},
+    scenario::{Parameters, Role, Scenario},
     streams::{below, bytes, stream},
     traffic::Traffic,
 };
@@ -91,8 +91,11 @@ pub struct Node {
     pub churn: ChaCha20Rng,
     /// The gossip message under validation: for the verdict, the neighbour that forwarded it, its number in this world.
     pub validating: Option<(GossipId, u32, u32)>,
+    /// How much later than others it answers a search, in milliseconds.
+    pub(crate) slow_ms: u64,
     group: Group,
     keeping: Keeping,
+    replication_factor: Option<NonZeroUsize>,
     hostile: Option<Box<Hostile>>,
     starts: u32,
 }
@@ -162,11 +165,26 @@ impl Node {
             gossip,
             churn: named("churn"),
             validating: None,
+            slow_ms: 0,
             group: group(scenario, number),
             keeping: scenario.keeping,
+            replication_factor: None,
             hostile,
             starts: 0,
         }
+    }
+
+    /// The same node in a world with these parameters.
+    pub(crate) fn with(mut self, seed: u64, parameters: &Parameters) -> Self {
+        let slow = parameters.slow_permille;
+        if slow > 0 && below(&mut stream(seed, self.number, "slow"), 1000) < slow {
+            self.slow_ms = parameters.slow_ms;
+        }
+        self.replication_factor = parameters.replication_factor;
+        if let (Some(hostile), Some(factor)) = (&mut self.hostile, parameters.replication_factor) {
+            hostile.behaviour.set_replication_factor(factor);
+        }
+        self
     }
 
     /// Its peer id.
@@ -190,7 +208,10 @@ impl Node {
         self.starts += 1;
         self.site.runs = true;
         let peer = Peer::new(self.person.identity.clone(), fresh, self.store.memory(), now);
-        let peer = peer.keeping(self.keeping);
+        let mut peer = peer.keeping(self.keeping);
+        if let Some(factor) = self.replication_factor {
+            peer = peer.with_replication_factor(factor);
+        }
         self.site.reads_announcements = reads_announcements(&peer);
         self.peer = Some(peer);
     }

@@ -1,5 +1,7 @@
 //! People: issuers, professionals with real Open Badges, employers with trust lists.
 
+mod market;
+
 use std::{collections::BTreeMap, rc::Rc};
 
 use knackmesh_protocol::{
@@ -12,20 +14,23 @@ use knackmesh_protocol::{
     key::{Did, SecretKey},
     peer::{Identity, Wallet},
     skill::{Level, SkillId},
-    summary::{Backing, Content, Opening, Terms},
+    summary::{Backing, Content, Opening, Selection, Terms},
     time::Timestamp,
     vocabulary::Vocabulary,
 };
 use rand_chacha::ChaCha20Rng;
 
+use self::market::{Career, Market};
 use crate::{
     attacks::{Attack, forge},
-    scenario::{Occupation, Role, Scenario},
-    streams::{below, bytes, place, stream},
+    scenario::{Occupation, Profiles, Role, Scenario},
+    streams::{Weights, below, bytes, place, stream},
 };
 
 const MONTH_MS: u64 = 30 * 24 * 3600 * 1000;
 const COUNTRIES: [&str; 4] = ["DE", "AT", "FR", "NL"];
+/// Of a hundred people with ESCO profiles, those who hold credentials.
+const CERTIFIED_PERCENT: u32 = 40;
 
 /// What all people of a run have in common.
 pub struct Population {
@@ -33,8 +38,9 @@ pub struct Population {
     pub vocabulary: Rc<Vocabulary>,
     /// The skills in use, commonest first.
     pub skills: Vec<SkillId>,
-    /// Sums of the weights 1/1, 1/2, 1/3, ... of the skills, to the power of the exponent, in millionths.
-    zipf: Vec<u32>,
+    zipf: Weights,
+    /// Where profiles are drawn from ESCO.
+    pub(crate) market: Option<Market>,
     levels_permille: Option<[u32; 5]>,
     occupations: Vec<Occupation>,
     issuers: Vec<SecretKey>,
@@ -73,24 +79,27 @@ impl Wallet for Purse {
 impl Population {
     /// The population of a scenario.
     pub fn new(scenario: &Scenario) -> Self {
-        let vocabulary = Rc::new(Vocabulary::sample());
-        let mut skills: Vec<_> = vocabulary.skills().iter().map(|s| (s.idf, s.id.clone())).collect();
+        Population::with(scenario, Profiles::Sample)
+    }
+
+    /// The population of a scenario, with these profiles.
+    pub(crate) fn with(scenario: &Scenario, profiles: Profiles) -> Self {
+        let sample = Vocabulary::sample();
+        let mut skills: Vec<_> = sample.skills().iter().map(|s| (s.idf, s.id.clone())).collect();
         skills.sort();
         let skills: Vec<SkillId> =
             skills.into_iter().take(scenario.skills.max(4)).map(|(_, id)| id).collect();
-        let weights = (1..).take(skills.len()).map(|rank| weight(rank, scenario.zipf_thousandths));
-        let zipf = weights.scan(0_u32, |sum, weight| {
-            *sum = sum.saturating_add(weight);
-            Some(*sum)
-        });
-        let zipf = zipf.collect();
+        let zipf = zipf(skills.len(), scenario.zipf_thousandths);
+        let is_esco = profiles == Profiles::Esco;
+        let vocabulary = Rc::new(if is_esco { Vocabulary::standard() } else { sample });
+        let market = is_esco.then(|| Market::new(scenario, vocabulary.clone()));
         let issuers: Vec<SecretKey> = (0..scenario.issuers.max(1))
             .map(|n| SecretKey::from_seed(bytes(&mut stream(scenario.seed, n, "issuer"))))
             .collect();
         let trust = Rc::new(trust(&issuers));
         let (levels_permille, occupations) = (scenario.levels_permille, scenario.occupations.clone());
         let seed = scenario.seed;
-        Population { vocabulary, skills, zipf, levels_permille, occupations, issuers, trust, seed }
+        Population { vocabulary, skills, zipf, market, levels_permille, occupations, issuers, trust, seed }
     }
 
     /// The person of `node`, whose credentials were all signed before `now`.
@@ -111,13 +120,19 @@ impl Population {
             present,
             awards: BTreeMap::new(),
         };
-        let occupation = self.occupation(&mut stream(self.seed, node, "occupation"));
+        let mut qualify = |person: &mut Person| match &self.market {
+            Some(market) => self.employ(person, market.career(&mut rng), &mut rng, now),
+            None => {
+                let occupation = self.occupation(&mut stream(self.seed, node, "occupation"));
+                self.qualify(person, occupation, &mut rng, now);
+            }
+        };
         match scenario.role(node) {
             Role::Employer => {}
-            Role::Professional => self.qualify(&mut person, occupation, &mut rng, now),
+            Role::Professional => qualify(&mut person),
             Role::Hostile(attack) => {
                 person.present = Present::Anyone;
-                self.qualify(&mut person, occupation, &mut rng, now);
+                qualify(&mut person);
                 if attack == Attack::Tamper {
                     self.tamper(&mut person, &mut rng, now);
                 }
@@ -128,8 +143,7 @@ impl Population {
 
     /// A skill by Zipf's law.
     pub(crate) fn skill(&self, rng: &mut ChaCha20Rng) -> SkillId {
-        let drawn = below(rng, self.zipf.last().copied().unwrap_or(1));
-        self.skills[self.zipf.partition_point(|sum| *sum <= drawn)].clone()
+        self.skills[self.zipf.draw(rng)].clone()
     }
 
     /// An occupation by the shares; none is what is left of them.
@@ -192,9 +206,42 @@ impl Population {
         rng: &mut ChaCha20Rng,
         now: Timestamp,
     ) {
+        let verified = self.certify(person, |rng| self.skill_of(occupation, rng), rng, now);
+        let bare = [(self.skill_of(occupation, rng), self.level(rng))];
+        person.content = self.draft(person, &verified, &bare, rng);
+    }
+
+    /// Claims of the career's occupations and skills and of one to three common skills. Some people hold credentials for a few.
+    fn employ(&self, person: &mut Person, career: Career, rng: &mut ChaCha20Rng, now: Timestamp) {
+        let Career { occupations, skills, town } = career;
+        let mut verified = Vec::new();
+        if below(rng, 100) < CERTIFIED_PERCENT && !skills.is_empty() {
+            verified = self.certify(person, |rng| skills[place(rng, skills.len())].clone(), rng, now);
+        }
+        let common: Vec<SkillId> = (0..=below(rng, 3)).map(|_| self.skill(rng)).collect();
+        let claimed = occupations.into_iter().chain(skills).chain(common);
+        let bare: Vec<(SkillId, Level)> = claimed.map(|skill| (skill, self.level(rng))).collect();
+        let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &person.identity.view);
+        selection.set_place(Some(town.area()), None);
+        let languages = "en".parse().into_iter().collect();
+        let terms = Terms { languages, region: Some(town.region()), ..Terms::default() };
+        match selection.content(terms, &self.vocabulary) {
+            Ok(content) => person.content = Some(content),
+            Err(error) => unreachable!("a profile of the model cannot be published: {error}"),
+        }
+    }
+
+    /// Gives a person one or two credentials, for up to three drawn skills each.
+    fn certify(
+        &self,
+        person: &mut Person,
+        skill: impl Fn(&mut ChaCha20Rng) -> SkillId,
+        rng: &mut ChaCha20Rng,
+        now: Timestamp,
+    ) -> Vec<VerifiedCredential> {
         let mut verified = Vec::new();
         for _ in 0..=below(rng, 2) {
-            let skills = (0..=below(rng, 3)).map(|_| self.skill_of(occupation, rng)).collect();
+            let skills = (0..=below(rng, 3)).map(|_| skill(rng)).collect();
             let credential = self.issue(&person.identity, skills, rng, now);
             let Some(issuer) = credential.issuer_did() else { continue };
             for achieved in credential.skills() {
@@ -205,8 +252,7 @@ impl Population {
             person.purse.0.push(credential.clone());
             verified.extend(credential.verified(&Verifier::new(now, &TrustList::default())).ok());
         }
-        let bare = [(self.skill_of(occupation, rng), self.level(rng))];
-        person.content = self.draft(person, &verified, &bare, rng);
+        verified
     }
 
     fn draft(
@@ -304,12 +350,12 @@ pub fn identity(seed: u64, node: u32) -> Identity {
     Identity { node_id: NodeId::of(&node_key.public()), root, view, node: node_key }
 }
 
-/// How often the skill of a rank is used, in millionths of how often the commonest is.
-fn weight(rank: u32, exponent_thousandths: u32) -> u32 {
-    match exponent_thousandths {
+/// The weights of `count` ranks by Zipf's law, in millionths of the first.
+fn zipf(count: usize, exponent_thousandths: u32) -> Weights {
+    Weights::of((1..).take(count).map(|rank: u32| match exponent_thousandths {
         1000 => 1_000_000 / rank,
         _ => (1e6 / libm::pow(f64::from(rank), f64::from(exponent_thousandths) / 1000.0)) as u32,
-    }
+    }))
 }
 
 fn level(number: u32) -> Level {

@@ -1,8 +1,10 @@
 //! What a run is made of. A scenario and its seed determine everything that follows.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, num::NonZeroUsize};
 
 use knackmesh_protocol::{limits::CELL_NODES_MAX, peer::Keeping, skill::SkillId, time::Timestamp};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use crate::{
     access::{Line, Nat},
@@ -83,6 +85,32 @@ pub struct Scenario {
     pub keeping: Keeping,
     /// Nodes that do not start with the others, but when they are told to.
     pub late: BTreeSet<u32>,
+}
+
+/// Further parameters of a world, beside its [`Scenario`]. The defaults are those of [`World::new`](crate::world::World::new).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Parameters {
+    /// What people publish.
+    pub profiles: Profiles,
+    /// Replicas in each replica group of a shard; `None` is as many as real nodes use.
+    pub replication_factor: Option<NonZeroUsize>,
+    /// How many of a thousand nodes are slow to answer a search; which, each node's own stream decides.
+    pub slow_permille: u32,
+    /// How much later they answer, in milliseconds.
+    pub slow_ms: u64,
+}
+
+/// What people publish.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Profiles {
+    /// Up to seven skills of the sample vocabulary, all but one of them proven.
+    #[default]
+    Sample,
+    /// One or two of ESCO's occupations, 8 to 25 skills typical of them, a few common skills and a town. Few claims are proven.
+    Esco,
 }
 
 /// People of one trade.

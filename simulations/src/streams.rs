@@ -36,6 +36,25 @@ pub fn place(rng: &mut ChaCha20Rng, len: usize) -> usize {
     below(rng, u32::try_from(len).unwrap_or(u32::MAX)) as usize
 }
 
+/// Things that are drawn by their weights, as running sums.
+pub(crate) struct Weights(Vec<u32>);
+
+impl Weights {
+    pub fn of(weights: impl Iterator<Item = u32>) -> Self {
+        let sums = weights.scan(0_u32, |sum, weight| {
+            *sum = sum.saturating_add(weight);
+            Some(*sum)
+        });
+        Weights(sums.collect())
+    }
+
+    /// The position of one of them.
+    pub fn draw(&self, rng: &mut ChaCha20Rng) -> usize {
+        let drawn = below(rng, self.0.last().copied().unwrap_or(1));
+        self.0.partition_point(|sum| *sum <= drawn)
+    }
+}
+
 /// The streams of all nodes for one purpose: what [`Draws`] are made of.
 #[derive(Clone, Copy, Debug)]
 pub struct Purpose {

@@ -114,6 +114,28 @@ impl std::ops::AddAssign for Count {
     }
 }
 
+/// What was sent for one search, by its node and by those who answered, late responses included.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SearchCost {
+    /// Requests for candidates, and their responses.
+    pub retrieval: Count,
+    /// DHT lookups for the shards.
+    pub look_ups: Count,
+    /// Requests for presentations, and their responses.
+    pub presentations: Count,
+}
+
+impl SearchCost {
+    pub(crate) fn add(&mut self, kind: Kind, bytes: usize) {
+        match kind {
+            Kind::Inquiry => self.presentations.add(bytes),
+            Kind::LookUp => self.look_ups.add(bytes),
+            _ => self.retrieval.add(bytes),
+        }
+    }
+}
+
 /// What a node, or all of them together, sent and received.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(C)]

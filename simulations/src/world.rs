@@ -6,15 +6,12 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    credential::TrustList,
     id::NodeId,
     inquiry::Undertaking,
     key::PublicKey,
     message::{Replica, Request},
     peer::{Change, Command, CommandId, Input, Outcome, Output, Reply, Specification, Verdict},
     query::{Query, parse},
-    ranking,
-    summary::Summary,
     time::Timestamp,
 };
 
@@ -28,7 +25,8 @@ use crate::{
     node::{Node, reads_announcements},
     population::Population,
     queue::{Event, Queue},
-    scenario::Scenario,
+    scenario::{Parameters, Scenario},
+    scores::required_skills,
     trace::Trace,
     traffic::Kind,
 };
@@ -67,7 +65,12 @@ pub struct World {
 impl World {
     /// A world in which no time has passed. Nodes start one after the other, except those that are late.
     pub fn new(scenario: Scenario) -> Self {
-        let population = Population::new(&scenario);
+        World::with(scenario, &Parameters::default())
+    }
+
+    /// The same with further parameters.
+    pub fn with(scenario: Scenario, parameters: &Parameters) -> Self {
+        let population = Population::with(&scenario, parameters.profiles);
         let start = scenario.start;
         let memo = Rc::new(Memo::default());
         let in_cells = scenario.keeping.replica == Some(Replica::Cells);
@@ -78,12 +81,8 @@ impl World {
                 let node = sybil::node_key(&population, &scenario, n, number);
                 (person.identity.node_id, person.identity.node) = (NodeId::of(&node.public()), node);
             }
-            Node::new(
-                &scenario,
-                number,
-                person,
-                Store::new(population.vocabulary.clone(), start).reading(memo.clone()),
-            )
+            let store = Store::new(population.vocabulary.clone(), start).reading(memo.clone());
+            Node::new(&scenario, number, person, store).with(scenario.seed, parameters)
         };
         let number_of_nodes = scenario.nodes();
         let nodes: Vec<Node> = (0..number_of_nodes).map(node).collect();
@@ -279,22 +278,14 @@ impl World {
 
     /// The views that an all-seeing index would find: all that are published now and match as stated.
     pub fn all_seeing(&self, query: &Query) -> BTreeSet<PublicKey> {
-        let trust = TrustList::default();
         let vocabulary = &self.population.vocabulary;
-        let matches = |summary: &&Summary| {
-            ranking::matches(query, summary, &ranking::stated(summary, &trust), vocabulary)
+        let live: Vec<&Truth> = match required_skills(query, vocabulary) {
+            Some(skills) => self.ledger.claiming(self.now, &skills).collect(),
+            None => self.ledger.alive(self.now).collect(),
         };
-        match query.covering_skills(|skill| vocabulary.idf(skill)) {
-            // Every match claims one of these.
-            Some(skills) => {
-                let claiming = self.ledger.claiming(self.now, &skills).map(|truth| truth.summary.body());
-                claiming.filter(matches).map(Summary::view).collect()
-            }
-            None => {
-                let alive = self.ledger.alive(self.now).map(|truth| truth.summary.body());
-                alive.filter(matches).map(Summary::view).collect()
-            }
-        }
+        let summaries = live.into_iter().map(|truth| &truth.summary);
+        let matching = self.memo.scores.matching(query, summaries, vocabulary, self.now);
+        matching.into_iter().map(|(_, summary)| summary.body().view()).collect()
     }
 
     /// At rest: whether connected nodes hold the same.

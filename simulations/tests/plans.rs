@@ -2,13 +2,15 @@
 
 #![allow(clippy::unwrap_used)]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::skill::SkillId;
+use knackmesh_protocol::{cell::Cell, skill::SkillId};
 use knackmesh_simulations::{
+    churn::Churn,
     overlay,
-    plan::{File, Full, Lending, Plan},
+    plan::{Assignment, File, Full, Lending, Plan},
     run::{Asked, Run},
+    traffic::{Count, Kind, SearchCost},
 };
 use proptest::prelude::*;
 
@@ -282,4 +284,249 @@ regions = [[2], [0, 1]]
     }
     run.advance(u64::MAX).unwrap();
     assert!(across(&run) > 0);
+}
+
+const SHARDED: &str = r#"
+title = "Shards"
+duration = "30 s"
+[population]
+nodes = 40
+professionals = 12
+skills = 4
+[keeping]
+replica = "cells"
+[[publications]]
+at = "5 s"
+[[queries]]
+who = "employer 0"
+rate = "1 /s"
+from = "15 s"
+until = "22 s"
+ask = "{skill 1}"
+top = 10
+"#;
+
+fn planned(text: &str, settings: &[&str]) -> Result<Plan, String> {
+    let settings: Vec<Assignment> = settings.iter().map(|setting| setting.parse().unwrap()).collect();
+    let lending = Lending::new(|_| Ok("node,start,stop\n1,0,5\n".to_owned()));
+    Plan::read_lent(text, &settings, &lending).map_err(|error| error.to_string())
+}
+
+/// The file with these settings, which also reads back from TOML and from a manifest's JSON.
+fn with(text: &str, settings: &[&str]) -> Full {
+    let plan = planned(text, settings).unwrap();
+    assert_eq!(planned(&plan.to_toml(), &[]).unwrap(), plan);
+    assert_eq!(serde_json::from_value::<File>(serde_json::to_value(&plan.file).unwrap()).unwrap(), plan.file);
+    let File::Full(file) = plan.file else { panic!("an overlay") };
+    file
+}
+
+fn finished(text: &str, settings: &[&str]) -> Run {
+    let mut run = Run::new(&with(text, settings), 1);
+    run.advance(u64::MAX).unwrap();
+    assert!(run.observed().queries.len() > 2);
+    assert!(run.observed().queries.iter().all(|query| query.asked == Asked::Answered));
+    run
+}
+
+#[test]
+fn a_total_of_nodes_stays_whatever_share_of_it_attacks() {
+    let counts = |text: &str, settings: &[&str]| {
+        let scenario = with(text, settings).scenario(1);
+        (scenario.nodes(), scenario.employers, scenario.professionals)
+    };
+    assert_eq!(counts(SHARDED, &[]), (40, 28, 12));
+    assert_eq!(counts(SHARDED, &["adversaries.censor=25 %", "adversaries.flood=3"]), (40, 15, 12));
+    assert_eq!(counts(SHARDED, &["population.professionals=10 %", "population.nodes=500"]), (500, 450, 50));
+    let employers = SHARDED.replace("professionals = 12", "employers = 4");
+    assert_eq!(counts(&employers, &["population.nodes=50"]), (50, 4, 46));
+    // Without a total, a share is of the honest nodes. A setting of the total replaces the employers.
+    let by_kind = SHARDED.replace("nodes = 40", "employers = 28");
+    assert_eq!(counts(&by_kind, &["adversaries.censor=25 %"]), (50, 28, 12));
+    assert_eq!(counts(&by_kind, &["population.nodes=100"]), (100, 88, 12));
+}
+
+#[test]
+fn contradictory_keys_are_refused_with_the_cause() {
+    let cases: &[(&[&str], &str)] = &[
+        (
+            &["population.employers=5"],
+            "line 5, column 1: population.nodes: the total is 40, but 5 employers and 12",
+        ),
+        (&["adversaries.censor=80 %"], "the total is 40, but 12 professionals and 32 adversaries make 44"),
+        (&["population.nodes=20000", "keeping.replica=full"], "set `keeping.replica = \"cells\"`"),
+        (&["churn.rate=30 %/h", "churn.session.exponential.mean=1 h"], "both say how long a node stays"),
+        (&["churn.rate=30 %/h", "churn.trace=stays.csv"], "churn.rate: a trace says who comes and goes"),
+        (&["churn.rate=30"], "\"30 %/h\""),
+        (&["keeping.replication_factor=21"], "21 is not from 1 to 20"),
+        (&["keeping.replication_factor=2", "keeping.replica=none"], "no node stores a replica"),
+        (&["keeping.slow_by=2 s"], "set `keeping.slow`"),
+        (&["queries.0.ask={advert}"], "{advert} needs `population.profiles = \"esco\"`"),
+        (&["population.skills=9999", "queries.0.ask={skill 9999}"], "skills are in use"),
+    ];
+    for (settings, cause) in cases {
+        let said = planned(SHARDED, settings).unwrap_err();
+        assert!(said.contains(cause), "{settings:?}: {said}");
+    }
+    let said = planned(TRADES, &["population.professionals=5 %"]).unwrap_err();
+    assert!(said.contains("a share of `population.nodes`, which is not set"), "{said}");
+    let said = planned(TRADES, &["population.profiles=esco"]).unwrap_err();
+    assert!(said.contains("people have ESCO's occupations"), "{said}");
+}
+
+#[test]
+fn the_total_the_churn_rate_and_the_replicas_can_be_swept_over_a_file_that_does_not_use_them() {
+    let text = format!(
+        r#"{}
+[churn]
+[sweep]
+"population.nodes" = [20, 200]
+"churn.rate" = ["0 %/h", "30 %/h"]
+"keeping.replication_factor" = [1, 8]
+"keeping.slow" = ["0 %", "50 %"]"#,
+        SHARDED.replace("nodes = 40", "employers = 28")
+    );
+    assert_eq!(with(&text, &[]).sweep.len(), 4);
+    let file = with(&text, &["population.nodes=200", "churn.rate=0 %/h"]);
+    assert_eq!((file.scenario(1).nodes(), file.scenario(1).churn), (200, Churn::None));
+}
+
+#[test]
+fn as_many_nodes_leave_in_a_unit_of_time_as_the_churn_rate_says() {
+    let text = "title = \"x\"\nduration = \"11 s\"\n[population]\nnodes = 400\nprofessionals = 0\n\
+                [network]\ndegree = 1\ngossip = \"flood\"\n[churn]\nrate = \"30 %/s\"\ngap.exponential.mean = \"100 d\"\nfrom = \"10 s\"";
+    let mut run = Run::new(&with(text, &[]), 1);
+    run.advance(u64::MAX).unwrap();
+    // 280 are expected, with a standard deviation of 9.
+    assert!((255..=305).contains(&run.world().running()), "{}", run.world().running());
+    let overlay =
+        "title = \"x\"\nfidelity = \"overlay\"\nduration = \"1 h\"\nlook_ups = 1\n[churn]\nrate = \"30 %/h\"";
+    let session = |settings: &[&str]| {
+        let plan = planned(overlay, settings).unwrap();
+        assert_eq!(planned(&plan.to_toml(), &[]).unwrap(), plan);
+        let File::Overlay(file) = plan.file else { panic!("not an overlay") };
+        file.engine().churn.map(|churn| churn.session)
+    };
+    assert_eq!(session(&[]), Some(overlay::Lifetime::Exponential { mean_ms: 10_093_224 }));
+    assert_eq!(session(&["churn.rate=0 %/h"]), None);
+    let both = planned(&format!("{overlay}\nsession.exponential.mean = \"1 h\""), &[]).unwrap_err();
+    assert!(both.contains("both say how long a node stays"), "{both}");
+}
+
+/// The nodes that store each replica group of each shard.
+fn replicas(run: &Run) -> BTreeMap<Cell, Vec<u32>> {
+    let mut replicas: BTreeMap<Cell, Vec<u32>> = BTreeMap::new();
+    for node in 0..run.world().scenario.nodes() {
+        let cells = run.world().node(node).peer.iter().flat_map(|peer| peer.cells());
+        cells.for_each(|(cell, _)| replicas.entry(cell.clone()).or_default().push(node));
+    }
+    replicas
+}
+
+#[test]
+fn the_replication_factor_decides_placement_repair_and_search() {
+    for factor in [1, 7] {
+        let setting = format!("keeping.replication_factor={factor}");
+        let alone = [
+            "publications.0.who=professional 0",
+            "queries.0.ask={skill 1} OR {skill 2} OR {skill 3} OR {skill 4}",
+        ];
+        let run = finished(SHARDED, &[&setting, alone[0], alone[1], "duration=25 s"]);
+        let publisher = run.world().node(28).peer.as_ref().unwrap();
+        assert!(publisher.placement().receipts.values().all(|receipts| *receipts == 2 * factor));
+        // Repair offers a shard to the nearest others, which are one further where the replica is itself among the nearest.
+        let replicas = replicas(&run);
+        assert!(replicas.values().all(|nodes| (factor..=factor + 1).contains(&nodes.len())), "{replicas:?}");
+        assert!(run.searches().iter().all(|search| search.ranked_recall() == Some(1.0)));
+    }
+    // A searcher that chose among four would be refused by most, and ask again.
+    let run = finished(SHARDED, &["keeping.replication_factor=1"]);
+    assert!(run.observed().queries.iter().all(|query| query.asked_nodes == query.answered_nodes));
+}
+
+#[test]
+fn every_byte_of_searching_belongs_to_one_search_and_slow_replicas_cost_time_and_requests() {
+    // Searches of one node overlap.
+    let (quick, slow) = (finished(SHARDED, &[]), finished(SHARDED, &["keeping.slow=100 %"]));
+    let sum = |run: &Run, of: fn(&SearchCost) -> Count| {
+        let mut sum = Count::default();
+        run.searches().iter().for_each(|search| sum += of(&search.cost));
+        sum
+    };
+    for run in [&quick, &slow] {
+        let traffic = run.world().traffic_total();
+        assert_eq!(sum(run, |cost| cost.retrieval), traffic.sent(Kind::Search));
+        assert_eq!(sum(run, |cost| cost.presentations), traffic.sent(Kind::Inquiry));
+        assert!(run.searches().iter().all(|search| search.cost.retrieval.bytes > 0));
+        // The first search looks the shard up; the last remembers where it is.
+        let looked_up: Vec<u64> = run.searches().iter().map(|search| search.cost.look_ups.bytes).collect();
+        assert!(looked_up[0] > 0 && looked_up.last() == Some(&0), "{looked_up:?}");
+    }
+    let took =
+        |run: &Run| run.observed().queries.iter().filter_map(|query| query.elapsed_ms).collect::<Vec<_>>();
+    assert!(took(&quick).last() < Some(&1500) && took(&slow).iter().all(|ms| *ms > 1500));
+    assert!(sum(&slow, |cost| cost.retrieval).messages > sum(&quick, |cost| cost.retrieval).messages);
+}
+
+const JOBS: &str = r#"
+title = "Jobs"
+duration = "20 s"
+[population]
+nodes = 26
+professionals = 24
+profiles = "esco"
+zipf = 2
+[keeping]
+replica = "full"
+replication_factor = 1
+[[publications]]
+at = "5 s"
+[[queries]]
+at = "10 s"
+ask = "{advert}"
+top = 5
+[[queries]]
+at = "11 s"
+ask = "{occupation}"
+top = 5
+[[queries]]
+at = "12 s"
+ask = "{occupation} {place}"
+top = 5
+[metrics]
+recall_at = 5
+"#;
+
+#[test]
+fn people_have_esco_s_occupations_and_a_node_that_holds_them_all_finds_the_oracle_s_best() {
+    let run = finished(JOBS, &[]);
+    let world = run.world();
+    let mut proven = 0;
+    for node in world.scenario.professionals() {
+        let (content, _) = world.node(node).person.content.as_ref().unwrap();
+        let occupations = content.claims().iter().filter(|claim| claim.skill().is_occupation()).count();
+        assert!((1..=2).contains(&occupations) && (8..=28).contains(&(content.claims().len() - occupations)));
+        assert!(content.area().is_some());
+        proven += content.claims().iter().filter(|claim| claim.backing().is_some()).count();
+    }
+    assert!((5..60).contains(&proven), "{proven}");
+    let queries = &run.observed().queries;
+    assert!(queries[0].text.contains("urn:knackmesh:role:job:") && queries[2].text.starts_with("title:"));
+    assert!(world.query(&queries[4].text).within().is_some());
+    assert!(queries.iter().any(|query| query.relevant > 10), "the best five are a choice");
+    for (query, search) in queries.iter().zip(run.searches()) {
+        assert_eq!(
+            (search.ranked_hits, search.ranked_possible),
+            (query.relevant.min(5), query.relevant.min(5))
+        );
+        assert_eq!(query.recall(), search.ranked_recall());
+    }
+}
+
+#[test]
+fn ranked_recall_sees_that_the_best_are_missing_where_any_match_would_do() {
+    let parted = format!("{SHARDED}[[partitions]]\nbegin = \"1 s\"\n[metrics]\nrecall_at = 3");
+    let run = finished(&parted, &["keeping.replica=full", "population.professionals=30"]);
+    assert!(run.observed().queries.iter().all(|query| query.recall() == Some(1.0)));
+    assert!(run.searches().iter().all(|search| search.ranked_hits < 3 && search.ranked_possible == 3));
 }

@@ -20,8 +20,19 @@ use knackmesh_simulations::{
 use serde_json::{Map, Value, json};
 
 /// What makes a scenario small enough for a test.
-fn small(fidelity: &str) -> Vec<Assignment> {
+fn small(name: &str, fidelity: &str) -> Vec<Assignment> {
     let settings: &[&str] = match fidelity {
+        _ if name == "adverts" => &[
+            "population.nodes=40",
+            "population.professionals=12",
+            "population.zipf=2",
+            "duration=30 s",
+            "publications.0.at=5 s",
+            "publications.0.within=1 s",
+            "queries.0.rate=20 /min",
+            "queries.0.from=15 s",
+            "queries.0.until=24 s",
+        ],
         "overlay" => &["population.nodes=1000", "look_ups=500"],
         "hubs" => &["duration=5 d", "queries.0.until=36 h"],
         _ => &["population.issuers=3", "metrics.every=30 s"],
@@ -103,7 +114,7 @@ fn every_shipped_scenario_has_the_history_that_is_known() {
 
 fn history(shipped: &Shipped) -> Value {
     let whole = shipped.plan(&[]).unwrap_or_else(|e| panic!("{}: {e}", shipped.name));
-    let plan = shipped.plan(&small(whole.file.fidelity())).unwrap();
+    let plan = shipped.plan(&small(shipped.name, whole.file.fidelity())).unwrap();
     match &plan.file {
         File::Full(file) if file.is_about_hubs() => hubs(file),
         File::Full(file) => full(shipped.name, file),

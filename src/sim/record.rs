@@ -101,7 +101,7 @@ pub const RUN_FORMAT: &str = "knackmesh-run-1";
 pub const SWEEP_FORMAT: &str = "knackmesh-sweep-1";
 
 /// A search: a line of `queries.csv`.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct QueryLine {
     /// When it was asked.
     pub at_s: f64,
@@ -131,6 +131,18 @@ pub struct QueryLine {
     pub asked: usize,
     /// Nodes that answered.
     pub answered: usize,
+    /// The share of the best `recall_at` by exhaustive ranking that is among as many first results.
+    #[serde(default)]
+    pub ranked_recall: Option<f64>,
+    /// Bytes of its requests for candidates and of their responses; empty where it did not begin.
+    #[serde(default)]
+    pub retrieval_bytes: Option<u64>,
+    /// Bytes of its DHT lookups.
+    #[serde(default)]
+    pub look_up_bytes: Option<u64>,
+    /// Bytes of its requests for presentations and of their responses.
+    #[serde(default)]
+    pub presentation_bytes: Option<u64>,
 }
 
 /// A piece of news and an observer: a line of `spreading.csv`.

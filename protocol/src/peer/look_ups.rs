@@ -47,7 +47,7 @@ pub(super) enum UnderWay {
 pub(super) struct Near {
     key: Id,
     reach: Reach,
-    what: LookUp,
+    pub what: LookUp,
 }
 
 impl Peer {

@@ -12,6 +12,7 @@
 
 mod admission;
 mod answer;
+mod attribution;
 mod audience;
 mod budget;
 mod catalogue;

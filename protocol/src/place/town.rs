@@ -114,7 +114,7 @@ impl Town {
         self.0.point.km_to(other.0.point)
     }
 
-    pub(crate) fn inhabitants(self) -> u32 {
+    pub fn inhabitants(self) -> u32 {
         self.0.size * 100
     }
 }

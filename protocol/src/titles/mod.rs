@@ -196,7 +196,7 @@ pub(crate) fn is_noise(word: &str) -> bool {
 }
 
 /// The occupations most like `work`, nearest first, down to a cosine of `least`.
-pub(crate) fn nearest(work: &Embedding, least: i32) -> impl Iterator<Item = SkillId> {
+pub fn nearest(work: &Embedding, least: i32) -> impl Iterator<Item = SkillId> {
     let cosines = CENTRED_ROWS.iter().map(|row| Reverse(work.cosine(row))).zip(0..);
     let mut near: Vec<_> = cosines.filter(|(cosine, _)| cosine.0 >= least).collect();
     near.sort_unstable();

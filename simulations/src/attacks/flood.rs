@@ -1,7 +1,7 @@
 //! New identities without end, each with a summary that is legal in every way: who it is about does not exist, which no
 //! signature can tell. By gossip; or, where nobody reads that, stored in the cells of one skill at a time.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, num::NonZeroUsize};
 
 use knackmesh_protocol::{
     cell::{Cell, Epoch, Half, Path},
@@ -21,6 +21,7 @@ pub(super) struct Flood {
     example: Option<Content>,
     /// Whom to store in a cell, when it is known where that is.
     placing: BTreeMap<LookUpId, (Cell, Vec<Item>)>,
+    replication_factor: Option<NonZeroUsize>,
 }
 
 impl Flood {
@@ -52,9 +53,9 @@ impl Flood {
         Half::BOTH.into_iter().map(look).collect()
     }
 
-    fn store(stage: &mut Stage<'_>, nodes: &[Contact], cell: &Cell, items: &[Item]) -> Vec<Output> {
+    fn store(&self, stage: &mut Stage<'_>, nodes: &[Contact], cell: &Cell, items: &[Item]) -> Vec<Output> {
         let mut outputs = Vec::new();
-        for contact in nodes.iter().take(CELL_REPLICAS) {
+        for contact in nodes.iter().take(self.replication_factor.map_or(CELL_REPLICAS, NonZeroUsize::get)) {
             for items in items.chunks(STORE_ITEMS_MAX) {
                 let request = Request::Store { cells: vec![cell.clone()], items: items.to_vec() };
                 outputs.push(stage.send(&contact.node, request.encode()));
@@ -65,10 +66,14 @@ impl Flood {
 }
 
 impl Behaviour for Flood {
+    fn set_replication_factor(&mut self, factor: NonZeroUsize) {
+        self.replication_factor = Some(factor);
+    }
+
     fn intercept(&mut self, stage: &mut Stage<'_>, input: &Input) -> Option<Vec<Output>> {
         if let Input::Closest { look_up, nodes, .. } = input {
             let (cell, items) = self.placing.remove(look_up)?;
-            return Some(Self::store(stage, nodes, &cell, &items));
+            return Some(self.store(stage, nodes, &cell, &items));
         }
         if let (None, Input::Gossip { bytes, .. }) = (&self.example, input)
             && let Ok(Item::Summary(summary)) = Item::decode(bytes)

@@ -231,6 +231,9 @@ pub trait Behaviour: Send + Sync {
     /// Changes what the peer would do.
     fn amend(&mut self, _stage: &mut Stage<'_>, _outputs: &mut Vec<Output>) {}
 
+    /// Tells it that the network does not use the usual replication factor.
+    fn set_replication_factor(&mut self, _factor: std::num::NonZeroUsize) {}
+
     /// What it has found out, if that is what it is after.
     fn learnt(&self) -> Option<&Learnt> {
         None

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     credential::Shown,
     peer::{Found, Outcome, Output, Proof, Reply},
     query::Requirement,
-    ranking::{Recognition, Recomputed, Standing},
+    ranking::{Recognition, Recomputed, Standing, WEIGHTS_VERSION_4},
     skill::Tier,
 };
 
@@ -31,7 +31,7 @@ impl Check for Unverified {
         outcome.results.iter().try_for_each(|found| {
             score(scene, found)?;
             standing(scene, found)?;
-            verdict(outcome, found)
+            verdict(scene, outcome, found)
         })
     }
 }
@@ -73,7 +73,7 @@ fn standing(scene: &Scene<'_>, found: &Found) -> Result<(), String> {
     Ok(())
 }
 
-fn verdict(outcome: &Outcome, found: &Found) -> Result<(), String> {
+fn verdict(scene: &Scene<'_>, outcome: &Outcome, found: &Found) -> Result<(), String> {
     ensure(!found.recognised || found.verified, || "recognised, but not verified".into())?;
     if !found.verified {
         return Ok(());
@@ -81,7 +81,11 @@ fn verdict(outcome: &Outcome, found: &Found) -> Result<(), String> {
     ensure(matches!(found.proof, Proof::Presented(_)), || "verified without a presentation".into())?;
     for requirement in outcome.query.requirements() {
         let Requirement::Skill(term) = requirement else { continue };
-        for standing in found.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level)) {
+        let meeting = || found.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
+        // Where related skills count, a bare claim of one does not spoil the proof of the skill asked for.
+        let is_proven = |s: &Standing| term.any_of.first() == Some(&s.skill) && s.award.is_some();
+        let may_be_bare = scene.vocabulary.weights() >= WEIGHTS_VERSION_4 && meeting().any(is_proven);
+        for standing in meeting().filter(|s| s.award.is_some() || !may_be_bare) {
             let award = standing.award.as_ref();
             ensure(award.is_some(), || format!("verified, but {} is not proven", standing.skill))?;
             let listed = award.is_some_and(|award| award.recognition == Recognition::Listed);

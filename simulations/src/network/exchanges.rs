@@ -4,7 +4,7 @@
 use knackmesh_protocol::{
     id::NodeId,
     limits::REQUEST_TIMEOUT_MS,
-    peer::{ChannelId, Failure, Input, RequestId},
+    peer::{ChannelId, CommandId, Failure, Input, RequestId},
 };
 
 use crate::{checks::Violation, messages::Read, queue::Event, traffic::Kind, world::World};
@@ -15,6 +15,7 @@ pub(super) struct Exchange {
     to: u32,
     request: RequestId,
     kind: Kind,
+    search: Option<CommandId>,
 }
 
 impl World {
@@ -31,7 +32,8 @@ impl World {
         let known = self.number(to);
         let number = known.unwrap_or(from);
         let kind = Kind::of_request(&bytes);
-        self.network.exchanges.insert(exchange, Exchange { from, to: number, request, kind });
+        let search = self.nodes[from as usize].peer.as_ref().and_then(|peer| peer.search_of_request(request));
+        self.network.exchanges.insert(exchange, Exchange { from, to: number, request, kind, search });
         let linked = self.nodes[from as usize].links.contains(&number);
         let reachable = known.is_some() && self.is_reachable(from, number);
         if !reachable && !linked {
@@ -50,6 +52,7 @@ impl World {
             // A neighbour that crashed, which nobody has noticed yet.
             return;
         }
+        self.network.charge(search, kind, bytes.len());
         if let Some(at) = self.transmit(from, number, kind, bytes.len()) {
             // Who is not connected has to connect first.
             let connecting = if linked { None } else { self.connected_at(from, number) };
@@ -82,11 +85,14 @@ impl World {
         read: Option<Read>,
     ) {
         let Some(asked) = self.network.exchanges.get(&exchange) else { return };
-        let (to, kind) = (asked.from, asked.kind);
-        if asked.to == from
-            && self.is_reachable(from, to)
-            && let Some(at) = self.transmit(from, to, kind, bytes.len())
-        {
+        let (to, kind, search) = (asked.from, asked.kind, asked.search);
+        if asked.to != from || !self.is_reachable(from, to) {
+            return;
+        }
+        self.network.charge(search, kind, bytes.len());
+        if let Some(at) = self.transmit(from, to, kind, bytes.len()) {
+            let is_retrieval = search.is_some() && kind != Kind::Inquiry;
+            let at = if is_retrieval { at.plus_ms(self.nodes[from as usize].slow_ms) } else { at };
             self.queue.push(at, Event::Response { exchange, result: Ok(bytes), read });
         }
     }

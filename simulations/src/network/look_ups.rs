@@ -24,7 +24,7 @@ impl World {
             nearest.iter().map(|node| self.nodes[*node as usize].contact()).collect();
         let at = match reach {
             Reach::Known => self.now,
-            Reach::Network => self.now.plus_ms(self.ask_on_the_way(from, &nearest)),
+            Reach::Network => self.now.plus_ms(self.ask_on_the_way(from, look_up, &nearest)),
         };
         self.queue.push(at, Event::Closest { node: from, look_up, nodes: contacts, place });
     }
@@ -57,7 +57,7 @@ impl World {
     ///
     /// Each round learns of nodes that share some four bits more with the key, and at its end the nearest twenty have all been
     /// asked.
-    fn ask_on_the_way(&mut self, from: u32, nearest: &[u32]) -> u64 {
+    fn ask_on_the_way(&mut self, from: u32, look_up: LookUpId, nearest: &[u32]) -> u64 {
         let others = self.network.ring.len().max(2);
         let rounds = (usize::try_from(others.ilog2()).unwrap_or(0) / 4).max(1);
         let asked = (nearest.len() + 3 * (rounds - 1)).min(others);
@@ -76,12 +76,15 @@ impl World {
             let slowest = slowest.max().unwrap_or(0);
             takes_ms += 2 * slowest;
         }
+        let search = self.nodes[from as usize].peer.as_ref().and_then(|peer| peer.search_of_look_up(look_up));
         for at in 0..asked {
             let to = nearest.get(at % nearest.len().max(1)).copied();
             let traffic = &mut self.nodes[from as usize].site.traffic;
             traffic.sends(Kind::LookUp, QUESTION_BYTES);
             traffic.receives(Kind::LookUp, ANSWER_BYTES);
+            self.network.charge(search, Kind::LookUp, QUESTION_BYTES);
             if let Some(to) = to {
+                self.network.charge(search, Kind::LookUp, ANSWER_BYTES);
                 let traffic = &mut self.nodes[to as usize].site.traffic;
                 traffic.receives(Kind::LookUp, QUESTION_BYTES);
                 traffic.sends(Kind::LookUp, ANSWER_BYTES);

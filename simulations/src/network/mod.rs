@@ -10,13 +10,18 @@ mod records;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::{id::Id, time::Timestamp};
+use knackmesh_protocol::{id::Id, peer::CommandId, time::Timestamp};
 
 use self::exchanges::Exchange;
 pub(crate) use self::links::Seen;
 use crate::{
-    access, latency::lost_on_both_ppm, messages::Messages, sightings::Sightings, streams::below,
-    traffic::Kind, world::World,
+    access,
+    latency::lost_on_both_ppm,
+    messages::Messages,
+    sightings::Sightings,
+    streams::below,
+    traffic::{Kind, SearchCost},
+    world::World,
 };
 
 /// What no single node knows.
@@ -42,6 +47,7 @@ pub(crate) struct Network {
     addressed: Vec<u32>,
     pub(crate) dials: u64,
     pub(crate) dials_failed: u64,
+    pub(crate) costs: BTreeMap<CommandId, SearchCost>,
 }
 
 impl Network {
@@ -51,6 +57,13 @@ impl Network {
 
     pub(crate) fn online(&self) -> usize {
         self.online.len()
+    }
+
+    /// Counts a message that is sent, if it belongs to a search.
+    fn charge(&mut self, search: Option<CommandId>, kind: Kind, bytes: usize) {
+        if let Some(search) = search {
+            self.costs.entry(search).or_default().add(kind, bytes);
+        }
     }
 }
 

@@ -1,9 +1,13 @@
 //! What is asked in a search: a query with gaps. `{skill}` is a skill drawn by Zipf's law, `{skill 1}` the commonest,
-//! `{occupation skill}` one of an occupation, the same occupation for all gaps of a search.
+//! `{occupation skill}` one of an occupation, the same occupation for all gaps of a search. With ESCO profiles,
+//! `{occupation}` is a job title, `{advert}` the query of a job advert, and `{place}` a filter by town.
 
 use std::str::FromStr;
 
 use knackmesh_protocol::skill::SkillId;
+use rand_chacha::ChaCha20Rng;
+
+use crate::population::Population;
 
 /// A query with gaps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,6 +17,27 @@ pub struct Ask(Vec<Part>);
 enum Part {
     Text(String),
     Gap(Skill),
+    Job(JobGap),
+}
+
+/// A gap that the labour market fills.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum JobGap {
+    Occupation,
+    Advert,
+    Place,
+}
+
+impl JobGap {
+    const ALL: [JobGap; 3] = [JobGap::Occupation, JobGap::Advert, JobGap::Place];
+
+    fn name(self) -> &'static str {
+        match self {
+            JobGap::Occupation => "occupation",
+            JobGap::Advert => "advert",
+            JobGap::Place => "place",
+        }
+    }
 }
 
 /// The skill for a gap.
@@ -29,9 +54,19 @@ pub enum Skill {
 /// A gap that cannot be filled.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "`{0}` is no gap: write {{skill}} for a drawn skill, {{skill 1}} for the commonest, or {{occupation skill}} for one of an occupation"
+    "`{0}` is no gap: write {{skill}} for a drawn skill, {{skill 1}} for the commonest, {{occupation skill}} for one of an occupation, {{occupation}} or {{advert}} for a job, or {{place}} for a town"
 )]
 pub struct NotAsked(String);
+
+impl Part {
+    fn text(&self, skill: impl FnOnce(Skill) -> SkillId) -> String {
+        match self {
+            Part::Text(text) => text.clone(),
+            Part::Gap(gap) => format!("<{}>", skill(*gap)),
+            Part::Job(gap) => format!("{{{}}}", gap.name()),
+        }
+    }
+}
 
 impl FromStr for Ask {
     type Err = NotAsked;
@@ -42,16 +77,16 @@ impl FromStr for Ask {
         while let Some((before, after)) = rest.split_once('{') {
             let (gap, after) = after.split_once('}').ok_or_else(|| NotAsked(format!("{{{after}")))?;
             let not = || NotAsked(format!("{{{gap}}}"));
-            let skill = match gap {
-                "skill" => Skill::Drawn,
-                "occupation skill" => Skill::OfOccupation,
-                rank => match rank.strip_prefix("skill ").and_then(|rank| rank.parse().ok()) {
-                    Some(rank) if rank > 0 => Skill::Rank(rank),
-                    _ => return Err(not()),
+            let part = match gap {
+                "skill" => Part::Gap(Skill::Drawn),
+                "occupation skill" => Part::Gap(Skill::OfOccupation),
+                other => match other.strip_prefix("skill ").and_then(|rank| rank.parse().ok()) {
+                    Some(rank) if rank > 0 => Part::Gap(Skill::Rank(rank)),
+                    _ => Part::Job(JobGap::ALL.into_iter().find(|job| job.name() == other).ok_or_else(not)?),
                 },
             };
             parts.push(Part::Text(before.to_owned()));
-            parts.push(Part::Gap(skill));
+            parts.push(part);
             rest = after;
         }
         parts.push(Part::Text(rest.to_owned()));
@@ -60,16 +95,34 @@ impl FromStr for Ask {
 }
 
 impl Ask {
-    /// The query, its gaps filled with what `skill` gives.
+    /// The query, its gaps for skills filled with what `skill` gives. Gaps for jobs and places stay as they are.
     pub fn fill(&self, mut skill: impl FnMut(Skill) -> SkillId) -> String {
-        let mut text = String::new();
-        for part in &self.0 {
-            match part {
-                Part::Text(part) => text.push_str(part),
-                Part::Gap(gap) => text.push_str(&format!("<{}>", skill(*gap))),
-            }
+        self.0.iter().map(|part| part.text(&mut skill)).collect()
+    }
+
+    /// The query, with every gap drawn from a population.
+    pub(crate) fn draw(&self, population: &Population, rng: &mut ChaCha20Rng) -> String {
+        let mut together = Vec::new();
+        if self.together() > 0 {
+            together = population.skills_together(self.together(), rng);
         }
-        text
+        let drawn = |part: &Part| match (part, &population.market) {
+            (Part::Job(JobGap::Occupation), Some(market)) => market.title(rng),
+            (Part::Job(JobGap::Advert), Some(market)) => market.advert(|rng| population.skill(rng), rng),
+            (Part::Job(JobGap::Place), Some(market)) => market.place(rng),
+            _ => part.text(|skill| match skill {
+                Skill::Drawn => population.skill(rng),
+                Skill::Rank(rank) => population.skills[rank as usize - 1].clone(),
+                // As many were drawn as there are gaps, unless nobody has an occupation, which a plan refuses.
+                Skill::OfOccupation => together.pop().unwrap_or_else(|| population.skill(rng)),
+            }),
+        };
+        self.0.iter().map(drawn).collect()
+    }
+
+    /// The name of the first gap that needs ESCO profiles.
+    pub(super) fn job_gap(&self) -> Option<&'static str> {
+        self.0.iter().find_map(|part| if let Part::Job(gap) = part { Some(gap.name()) } else { None })
     }
 
     /// How many gaps are for skills of one occupation.

@@ -5,7 +5,11 @@ use std::{collections::BTreeMap, fmt};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{full::Full, overlay::Overlay, units::Duration};
+use super::{
+    full::Full,
+    overlay::{self, Overlay},
+    units::Duration,
+};
 use crate::lifetime;
 
 /// A scenario of `knack sim`: who is there, what happens, what goes wrong, and what is measured.
@@ -58,7 +62,7 @@ impl File {
     pub(super) fn fill_in(&mut self) {
         match self {
             File::Full(full) => full.fill_in(),
-            File::Overlay(_) => {}
+            File::Overlay(overlay) => overlay.churn.iter_mut().for_each(overlay::Churn::fill_in),
         }
     }
 

@@ -1,6 +1,8 @@
 //! The grammar of `fidelity = "full"`: every key that such a file may have. What is not here is refused by name.
 
+mod headcount;
 mod network;
+mod written;
 
 use std::collections::BTreeMap;
 
@@ -11,6 +13,7 @@ use serde::{Deserialize, Serialize};
 pub use self::network::{
     Gossip, Graph, Latency, Line, Matrix, Measured, Mesh, Nat, Network, Regions, Regular, Uniform,
 };
+use self::written::{Stated, Written};
 use super::{
     exponent::Exponent,
     file::{Lifetime, Setting},
@@ -21,63 +24,46 @@ use super::{
 use crate::{attacks::Attack, churn, scenario::Scenario};
 
 /// The program's own peers, unchanged, over a modelled network; every promise is checked.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(from = "Written", into = "Written")]
 pub struct Full {
     /// What the scenario shows, in one line.
     pub title: String,
     /// Says that this is the grammar.
-    #[serde(default)]
     pub fidelity: FullName,
     /// How long the run lasts, in the world's time.
     pub duration: Duration,
     /// Who is there.
-    #[serde(default)]
     pub population: Population,
     /// How they are connected.
-    #[serde(default)]
     pub network: Network,
     /// How much each node keeps of what is published.
-    #[serde(default)]
     pub keeping: Keeping,
     /// Who is behind a NAT.
-    #[serde(default)]
     pub nat: Nat,
     /// Kinds of lines; none is no limit of bandwidth.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lines: Vec<Line>,
     /// How nodes come and go by themselves.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub churn: Option<Churn>,
-    /// How many nodes attack, by attack: a number, or a share of the honest nodes.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    /// How many nodes attack, by attack: a number, or a share of `population.nodes`, or without that of the honest nodes.
     pub adversaries: BTreeMap<Attack, Amount>,
     /// What attackers are told.
-    #[serde(default)]
     pub aims: Aims,
     /// Who starts later than the others.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub arrivals: Vec<Arrival>,
     /// Who publishes, and when.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub publications: Vec<Publications>,
     /// Who withdraws, and when.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub withdrawals: Vec<Withdrawals>,
     /// Who searches, when, and for what.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub queries: Vec<Queries>,
     /// Who crashes, and for how long.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub outages: Vec<Outage>,
     /// When the network falls apart, and when it heals.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub partitions: Vec<Partition>,
     /// What is measured.
-    #[serde(default)]
     pub metrics: Metrics,
     /// Which keys `knack sim sweep` varies, and over which values: each with each.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub sweep: BTreeMap<String, Vec<Setting>>,
 }
 
@@ -150,6 +136,18 @@ pub struct Keeping {
     pub split_above: u32,
     /// Summaries in the parts of a cell below which it takes them back.
     pub merge_below: u32,
+    /// Replicas in each of a shard's two replica groups, from 1 to 20; without it 4, as real nodes have.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replication_factor: Option<u32>,
+    /// Nodes that are slow to answer a search's requests for candidates, in steps of 0.1 %.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slow: Option<Share>,
+    /// How much later they answer; without it 1500 ms.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slow_by: Option<Duration>,
+    /// It travels here since other crates cannot name this struct, which can therefore gain fields.
+    #[serde(skip)]
+    pub(super) stated: Stated,
 }
 
 impl Default for Keeping {
@@ -161,6 +159,10 @@ impl Default for Keeping {
             summaries: count(keeping.summaries_max),
             split_above: count(keeping.split_above),
             merge_below: count(keeping.merge_below),
+            replication_factor: None,
+            slow: None,
+            slow_by: None,
+            stated: Stated::default(),
         }
     }
 }
@@ -213,10 +215,12 @@ impl Default for Churn {
 
 impl Churn {
     /// Writes down what is not said, if chance decides.
-    pub(super) fn fill_in(&mut self) {
+    fn fill_in(&mut self, has_rate: bool) {
         if self.trace.is_none() {
             let renewal = churn::Renewal::default();
-            self.session.get_or_insert(Lifetime::IPFS);
+            if !has_rate {
+                self.session.get_or_insert(Lifetime::IPFS);
+            }
             self.gap.get_or_insert(Lifetime::of(renewal.gap));
             self.share.get_or_insert(Share(renewal.churning_permille * 1000));
             self.from.get_or_insert(Duration(renewal.from_ms));
@@ -230,7 +234,7 @@ impl Churn {
 pub enum Amount {
     /// So many.
     Number(u32),
-    /// So many for each honest node, rounded up, in steps of 0.1 %.
+    /// So many of `population.nodes`; without that, so many for each honest node, rounded up. In steps of 0.1 %.
     Share(Share),
 }
 
@@ -358,6 +362,7 @@ pub struct Queries {
     pub until: Option<Duration>,
     /// The query, as `knack query` takes it. `{skill}` is a skill drawn by Zipf's law, `{skill 1}` the commonest in use,
     /// `{occupation skill}` one of an occupation drawn by the shares: the same for all gaps of a search, and another skill for each.
+    /// With ESCO profiles, `{occupation}` is a job title, `{advert}` a job advert, and `{place}` a filter of 30 km around a town.
     #[serde(default = "a_skill")]
     pub ask: String,
     /// Candidates that are wanted: twice as many holders are asked for presentations.
@@ -405,9 +410,15 @@ impl Full {
         self.fidelity == FullName::Hubs
     }
 
+    /// The keys of the file for which it has no field of its own.
+    pub(super) fn stated(&self) -> Stated {
+        self.keeping.stated
+    }
+
     /// Writes down the defaults that depend on what else is said.
     pub(super) fn fill_in(&mut self) {
-        self.churn.iter_mut().for_each(Churn::fill_in);
+        let has_rate = self.stated().churn_rate.is_some();
+        self.churn.iter_mut().for_each(|churn| churn.fill_in(has_rate));
         for partition in &mut self.partitions {
             if partition.regions.is_empty() {
                 partition.sides.get_or_insert(2);

@@ -5,6 +5,7 @@
 //! clock and opens no file: those that a scenario names are lent to it. The same text, files and settings give the same plan.
 
 mod ask;
+mod churn_rate;
 mod error;
 mod exponent;
 mod file;
@@ -20,6 +21,7 @@ mod world;
 
 pub use self::{
     ask::{Ask, NotAsked, Skill},
+    churn_rate::ChurnRate,
     error::{PlanError, Position},
     exponent::Exponent,
     file::{Exponential, File, Lifetime, Setting, Weibull},
@@ -38,7 +40,10 @@ pub use self::{
     units::{Bandwidth, Duration, Rate, Share, UnitError},
     who::{Kind, NotWho, Which, Who},
 };
-use crate::{overlay::Settings, scenario::Scenario};
+use crate::{
+    overlay::Settings,
+    scenario::{Parameters, Scenario},
+};
 
 /// Longest scenario file, in bytes.
 pub const FILE_BYTES_MAX: usize = 256 * 1024;
@@ -94,6 +99,11 @@ impl Full {
     /// The world of a seed.
     pub fn scenario(&self, seed: u64) -> Scenario {
         world::scenario(self, seed)
+    }
+
+    /// What [`World::with`](crate::world::World::with) takes beside it.
+    pub fn parameters(&self) -> Parameters {
+        world::parameters(self)
     }
 }
 

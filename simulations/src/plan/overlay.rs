@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
+    churn_rate::ChurnRate,
     file::{Lifetime, Setting},
     full::{Graph, Matrix, Regions, Uniform},
     units::{Duration, Share},
@@ -216,6 +217,9 @@ fn latency(latency: &Latency) -> overlay::Latency {
 #[serde(deny_unknown_fields, default)]
 #[schemars(rename = "OverlayChurn")]
 pub struct Churn {
+    /// The share of the running nodes that leave within a unit of time, instead of `session`. Sessions are then exponential.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate: Option<ChurnRate>,
     /// How long a node stays; without it as measured in IPFS, Weibull with shape 0.61 and scale 3.7 h.
     pub session: Lifetime,
     /// How long it is away.
@@ -226,7 +230,22 @@ pub struct Churn {
 
 impl Default for Churn {
     fn default() -> Self {
-        Churn { session: Lifetime::IPFS, absence: Lifetime::IPFS, rejoin: true }
+        Churn { rate: None, session: Lifetime::IPFS, absence: Lifetime::IPFS, rejoin: true }
+    }
+}
+
+impl Churn {
+    /// Writes down the sessions that a rate means, unless the file states others.
+    pub(super) fn fill_in(&mut self) {
+        if let (Some(session), true) =
+            (self.rate.and_then(ChurnRate::session), self.session == Lifetime::IPFS)
+        {
+            self.session = session;
+        }
+    }
+
+    fn has_departures(&self) -> bool {
+        self.rate.is_none_or(|rate| rate.session().is_some())
     }
 }
 
@@ -276,7 +295,7 @@ impl Overlay {
                 }
             },
             learn: self.kademlia.learn,
-            churn: self.churn.as_ref().map(|churn| overlay::Churn {
+            churn: self.churn.as_ref().filter(|churn| churn.has_departures()).map(|churn| overlay::Churn {
                 session: churn.session.in_ms(),
                 absence: churn.absence.in_ms(),
                 rejoin: churn.rejoin,

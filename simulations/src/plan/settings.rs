@@ -95,12 +95,28 @@ fn has_key(schema: &schemars::Schema, name: &str) -> bool {
 /// The file with every setting applied, in their order.
 pub(super) fn apply(text: &str, settings: &[Assignment]) -> Result<File, PlanError> {
     let mut table: toml::Table = toml::from_str(text).map_err(|e| error::of_toml(text, &e))?;
+    settings.iter().for_each(|setting| displace(&mut table, &setting.key));
     for setting in settings {
         set(&mut table, setting)?;
         // One by one, so that a refusal names the setting that is to blame.
         typed(table.clone()).map_err(|message| refusal(setting, &message))?;
     }
     typed(table).map_err(|message| PlanError::Malformed { position: None, message })
+}
+
+/// Removes the key by which the file says the same thing in another way. Two settings that do so stay a contradiction.
+fn displace(table: &mut toml::Table, key: &str) {
+    let mut parts = key.split('.');
+    let (Some(name), Some(key)) = (parts.next(), parts.next()) else { return };
+    let Some(section) = table.get_mut(name).and_then(toml::Value::as_table_mut) else { return };
+    let professionals_are_the_rest = section.contains_key("nodes") && !section.contains_key("professionals");
+    let displaced = match (name, key) {
+        ("churn", "rate") => "session",
+        ("churn", "session") => "rate",
+        ("population", "nodes") if !professionals_are_the_rest => "employers",
+        _ => return,
+    };
+    section.remove(displaced);
 }
 
 fn typed(table: toml::Table) -> Result<File, String> {

@@ -45,6 +45,7 @@ shipped![
     "cells-censor",
     "cells-flood",
     "cells-large",
+    "adverts",
     "kademlia-lookups",
     "kademlia-churn",
     "validation",

@@ -1,6 +1,6 @@
 //! From the grammar to the world's own scenario.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, num::NonZeroUsize};
 
 use knackmesh_protocol::{
     limits::CELL_NODES_MAX,
@@ -10,6 +10,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
+    churn_rate::ChurnRate,
     file::Lifetime,
     full::{self, Amount, Full, Gossip, Graph, Latency, Matrix, Regions, Regular, Replica, Uniform},
 };
@@ -19,11 +20,14 @@ use crate::{
     churn::{Churn, Renewal},
     latency,
     mesh::{self, Mesh},
-    scenario::{Crowd, Occupation, START, Scenario},
+    scenario::{Crowd, Occupation, Parameters, START, Scenario},
     streams::entry,
 };
 
 use super::units::{Duration, Share};
+
+/// Longer than a searcher waits before it asks another replica, and within the time that it gathers candidates.
+const SLOW_BY: Duration = Duration(1500);
 
 /// The world of a file and a seed.
 pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
@@ -32,6 +36,7 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         Latency::Line(line) => line.regions,
         Latency::Uniform(_) | Latency::Regions(_) | Latency::Matrix(_) | Latency::Gml(_) => 1,
     };
+    let total = file.stated().headcount.and_then(|headcount| headcount.nodes);
     let mut scenario = Scenario {
         seed,
         start: START,
@@ -42,9 +47,10 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         crowds: file
             .adversaries
             .iter()
-            .map(|(attack, amount)| match amount {
-                Amount::Number(number) => Crowd::Count(*attack, *number),
-                Amount::Share(share) => Crowd::Permille(*attack, permille(*share)),
+            .map(|(attack, amount)| match (amount, total) {
+                (_, Some(nodes)) => Crowd::Count(*attack, amount.of_total(nodes)),
+                (Amount::Number(number), None) => Crowd::Count(*attack, *number),
+                (Amount::Share(share), None) => Crowd::Permille(*attack, permille(*share)),
             })
             .collect(),
         victim: file.aims.victim,
@@ -91,6 +97,16 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
     scenario
 }
 
+pub(super) fn parameters(file: &Full) -> Parameters {
+    let full::Keeping { replication_factor, slow, slow_by, .. } = file.keeping;
+    Parameters {
+        profiles: file.stated().profiles,
+        replication_factor: replication_factor.and_then(|factor| NonZeroUsize::new(factor as usize)),
+        slow_permille: slow.map_or(0, permille),
+        slow_ms: slow.map_or(0, |_| slow_by.unwrap_or(SLOW_BY).0),
+    }
+}
+
 /// Names that mean no skill were refused before.
 fn occupations(occupations: &[full::Occupation]) -> Vec<Occupation> {
     if occupations.is_empty() {
@@ -132,9 +148,14 @@ fn churn(file: &Full) -> Churn {
         let stays = trace.content().0.iter().map(|(_, stay)| *stay).collect();
         return Churn::Trace { stays, crash_permille };
     }
+    let session = match file.stated().churn_rate.map(ChurnRate::session) {
+        Some(None) => return Churn::None,
+        Some(by_rate) => by_rate,
+        None => churn.session,
+    };
     let usual = Renewal::default();
     Churn::Renewal(Renewal {
-        session: churn.session.map_or(usual.session, Lifetime::in_ms),
+        session: session.map_or(usual.session, Lifetime::in_ms),
         gap: churn.gap.map_or(usual.gap, Lifetime::in_ms),
         churning_permille: churn.share.map_or(usual.churning_permille, permille),
         crash_permille,

@@ -4,7 +4,7 @@ use rand_chacha::ChaCha20Rng;
 
 use crate::{
     lifetime::Lifetime,
-    plan::{Ask, Duration, Full, Publications, Queries, Rate, Skill, Who, Withdrawals},
+    plan::{Ask, Duration, Full, Publications, Queries, Rate, Who, Withdrawals},
     population::Population,
     scenario::Scenario,
     streams::{below, entry, place},
@@ -141,19 +141,9 @@ impl Drawing<'_> {
             let timing = Timing { who, at: *at, within: *within, rate: *rate, from: *from, until: *until };
             // A plan's queries were read when it was.
             let Ok(ask) = ask.parse::<Ask>() else { continue };
-            self.draw("queries", n, &timing, |node, rng| {
-                let mut together = Vec::new();
-                if ask.together() > 0 {
-                    together = population.skills_together(ask.together(), rng);
-                }
-                let query = ask.fill(|skill| match skill {
-                    Skill::Drawn => population.skill(rng),
-                    Skill::Rank(rank) => population.skills[rank as usize - 1].clone(),
-                    // As many were drawn as there are gaps, unless nobody has an occupation, which a plan refuses.
-                    Skill::OfOccupation => together.pop().unwrap_or_else(|| population.skill(rng)),
-                });
-                Deed::Search { node, query, top: *top }
-            });
+            let search =
+                |node, rng: &mut _| Deed::Search { node, query: ask.draw(population, rng), top: *top };
+            self.draw("queries", n, &timing, search);
         }
     }
 

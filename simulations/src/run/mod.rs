@@ -18,13 +18,14 @@ use knackmesh_protocol::{
 use self::spreading::Spreading;
 pub use self::{
     agenda::{Deed, Due, Parts, agenda},
-    observed::{Asked, Learning, Observed, QueryRow, Row, Scraped},
+    observed::{Asked, Learning, Observed, QueryRow, Row, Scraped, Searched},
     spreading::{Spread, What},
 };
 use crate::{
     checks::Violation,
+    oracle::Best,
     plan::Full,
-    scenario::{START, Scenario},
+    scenario::{Profiles, START, Scenario},
     world::World,
 };
 
@@ -38,6 +39,8 @@ pub struct Run {
     look_ms: u64,
     sample_ms: u64,
     observed: Observed,
+    /// For each query, its search if it began. The cost is read from the world when it is asked for.
+    searches: Vec<(Option<CommandId>, Searched)>,
 }
 
 /// A search without its answer.
@@ -46,6 +49,7 @@ struct Open {
     row: usize,
     /// The views that match, as only the world can know.
     relevant: std::collections::BTreeSet<knackmesh_protocol::key::PublicKey>,
+    best: Best,
 }
 
 impl Run {
@@ -56,7 +60,7 @@ impl Run {
 
     /// A run that begins at another moment than others do.
     pub fn beginning(file: &Full, seed: u64, start: Timestamp) -> Self {
-        let world = World::new(Scenario { start, ..file.scenario(seed) });
+        let world = World::with(Scenario { start, ..file.scenario(seed) }, &file.parameters());
         let agenda = agenda(file, &world.scenario, world.population()).into();
         let spreading = Spreading::new(&file.metrics, &world.scenario);
         let file = file.clone();
@@ -69,6 +73,7 @@ impl Run {
             look_ms: 0,
             sample_ms: 0,
             observed: Observed::default(),
+            searches: Vec::new(),
         }
     }
 
@@ -85,6 +90,12 @@ impl Run {
     /// What was observed so far.
     pub fn observed(&self) -> &Observed {
         &self.observed
+    }
+
+    /// Ranked recall and cost of each search so far, in the order of [`Observed::queries`].
+    pub fn searches(&self) -> Vec<Searched> {
+        let cost = |id: &Option<CommandId>| id.map(|id| self.world.search_cost(id)).unwrap_or_default();
+        self.searches.iter().map(|(id, searched)| Searched { cost: cost(id), ..*searched }).collect()
     }
 
     /// How each publication and withdrawal spread, as far as it has.
@@ -163,26 +174,39 @@ impl Run {
     }
 
     fn search(&mut self, node: u32, text: String, top: usize) {
-        // A plan's queries were read when it was.
-        let Ok(parsed) = parse(&text, &self.world.population().vocabulary, self.world.now()) else { return };
-        let relevant = self.world.all_seeing(&parsed.query);
+        let query =
+            parse(&text, &self.world.population().vocabulary, self.world.now()).map(|parsed| parsed.query);
+        let relevant = query.as_ref().map(|query| self.world.all_seeing(query)).unwrap_or_default();
         let mut row = QueryRow::new(self.now_ms(), node, text, relevant.len());
-        if self.world.runs(node) {
-            let id = self.world.search_for(node, &parsed.query, top);
-            self.open.push(Open { id, row: self.observed.queries.len(), relevant });
-        } else {
-            row.asked = Asked::NotRunning;
+        let mut begun = None;
+        match query {
+            Err(_) => row.asked = Asked::Refused,
+            Ok(_) if !self.world.runs(node) => row.asked = Asked::NotRunning,
+            Ok(query) => {
+                let best = self.world.best(node, &query, &relevant, self.file.metrics.recall_at as usize);
+                let id = self.world.search_for(node, &query, top);
+                self.open.push(Open { id, row: self.observed.queries.len(), relevant, best });
+                begun = Some(id);
+            }
         }
         self.observed.queries.push(row);
+        self.searches.push((begun, Searched::default()));
     }
 
     /// Takes in the answers that have come, and sees how far news has spread.
     fn look(&mut self) {
-        let (world, observed, k) = (&mut self.world, &mut self.observed, self.file.metrics.recall_at);
+        let k = self.file.metrics.recall_at as usize;
+        let is_ranked = self.file.parameters().profiles == Profiles::Esco;
         self.open.retain(|open| {
-            let Some(row) = observed.queries.get_mut(open.row) else { return false };
-            match world.take_reply(open.id) {
-                Some(Reply::Found(Ok(outcome))) => answer(row, &outcome, open, k as usize),
+            let (row, (_, searched)) = (&mut self.observed.queries[open.row], &mut self.searches[open.row]);
+            match self.world.take_reply(open.id) {
+                Some(Reply::Found(Ok(outcome))) => {
+                    answer(row, searched, &outcome, open, k);
+                    // A job matches far more people than are wanted, so that any results would be relevant.
+                    if is_ranked {
+                        (row.best_hits, row.best_possible) = (searched.ranked_hits, searched.ranked_possible);
+                    }
+                }
                 Some(_) => row.asked = Asked::Refused,
                 None => return true,
             }
@@ -208,7 +232,7 @@ impl Run {
     }
 }
 
-fn answer(row: &mut QueryRow, outcome: &Outcome, open: &Open, k: usize) {
+fn answer(row: &mut QueryRow, searched: &mut Searched, outcome: &Outcome, open: &Open, k: usize) {
     let found: Vec<_> = outcome.results.iter().map(|found| found.summary.body().view()).collect();
     let hits = |of: &[_]| of.iter().filter(|view| open.relevant.contains(view)).count();
     row.asked = Asked::Answered;
@@ -217,6 +241,8 @@ fn answer(row: &mut QueryRow, outcome: &Outcome, open: &Open, k: usize) {
     row.hits = hits(&found);
     row.best_hits = hits(&found[..found.len().min(k)]);
     row.best_possible = k.min(open.relevant.len());
+    searched.ranked_hits = open.best.hits(&found[..found.len().min(k)]);
+    searched.ranked_possible = open.best.places;
     row.presented = outcome.coverage.presented;
     row.refused = outcome.results.iter().filter(|found| matches!(found.proof, Proof::Refused(_))).count();
     row.asked_nodes = outcome.coverage.asked;

@@ -1,5 +1,7 @@
 //! What was observed: whole numbers, from which reports compute shares.
 
+use crate::traffic::SearchCost;
+
 /// What became of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asked {
@@ -7,7 +9,7 @@ pub enum Asked {
     Open,
     /// Answered.
     Answered,
-    /// Not begun: too many were running at once.
+    /// Not begun: too many were running at once, or the drawn text is no query.
     Refused,
     /// The person's node did not run.
     NotRunning,
@@ -44,9 +46,9 @@ pub struct QueryRow {
     pub found: usize,
     /// Those of them that are relevant.
     pub hits: usize,
-    /// Relevant ones among the best `recall_at`.
+    /// Relevant ones among the best `recall_at`; with ESCO profiles [`Searched::ranked_hits`].
     pub best_hits: usize,
-    /// As many as could be relevant among the best `recall_at`.
+    /// As many as could be relevant among the best `recall_at`; with ESCO profiles [`Searched::ranked_possible`].
     pub best_possible: usize,
     /// Candidates who matched as stated and not as proven.
     pub withheld: usize,
@@ -85,6 +87,26 @@ impl QueryRow {
     pub fn recall(&self) -> Option<f64> {
         let counts = self.asked == Asked::Answered && self.best_possible > 0;
         counts.then(|| self.best_hits as f64 / self.best_possible as f64)
+    }
+}
+
+/// How one search compares with exhaustive ranking, and what it cost.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Searched {
+    /// Of the best `recall_at` of all live summaries, those among its first `recall_at` results. Any of the candidates who tie
+    /// for the last places counts for these.
+    pub ranked_hits: usize,
+    /// `recall_at`, or fewer if fewer people match; 0 without an answer.
+    pub ranked_possible: usize,
+    /// What was sent for it.
+    pub cost: SearchCost,
+}
+
+impl Searched {
+    /// Recall against exhaustive ranking; `None` where there was no answer or nobody to be found.
+    pub fn ranked_recall(&self) -> Option<f64> {
+        (self.ranked_possible > 0).then(|| self.ranked_hits as f64 / self.ranked_possible as f64)
     }
 }
 

@@ -34,12 +34,27 @@ pub struct Metric {
 pub static METRICS: &[Metric] = &[
     main("recall_mean", "recall, mean (share)", |r| average(recalls(r))),
     rest("recall_p05", "recall, 5th percentile (share)", |r| quantile(&sorted(recalls(r)), 0.05)),
+    main("ranked_recall_mean", "recall against exhaustive ranking, mean (share)", |r| {
+        average(r.queries.iter().filter_map(|line| line.ranked_recall))
+    }),
     rest("queries", "searches", |r| count(r.queries.len())),
     rest("answered_share", "searches answered (share)", |r| share(r.queries.len(), answered(r).count())),
     main("query_latency_p50_ms", "search latency, median (ms)", |r| latency(r, 0.5)),
     rest("query_latency_p95_ms", "search latency, 95th percentile (ms)", |r| latency(r, 0.95)),
     main("messages_per_query", "messages sent for a search, mean", |r| for_query(r, sent)),
     main("bytes_per_query", "bytes sent for a search, mean", |r| for_query(r, sent_bytes)),
+    main("retrieval_bytes_mean", "bytes of a search's candidate retrieval, mean", |r| {
+        average(bytes(r, |line| line.retrieval_bytes))
+    }),
+    rest("retrieval_bytes_max", "bytes of a search's candidate retrieval, most", |r| {
+        bytes(r, |line| line.retrieval_bytes).max_by(f64::total_cmp)
+    }),
+    rest("look_up_bytes_mean", "bytes of a search's lookups, mean", |r| {
+        average(bytes(r, |line| line.look_up_bytes))
+    }),
+    rest("presentation_bytes_mean", "bytes of a search's presentations, mean", |r| {
+        average(bytes(r, |line| line.presentation_bytes))
+    }),
     main("discoverable_p50_s", "publication to discoverable, median (s)", |r| spread(r, "publication", 0.5)),
     rest("discoverable_p95_s", "publication to discoverable, 95th percentile (s)", |r| {
         spread(r, "publication", 0.95)
@@ -167,6 +182,10 @@ fn recalls(record: &Record) -> impl Iterator<Item = f64> {
     record.queries.iter().filter_map(|line| line.recall)
 }
 
+fn bytes(record: &Record, of: fn(&QueryLine) -> Option<u64>) -> impl Iterator<Item = f64> {
+    record.queries.iter().filter_map(of).map(|bytes| bytes as f64)
+}
+
 fn latency(record: &Record, share: f64) -> Option<f64> {
     let all = answered(record).filter_map(|line| line.latency_ms).map(|ms| ms as f64);
     quantile(&sorted(all), share)
@@ -257,16 +276,7 @@ mod tests {
             node: 0,
             query: "rust".to_owned(),
             outcome: outcome.to_owned(),
-            latency_ms: None,
-            relevant: 0,
-            found: 0,
-            hits: 0,
-            recall: None,
-            withheld: 0,
-            presented: 0,
-            refused: 0,
-            asked: 0,
-            answered: 0,
+            ..QueryLine::default()
         };
         record.queries = ["answered", "open", "not_running", "refused"].map(query).to_vec();
         record.manifest.orders = Some(Orders { publications: 5, ..Orders::default() });

@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use knackmesh_simulations::plan::{Bandwidth, Duration, Rate, Share};
+use knackmesh_simulations::plan::{Bandwidth, ChurnRate, Duration, Rate, Share};
 
 use super::{Axis, axis::Scale};
 use crate::sim::record::{Sweep, SweepRow};
@@ -109,6 +109,7 @@ fn numbers(names: &[String]) -> Option<(&'static str, Vec<f64>)> {
         .or_else(|| {
             all(names, |Rate(a_day)| a_day as f64 / 1000.0 / day_ms * 60_000.0).map(|all| ("a minute", all))
         })
+        .or_else(|| all(names, ChurnRate::percent_an_hour).map(|all| ("% an hour", all)))
         .or_else(|| all(names, |Bandwidth(kilobits)| kilobits as f64 / 1000.0).map(|all| ("Mbit/s", all)))
 }
 

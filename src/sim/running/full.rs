@@ -3,8 +3,8 @@
 use knackmesh_protocol::time::Timestamp;
 use knackmesh_simulations::{
     plan::Full,
-    run::{Learning, Observed, QueryRow, Row, Run, Scraped, Spread},
-    traffic::Kind,
+    run::{Asked, Learning, Observed, QueryRow, Row, Run, Scraped, Searched, Spread},
+    traffic::{Count, Kind},
 };
 
 use super::{Engine, hex, seconds};
@@ -41,7 +41,7 @@ impl Engine for Run {
         record.manifest.attackers = u32::try_from(attackers).unwrap_or(u32::MAX);
         let Observed { publications, withdrawals, undone, .. } = *self.observed();
         record.manifest.orders = Some(Orders { publications, withdrawals, undone });
-        record.queries = self.observed().queries.iter().map(query_line).collect();
+        record.queries = self.observed().queries.iter().zip(self.searches()).map(query_line).collect();
         record.spreading = self.spread().iter().map(|row| spread_line(row, world.scenario.start)).collect();
         record.timeseries = self.observed().rows.iter().map(time_line).collect();
         let total = world.traffic_total();
@@ -70,7 +70,8 @@ impl Engine for Run {
     }
 }
 
-fn query_line(row: &QueryRow) -> QueryLine {
+fn query_line((row, searched): (&QueryRow, Searched)) -> QueryLine {
+    let bytes = |count: Count| matches!(row.asked, Asked::Answered | Asked::Open).then_some(count.bytes);
     QueryLine {
         at_s: seconds(row.at_ms),
         node: row.node,
@@ -86,6 +87,10 @@ fn query_line(row: &QueryRow) -> QueryLine {
         refused: row.refused,
         asked: row.asked_nodes,
         answered: row.answered_nodes,
+        ranked_recall: searched.ranked_recall(),
+        retrieval_bytes: bytes(searched.cost.retrieval),
+        look_up_bytes: bytes(searched.cost.look_ups),
+        presentation_bytes: bytes(searched.cost.presentations),
     }
 }
 

@@ -1,10 +1,12 @@
 //! What real nodes on one machine can do of what a plan may say.
 
+use knackmesh_protocol::limits::CELL_REPLICAS;
 use knackmesh_simulations::{
     latency::Latency,
     mesh::Gossip,
     overlay::{self, Bootstrap, Manner},
     plan::{File, Full},
+    scenario::Profiles,
 };
 
 use super::measured::SETTLED_MS;
@@ -29,7 +31,7 @@ pub fn check(file: &File) -> Result<(), Unfit> {
 }
 
 fn people(file: &Full) -> Option<String> {
-    let scenario = file.scenario(1);
+    let (scenario, parameters) = (file.scenario(1), file.parameters());
     let lines_keep_order = match &scenario.latency {
         Latency::Line { jitter_ms, .. }
         | Latency::Regions { jitter_ms, .. }
@@ -45,6 +47,12 @@ fn people(file: &Full) -> Option<String> {
         (!file.adversaries.is_empty(), "adversaries"),
         (file.churn.is_some() || !file.arrivals.is_empty() || !file.outages.is_empty(), "coming and going"),
         (!file.partitions.is_empty(), "partitions"),
+        (parameters.profiles != Profiles::Sample, "ESCO profiles"),
+        (
+            parameters.replication_factor.is_some_and(|factor| factor.get() != CELL_REPLICAS),
+            "another replication factor",
+        ),
+        (parameters.slow_permille > 0, "slow replicas"),
         (scenario.nat.behind_permille > 0 || !scenario.lines.is_empty(), "NAT, and lines of a bandwidth"),
         (scenario.loss_permille > 0 || scenario.dial_failing_permille > 0, "loss, and dials that fail"),
         (scenario.gossip == Gossip::Flood, "gossip that floods"),
@@ -92,6 +100,8 @@ mod tests {
             ("validation", "population.professionals=200", "more than 100 nodes"),
             ("validation", "network.loss=1 %", "loss"),
             ("validation", "network.latency.line.jitter=5 ms", "jitter"),
+            ("validation", "keeping.replication_factor=2", "replication factor"),
+            ("validation", "keeping.slow=10 %", "slow"),
             ("validation", "publications.0.at=1 s", "settled"),
             ("validation-look-ups", "population.nodes=60", "connected"),
             ("validation-look-ups", "network.loss=1 %", "loss"),

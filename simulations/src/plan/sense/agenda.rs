@@ -16,7 +16,9 @@ use crate::{
         units::{Duration, Rate},
         who::{Kind, Who},
     },
-    scenario::{START, Scenario},
+    population::Population,
+    scenario::{Profiles, START, Scenario},
+    streams::entry,
 };
 
 /// Most parts into which the network falls.
@@ -68,21 +70,34 @@ impl Agenda<'_> {
             super::within(&format!("{key}.top"), *top, 1, TOP_MAX)?;
             let refuse = |message| Senseless { key: format!("{key}.ask"), message };
             let asked: Ask = ask.parse().map_err(|e| refuse(format!("{e}")))?;
-            let most = self.scenario.skills;
+            let most = self.scenario.skills.min(vocabulary.skills().len());
             if asked.rank_max().is_some_and(|rank| rank as usize > most) {
                 return Err(refuse(format!("`{ask}`: only {most} skills are in use")));
             }
             self.together(&asked).map_err(|message| refuse(format!("`{ask}`: {message}")))?;
-            // Any skill does: whether it is a query does not depend on which.
-            let Some(any) = vocabulary.skills().first() else { continue };
-            parse(&asked.fill(|_| any.id.clone()), &vocabulary, START)
-                .map_err(|e| refuse(format!("`{ask}`: {e}")))?;
+            self.query(&asked, &vocabulary).map_err(|message| refuse(format!("`{ask}`: {message}")))?;
         }
         for (n, outage) in file.outages.iter().enumerate() {
             self.who(&format!("outages.{n}"), &outage.who)?;
             self.time(format!("outages.{n}.at"), outage.at)?;
         }
         self.partitions()
+    }
+
+    /// Whether it is a query once its gaps are filled. Any filling does.
+    fn query(&self, asked: &Ask, sample: &Vocabulary) -> Result<(), String> {
+        let parsed = match (self.file.stated().profiles, asked.job_gap(), sample.skills().first()) {
+            (Profiles::Esco, ..) => {
+                let population = Population::with(self.scenario, Profiles::Esco);
+                parse(&asked.draw(&population, &mut entry(0, "queries", 0)), &population.vocabulary, START)
+            }
+            (Profiles::Sample, Some(gap), _) => {
+                return Err(format!("{{{gap}}} needs `population.profiles = \"esco\"`"));
+            }
+            (Profiles::Sample, None, Some(any)) => parse(&asked.fill(|_| any.id.clone()), sample, START),
+            (Profiles::Sample, None, None) => return Ok(()),
+        };
+        parsed.map(drop).map_err(|error| error.to_string())
     }
 
     /// Whether there are as many skills of one occupation as are asked for.

@@ -2,7 +2,7 @@
 
 mod population;
 
-use knackmesh_protocol::limits::{CELL_SPLIT_ABOVE, SUMMARIES_MAX};
+use knackmesh_protocol::limits::{CELL_NODES_MAX, CELL_SPLIT_ABOVE, SUMMARIES_MAX};
 
 use super::{Refused, Senseless, agenda::Agenda, latency, permille, within};
 use crate::plan::{
@@ -40,6 +40,7 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
     within("keeping.summaries", file.keeping.summaries, 10, largest(SUMMARIES_MAX))?;
     within("keeping.split_above", file.keeping.split_above, 2, largest(CELL_SPLIT_ABOVE))?;
     within("keeping.merge_below", file.keeping.merge_below, 0, file.keeping.split_above / 2)?;
+    replicas(&file.keeping)?;
     if let Some(subnets) = file.aims.subnets {
         within("aims.subnets", subnets, 1, NODES_MAX)?;
     }
@@ -53,6 +54,10 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
         within("aims.sybils_a_half", file.aims.sybils_a_half.unwrap_or(NODES_MAX), 1, SYBILS_APART_MAX)?;
     }
     within("aims.flood_per_second", file.aims.flood_per_second, 0, 1000)?;
+    if let Some(headcount) = file.stated().headcount {
+        headcount.nodes.map_or(Ok(()), |nodes| within("population.nodes", nodes, 2, NODES_MAX))?;
+        headcount.resolve(&file.adversaries).map_err(|wrong| Senseless::new(wrong.key, wrong.message))?;
+    }
     for (key, count) in [
         ("population.employers", file.population.employers),
         ("population.professionals", file.population.professionals),
@@ -78,7 +83,15 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
     }
     let scenario = world::scenario(file, 0);
     let is_partial = matches!(file.keeping.replica, Replica::Cells | Replica::None);
-    within("population", scenario.nodes(), 2, if is_partial { NODES_MAX } else { REPLICAS_MAX })?;
+    if !is_partial && scenario.nodes() > REPLICAS_MAX {
+        let message = format!(
+            "{} is not from 2 to {REPLICAS_MAX}, the most nodes that may each keep everything: for more, set \
+             `keeping.replica = \"cells\"`",
+            scenario.nodes()
+        );
+        return Err(Senseless::new("population", message).into());
+    }
+    within("population", scenario.nodes(), 2, NODES_MAX)?;
     if scenario.victim >= scenario.employers.max(1) {
         let message = format!("there are {} employers, numbered from 0", scenario.employers);
         return Err(Senseless::new("aims.victim", message).into());
@@ -89,6 +102,22 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
 
 fn largest(bound: usize) -> u32 {
     u32::try_from(bound).unwrap_or(u32::MAX)
+}
+
+fn replicas(keeping: &full::Keeping) -> Result<(), Senseless> {
+    if let Some(factor) = keeping.replication_factor {
+        let key = "keeping.replication_factor";
+        within(key, factor, 1, largest(CELL_NODES_MAX))?;
+        if keeping.replica == Replica::None {
+            return Err(Senseless::new(key, "with `keeping.replica = \"none\"` no node stores a replica"));
+        }
+    }
+    match (keeping.slow, keeping.slow_by) {
+        (None, Some(_)) => {
+            Err(Senseless::new("keeping.slow_by", "no node is slow: set `keeping.slow`, a share"))
+        }
+        (slow, _) => slow.map_or(Ok(()), |slow| permille("keeping.slow", slow)),
+    }
 }
 
 fn network(file: &Full) -> Result<(), Senseless> {
@@ -125,7 +154,12 @@ fn churn(file: &Full) -> Result<(), Senseless> {
             return Err(Senseless::new(key, fault));
         }
     }
+    let has_rate = file.stated().churn_rate.is_some();
+    if has_rate && session.is_some() {
+        return Err(super::rate_and_session());
+    }
     let by_chance = [
+        ("rate", has_rate),
         ("session", session.is_some()),
         ("gap", gap.is_some()),
         ("share", share.is_some()),

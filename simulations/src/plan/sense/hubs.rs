@@ -5,6 +5,7 @@ use crate::{
     plan::full::{
         Aims, Churn, Full, Keeping, Metrics, Nat, Network, Population, Queries, a_hundred, a_skill,
     },
+    scenario::Profiles,
     streams::entry,
 };
 
@@ -13,8 +14,9 @@ pub(super) fn check(file: &Full) -> Result<(), Senseless> {
     let is_by_chance = |churn: &Churn| churn.trace.is_none() || churn.crashes != Churn::default().crashes;
     let unused = [
         ("population", file.population != Population { employers, professionals, ..Population::default() }),
+        ("population.profiles", file.stated().profiles != Profiles::Sample),
         ("network", file.network != Network::default()),
-        ("keeping", file.keeping != Keeping::default()),
+        ("keeping", file.keeping != Keeping { stated: file.stated(), ..Keeping::default() }),
         ("nat", file.nat != Nat::default()),
         ("lines", !file.lines.is_empty()),
         ("churn", file.churn.as_ref().is_some_and(is_by_chance)),

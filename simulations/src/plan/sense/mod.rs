@@ -131,6 +131,13 @@ fn complete_without_sweep(file: &mut File, lending: &Lending<'_>) -> Result<(), 
     }
 }
 
+fn rate_and_session() -> Senseless {
+    Senseless::new(
+        "churn.rate",
+        "`rate` and `session` both say how long a node stays: leave one of the two out",
+    )
+}
+
 /// A share that the engine can take.
 fn permille(key: impl Into<String>, share: Share) -> Result<(), Senseless> {
     if share.0.is_multiple_of(1000) {

@@ -2,6 +2,7 @@
 
 use super::{Senseless, latency, permille};
 use crate::plan::{
+    file::Lifetime,
     full::Uniform,
     overlay::{Latency, Overlay},
 };
@@ -13,6 +14,9 @@ pub(super) fn check(file: &Overlay) -> Result<(), Senseless> {
         permille("attack.share", attack.share)?;
     }
     if let Some(churn) = &file.churn {
+        if churn.rate.is_some_and(|rate| rate.session().unwrap_or(Lifetime::IPFS) != churn.session) {
+            return Err(super::rate_and_session());
+        }
         for (key, lifetime) in [("churn.session", churn.session), ("churn.absence", churn.absence)] {
             if let Some(fault) = lifetime.fault() {
                 return Err(Senseless::new(key, fault));

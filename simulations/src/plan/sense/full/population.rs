@@ -12,6 +12,7 @@ use crate::{
         full::{Full, Occupation},
         units::Share,
     },
+    scenario::Profiles,
 };
 
 /// Most occupations.
@@ -21,6 +22,10 @@ const SKILLS_MAX: usize = 100;
 
 pub(super) fn check(file: &Full) -> Result<(), Senseless> {
     levels(file)?;
+    if file.stated().profiles == Profiles::Esco && !file.population.occupations.is_empty() {
+        let message = "with `profiles = \"esco\"` people have ESCO's occupations: leave one of the two out";
+        return Err(Senseless::new("population.occupations", message));
+    }
     occupations(&file.population.occupations)
 }
 

@@ -1,0 +1,35 @@
+//! Which search a request or a lookup belongs to, so that a simulation can count the bytes of each search.
+
+use super::{
+    CommandId, LookUpId, Peer, Pending, RequestId,
+    look_ups::{LookUp, Near, UnderWay},
+};
+
+impl Peer {
+    /// The search that sent a request which has no response yet.
+    pub fn search_of_request(&self, request: RequestId) -> Option<CommandId> {
+        match &**self.pending.get(&request)? {
+            Pending::Find { search, .. } | Pending::Inquire { search, .. } => Some(*search),
+            Pending::Seek(asked) => Some(asked.search),
+            Pending::Withdraw { .. }
+            | Pending::Reconcile { .. }
+            | Pending::Fetch { .. }
+            | Pending::Give { .. }
+            | Pending::Place { .. }
+            | Pending::Host { .. }
+            | Pending::Told => None,
+        }
+    }
+
+    /// The search that began a lookup which has not ended.
+    pub fn search_of_look_up(&self, look_up: LookUpId) -> Option<CommandId> {
+        match self.look_ups.get(&look_up)? {
+            UnderWay::Near(Near { what, .. }) | UnderWay::Crowded { what, .. } => match what {
+                LookUp::Seek { search, .. } => Some(*search),
+                _ => None,
+            },
+            UnderWay::Beside(crowded) => self.search_of_look_up(*crowded),
+            UnderWay::Around => None,
+        }
+    }
+}

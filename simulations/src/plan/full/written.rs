@@ -1,0 +1,317 @@
+//! A scenario as its file has it, which serde and the schema read.
+//!
+//! [`Full`], [`Population`](super::Population) and [`Churn`](super::Churn) are built by struct literals in other crates, so they
+//! cannot gain fields. Their further keys are declared here, and travel in [`Stated`].
+
+use std::{borrow::Cow, collections::BTreeMap};
+
+use schemars::{JsonSchema, Schema, SchemaGenerator};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Aims, Amount, Arrival, Full, FullName, Keeping, Line, Metrics, Nat, Network, Occupation, Outage,
+    Partition, Publications, Queries, Withdrawals,
+    headcount::{Headcount, Professionals},
+};
+use crate::{
+    attacks::Attack,
+    plan::{
+        churn_rate::ChurnRate,
+        exponent::Exponent,
+        file::{Lifetime, Setting},
+        lent::{Attached, Stays},
+        units::{Duration, Share},
+    },
+    scenario::Profiles,
+};
+
+/// The keys of a file for which the public structs have no field.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(in crate::plan) struct Stated {
+    /// `None` where the numbers of employers and professionals say it all.
+    pub headcount: Option<Headcount>,
+    pub profiles: Profiles,
+    pub churn_rate: Option<ChurnRate>,
+}
+
+/// The program's own peers, unchanged, over a modelled network; every promise is checked.
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, expecting = "a scenario")]
+pub(super) struct Written {
+    /// What the scenario shows, in one line.
+    title: String,
+    /// Says that this is the grammar.
+    #[serde(default)]
+    fidelity: FullName,
+    /// How long the run lasts, in the world's time.
+    duration: Duration,
+    /// Who is there.
+    #[serde(default)]
+    population: Population,
+    /// How they are connected.
+    #[serde(default)]
+    network: Network,
+    /// How much each node keeps of what is published.
+    #[serde(default)]
+    keeping: Keeping,
+    /// Who is behind a NAT.
+    #[serde(default)]
+    nat: Nat,
+    /// Kinds of lines; none is no limit of bandwidth.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<Line>,
+    /// How nodes come and go by themselves.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    churn: Option<Churn>,
+    /// How many nodes attack, by attack: a number, or a share of `population.nodes`, or without that of the honest nodes.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    adversaries: BTreeMap<Attack, Amount>,
+    /// What attackers are told.
+    #[serde(default)]
+    aims: Aims,
+    /// Who starts later than the others.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    arrivals: Vec<Arrival>,
+    /// Who publishes, and when.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    publications: Vec<Publications>,
+    /// Who withdraws, and when.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    withdrawals: Vec<Withdrawals>,
+    /// Who searches, when, and for what.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    queries: Vec<Queries>,
+    /// Who crashes, and for how long.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    outages: Vec<Outage>,
+    /// When the network falls apart, and when it heals.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    partitions: Vec<Partition>,
+    /// What is measured.
+    #[serde(default)]
+    metrics: Metrics,
+    /// Which keys `knack sim sweep` varies, and over which values: each with each.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    sweep: BTreeMap<String, Vec<Setting>>,
+}
+
+/// Who is there.
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+struct Population {
+    /// All nodes, adversaries included. Employers are the rest, or professionals if only `employers` is set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    nodes: Option<u32>,
+    /// Nodes whose people only search; 20 without `nodes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    employers: Option<u32>,
+    /// Nodes whose people hold credentials: a number, or a share of `nodes`; 100 if nothing else decides it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    professionals: Option<Professionals>,
+    /// What people publish.
+    #[serde(skip_serializing_if = "is_sample")]
+    profiles: Profiles,
+    /// Signers of credentials; employers recognise all of them but the last.
+    issuers: u32,
+    /// How many skills are drawn by Zipf's law: the commonest of the embedded vocabulary.
+    skills: u32,
+    /// The exponent of that law, from 0 to 4 in steps of 0.001: with 0 each skill is as common as another. ESCO's occupations
+    /// follow it too.
+    zipf: Exponent,
+    /// How many credentials are of level 1, 2, 3, 4 and 5, in steps of 0.1 %, together all of them; without it as many of one
+    /// level as of another.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    levels: Option<[Share; 5]>,
+    /// People whose skills go together; all others have theirs by Zipf's law.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    occupations: Vec<Occupation>,
+    /// Every so many professionals decide on each inquiry themselves, the others present to anyone; 0 is none.
+    ask_every: u32,
+}
+
+/// How nodes come and go by themselves: by chance, or as a trace says.
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+struct Churn {
+    /// A file of stays, comma-separated under the header `node,start,stop`: a node is its number, employers first, and times are
+    /// seconds or have their unit; no `stop` is to the end. A node that occurs runs in its stays only; the others stay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    trace: Option<Attached<Stays>>,
+    /// The share of the running nodes that leave within a unit of time, instead of `session`. Sessions are then exponential.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    rate: Option<ChurnRate>,
+    /// How long a node stays; without it as measured in IPFS, Weibull with shape 0.61 and scale 3.7 h.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    session: Option<Lifetime>,
+    /// How long it stays away; without it an hour on average.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gap: Option<Lifetime>,
+    /// Honest nodes that come and go at all, in steps of 0.1 %; without it all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    share: Option<Share>,
+    /// Departures that are crashes, which neighbours notice by silence; the others say goodbye.
+    crashes: Share,
+    /// Nobody leaves earlier.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from: Option<Duration>,
+}
+
+fn is_sample(profiles: &Profiles) -> bool {
+    *profiles == Profiles::Sample
+}
+
+impl Population {
+    fn of(population: super::Population, stated: Stated) -> Self {
+        let super::Population {
+            employers,
+            professionals,
+            issuers,
+            skills,
+            zipf,
+            levels,
+            occupations,
+            ask_every,
+        } = population;
+        let Headcount { nodes, employers, professionals } = stated.headcount.unwrap_or(Headcount {
+            nodes: None,
+            employers: Some(employers),
+            professionals: Some(Professionals::Number(professionals)),
+        });
+        let profiles = stated.profiles;
+        Population {
+            nodes,
+            employers,
+            professionals,
+            profiles,
+            issuers,
+            skills,
+            zipf,
+            levels,
+            occupations,
+            ask_every,
+        }
+    }
+
+    fn split(self, adversaries: &BTreeMap<Attack, Amount>) -> (super::Population, Stated) {
+        let Population {
+            nodes,
+            employers,
+            professionals,
+            profiles,
+            issuers,
+            skills,
+            zipf,
+            levels,
+            occupations,
+            ask_every,
+        } = self;
+        let headcount = Headcount { nodes, employers, professionals };
+        // A plan refuses a contradiction, with its place in the file.
+        let resolved = headcount.resolve(adversaries).ok();
+        let headcount = (nodes.is_some() || resolved.is_none()).then_some(headcount);
+        let (employers, professionals) = resolved.unwrap_or_default();
+        (
+            super::Population {
+                employers,
+                professionals,
+                issuers,
+                skills,
+                zipf,
+                levels,
+                occupations,
+                ask_every,
+            },
+            Stated { headcount, profiles, churn_rate: None },
+        )
+    }
+}
+
+impl Default for Population {
+    fn default() -> Self {
+        let usual = Population::of(super::Population::default(), Stated::default());
+        Population { employers: None, professionals: None, ..usual }
+    }
+}
+
+impl Churn {
+    fn of(churn: super::Churn, rate: Option<ChurnRate>) -> Self {
+        let super::Churn { trace, session, gap, share, crashes, from } = churn;
+        Churn { trace, rate, session, gap, share, crashes, from }
+    }
+
+    fn without_rate(self) -> super::Churn {
+        let Churn { trace, rate: _, session, gap, share, crashes, from } = self;
+        super::Churn { trace, session, gap, share, crashes, from }
+    }
+}
+
+impl Default for Churn {
+    fn default() -> Self {
+        Churn::of(super::Churn::default(), None)
+    }
+}
+
+impl From<Written> for Full {
+    fn from(file: Written) -> Self {
+        let (population, stated) = file.population.split(&file.adversaries);
+        let stated = Stated { churn_rate: file.churn.as_ref().and_then(|churn| churn.rate), ..stated };
+        Full {
+            title: file.title,
+            fidelity: file.fidelity,
+            duration: file.duration,
+            population,
+            network: file.network,
+            keeping: Keeping { stated, ..file.keeping },
+            nat: file.nat,
+            lines: file.lines,
+            churn: file.churn.map(Churn::without_rate),
+            adversaries: file.adversaries,
+            aims: file.aims,
+            arrivals: file.arrivals,
+            publications: file.publications,
+            withdrawals: file.withdrawals,
+            queries: file.queries,
+            outages: file.outages,
+            partitions: file.partitions,
+            metrics: file.metrics,
+            sweep: file.sweep,
+        }
+    }
+}
+
+impl From<Full> for Written {
+    fn from(file: Full) -> Self {
+        let stated = file.stated();
+        Written {
+            title: file.title,
+            fidelity: file.fidelity,
+            duration: file.duration,
+            population: Population::of(file.population, stated),
+            network: file.network,
+            keeping: file.keeping,
+            nat: file.nat,
+            lines: file.lines,
+            churn: file.churn.map(|churn| Churn::of(churn, stated.churn_rate)),
+            adversaries: file.adversaries,
+            aims: file.aims,
+            arrivals: file.arrivals,
+            publications: file.publications,
+            withdrawals: file.withdrawals,
+            queries: file.queries,
+            outages: file.outages,
+            partitions: file.partitions,
+            metrics: file.metrics,
+            sweep: file.sweep,
+        }
+    }
+}
+
+impl JsonSchema for Full {
+    fn schema_name() -> Cow<'static, str> {
+        "Full".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        Written::json_schema(generator)
+    }
+}
