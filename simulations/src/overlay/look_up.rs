@@ -100,7 +100,9 @@ impl LookUp {
     pub fn new(settings: &Settings, draws: Draws) -> Self {
         let Settings { k, alpha, paths, manner, .. } = *settings;
         let [k, alpha, paths] = [k, alpha, paths].map(|n| n as usize);
-        let remembered = REMEMBERED_PER_K * known_at_first(manner, k);
+        // In Kademlia's manner each other path takes up to `k` contacts away, which stay listed as failed.
+        let taken = if manner == Manner::Kademlia { (paths - 1) * k } else { 0 };
+        let remembered = REMEMBERED_PER_K * known_at_first(manner, k) + taken;
         let width = if manner == Manner::Libp2p { k.max(alpha) } else { alpha };
         let idle = Slot { serial: 0, node: 0, sent_ms: 0, hops: 0, busy: false };
         Self {
@@ -195,6 +197,14 @@ impl LookUp {
     /// Where the answer to the request of a slot is written while it travels.
     pub fn answer(&mut self, slot: usize) -> &mut Vec<u32> {
         &mut self.answers[slot]
+    }
+
+    /// Whether the path of a slot does not know a node yet, and could use it. In Kademlia's manner a node that
+    /// another path asked is of no use; in libp2p's it counts on every path.
+    pub fn is_news(&self, slot: usize, id: u64) -> bool {
+        let (path, distance) = (slot / self.width, id ^ self.key);
+        known(&self.paths[path], distance).is_none()
+            && (self.manner == Manner::Libp2p || self.elsewhere(path, distance).is_none())
     }
 
     /// The answer of a slot arrives.

@@ -117,24 +117,25 @@ impl Nodes {
         self.attackers.len() as u32
     }
 
-    /// The `count` attackers nearest to a key, in no order.
-    pub fn attackers_near(&self, key: u64, count: usize, out: &mut Vec<u32>) {
-        // The longest prefix of the key that so many attackers share holds the nearest; the rest of that range is cut off.
-        let (mut from, mut to) = (0, self.attackers.len());
-        for bits in 0..64 {
-            let one = key << bits >> 63;
-            let within = &self.attackers[from..to];
-            let middle = from + within.partition_point(|node| self.id(*node) << bits >> 63 == 0);
-            let half = if one == 1 { middle..to } else { from..middle };
-            if half.len() < count {
-                break;
+    /// The `count` attackers nearest to a key among those whose identifiers are `wanted`, nearest first.
+    pub fn attackers_near(&self, key: u64, count: usize, wanted: impl Fn(u64) -> bool) -> Vec<u32> {
+        let mut near = Vec::with_capacity(count);
+        // Ranges of attackers that share a prefix of so many bits, the nearest on top.
+        let mut ranges = vec![(self.attackers.as_slice(), 0)];
+        while near.len() < count
+            && let Some((range, bits)) = ranges.pop()
+        {
+            if range.len() <= 1 {
+                near.extend(range.iter().filter(|node| wanted(self.id(**node))));
+                continue;
             }
-            (from, to) = (half.start, half.end);
+            // Identifiers differ, so a range of two or more shares fewer than 64 bits.
+            let bit = |id: u64| id << bits >> 63;
+            let (zeros, ones) = range.split_at(range.partition_point(|node| bit(self.id(*node)) == 0));
+            let (nearer, further) = if bit(key) == 0 { (zeros, ones) } else { (ones, zeros) };
+            ranges.extend([(further, bits + 1), (nearer, bits + 1)]);
         }
-        let start = out.len();
-        out.extend_from_slice(&self.attackers[from..to]);
-        out[start..].sort_unstable_by_key(|node| self.id(*node) ^ key);
-        out.truncate(start + count);
+        near
     }
 
     /// Bytes held.
@@ -156,14 +157,14 @@ mod tests {
         let nodes = Nodes::new(&Settings { nodes: 1000, attack, ..Settings::default() }, 1);
         assert!((150..250).contains(&nodes.attackers.len()));
         let mut draws = Purpose::new(1, "keys").of(0);
-        for count in [1, 20, 500] {
+        for (count, one_in) in [(1, 1), (20, 1), (500, 1), (20, 3), (500, 3)] {
             let key = draws.bits();
+            let wanted = |id: u64| id.is_multiple_of(one_in);
             let mut expected = nodes.attackers.clone();
+            expected.retain(|node| wanted(nodes.id(*node)));
             expected.sort_unstable_by_key(|node| nodes.id(*node) ^ key);
             expected.truncate(count);
-            let mut found = Vec::new();
-            nodes.attackers_near(key, count, &mut found);
-            assert_eq!(found, expected);
+            assert_eq!(nodes.attackers_near(key, count, wanted), expected);
         }
     }
 

@@ -366,13 +366,15 @@ impl Run {
             return;
         }
         if waits {
+            let count = self.settings.k as usize;
+            // Naming an attacker that the path already has, or may not ask, would displace no honest contact.
+            let is_news = |id| look_up.is_news(slot.into(), id);
+            let accomplices = attack.map(|_| self.nodes.attackers_near(key, count, is_news));
             let answer = look_up.answer(slot.into());
             answer.clear();
-            if attack.is_some() {
-                self.nodes.attackers_near(key, self.settings.k as usize, answer);
-            } else {
-                let count = self.settings.k as usize;
-                self.tables.nearest(&self.nodes, to, key, from, count, answer);
+            match accomplices {
+                Some(accomplices) => answer.extend(accomplices),
+                None => self.tables.nearest(&self.nodes, to, key, from, count, answer),
             }
             self.messages.contacts += answer.len() as u64;
         }

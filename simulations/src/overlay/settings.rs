@@ -63,7 +63,7 @@ pub enum Manner {
     #[default]
     Kademlia,
     /// As rust-libp2p does it, which the node uses: up to `alpha` at once of all that it knows, up to `k` once as many as `alpha` answers
-    /// in a row brought nobody among the `k` nearest; over when `k` have answered and nobody nearer is asked. It has one path.
+    /// in a row brought nobody among the `k` nearest; over when `k` have answered and nobody nearer is asked.
     Libp2p,
 }
 
@@ -129,7 +129,8 @@ pub struct Attack {
 pub enum Behaviour {
     /// They do not answer.
     Drop,
-    /// They answer with the `k` attackers nearest to the key, and only those.
+    /// They collude: each answers with the `k` attackers nearest to the key that the asking path does not know yet and
+    /// could use.
     Eclipse,
 }
 

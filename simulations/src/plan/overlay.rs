@@ -108,7 +108,7 @@ impl Default for Kademlia {
 pub enum Manner {
     /// Up to `alpha` at once of the `k` nearest; over when all of these have answered.
     Kademlia,
-    /// As rust-libp2p, and so the node, does it: up to `k` at once when answers get no nearer. With one path.
+    /// As rust-libp2p, and so the node, does it: up to `k` at once when answers get no nearer.
     Libp2p,
 }
 
@@ -266,7 +266,7 @@ pub struct Attack {
 pub enum Behaviour {
     /// They do not answer.
     Drop,
-    /// They answer with the attackers nearest to the key, and only those.
+    /// They collude: each answers with the attackers nearest to the key that the asking path does not know yet and could use.
     Eclipse,
 }
 

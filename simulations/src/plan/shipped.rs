@@ -48,6 +48,7 @@ shipped![
     "adverts",
     "kademlia-lookups",
     "kademlia-churn",
+    "kademlia-paths",
     "validation",
     "validation-look-ups",
     "kademlia-regions",

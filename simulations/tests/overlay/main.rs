@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod collusion;
 mod determinism;
 mod faults;
 mod figures;
