@@ -66,6 +66,7 @@ pub mod follow_up;
 
 pub mod notice;
 pub mod pickup;
+pub mod retrieval;
 
 pub mod hub;
 pub mod peer;

@@ -24,6 +24,8 @@ mod lexer;
 mod matching;
 mod parser;
 mod places;
+mod reach;
+mod shard_order;
 mod simplify;
 mod words;
 
@@ -31,6 +33,7 @@ pub use error::{QueryError, QueryErrorKind};
 pub use job::Job;
 pub use matching::{ClaimFacts, Profile};
 pub use parser::{Parsed, parse};
+pub(crate) use reach::Shards;
 pub use words::{NotWords, Words};
 
 /// Skills of an occupation whose cells are asked.

@@ -7,10 +7,12 @@ use std::{
 
 use knackmesh_protocol::{
     consent::Present,
+    extension,
     id::Id,
     key::PublicKey,
-    message::{Envelope, Item, Request, Response},
+    message::{Envelope, Item, Leads, Request, Response},
     peer::{Change, Output},
+    retrieval::{self, GetSummaries, Rank},
     signed::Signed,
     skill::SkillId,
     summary::Summary,
@@ -121,9 +123,15 @@ enum Summaries {
     Many(Vec<Option<Id>>),
 }
 
+impl Summaries {
+    fn of(envelopes: &[Envelope], memo: &Memo) -> Self {
+        Summaries::Many(envelopes.iter().map(|Envelope(bytes)| Some(memo.lead(bytes)?.id())).collect())
+    }
+}
+
 /// The parts of what is said that checks look at.
 pub enum What<'a> {
-    /// Nothing about anybody.
+    /// Nothing that checks look at, apart from [`Said::summaries`].
     Nothing,
     /// An item.
     Item(Cow<'a, Item>),
@@ -138,6 +146,9 @@ pub enum What<'a> {
 impl<'a> Said<'a> {
     /// Decodes an output.
     pub fn of(output: &'a Output, memo: &Memo) -> Self {
+        if let Some(said) = Said::of_retrieval(output, memo) {
+            return said;
+        }
         let what = What::of(output, memo);
         let of_item = |item: &Item| matches!(item, Item::Summary(_)).then(|| Some(item.id()));
         let summaries = match &what {
@@ -145,13 +156,29 @@ impl<'a> Said<'a> {
             What::Response(Response::Items(items)) => {
                 Summaries::Many(items.iter().filter_map(of_item).collect())
             }
-            What::Response(Response::Leads(leads)) => {
-                let ids = leads.summaries.iter().map(|Envelope(bytes)| Some(memo.lead(bytes)?.id()));
-                Summaries::Many(ids.collect())
-            }
+            What::Response(Response::Leads(Leads { summaries, .. })) => Summaries::of(summaries, memo),
             _ => Summaries::Many(Vec::new()),
         };
         Said { what, summaries }
+    }
+
+    /// A legal message of ranked retrieval. Checks see the summaries that it names or carries.
+    fn of_retrieval(output: &Output, memo: &Memo) -> Option<Self> {
+        let summaries = match output {
+            Output::Send { bytes, .. } if retrieval::is_request(bytes) => {
+                let envelope = extension::Envelope::decode(bytes).ok()?;
+                envelope.open::<Rank>().map(drop).or_else(|| envelope.open::<GetSummaries>().map(drop))?;
+                Summaries::Many(Vec::new())
+            }
+            Output::Respond { bytes, .. } if extension::Envelope::is_one(bytes) => {
+                match extension::read_response::<Rank>(bytes) {
+                    Ok(ranking) => Summaries::Many(ranking.best.iter().map(|entry| Some(entry.0)).collect()),
+                    Err(_) => Summaries::of(&extension::read_response::<GetSummaries>(bytes).ok()?, memo),
+                }
+            }
+            _ => return None,
+        };
+        Some(Said { what: What::Nothing, summaries })
     }
 
     /// What is for another peer to read, as it was decoded.
@@ -182,10 +209,7 @@ impl<'a> What<'a> {
                 let read = memo.read(bytes).map_or_else(|| Item::decode(bytes), Ok);
                 read.map_or_else(What::Illegal, |item| What::Item(Cow::Owned(item)))
             }
-            Output::Send { bytes, .. } => {
-                let known = |bytes: &[u8]| memo.read(bytes);
-                Request::decode_knowing(bytes, known).map_or_else(What::Illegal, What::Request)
-            }
+            Output::Send { bytes, .. } => memo.sends(bytes).map_or_else(What::Illegal, What::Request),
             Output::Respond { bytes, .. } => {
                 let known = |bytes: &[u8]| memo.read(bytes);
                 Response::decode_knowing(bytes, known).map_or_else(What::Illegal, What::Response)

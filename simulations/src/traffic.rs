@@ -2,7 +2,7 @@
 //!
 //! Bytes are those of the messages themselves. What carries them (framing, encryption, acknowledgements) is left out.
 
-use knackmesh_protocol::message::Item;
+use knackmesh_protocol::{message::Item, retrieval};
 
 /// What a message is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,6 +75,9 @@ impl Kind {
 
     /// The kind of a request, by the name that it begins with, so that nothing is decoded for it.
     pub fn of_request(bytes: &[u8]) -> Self {
+        if retrieval::is_request(bytes) {
+            return Kind::Search;
+        }
         // A map of one entry: a byte for the map, one for the length of the text, the text.
         let named = |name: &&str| bytes.get(2..).is_some_and(|rest| rest.starts_with(name.as_bytes()));
         let kinds = [

@@ -4,6 +4,7 @@ use knackmesh_protocol::{
     extension::Envelope,
     log::rumour,
     peer::{ChannelId, Failure, GossipId, Input, LookUpId, RequestId},
+    retrieval,
 };
 use tracing::{debug, info, warn};
 
@@ -49,7 +50,9 @@ impl Node {
                 self.gossip.insert(id, message);
                 Input::Gossip { message: id, from, topic, bytes }
             }
-            network::Event::Request { from, reply, bytes } if Envelope::is_one(&bytes) => {
+            network::Event::Request { from, reply, bytes }
+                if Envelope::is_one(&bytes) && !retrieval::is_request(&bytes) =>
+            {
                 return self.answer_extension(&from, reply, &bytes).await;
             }
             network::Event::Request { from, reply, bytes } => {

@@ -10,7 +10,7 @@ const STEP_BYTES: usize = 32 * 1024;
 
 /// What stands around the compressed blocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Wrapping {
+pub(crate) enum Wrapping {
     /// Nothing: blocks as GZIP holds them between its own header and trailer.
     None,
     /// The header and checksum of zlib (RFC 1950), as PNG has it.
@@ -19,7 +19,7 @@ pub(super) enum Wrapping {
 
 /// Why bytes were not expanded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum InflateError {
+pub(crate) enum InflateError {
     /// They are no such stream, or end before it does.
     Corrupt,
     /// They expand to more than allowed.
@@ -28,7 +28,7 @@ pub(super) enum InflateError {
 
 /// What the stream at the beginning of `compressed` expands to, at most `max` bytes, and how many bytes of
 /// `compressed` it takes.
-pub(super) fn inflate(
+pub(crate) fn inflate(
     compressed: &[u8],
     wrapping: Wrapping,
     max: usize,

@@ -40,7 +40,7 @@ pub mod verifier;
 pub mod xml;
 
 mod aside;
-mod inflate;
+pub(crate) mod inflate;
 mod jwt;
 mod related_resource;
 mod sd_jwt;

@@ -16,6 +16,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     super::replies::DECLARED,
     super::pickups::DECLARED,
     super::hubs::DECLARED,
+    super::retrieval::DECLARED,
 ];
 
 const fn count(topics: &[&[(&str, u64)]]) -> usize {

@@ -10,7 +10,8 @@ impl Peer {
     pub fn search_of_request(&self, request: RequestId) -> Option<CommandId> {
         match &**self.pending.get(&request)? {
             Pending::Find { search, .. } | Pending::Inquire { search, .. } => Some(*search),
-            Pending::Seek(asked) => Some(asked.search),
+            Pending::Summaries { search, .. } => Some(*search),
+            Pending::Seek(asked) | Pending::Rank(asked) => Some(asked.search),
             Pending::Withdraw { .. }
             | Pending::Reconcile { .. }
             | Pending::Fetch { .. }

@@ -23,6 +23,7 @@ mod contact;
 mod coverage;
 mod crowding;
 mod disclosure;
+mod header;
 mod hosting;
 mod hosting_cells;
 mod inbox;
@@ -56,6 +57,7 @@ pub use clocks::ClockDifference;
 pub use contact::{Contact, Group, LookUpId, Reach, place_in_table};
 pub use coverage::{CellCoverage, Coverage};
 pub use disclosure::Answering;
+pub use header::SummaryHeader;
 pub(crate) use hosting::party_of;
 pub use lent::{Index, Lent, Nominated, Wallet};
 pub use names::{ChannelId, CommandId, GossipId, Identity, RequestId};
@@ -94,6 +96,7 @@ use crate::{
     limits::{CELL_TEND_MS, RECONCILE_SUMMARIES_PER_REQUEST, STORED_PER_REQUEST},
     log::call::Call,
     message::{Item, Refusal, Replica, Request, Response},
+    retrieval,
     summary::{Content, Opening},
     time::Timestamp,
 };
@@ -344,6 +347,11 @@ enum Pending {
         cells: Vec<Cell>,
     },
     Seek(Asked),
+    Rank(Asked),
+    Summaries {
+        search: CommandId,
+        fetch: usize,
+    },
     /// A node was told what replaces something that it keeps; nothing follows from its answer.
     Told,
 }
@@ -564,6 +572,9 @@ impl Peer {
         if !self.budgets.take(from, 1, now) {
             return respond(Response::Refused(Refusal::Busy));
         }
+        if retrieval::is_request(bytes) {
+            return Output::Respond { channel, bytes: self.answer_retrieval(now, bytes, lent) };
+        }
         let request = lent.request(bytes);
         if let Ok(request) = &request
             && let Some(response) = self.screen(now, from, channel, request, lent)
@@ -612,19 +623,24 @@ impl Peer {
         lent: &Lent<'_>,
     ) {
         let Some(pending) = self.pending.remove(&request) else { return };
-        let response = result.and_then(|bytes| lent.response(&bytes).map_err(|_| Failure::Unreachable));
+        let response = || {
+            let bytes = result.as_ref().map_err(|failure| *failure)?;
+            lent.response(bytes).map_err(|_| Failure::Unreachable)
+        };
         match *pending {
-            Pending::Find { search, node } => self.leads(now, search, &node, response, lent),
-            Pending::Inquire { search, view } => self.answered(now, search, view, response, lent),
+            Pending::Find { search, node } => self.leads(now, search, &node, response(), lent),
+            Pending::Inquire { search, view } => self.answered(now, search, view, response(), lent),
             Pending::Withdraw { command, to, tombstone } => {
-                self.acknowledged(now, command, &to, tombstone, response);
+                self.acknowledged(now, command, &to, tombstone, response());
             }
-            Pending::Reconcile { with } => self.compared(now, with, request, response, lent),
-            Pending::Fetch { with } => self.fetched(now, with, request, response, lent),
-            Pending::Give { with } => self.given(now, with, request, response, lent),
-            Pending::Place { to, cells, item } => self.stored(now, &to, &cells, item, response),
-            Pending::Host { to, cells } => self.batch_stored(now, &to, &cells, response),
-            Pending::Seek(asked) => self.sought(now, asked, response, lent),
+            Pending::Reconcile { with } => self.compared(now, with, request, response(), lent),
+            Pending::Fetch { with } => self.fetched(now, with, request, response(), lent),
+            Pending::Give { with } => self.given(now, with, request, response(), lent),
+            Pending::Place { to, cells, item } => self.stored(now, &to, &cells, item, response()),
+            Pending::Host { to, cells } => self.batch_stored(now, &to, &cells, response()),
+            Pending::Seek(asked) => self.sought(now, asked, response(), lent),
+            Pending::Rank(asked) => self.ranked(now, asked, result, lent),
+            Pending::Summaries { search, fetch } => self.take_summaries(now, search, fetch, result, lent),
             Pending::Told => {}
         }
     }
@@ -647,10 +663,14 @@ impl Peer {
     }
 
     fn send(&mut self, to: NodeId, request: &Request, pending: Pending) -> RequestId {
+        self.send_bytes(to, request.encode(), pending)
+    }
+
+    fn send_bytes(&mut self, to: NodeId, bytes: Vec<u8>, pending: Pending) -> RequestId {
         let id = RequestId(self.next_request);
         self.next_request += 1;
         self.pending.insert(id, Box::new(pending));
-        self.outputs.push(Output::Send { request: id, to, bytes: request.encode() });
+        self.outputs.push(Output::Send { request: id, to, bytes });
         id
     }
 

@@ -5,9 +5,19 @@
 //! more, it is asked for them. Where nodes crowd around a half, more are asked, beside them. A node that
 //! refuses is replaced by the next nearest at once, one that is silent after [`HEDGE_MS`]. Where a cell is split, its parts are
 //! asked too: first those that both halves name, then those of one alone, within [`SEARCH_CELLS_MAX`] cells.
+//!
+//! Replicas answer with whole summaries, or, for a job or a collection, with ids and scores ([`ranked`]).
+
+mod offers;
+mod probe;
+mod ranked;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use self::{
+    probe::{Answer, Probe, Witness, less_informed},
+    ranked::Ranked,
+};
 use super::{
     CommandId, Contact, Failure, Lent, Peer, Pending,
     contact::Reach,
@@ -18,11 +28,9 @@ use super::{
 };
 use crate::{
     cell::{Cell, Epoch, Half, Path},
-    key::PublicKey,
-    limits::{
-        CROWD_ANSWERS, CROWD_TRIES_MAX, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX, SEARCH_TRIES_MAX,
-    },
-    message::{Leads, Replica, Request, Response},
+    id::NodeId,
+    limits::{CROWD_ANSWERS, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX},
+    message::{Replica, Request, Response},
     skill::SkillId,
     time::Timestamp,
 };
@@ -34,9 +42,24 @@ pub(super) const HEDGE_MS: u64 = 1000;
 #[derive(Default)]
 pub(super) struct Routes {
     known: BTreeMap<Cell, (Timestamp, Neighbourhood)>,
+    /// Nodes that did not understand the request for a ranking, and until when they are asked for whole summaries.
+    unranked: BTreeMap<NodeId, Timestamp>,
 }
 
 impl Routes {
+    fn note_unranked(&mut self, node: NodeId, now: Timestamp) {
+        if self.unranked.len() >= ROUTES_MAX {
+            self.unranked.retain(|_, until| now < *until);
+        }
+        if self.unranked.len() < ROUTES_MAX {
+            self.unranked.insert(node, now.plus_ms(ROUTE_MS));
+        }
+    }
+
+    fn ranks(&self, node: &NodeId, now: Timestamp) -> bool {
+        self.unranked.get(node).is_none_or(|until| *until <= now)
+    }
+
     fn learn(&mut self, cell: &Cell, found: Neighbourhood, now: Timestamp) {
         if self.known.len() >= ROUTES_MAX {
             self.known.retain(|_, (until, _)| now < *until);
@@ -62,6 +85,10 @@ pub(super) struct Routing {
     country: Option<String>,
     /// Nothing but filters of claims is left of a query, or the node keeps everything.
     is_used: bool,
+    /// `Some` where replicas are asked for rankings.
+    ranked: Option<Ranked>,
+    /// Requests for the summaries that they named.
+    fetches: usize,
 }
 
 /// A request about one half of a cell.
@@ -72,103 +99,48 @@ pub(super) struct Asked {
     contact: Contact,
     /// How many of its leads were had before.
     skip: u16,
-    /// It is to say how many match, and to name nobody.
+    /// It cross-checks another node: by how many match, or by a short ranking.
     is_witness: bool,
+    sent: Timestamp,
 }
 
-/// One half of a cell that is asked.
-struct Probe {
-    cell: Cell,
-    candidates: VecDeque<Contact>,
-    /// How many are to answer; more than one where nodes crowd around it.
-    wanted: usize,
-    crowd: Crowd,
-    witness: Witness,
-    /// How many witnesses were asked.
-    witnesses: usize,
-    /// The candidates were remembered from another search, and may be gone.
-    from_memory: bool,
-    /// Who was asked and has not answered, and when the next one is asked as well.
-    asked: Vec<(Contact, Timestamp)>,
-    tries: usize,
-    answers: Vec<Answer>,
-    is_over: bool,
-    /// It was asked again since its answer differed from the other half's.
-    is_compared: bool,
-}
-
-/// Another node that is to keep the cell, beside the one whose answer is taken.
-enum Witness {
-    /// None was asked, or it said nothing, or no more than the other.
-    None,
-    /// It has not answered, and is waited for so long.
-    Asked(Timestamp),
-    /// How many it would name.
-    Says(Contact, usize),
-}
-
-struct Answer {
-    contact: Contact,
-    count: u32,
-    parts: Vec<Path>,
-    matched: usize,
-    views: BTreeSet<PublicKey>,
-}
-
-/// What one half says of its cell: one node, or all that answered where nodes crowd.
-struct Word<'a> {
-    count: u32,
-    matched: usize,
-    views: BTreeSet<&'a PublicKey>,
-}
-
-impl Probe {
-    fn is_crowded(&self) -> bool {
-        self.wanted > 1
-    }
-
-    fn tries_max(&self) -> usize {
-        if self.is_crowded() { CROWD_TRIES_MAX } else { SEARCH_TRIES_MAX }
-    }
-
-    /// What was said before the halves were compared.
-    fn first_word(&self) -> Option<Word<'_>> {
-        Word::of(if self.is_crowded() { &self.answers } else { self.answers.get(..1)? })
-    }
-
-    /// What was said last.
-    fn last_word(&self) -> Option<Word<'_>> {
-        let from = if self.is_crowded() { 0 } else { self.answers.len().checked_sub(1)? };
-        Word::of(self.answers.get(from..)?)
-    }
-
-    /// Whether it is over, and its witness has been heard or was waited for.
-    fn is_settled(&self) -> bool {
-        self.is_over && !matches!(self.witness, Witness::Asked(_))
-    }
-
-    fn witness_until(&self) -> Option<Timestamp> {
-        match self.witness {
-            Witness::Asked(until) => Some(until),
-            Witness::None | Witness::Says(..) => None,
-        }
-    }
-
-    fn wait_until(&self) -> Option<Timestamp> {
-        let waits = !self.is_over && !self.candidates.is_empty() && self.tries < self.tries_max();
-        self.asked.iter().map(|(_, until)| *until).max().filter(|_| waits)
+impl Asked {
+    fn new(now: Timestamp, search: CommandId, probe: usize, contact: Contact) -> Self {
+        Asked { search, probe, contact, skip: 0, is_witness: false, sent: now }
     }
 }
 
 impl Routing {
-    /// Whether no cell can still answer.
+    /// Whether nothing more is to come from cells.
     pub fn is_over(&self) -> bool {
+        let is_heard = self.is_heard();
+        self.ranked.as_ref().map_or(is_heard, |ranked| ranked.is_over(is_heard))
+    }
+
+    /// Whether no cell that was asked can still answer.
+    fn is_heard(&self) -> bool {
         self.probes.iter().all(Probe::is_settled)
+    }
+
+    /// Stops waiting for rankings; false where none are asked for, or that was done before.
+    pub fn close(&mut self) -> bool {
+        self.ranked.as_mut().is_some_and(Ranked::close)
+    }
+
+    /// Whether only summaries that rankings named are awaited.
+    pub fn is_closing(&self) -> bool {
+        self.ranked.as_ref().is_some_and(Ranked::is_closing)
+    }
+
+    /// How many matches rankings named.
+    pub fn matched(&self) -> usize {
+        self.ranked.as_ref().map_or(0, Ranked::matched)
     }
 
     /// When a silent node is given up for the next.
     pub fn wake_at(&self) -> Option<Timestamp> {
-        self.probes.iter().flat_map(|probe| probe.wait_until().into_iter().chain(probe.witness_until())).min()
+        let hedges = self.probes.iter().flat_map(|probe| [probe.wait_until(), probe.witness_until()]);
+        hedges.chain(self.ranked.as_ref().map(Ranked::wake_at)).flatten().min()
     }
 
     fn pairs(&self) -> impl Iterator<Item = (&(SkillId, Path), [&Probe; 2])> {
@@ -192,7 +164,7 @@ impl Routing {
         if !self.is_used {
             return None;
         }
-        let mut coverage = CellCoverage { cut: self.cut, ..CellCoverage::default() };
+        let mut coverage = CellCoverage { cut: self.cut, requests: self.fetches, ..CellCoverage::default() };
         let mut missing: Option<usize> = Some(0);
         for (name, pair) in self.pairs() {
             coverage.asked += 1;
@@ -203,7 +175,7 @@ impl Routing {
                 [Some(one), Some(other)] => {
                     coverage.answered += 1;
                     coverage.compared += 1;
-                    coverage.differing += usize::from(one.views != other.views);
+                    coverage.differing += usize::from(one.names_others_than(&other));
                     missing = missing.zip(one.missing_beside(&other)).map(|(sum, more)| sum + more);
                 }
                 _ => {
@@ -214,31 +186,6 @@ impl Routing {
         }
         coverage.missing = missing.filter(|_| coverage.unreached.is_empty() && self.cut == 0);
         Some(coverage)
-    }
-}
-
-impl<'a> Word<'a> {
-    fn of(answers: &'a [Answer]) -> Option<Self> {
-        Some(Word {
-            count: answers.iter().map(|answer| answer.count).max()?,
-            matched: answers.iter().map(|answer| answer.matched).max()?,
-            views: answers.iter().flat_map(|answer| &answer.views).collect(),
-        })
-    }
-
-    /// How many neither of two answers has, if each misses people by chance (the estimate of Lincoln and Petersen, as used for
-    /// animals that are caught twice); `None` where they have nobody in common.
-    fn missing_beside(&self, other: &Word<'_>) -> Option<usize> {
-        let both = self.views.intersection(&other.views).count();
-        let (only_here, only_there) = (self.views.len() - both, other.views.len() - both);
-        match only_here * only_there {
-            0 => Some(0),
-            product => product.checked_div(both).map(|missing| missing + usize::from(product % both > 0)),
-        }
-    }
-
-    fn differs_from(&self, other: &Word<'_>) -> bool {
-        self.matched != other.matched || self.views != other.views
     }
 }
 
@@ -260,6 +207,9 @@ impl Peer {
         let skills: Vec<SkillId> = skills.into_iter().cloned().collect();
         search.routing.is_used = true;
         search.routing.country = query.country().map(str::to_owned);
+        if let Some(shards) = query.overlapping_shards(lent.vocabulary) {
+            return self.begin_ranked(now, id, search, shards, lent);
+        }
         for skill in skills {
             self.add_cell(now, id, search, skill, Path::ALL);
         }
@@ -361,24 +311,44 @@ impl Peer {
     /// Asks another of those that are to keep a half how many it would name.
     fn ask_witness(&mut self, now: Timestamp, id: CommandId, search: &mut Search, probe: usize) {
         let Some(contact) = Self::next_candidate(search, probe, None) else { return };
-        let query = search.specification.query.clone();
         let Some(one) = search.routing.probes.get_mut(probe) else { return };
-        // It is as good as any other if the first does not answer.
-        one.candidates.push_front(contact.clone());
+        // It is as good as any other if the first does not answer. For a ranking it need not be asked again.
+        if search.routing.ranked.is_none() {
+            one.candidates.push_front(contact.clone());
+        }
         one.witness = Witness::Asked(now.plus_ms(HEDGE_MS));
         one.witnesses += 1;
-        let request = Request::Find { query, limit: 0, skip: 0, cell: Some(Box::new(one.cell.clone())) };
-        let asked = Asked { search: id, probe, contact: contact.clone(), skip: 0, is_witness: true };
-        self.send(contact.node, &request, Pending::Seek(asked));
+        self.ask_replica(search, Asked { is_witness: true, ..Asked::new(now, id, probe, contact) });
+    }
+
+    /// Asks a replica for a ranking if the search and the replica use them, and otherwise for whole summaries.
+    fn ask_replica(&mut self, search: &Search, asked: Asked) {
+        match (&search.routing.ranked, search.routing.probes.get(asked.probe)) {
+            (Some(ranked), Some(one)) if self.routes.ranks(&asked.contact.node, asked.sent) => {
+                let request = ranked.request(&one.cell, &asked);
+                self.send_bytes(asked.contact.node.clone(), request, Pending::Rank(asked));
+            }
+            _ => self.send_find(search, asked),
+        }
+    }
+
+    fn send_find(&mut self, search: &Search, asked: Asked) {
+        let Some(one) = search.routing.probes.get(asked.probe) else { return };
+        let limit = match asked.skip {
+            _ if asked.is_witness => 0,
+            0 => search.leads_limit(),
+            _ => u16::try_from(LEADS_MAX).unwrap_or(u16::MAX),
+        };
+        let (query, cell) = (search.specification.query.clone(), Some(Box::new(one.cell.clone())));
+        let request = Request::Find { query, limit, skip: asked.skip, cell };
+        self.send(asked.contact.node.clone(), &request, Pending::Seek(asked));
     }
 
     /// Asks a witness for those whom it would name, if they are more than were named.
     fn heed(&mut self, now: Timestamp, search: &mut Search, id: CommandId, probe: usize) -> bool {
-        let (query, limit) = (search.specification.query.clone(), search.leads_limit());
-        let wanted = search.leads_wanted();
+        let wanted = wanted_of(search, probe);
         let Some(one) = search.routing.probes.get_mut(probe) else { return false };
-        // Named, and not only counted: a number is said easily.
-        let named = one.answers.iter().flat_map(|answer| &answer.views).collect::<BTreeSet<_>>().len();
+        let named = one.named();
         let contact = match std::mem::replace(&mut one.witness, Witness::None) {
             Witness::Says(contact, matched) if matched.min(wanted) > named => contact,
             witness => {
@@ -391,15 +361,22 @@ impl Peer {
         one.tries += 1;
         search.coverage.asked += 1;
         one.asked.push((contact.clone(), now.plus_ms(HEDGE_MS)));
-        let request = Request::Find { query, limit, skip: 0, cell: Some(Box::new(one.cell.clone())) };
-        let asked = Asked { search: id, probe, contact: contact.clone(), skip: 0, is_witness: false };
-        self.send(contact.node, &request, Pending::Seek(asked));
+        self.ask_replica(search, Asked::new(now, id, probe, contact));
         true
     }
 
     /// Asks the next node of one half of a cell that has not been asked, and is not likely of the same party as one that was.
     fn ask_probe(&mut self, now: Timestamp, id: CommandId, search: &mut Search, probe: usize) {
-        let (query, limit) = (search.specification.query.clone(), search.leads_limit());
+        let Some(one) = search.routing.probes.get_mut(probe) else { return };
+        match std::mem::replace(&mut one.witness, Witness::None) {
+            Witness::Ranked(answer) => {
+                one.answers.push(answer);
+                search.coverage.asked += 1;
+                search.coverage.answered += 1;
+                return self.go_on(now, id, search, probe);
+            }
+            witness => one.witness = witness,
+        }
         let may_try = search.routing.probes.get(probe).is_some_and(|one| one.tries < one.tries_max());
         // In a small network the same node may be nearest to both halves; better asked once more than not at all.
         let next = if may_try { Self::next_candidate(search, probe, Some(0)) } else { None };
@@ -419,13 +396,7 @@ impl Peer {
         one.tries += 1;
         search.coverage.asked += 1;
         one.asked.push((contact.clone(), now.plus_ms(HEDGE_MS)));
-        let cell = Some(Box::new(one.cell.clone()));
-        let request = Request::Find { query, limit, skip: 0, cell };
-        self.send(
-            contact.node.clone(),
-            &request,
-            Pending::Seek(Asked { search: id, probe, contact, skip: 0, is_witness: false }),
-        );
+        self.ask_replica(search, Asked::new(now, id, probe, contact));
     }
 
     /// Asks the next nearest where somebody has been silent for long.
@@ -496,7 +467,7 @@ impl Peer {
         response: Result<Response, Failure>,
         lent: &Lent<'_>,
     ) {
-        let Asked { search: id, probe, contact, skip, .. } = asked;
+        let Asked { search: id, probe, ref contact, skip, .. } = asked;
         let Some(one) = search.routing.probes.get_mut(probe) else { return };
         one.asked.retain(|(asked, _)| asked.node != contact.node);
         let leads = match response {
@@ -517,37 +488,36 @@ impl Peer {
         let views = self.take_leads(now, search, &contact.node, &leads, lent);
         search.coverage.answered += usize::from(skip == 0);
         search.coverage.largest_index = search.coverage.largest_index.max(leads.held as usize);
-        let (query, limit) = (search.specification.query.clone(), search.leads_limit());
-        let wanted = search.leads_wanted();
-        let Some(one) = search.routing.probes.get_mut(probe) else { return };
         let matched = leads.matched as usize;
         let had = usize::from(skip) + leads.summaries.len();
-        let Leads { cell: descriptor, summaries, .. } = leads;
-        let descriptor = descriptor.unwrap_or_default();
-        match one.answers.iter_mut().find(|answer| answer.contact.node == contact.node) {
-            Some(answer) => answer.views.extend(views),
-            None => one.answers.push(Answer {
-                contact: contact.clone(),
-                count: descriptor.count,
-                parts: descriptor.parts,
-                matched,
-                views,
-            }),
+        let mut answer = Answer::empty(contact.clone(), leads.cell.unwrap_or_default());
+        if search.routing.ranked.is_some() {
+            ranked::rank_leads(now, search, &asked, (&views, had < matched), &mut answer, lent);
+        } else {
+            answer.matched = matched;
+            answer.named.extend(views.iter().map(|view| (*view.as_bytes(), 0)));
+        }
+        let wanted = wanted_of(search, probe);
+        let Some(one) = search.routing.probes.get_mut(probe) else { return };
+        match one.answers.iter_mut().find(|earlier| earlier.contact.node == contact.node) {
+            Some(earlier) => {
+                earlier.named.extend(answer.named);
+                (earlier.listed, earlier.cutoff) = (earlier.listed + answer.listed, answer.cutoff);
+            }
+            None => one.answers.push(answer),
         }
         // The best of a cell are among the best of each answer, so that as many as are wanted in all are enough of each.
         let skip = u16::try_from(had).ok().filter(|skip| usize::from(*skip) <= crate::limits::FIND_SKIP_MAX);
-        if let Some(skip) = skip.filter(|_| had < matched.min(wanted) && !summaries.is_empty()) {
+        if let Some(skip) = skip.filter(|_| had < matched.min(wanted) && !leads.summaries.is_empty()) {
             one.asked.push((contact.clone(), now.plus_ms(HEDGE_MS)));
-            let cell = Some(Box::new(one.cell.clone()));
-            let limit = limit.max(u16::try_from(LEADS_MAX).unwrap_or(u16::MAX));
-            let request = Request::Find { query, limit, skip, cell };
-            self.send(
-                contact.node.clone(),
-                &request,
-                Pending::Seek(Asked { search: id, probe, contact, skip, is_witness: false }),
-            );
-            return;
+            return self.send_find(search, Asked { skip, sent: now, ..asked });
         }
+        self.go_on(now, id, search, probe);
+    }
+
+    /// After a complete answer: asks another node if the half needs more answers, and otherwise ends it.
+    fn go_on(&mut self, now: Timestamp, id: CommandId, search: &mut Search, probe: usize) {
+        let Some(one) = search.routing.probes.get_mut(probe) else { return };
         if one.answers.len() < one.wanted {
             if one.answers.len() + one.asked.len() < one.wanted {
                 self.ask_probe(now, id, search, probe);
@@ -596,10 +566,7 @@ impl Peer {
     }
 }
 
-/// Which of the two halves of a cell knows less, when their answers differ and neither was asked again before.
-fn less_informed(one: &Probe, other: &Probe) -> Option<usize> {
-    let (here, there) = (one.last_word()?, other.last_word()?);
-    let is_open = here.differs_from(&there) && !one.is_compared && !other.is_compared;
-    let knows = |word: &Word<'_>| (word.views.len(), word.count);
-    is_open.then(|| usize::from(knows(&here) > knows(&there)))
+/// Leads that are enough from one replica.
+fn wanted_of(search: &Search, probe: usize) -> usize {
+    search.routing.ranked.as_ref().map_or(search.leads_wanted(), |ranked| ranked.limit(probe, false))
 }

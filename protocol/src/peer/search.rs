@@ -1,6 +1,7 @@
 //! Search: leads from the own index and from connected nodes, then presentations from the holders, then the rank.
 //!
-//! Two phases. *Gathering* ends when every node asked has answered, or at half the deadline; where the own index is a full one, also
+//! Two phases. *Gathering* ends when every node asked has answered, or at half the deadline (at three quarters while
+//! summaries that shards named are being fetched); where the own index is a full one, also
 //! when no answer has come for a second, since those who are silent could hardly add to it. *Proving* asks the best
 //! leads, by their stated claims, for presentations where their consent says *anyone*; it ends when all have answered, or at
 //! the deadline. Only then are claims counted: what was proven as proven, everything else as the holder's word. A
@@ -29,7 +30,7 @@ use crate::{
     message::{Request, Response},
     published::Published,
     query::Query,
-    ranking::{self, Score, ScoreStatement, Standing},
+    ranking::{self, Ranker, Score, ScoreStatement, Standing},
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -166,7 +167,7 @@ pub(super) struct Search {
     silent_at: Option<Timestamp>,
     /// Joined hubs that have not answered. Nobody else knows their members, so their silence does not end the gathering early.
     hubs_awaited: BTreeSet<NodeId>,
-    seed: [u8; 32],
+    pub seed: [u8; 32],
     /// What is obtained for this search, each thing once.
     lacks: BTreeMap<Need, Lack>,
 }
@@ -197,6 +198,31 @@ impl Search {
 
     pub fn is_gathering(&self) -> bool {
         matches!(self.phase, Phase::Gathering { .. })
+    }
+
+    /// When shards and connected nodes are no longer waited for.
+    pub fn gathers_until(&self) -> Timestamp {
+        self.started.plus_ms((self.specification.deadline_ms / 2).max(1))
+    }
+
+    /// When summaries that shards named are no longer waited for.
+    pub fn fetches_until(&self) -> Timestamp {
+        self.gathers_until().plus_ms(self.specification.deadline_ms / 4)
+    }
+
+    /// Rankings that came just in time are of no use without their summaries, so gathering goes on for these.
+    pub fn extend_for_fetching(&mut self, now: Timestamp) {
+        if self.gathers_until() <= now && self.routing.close() {
+            self.phase = Phase::Gathering { until: self.fetches_until() };
+        }
+    }
+
+    pub fn leads(&self) -> impl Iterator<Item = &Signed<Summary>> {
+        self.leads.values().map(|lead| &lead.summary)
+    }
+
+    pub fn lead(&self, view: &PublicKey) -> Option<&Signed<Summary>> {
+        self.leads.get(view).map(|lead| &lead.summary)
     }
 
     /// Leads asked for in one request.
@@ -294,9 +320,11 @@ impl Peer {
         let ids: Vec<CommandId> = self.searches.keys().copied().collect();
         for id in ids {
             self.hedge(now, id);
+            self.tend_ranked(now, id, lent);
             // Where no cell could be reached, those who are connected may still know somebody.
             let has_failed = |s: &Search| {
-                s.is_gathering() && !s.has_asked_connected && s.routing.is_over() && s.routing.has_failed()
+                let is_in_time = s.is_gathering() && !s.routing.is_closing();
+                is_in_time && !s.has_asked_connected && s.routing.is_over() && s.routing.has_failed()
             };
             if self.searches.get(&id).is_some_and(|search| has_failed(search))
                 && let Some(mut search) = self.searches.remove(&id)
@@ -306,7 +334,8 @@ impl Peer {
             }
             let gathered = self.searches.get(&id).is_some_and(|s| match s.phase {
                 Phase::Gathering { until } => {
-                    let is_silent = s.waiting == 0 || s.gives_up_at().is_some_and(|at| at <= now);
+                    let is_given_up = s.routing.is_closing() || s.gives_up_at().is_some_and(|at| at <= now);
+                    let is_silent = s.waiting == 0 || is_given_up;
                     (is_silent && s.routing.is_over()) || until <= now
                 }
                 Phase::Proving => false,
@@ -337,9 +366,8 @@ impl Peer {
         }
         let query = &search.specification.query;
         let asked_skills = Asked::of(query, lent.vocabulary);
-        let score = |s: &Summary| {
-            ranking::score(query, s, &ranking::stated(s, lent.trust), lent.vocabulary, now).points
-        };
+        let ranker = Ranker::new(query, lent.vocabulary, now);
+        let score = |s: &Summary| ranker.points(s, &ranking::stated(s, lent.trust));
         let mut order: Vec<(i64, [u8; 32], PublicKey)> = search
             .leads
             .iter()
@@ -348,6 +376,7 @@ impl Peer {
             })
             .collect();
         order.sort();
+        drop(ranker);
         let best = search.specification.top.saturating_mul(2).clamp(8, SEARCH_INQUIRIES_MAX);
         let mut sends = Vec::new();
         let foremost: Vec<PublicKey> = order.iter().take(best).map(|(_, _, view)| *view).collect();
@@ -491,12 +520,13 @@ impl Peer {
         let Search { specification, started, leads, routing, mut coverage, seed, .. } = search;
         let query = specification.query;
         // The own index may have matched more than it nominated; others may have known more than it held.
-        coverage.matched = coverage.matched.max(leads.len());
+        coverage.matched = coverage.matched.max(leads.len()).max(routing.matched());
         coverage.cells = routing.coverage();
         coverage.index_age_ms = self.reconciled().map(|at| now.since_ms(at));
         let mut found: Vec<(i64, [u8; 32], Rated)> = Vec::new();
         let mut withheld = Vec::new();
         let asked = Asked::of(&query, lent.vocabulary);
+        let ranker = Ranker::new(&query, lent.vocabulary, now);
         for (view, lead) in leads {
             let summary = lead.summary.body();
             if !self.catalogue.is_believed(&lead.summary, now) {
@@ -524,7 +554,7 @@ impl Peer {
                 withheld.push(Withheld { view, reason, can_be_asked });
                 continue;
             }
-            let score = ranking::score(&query, summary, &standing, lent.vocabulary, now);
+            let score = ranker.score(summary, &standing);
             let (verified, recognised) = verdict(&query, &asked, &standing);
             let statement = ScoreStatement {
                 seeker: self.identity.root.public(),
@@ -546,6 +576,7 @@ impl Peer {
                 Rated { summary, holder, standing, proof, published, score, verified, recognised, statement };
             found.push((points, tie, one));
         }
+        drop(ranker);
         found.sort_by_key(|(points, tie, _)| (*points, *tie));
         let best = found.into_iter().take(specification.top).map(|(_, _, one)| one);
         let results = best.map(|one| one.sign(&self.identity.root)).collect();

@@ -172,7 +172,7 @@ impl Job {
     }
 
     /// Further claims by which somebody is a candidate, the most telling of each kind first.
-    fn reach(&self, vocabulary: &Vocabulary) -> Vec<SkillId> {
+    pub(super) fn reach(&self, vocabulary: &Vocabulary) -> Vec<SkillId> {
         let work = self.work(vocabulary);
         let mut typical = Vec::new();
         for (place, (id, _)) in self.occupations.iter().enumerate() {

@@ -27,7 +27,7 @@ mod settings;
 use self::settings::Settings;
 
 /// URIs that one job may add to a query; one skill may add a quarter as many. A query that gets too large is read again with less.
-const ROOMS: [usize; 8] = [188, 164, 140, 96, 60, 36, 18, 6];
+pub(super) const ROOMS: [usize; 8] = [188, 164, 140, 96, 60, 36, 18, 6];
 
 /// What [`parse`] made of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]

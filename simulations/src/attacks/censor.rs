@@ -2,18 +2,26 @@
 //! forwards, from the records and in the cells that it keeps, for which it signs receipts all the same. In every other way it is
 //! honest.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
+    extension,
     id::Id,
     key::PublicKey,
     message::{Envelope, Item, Request, Response},
-    peer::{Input, Output, Verdict},
+    peer::{Change, Input, Output, Verdict},
+    retrieval::Rank,
     signed::Signed,
     summary::Summary,
 };
 
 use super::{Behaviour, Stage};
 
-pub(super) struct Censor;
+#[derive(Default)]
+pub(super) struct Censor {
+    /// Summaries of censored people that its peer keeps all the same. Rankings name them by id alone.
+    hidden: BTreeSet<Id>,
+}
 
 /// Whether censors leave a view out.
 pub fn is_censored(view: &PublicKey) -> bool {
@@ -45,7 +53,19 @@ impl Behaviour for Censor {
 
     fn amend(&mut self, _stage: &mut Stage<'_>, outputs: &mut Vec<Output>) {
         for output in outputs {
+            if let Output::Persist(Change::Keep(item)) = output
+                && is_censored(&item.view())
+            {
+                self.hidden.insert(item.id());
+            }
             let Output::Respond { bytes, .. } = output else { continue };
+            if extension::Envelope::is_one(bytes)
+                && let Ok(mut ranking) = extension::read_response::<Rank>(bytes)
+            {
+                ranking.best.retain(|entry| !self.hidden.contains(&entry.0));
+                ranking.matched = u32::try_from(ranking.best.len()).unwrap_or(u32::MAX);
+                *bytes = extension::response::<Rank>(Ok(ranking));
+            }
             match Response::decode(bytes) {
                 Ok(Response::Leads(mut leads)) => {
                     leads.summaries.retain(passes);

@@ -264,7 +264,7 @@ pub fn behaviour(attack: Attack) -> Box<dyn Behaviour> {
         Attack::Sybil => Box::new(sybil::Sybil),
         Attack::Eclipse => Box::new(eclipse::Eclipse),
         Attack::ColdBoot => Box::new(cold_boot::ColdBoot),
-        Attack::Censor => Box::new(censor::Censor),
+        Attack::Censor => Box::<censor::Censor>::default(),
         Attack::Flood => Box::<flood::Flood>::default(),
         Attack::Flash => Box::new(flash::Flash),
         Attack::Scrape => Box::<scrape::Scrape>::default(),

@@ -4,8 +4,10 @@
 
 use knackmesh_protocol::{
     cell::Descriptor,
+    extension,
     message::{Frame, Leads, Request, Response},
     peer::{Input, Output, Verdict},
+    retrieval::{self, Rank, Ranking},
 };
 
 use super::Stage;
@@ -17,6 +19,10 @@ const NOTHING_LEFT: [u8; 1] = [0x61];
 pub(super) fn instead(stage: &Stage<'_>, input: &Input) -> Option<Vec<Output>> {
     match input {
         Input::Gossip { message, .. } => Some(vec![Output::Verdict(*message, Verdict::Ignore)]),
+        Input::Request { channel, bytes, .. } if retrieval::is_request(bytes) => {
+            let bytes = extension::response::<Rank>(Ok(Ranking::default()));
+            Some(vec![Output::Respond { channel: *channel, bytes }])
+        }
         Input::Request { channel, bytes, .. } => {
             let response = match Request::decode(bytes).ok()? {
                 Request::Find { cell, .. } => {

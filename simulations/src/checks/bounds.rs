@@ -59,7 +59,7 @@ impl Check for Bounds {
             | Output::Obtain { .. } => (0, 0),
         };
         ensure(len <= max, || format!("node {} says {len} bytes, more than {max}", node.number))?;
-        self.sends += usize::from(matches!(said.what, What::Request(_)));
+        self.sends += usize::from(matches!(output, Output::Send { .. }));
         ensure(self.sends <= SENDS_MAX, || format!("node {} sends without end", node.number))?;
         match &said.what {
             What::Request(Request::Find { limit, .. }) => {

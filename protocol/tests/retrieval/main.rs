@@ -1,0 +1,248 @@
+//! Ranked retrieval: what a search of shards for a job finds and costs, also among slow, released and lying replicas.
+
+#![allow(clippy::unwrap_used)]
+
+mod network;
+mod people;
+
+use knackmesh_protocol::{
+    cell::{Cell, Epoch, Half, Path},
+    consent::Present,
+    credential::TrustList,
+    extension::{self, Envelope, Extension},
+    id::Id,
+    limits::{MESSAGE_BYTES_MAX, RANKING_ENTRIES_MAX, SUMMARY_IDS_MAX},
+    message::{Refusal, Replica},
+    published::Published,
+    query::{Job, Query, parse},
+    ranking::{self, Ranker},
+    retrieval::{self, GetSummaries, Rank},
+    skill::Tier,
+    vocabulary::Occupation,
+    wire,
+};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+
+use self::{
+    network::{Conduct, Delivery, Machine, NOW, Network, Searched, VOCABULARY},
+    people::{PEOPLE, person, skills_of},
+};
+
+const BYTES_MAX: usize = 500_000;
+
+/// The value of another type with the same encoding.
+fn recoded<T: DeserializeOwned + Serialize>(value: &impl Serialize) -> T {
+    wire::decode(&wire::encode(value), MESSAGE_BYTES_MAX).unwrap()
+}
+
+fn query(text: &str) -> Query {
+    parse(text, &VOCABULARY, NOW).unwrap().query
+}
+
+fn electrician() -> &'static Occupation {
+    VOCABULARY.occupations().iter().find(|one| one.label == "electrician").unwrap()
+}
+
+/// An advert with twelve requirements.
+fn advert() -> String {
+    let requirements = skills_of(electrician()).into_iter().step_by(2).take(12).map(|skill| (vec![skill], 1));
+    Job::of_parts(vec![(electrician().id.clone(), 1)], requirements.collect()).unwrap().to_string()
+}
+
+/// Searches, and requires the scores that ranking everybody gives.
+fn find_the_best(network: &mut Network<'_>, text: &str, top: usize) -> Searched {
+    let query = query(text);
+    let ranker = Ranker::new(&query, &VOCABULARY, NOW);
+    let mut all = Vec::new();
+    for summary in PEOPLE.iter().map(|summary| summary.body()) {
+        let mut standing = ranking::standing(summary, None, &Published::default(), &TrustList::default());
+        ranking::name_issuers(&mut standing, summary);
+        if ranking::matches(&query, summary, &standing, &VOCABULARY) {
+            all.push(ranker.points(summary, &standing));
+        }
+    }
+    all.sort_unstable_by(|a, b| b.cmp(a));
+    assert!(all.len() > top, "{} match", all.len());
+    let searched = network.search(&query, top);
+    let honest = searched.outcome.results.iter().filter(|found| PEOPLE.contains(&found.summary));
+    let found: Vec<i64> = honest.map(|found| found.score.points).collect();
+    assert_eq!(found, all[..top], "{:?}", searched.outcome.coverage);
+    searched
+}
+
+fn shards(searched: &Searched) -> usize {
+    searched.outcome.coverage.cells.as_ref().unwrap().asked
+}
+
+#[test]
+fn an_occupation_takes_few_bytes_and_stops_when_further_shards_add_nobody() {
+    let searched = find_the_best(&mut Network::new(&PEOPLE, |_| Conduct::Honest), "electrician", 10);
+    assert!(searched.bytes < BYTES_MAX && shards(&searched) <= 44, "{} bytes", searched.bytes);
+    let cells = searched.outcome.coverage.cells.unwrap();
+    assert_eq!((cells.compared, cells.differing, cells.missing), (cells.asked, 0, Some(0)));
+}
+
+#[test]
+fn an_advert_near_a_town_takes_few_bytes() {
+    let text = format!("{} within:\"Bremen + 50 km\"", advert());
+    let searched = find_the_best(&mut Network::new(&PEOPLE, |_| Conduct::Honest), &text, 10);
+    assert!(searched.bytes < BYTES_MAX, "{} bytes", searched.bytes);
+}
+
+#[test]
+fn slow_lookups_and_slow_replicas_cost_no_result_and_few_bytes() {
+    let mut network = Network::new(&PEOPLE, |n| if n % 100 < 50 { Conduct::Slow } else { Conduct::Honest });
+    network.look_up_ms = 1000;
+    let searched = find_the_best(&mut network, &advert(), 10);
+    assert!(searched.bytes < BYTES_MAX && searched.outcome.elapsed_ms <= 3750, "{} bytes", searched.bytes);
+}
+
+#[test]
+fn rankings_that_come_just_before_half_the_deadline_are_still_fetched() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
+    network.look_up_ms = 2430;
+    assert!(find_the_best(&mut network, "electrician", 10).outcome.elapsed_ms > 2500);
+}
+
+#[test]
+fn a_large_top_is_filled() {
+    find_the_best(&mut Network::new(&PEOPLE, |_| Conduct::Honest), "electrician", 150);
+}
+
+#[test]
+fn released_replicas_are_asked_for_whole_summaries_and_remembered() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Released);
+    let one_shard = query("electrician match:exact");
+    let mut search = || network.search(&one_shard, 5);
+    let searches = [search(), search(), search(), search(), search()];
+    assert!(searches.iter().all(|searched| searched.outcome.results.len() == 5));
+    // The shard has eight replicas, of which each search asks four.
+    assert!((4..=8).contains(&searches.iter().map(|searched| searched.misunderstood).sum::<usize>()));
+    let mut network =
+        Network::new(&PEOPLE, |n| if n % 100 < 30 { Conduct::Released } else { Conduct::Honest });
+    assert!(find_the_best(&mut network, "electrician", 10).misunderstood > 0);
+}
+
+#[test]
+fn replicas_that_hide_their_shard_are_noticed_and_hide_nobody() {
+    let mut network = Network::new(&PEOPLE, |n| if n % 100 < 40 { Conduct::Hides } else { Conduct::Honest });
+    let searched = find_the_best(&mut network, "electrician", 10);
+    assert!(searched.outcome.coverage.cells.unwrap().differing > 0);
+}
+
+/// One replica in three lies, and all of them tell the same lie.
+fn among_liars(lie: Conduct) {
+    let mut network = Network::new(&PEOPLE, move |n| if n % 100 < 33 { lie } else { Conduct::Honest });
+    let weak =
+        |number| person(number, vec![(skills_of(electrician()).remove(0), 1, Tier::Claimed)], Present::Ask);
+    network.bait = (1000..1060).map(weak).collect();
+    find_the_best(&mut network, "electrician", 10);
+}
+
+#[test]
+fn inflated_scores_displace_nobody() {
+    among_liars(Conduct::Baits(Delivery::Prompt));
+}
+
+#[test]
+fn offers_that_are_never_delivered_displace_nobody() {
+    among_liars(Conduct::Baits(Delivery::Never));
+}
+
+#[test]
+fn broken_copies_of_the_best_displace_nobody() {
+    among_liars(Conduct::Corrupts);
+}
+
+#[test]
+fn people_whom_one_replica_invents_displace_nobody() {
+    // The first node asked is the liar. Its people state the best credentials, and prove none.
+    let first = std::cell::OnceCell::new();
+    let conduct = move |n| match *first.get_or_init(|| n) == n {
+        true => Conduct::Baits(Delivery::Prompt),
+        false => Conduct::Honest,
+    };
+    let mut network = Network::new(&PEOPLE, conduct);
+    let boast =
+        |number| person(number, vec![(electrician().id.clone(), 1, Tier::Accredited)], Present::Anyone);
+    network.bait = (1000..1060).map(boast).collect();
+    find_the_best(&mut network, "electrician", 10);
+}
+
+#[derive(Serialize, Deserialize)]
+struct AskSummaries {
+    ids: Vec<Id>,
+}
+
+impl Extension for AskSummaries {
+    const NAME: &'static str = GetSummaries::NAME;
+    type Response = ();
+}
+
+#[derive(Serialize, Deserialize)]
+struct AskRanking {
+    cell: Cell,
+    limit: usize,
+    query: Packed,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Packed {
+    #[serde(with = "wire::bytes")]
+    deflated: Vec<u8>,
+    reach: u16,
+}
+
+impl Extension for AskRanking {
+    const NAME: &'static str = Rank::NAME;
+    type Response = ();
+}
+
+/// A request written from the specification, with the query in one stored block of DEFLATE.
+fn ask_ranking(limit: usize) -> Vec<u8> {
+    let bytes = wire::encode(&query("electrician match:exact"));
+    let length = u16::try_from(bytes.len()).unwrap();
+    let deflated = [&[1][..], &length.to_le_bytes(), &(!length).to_le_bytes(), &bytes].concat();
+    let cell =
+        Cell { skill: electrician().id.clone(), path: Path::ALL, half: Half::First, epoch: Epoch::of(NOW) };
+    extension::request(&AskRanking { cell, limit, query: Packed { deflated, reach: 188 } })
+}
+
+#[test]
+fn the_messages_are_as_the_schema_says() {
+    let accepts = |root: &str, bytes: &[u8]| {
+        let schema = format!("document = {root}\n{}", include_str!("../../schema.cddl"));
+        cddl::validate_cbor_from_slice(&schema, bytes, None)
+            .unwrap_or_else(|error| panic!("{root}: {error}"));
+    };
+    let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
+    let request = ask_ranking(3);
+    let ranking = extension::read_response::<Rank>(&replica.answer(request.clone())).unwrap();
+    assert!(ranking.best.len() == 3 && ranking.best.is_sorted_by(|a, b| a.1 >= b.1), "{ranking:?}");
+    let fetch = extension::request(&AskSummaries { ids: ranking.best.iter().map(|entry| entry.0).collect() });
+    let summaries = extension::read_response::<GetSummaries>(&replica.answer(fetch.clone())).unwrap();
+    assert!(summaries.len() == 3 && retrieval::is_request(&request) && retrieval::is_request(&fetch));
+    accepts("rank", Envelope::decode(&request).unwrap().body());
+    accepts("ranking", &wire::encode(&ranking));
+    accepts("get-summaries", Envelope::decode(&fetch).unwrap().body());
+    accepts("summaries", &wire::encode(&summaries));
+}
+
+#[test]
+fn requests_over_their_bounds_and_those_to_a_members_only_hub_are_refused() {
+    let refusal =
+        |replica: &mut Machine, request| extension::read_response::<Rank>(&replica.answer(request)).err();
+    let ask_summaries = |count| extension::request(&AskSummaries { ids: vec![PEOPLE[0].id(); count] });
+    let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
+    assert_eq!(refusal(&mut replica, ask_ranking(RANKING_ENTRIES_MAX)), None);
+    assert_eq!(refusal(&mut replica, ask_ranking(RANKING_ENTRIES_MAX + 1)), Some(Refusal::Malformed));
+    let many = extension::read_response::<GetSummaries>(&replica.answer(ask_summaries(SUMMARY_IDS_MAX + 1)));
+    assert_eq!(many, Err(Refusal::Malformed));
+    assert_eq!(
+        refusal(&mut Machine::new(Replica::Cells, Vec::new()), ask_ranking(3)),
+        Some(Refusal::NotKept)
+    );
+    replica.peer.set_members_only(true);
+    assert_eq!(refusal(&mut replica, ask_ranking(3)), Some(Refusal::NotKept));
+    assert_eq!(refusal(&mut replica, ask_summaries(1)), Some(Refusal::NotKept));
+}
