@@ -1,6 +1,10 @@
 //! Gossip messages, each once, with whom they reached when; and what their bytes say, decoded and verified once.
 
-use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, VecDeque},
+    rc::Rc,
+};
 
 use knackmesh_protocol::{
     id::Id,
@@ -8,6 +12,7 @@ use knackmesh_protocol::{
     signed::Signed,
     summary::Summary,
     time::Timestamp,
+    wire::WireError,
 };
 
 use crate::{scores::Scores, traffic::Kind};
@@ -114,8 +119,13 @@ pub struct Memo {
     last: RefCell<Option<(Id, Rc<[u8]>)>>,
     /// The message that arrives next, and what it says.
     arriving: RefCell<Option<(Vec<u8>, Read)>>,
+    /// The requests that were sent last, the latest first: a node sends the same one to several others.
+    sent: RefCell<VecDeque<(Vec<u8>, Request)>>,
     pub(crate) scores: Scores,
 }
+
+/// Requests that are remembered after they were sent.
+const SENT_KEPT: usize = 8;
 
 /// How the encoding of an item that is a summary begins: a map of one entry, its name. Its envelope follows.
 const SUMMARY: &[u8] = b"\xa1\x67summary";
@@ -141,6 +151,18 @@ impl Memo {
             Item::Summary(summary) => Some(summary),
             Item::Tombstone(_) => None,
         }
+    }
+
+    /// The request that is sent as these bytes.
+    pub(crate) fn sends(&self, bytes: &[u8]) -> Result<Request, WireError> {
+        if let Some((_, request)) = self.sent.borrow().iter().find(|(known, _)| known == bytes) {
+            return Ok(request.clone());
+        }
+        let request = Request::decode_knowing(bytes, |item| self.read(item))?;
+        let mut sent = self.sent.borrow_mut();
+        sent.truncate(SENT_KEPT - 1);
+        sent.push_front((bytes.to_vec(), request.clone()));
+        Ok(request)
     }
 
     /// A message arrives, which was decoded from exactly these bytes when it was sent.

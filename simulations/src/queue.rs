@@ -109,7 +109,7 @@ impl Queue {
             let next_ms = match (self.waiting, self.far.first_key_value()) {
                 (0, None) => return None,
                 (0, Some((first_ms, _))) => *first_ms,
-                (_, _) => self.now_ms + 1,
+                (_, _) => self.next_near(until_ms),
             };
             if next_ms > until_ms {
                 return None;
@@ -117,6 +117,15 @@ impl Queue {
             self.now_ms = next_ms;
             self.draw_near();
         }
+    }
+
+    /// The next near millisecond that has events, or `until_ms` if that comes first and is not the present.
+    fn next_near(&self, until_ms: u64) -> u64 {
+        let mut next_ms = self.now_ms + 1;
+        while next_ms < until_ms && self.near[place(next_ms)].is_empty() {
+            next_ms += 1;
+        }
+        next_ms
     }
 
     /// Gives the milliseconds that have come near their places. Whatever is pushed there comes after what waited for them.

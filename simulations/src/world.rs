@@ -380,8 +380,8 @@ impl World {
                     self.queue.push(self.now.plus_ms(ACT_EVERY_MS), Event::Act(node));
                 }
                 for output in outputs {
-                    self.note(node, &output);
-                    self.carry_out(node, output, None);
+                    let read = self.note(node, &output);
+                    self.carry_out(node, output, read);
                 }
                 Ok(())
             }
@@ -421,8 +421,7 @@ impl World {
             self.nodes[number as usize].handle(now, input, &neighbours, &self.population.vocabulary);
         for output in outputs {
             self.trace.output(&output);
-            self.note(number, &output);
-            let mut read = None;
+            let mut read = self.note(number, &output);
             if honest {
                 let said = Said::of(&output, &self.memo);
                 self.ask_checks(|check, scene| {
@@ -439,18 +438,20 @@ impl World {
         Ok(())
     }
 
-    /// The truth about a publication is known before anybody speaks of it.
-    fn note(&mut self, number: u32, output: &Output) {
+    /// The truth about a publication is known before anybody speaks of it. Returns the request of a hostile node, if it had to
+    /// be decoded for that.
+    fn note(&mut self, number: u32, output: &Output) -> Option<Read> {
         if !self.nodes[number as usize].is_honest() {
             match output {
                 Output::Gossip { bytes, .. } => {
                     self.memo.read(bytes).iter().for_each(|item| self.ledger.note_invented(number, item));
                 }
                 Output::Send { bytes, .. } if Kind::of_request(bytes) == Kind::Placement => {
-                    let known = |bytes: &[u8]| self.memo.read(bytes);
-                    if let Ok(Request::Store { items, .. }) = Request::decode_knowing(bytes, known) {
+                    let request = self.memo.sends(bytes).ok()?;
+                    if let Request::Store { items, .. } = &request {
                         items.iter().for_each(|item| self.ledger.note_invented(number, item));
                     }
+                    return Some(Read::Request(Box::new(request)));
                 }
                 _ => {}
             }
@@ -459,6 +460,7 @@ impl World {
             let view = self.nodes[number as usize].person.identity.view.public();
             self.ledger.note(number, view, change);
         }
+        None
     }
 
     /// `read` is what the output says to another peer, where that was decoded.

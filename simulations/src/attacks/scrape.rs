@@ -23,6 +23,8 @@ pub(super) struct Scrape {
     /// How many acts have asked for each skill.
     skills: BTreeMap<SkillId, u64>,
     asked: BTreeSet<RequestId>,
+    /// Envelopes that answers brought, which need not be verified again.
+    heard: BTreeSet<Vec<u8>>,
     learnt: Learnt,
 }
 
@@ -49,8 +51,11 @@ impl Behaviour for Scrape {
         if let Ok(bytes) = result
             && let Ok(Response::Leads(leads)) = Response::decode(bytes)
         {
-            for Envelope(envelope) in &leads.summaries {
-                if let Ok(summary) = Signed::<Summary>::decode(envelope) {
+            for Envelope(envelope) in leads.summaries {
+                if !self.heard.contains(&envelope)
+                    && let Ok(summary) = Signed::<Summary>::decode(&envelope)
+                {
+                    self.heard.insert(envelope);
                     self.learnt.by_queries.hear(summary.body());
                     self.hear(&summary);
                 }

@@ -7,7 +7,6 @@ use knackmesh_protocol::{
     message::{Request, Response},
     peer::{Change, Output, Publication},
 };
-use memchr::memmem;
 
 use super::{Check, Scene, ensure};
 use crate::{
@@ -75,6 +74,8 @@ fn names_its_person(node: &Node, output: &Output) -> bool {
         || contains(bytes, person.did.as_str().as_bytes())
 }
 
+/// By the needle's last byte: most messages are too short to repay the set-up of a substring searcher.
 fn contains(haystack: &[u8], needle: &[u8]) -> bool {
-    memmem::find(haystack, needle).is_some()
+    let Some(last) = needle.last() else { return true };
+    memchr::memchr_iter(*last, haystack).any(|at| haystack[..=at].ends_with(needle))
 }

@@ -39,7 +39,7 @@ impl World {
         loop {
             let (first, last) = subtree(key, bits);
             if bits == 0 || ring.range(first..=last).nth(wanted).is_some() {
-                let mut near: Vec<([u8; 32], u32)> =
+                let mut near: Vec<(u64, u32)> =
                     ring.range(first..=last).map(|(place, node)| (distance(place, key), *node)).collect();
                 near.sort_unstable();
                 let others = near.into_iter().map(|(_, node)| node);
@@ -94,19 +94,19 @@ impl World {
     }
 }
 
-/// How far a place is from a key: the exclusive or of both (Kademlia).
-fn distance(place: &[u8; 32], key: &[u8; 32]) -> [u8; 32] {
-    std::array::from_fn(|at| place[at] ^ key[at])
+/// How far a place is from a key: the exclusive or of both (Kademlia). The first 64 bits tell any two nodes of a run apart.
+fn distance(place: &[u8; 32], key: &[u8; 32]) -> u64 {
+    leading(place) ^ leading(key)
 }
 
-/// The first and the last place that share `bits` bits with a key.
+fn leading(&[a, b, c, d, e, f, g, h, ..]: &[u8; 32]) -> u64 {
+    u64::from_be_bytes([a, b, c, d, e, f, g, h])
+}
+
+/// The first and the last place that share `bits` bits with a key, fewer than 64.
 fn subtree(key: &[u8; 32], bits: usize) -> ([u8; 32], [u8; 32]) {
-    let bound = |fill: u8| {
-        std::array::from_fn(|at| {
-            let fixed = bits.saturating_sub(8 * at).min(8);
-            let mask = u8::MAX.checked_shr(u32::try_from(fixed).unwrap_or(8)).unwrap_or(0);
-            (key[at] & !mask) | (fill & mask)
-        })
-    };
-    (bound(0), bound(u8::MAX))
+    let (mut first, mut last, free) = ([0; 32], [u8::MAX; 32], u64::MAX >> bits);
+    first[..8].copy_from_slice(&(leading(key) & !free).to_be_bytes());
+    last[..8].copy_from_slice(&(leading(key) | free).to_be_bytes());
+    (first, last)
 }
