@@ -6,8 +6,11 @@
 //!
 //! Specification: `spec/notice.md`.
 
+mod outline;
+
 use serde::{Deserialize, Serialize};
 
+pub use self::outline::Outline;
 use crate::{
     id::Id,
     key::{Did, PublicKey, SecretKey, Signature},

@@ -46,21 +46,49 @@ pub struct Details {
     pub text: Option<Id>,
 }
 
+/// The details by which lists of postings are filtered and ordered. Reading them does not load the gazetteer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Headline {
+    /// As in [`Details`].
+    pub organisation: Option<String>,
+    /// A GeoNames id, which [`Town::by_id`] may not know.
+    pub town: Option<u32>,
+    /// As in [`Details`].
+    pub posted: Option<Timestamp>,
+}
+
+impl Headline {
+    /// Reads them from a posting's URL.
+    pub fn of(url: &str) -> Headline {
+        let mut headline = Headline::default();
+        let fields = fragment(url).map_or("", |(_, fields)| fields);
+        for field in fields.split('&') {
+            match field.split_at_checked(2) {
+                Some(("o=", value)) => headline.organisation = decode(value),
+                Some(("t=", value)) => headline.town = value.parse().ok(),
+                Some(("p=", value)) => {
+                    let seconds = value.parse::<u32>().ok();
+                    headline.posted =
+                        seconds.map(|seconds| Timestamp::from_unix_ms(1000 * u64::from(seconds)));
+                }
+                _ => {}
+            }
+        }
+        headline
+    }
+}
+
 impl Details {
     /// Splits a URL into the page and its details. Unknown names and illegal values are ignored.
     pub fn split(url: &str) -> (&str, Details) {
-        let mut details = Details::default();
-        let Some((page, fields)) = fragment(url) else { return (url, details) };
+        let Some((page, fields)) = fragment(url) else { return (url, Details::default()) };
+        let Headline { organisation, town, posted } = Headline::of(url);
+        let mut details =
+            Details { organisation, town: town.and_then(Town::by_id), posted, ..Details::default() };
         for (name, value) in fields.split('&').filter_map(|field| field.split_once('=')) {
             match name {
-                "o" => details.organisation = decode(value),
-                "t" => details.town = value.parse().ok().and_then(Town::by_id),
                 "h" => details.hours = value.parse().ok(),
-                "p" => {
-                    let seconds = value.parse::<u32>().ok();
-                    details.posted =
-                        seconds.map(|seconds| Timestamp::from_unix_ms(1000 * u64::from(seconds)));
-                }
                 "u" => details.closes = value.parse().ok(),
                 "n" => details.node = value.parse().ok(),
                 "c" => details.contact = decode(value),
@@ -72,9 +100,14 @@ impl Details {
         (page, details)
     }
 
+    /// The page of a URL, without its details.
+    pub fn page(url: &str) -> &str {
+        fragment(url).map_or(url, |(page, _)| page)
+    }
+
     /// `page` with these details, in place of any that it has.
     pub fn join(&self, page: &str) -> String {
-        let page = fragment(page).map_or(page, |(page, _)| page);
+        let page = Details::page(page);
         let fields = [
             ("o", self.organisation.as_deref().map(encode)),
             ("t", self.town.map(|town| town.id().to_string())),
@@ -116,7 +149,7 @@ pub fn end_of(day: Availability) -> Timestamp {
 
 /// The page and the fields after the mark.
 fn fragment(url: &str) -> Option<(&str, &str)> {
-    let at = url.rfind(['#', ';']).filter(|_| url.contains('#'))?;
+    let at = url.rfind('#')?.max(url.rfind(';').unwrap_or(0));
     let fields = url[at + 1..].strip_prefix(MARK)?;
     (fields.is_empty() || fields.starts_with('&')).then_some((&url[..at], fields))
 }
@@ -138,7 +171,7 @@ fn encode(text: &str) -> String {
 
 /// `None` unless it is UTF-8 that is not blank and has no control characters.
 fn decode(encoded: &str) -> Option<String> {
-    let (mut bytes, mut rest) = (Vec::new(), encoded.bytes());
+    let (mut bytes, mut rest) = (Vec::with_capacity(encoded.len()), encoded.bytes());
     while let Some(byte) = rest.next() {
         let mut digit = || char::from(rest.next()?).to_digit(16);
         bytes.push(match byte {

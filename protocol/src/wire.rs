@@ -110,6 +110,7 @@ impl<'a> Walk<'a> {
         WireError::NotCanonical { offset: self.at, reason }
     }
 
+    #[inline]
     fn take(&mut self, n: u64) -> Result<&'a [u8], WireError> {
         let end = usize::try_from(n).ok().and_then(|n| self.at.checked_add(n));
         match end.and_then(|end| self.bytes.get(self.at..end)) {
@@ -121,6 +122,7 @@ impl<'a> Walk<'a> {
         }
     }
 
+    #[inline]
     fn head(&mut self) -> Result<Head, WireError> {
         let start = self.at;
         let first = self.take(1)?[0];
@@ -192,6 +194,63 @@ impl<'a> Walk<'a> {
                 reason: "a tag, a float or an unassigned value",
             }),
         }
+    }
+}
+
+/// Reads deterministic CBOR in place, for bytes that were checked before. Each method gives `None` for anything else
+/// than it expects.
+pub(crate) struct Cursor<'a>(Walk<'a>);
+
+impl<'a> Cursor<'a> {
+    pub fn new(bytes: &'a [u8]) -> Self {
+        Cursor(Walk { bytes, at: 0 })
+    }
+
+    pub fn number(&mut self) -> Option<u64> {
+        self.argument(0)
+    }
+
+    pub fn bytes(&mut self) -> Option<&'a [u8]> {
+        self.string(2)
+    }
+
+    pub fn text(&mut self) -> Option<&'a str> {
+        std::str::from_utf8(self.string(3)?).ok()
+    }
+
+    /// An array. `element` reads or skips one item.
+    pub fn elements(&mut self, mut element: impl FnMut(&mut Self) -> Option<()>) -> Option<()> {
+        (0..self.argument(4)?).try_for_each(|_| element(self))
+    }
+
+    /// A map with text keys. `field` is given a key, and reads or skips its value.
+    pub fn fields(&mut self, mut field: impl FnMut(&'a [u8], &mut Self) -> Option<()>) -> Option<()> {
+        (0..self.argument(5)?).try_for_each(|_| field(self.string(3)?, self))
+    }
+
+    /// Passes over one item.
+    pub fn skip(&mut self) -> Option<()> {
+        let mut left: u64 = 1;
+        while left > 0 {
+            let Head { major, argument } = self.0.head().ok()?;
+            let inner = match major {
+                2 | 3 => self.0.take(argument).map(|_| 0).ok()?,
+                4 => argument,
+                5 => argument.checked_mul(2)?,
+                _ => 0,
+            };
+            left = (left - 1).checked_add(inner)?;
+        }
+        Some(())
+    }
+
+    fn argument(&mut self, major: u8) -> Option<u64> {
+        self.0.head().ok().filter(|head| head.major == major).map(|head| head.argument)
+    }
+
+    fn string(&mut self, major: u8) -> Option<&'a [u8]> {
+        let length = self.argument(major)?;
+        self.0.take(length).ok()
     }
 }
 

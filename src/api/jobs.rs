@@ -3,6 +3,7 @@
 mod advert;
 pub(crate) mod applications;
 pub(crate) mod postings;
+pub(crate) mod selection;
 
 use knackmesh_protocol::{
     id::Id,
@@ -96,7 +97,7 @@ impl NoticeRow {
     /// A notice as it is listed: its page is without the [`Details`] in its fragment.
     pub fn new(notice: &Signed<Notice>, own: bool) -> Self {
         let body = notice.body();
-        let (page, _) = Details::split(body.content().page().unwrap_or_default());
+        let page = Details::page(body.content().page().unwrap_or_default());
         NoticeRow {
             id: notice.id(),
             by: body.by().clone(),

@@ -12,14 +12,9 @@ use super::{
 };
 use crate::{
     api::{Error, NoticeRow},
-    client::jobs::{Board, Input, Noted, Posted, PostingOptions, RoleFile, roles::is_file_name},
+    client::jobs::{Input, Noted, Posted, PostingOptions, RoleFile, roles::is_file_name},
     home::Home,
 };
-
-/// Everything that is announced now, as far as this home knows.
-pub(super) async fn board(home: &Home) -> Result<Board, Error> {
-    client(home).jobs().board().await
-}
 
 /// Reads a file; `-` is standard input.
 pub(super) fn input(file: &Path) -> Result<Input, Error> {
@@ -111,7 +106,7 @@ pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, sc
 
 /// Shows what is announced.
 pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Screen) -> Outcome {
-    let rows = board(home).await?.notices.into_iter();
+    let rows = client(home).jobs().board_of_kind(are_roles, own).await?.notices.into_iter();
     let rows: Vec<NoticeRow> =
         rows.filter(|row| row.content.is_role() == are_roles && (row.own || !own)).collect();
     screen.show(&rows, || print(&rows));

@@ -98,7 +98,7 @@ impl Args {
             return self.cancel(home, screen).await;
         }
         let vocabulary = taxonomies::vocabulary(home);
-        let board = announced::board(home).await?;
+        let board = client(home).jobs().board_of_name(&self.role).await?;
         let Some(job) = board.job(&self.role)? else {
             let message = format!("no posted job is called `{}`", shown(&self.role));
             return Err(Error::new(Exit::Usage, message, "list the posted jobs: `knack job matches`"));
@@ -182,7 +182,7 @@ impl Args {
         let posting = match &rows[..] {
             [row] => Some(row.posting),
             _ => {
-                let board = client.jobs().board().await?;
+                let board = client.jobs().board_of_name(&self.role).await?;
                 board
                     .job(&self.role)?
                     .and_then(|job| board.key(job.notice))

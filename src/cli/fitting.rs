@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, time::Duration};
 use super::{Screen, client, screen::counted};
 use crate::home::Home;
 
-/// How often the node looks at what is new: it reads all that is announced.
+/// How often the node looks at what is new.
 const EVERY: Duration = Duration::from_secs(300);
 
 /// Says when a job is announced that fits, by what is known at home. Never ends.

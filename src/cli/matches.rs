@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use knackmesh_protocol::{growth::State, terms::Region, text::shown};
 
 use super::{
-    Outcome, Screen, announced,
+    Outcome, Screen, announced, client,
     having::Having,
     screen::{WEAK, counted, table},
 };
@@ -39,11 +39,9 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let board = announced::board(home).await?;
-        let jobs = board.ranked(self.region.as_ref(), &holdings, &vocabulary);
-        let all = jobs.len();
-        let fits: Vec<Fit<'_>> =
-            jobs.iter().take(self.top).map(|job| job.fit(&holdings, &vocabulary)).collect();
+        let matches =
+            client(home).jobs().matches(self.region.as_ref(), &holdings, self.top, &vocabulary).await?;
+        let (all, fits) = (matches.compared, matches.fits());
         screen.show(&fits, || {
             if fits.is_empty() {
                 data!("this home knows of no posted jobs");

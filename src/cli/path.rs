@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{growth::By, role::Currency, text::shown, vocabulary::Vocabulary};
 
 use super::{
-    Outcome, Screen, announced,
+    Outcome, Screen, announced, client,
     having::Having,
     screen::{BAD, STRONG, WEAK, counted, short, table},
 };
@@ -70,7 +70,8 @@ impl Args {
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
         let mut catalogue = read_files(&self.offers, self.currency.as_ref(), &vocabulary, screen)?;
         if self.offers.is_empty() {
-            let (announced, unlisted) = announced::board(home).await?.offered(&role, self.any_issuer, short);
+            let board = client(home).jobs().board_of_courses().await?;
+            let (announced, unlisted) = board.offered(&role, self.any_issuer, short);
             catalogue.offers = announced;
             if unlisted > 0 {
                 let offers = counted(unlisted, "course");

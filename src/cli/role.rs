@@ -210,7 +210,7 @@ impl Args {
 
 async fn show_advert(named: &str, home: &Home, screen: &Screen) -> Outcome {
     let knack = client(home);
-    let board = knack.jobs().board().await?;
+    let board = knack.jobs().board_of_name(named).await?;
     let key = board.job(named)?.and_then(|job| board.key(job.notice)).ok_or_else(|| {
         Error::new(Exit::Usage, format!("no posted job is called `{}`", shown(named)), "see `knack job list`")
             .with_code(Code::POSTING_NOT_FOUND)

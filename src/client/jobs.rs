@@ -18,6 +18,7 @@ mod planning;
 pub(crate) mod postings;
 pub(crate) mod report;
 pub(crate) mod roles;
+mod selection;
 
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
@@ -25,7 +26,7 @@ pub(crate) use self::advert_facts::stated_pay;
 pub use self::{
     advert_facts::read_pay,
     inputs::Input,
-    matching::Assumed,
+    matching::{Assumed, Matches},
     offers::{GainLine, OfferFile, OfferLine, Offered},
     planning::{Catalogue, Comparable},
     postings::{Application, Board, Fit, Job},
@@ -37,7 +38,10 @@ pub use crate::api::jobs::{
     Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,
     Posted, PostedAdvert, PostingOptions,
 };
-use crate::api::{Code, Error, Exit, Reply, Request, jobs::postings::ListPostings};
+use crate::api::{
+    Code, Error, Exit, Reply, Request,
+    jobs::{postings::ListPostings, selection::PAGE},
+};
 
 /// Job and course postings, and how the holder fits them.
 ///
@@ -78,14 +82,16 @@ impl Jobs<'_> {
         }
         let mut listings = Vec::new();
         loop {
-            let page = ListPostings { skip: listings.len(), most: postings::PAGE };
+            let page = ListPostings { skip: listings.len(), most: PAGE };
             let Some(rows) = self.client.call_if_known(&page).await? else {
                 return Ok(Board::read(self.client).await?);
             };
-            let is_last = rows.len() < postings::PAGE;
+            let is_last = rows.len() < PAGE;
             listings.extend(rows);
             if is_last {
-                return Ok(Board::of_listings(listings, self.client.trust().list().await?));
+                let mut board = self.empty_board().await?;
+                board.add(listings);
+                return Ok(board);
             }
         }
     }
@@ -165,7 +171,7 @@ impl Jobs<'_> {
     ) -> Result<(Role, RoleFile), Error> {
         if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
             // A home that cannot be asked knows none.
-            let board = self.board().await.unwrap_or_default();
+            let board = self.board_of_name(name).await.unwrap_or_default();
             if let Some(job) = board.job(name)? {
                 return Ok((job.role.clone(), RoleFile::announced(job, vocabulary)));
             }

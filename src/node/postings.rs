@@ -1,11 +1,8 @@
 //! Notices at a node: what others announce is kept and passed on, what the owner announces is durable before it leaves.
 
-use std::collections::BTreeSet;
-
 use knackmesh_protocol::{
     advert::{self, GetAdvert},
     extension,
-    id::Id,
     key::PublicKey,
     limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
     message::Refusal,
@@ -215,7 +212,7 @@ impl Node {
     }
 
     pub(super) fn listings(&self, skip: usize, most: usize) -> Result<Vec<Listing>, Error> {
-        let own: BTreeSet<Id> = self.own.own_notices()?.notices.iter().map(|own| own.notice.id()).collect();
+        let own = self.own.own_posting_ids()?;
         let listings = self.notices.alive(now(), skip, most).filter_map(|item| match item {
             NoticeItem::Notice(notice) => Some(Listing::new(&notice, own.contains(&notice.id()))),
             NoticeItem::Tombstone(_) => None,

@@ -3,4 +3,5 @@
 pub(crate) mod applicants;
 mod applications;
 pub(crate) mod holdings;
+pub(crate) mod index;
 pub(crate) mod postings;

@@ -69,15 +69,19 @@ impl Credit<'_> {
 
     /// Whether it meets the need for which it was found.
     pub fn meets(&self, need: &Need) -> bool {
-        self.can_meet() && self.level() >= need.level && self.held.tier >= need.tier
+        self.reaches(need.level, need.tier)
+    }
+
+    pub(super) fn reaches(&self, level: Level, tier: Tier) -> bool {
+        self.can_meet() && self.level() >= level && self.held.tier >= tier
     }
 
     pub(super) fn level(&self) -> Level {
         if has_levels(&self.held.skill) { self.held.level } else { Level::MAX }
     }
 
-    pub(super) fn points(&self, share: u64, need: &Need) -> u64 {
-        credit(share, self.level(), self.held.tier, need) * u64::from(self.factor) / u64::from(FULL)
+    pub(super) fn points(&self, share: u64, level: Level, tier: Tier) -> u64 {
+        credit(share, self.level(), self.held.tier, (level, tier)) * u64::from(self.factor) / u64::from(FULL)
     }
 }
 
@@ -138,6 +142,10 @@ impl<'a> Coverage<'a> {
     /// The claims that count for any of `skills`.
     pub fn credits(&self, skills: &[SkillId]) -> impl DoubleEndedIterator<Item = Credit<'a>> {
         skills.iter().filter_map(|skill| self.credits.get(skill)).flatten().copied()
+    }
+
+    pub(super) fn credits_for(&self, skill: &SkillId) -> &[Credit<'a>] {
+        self.credits.get(skill).map_or(&[], Vec::as_slice)
     }
 
     /// The claim that meets a need most exactly.

@@ -44,7 +44,10 @@ pub fn demand(openings: &[Opening<'_>], holdings: &[Holding]) -> Vec<Demand> {
         organisations: by.len(),
         opens: opens.len(),
     };
-    let mut rows: Vec<Demand> = found.into_iter().map(row).collect();
-    rows.sort_by_key(|row| (std::cmp::Reverse(row.organisations), std::cmp::Reverse(row.opens)));
+    most_wanted_first(found.into_iter().map(row).collect())
+}
+
+pub(super) fn most_wanted_first(mut rows: Vec<Demand>) -> Vec<Demand> {
+    rows.sort_by(|a, b| (b.organisations, b.opens, &a.skill).cmp(&(a.organisations, a.opens, &b.skill)));
     rows
 }

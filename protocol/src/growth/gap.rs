@@ -86,7 +86,7 @@ pub fn gap(
         let held = || holdings.iter().filter(|holding| need.any_of.contains(&holding.skill));
         // Of equals the first.
         let best = held().rev().max_by_key(|holding| {
-            (credit(share, holding.level, holding.tier, need), holding.level, holding.tier)
+            (credit(share, holding.level, holding.tier, (need.level, need.tier)), holding.level, holding.tier)
         });
         let usual = greatest(need, &usual);
         let (state, points) = match best {
@@ -95,7 +95,7 @@ pub fn gap(
                 let has_level = held().any(|holding| holding.level >= need.level);
                 (
                     if has_level { State::Prove } else { State::Raise },
-                    credit(share, best.level, best.tier, need),
+                    credit(share, best.level, best.tier, (need.level, need.tier)),
                 )
             }
             None if usual >= LIKELY => (State::Ask, 0),
@@ -108,9 +108,9 @@ pub fn gap(
 }
 
 /// What a claim earns that may fall short: by level, then by what stands behind it, each rounded down.
-pub(super) fn credit(share: u64, level: Level, tier: Tier, need: &Need) -> u64 {
-    let asked = u64::from(need.level.get());
+pub(super) fn credit(share: u64, level: Level, tier: Tier, (least_level, least_tier): (Level, Tier)) -> u64 {
+    let asked = u64::from(least_level.get());
     let points = share * u64::from(level.get()).min(asked) / asked;
     let factor = |tier: Tier| tier_factor(tier);
-    points * factor(tier).min(factor(need.tier)) / factor(need.tier)
+    points * factor(tier).min(factor(least_tier)) / factor(least_tier)
 }

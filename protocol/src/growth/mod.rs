@@ -10,6 +10,7 @@ mod demand;
 mod gap;
 mod path;
 mod readiness;
+mod scoring;
 
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +20,7 @@ pub use self::{
     gap::{Gap, Line, State, gap},
     path::{By, Course, Path, path},
     readiness::Readiness,
+    scoring::{NeedTerm, Scorer, Totals},
 };
 use crate::{
     limits::NEED_SKILLS_MAX,

@@ -153,6 +153,16 @@ impl Notices {
         alive.filter_map(|held| read(&held.bytes))
     }
 
+    /// The key and the id of each notice that is held, by ascending key.
+    pub fn ids(&self) -> impl Iterator<Item = (PublicKey, Id)> {
+        self.views.iter().filter_map(|(key, view)| Some((*key, view.notice.as_ref()?.id)))
+    }
+
+    /// The notice of a key, as an encoded [`NoticeItem`].
+    pub fn encoded(&self, view: &PublicKey) -> Option<Vec<u8>> {
+        inflated(&self.views.get(view)?.notice.as_ref()?.bytes)
+    }
+
     /// How many notices are held.
     pub fn count(&self) -> usize {
         self.notices
@@ -537,9 +547,13 @@ fn written(item: &NoticeItem) -> Box<[u8]> {
 }
 
 fn read(kept: &[u8]) -> Option<NoticeItem> {
+    NoticeItem::decode_kept(&inflated(kept)?).ok()
+}
+
+fn inflated(kept: &[u8]) -> Option<Vec<u8>> {
     let mut bytes = Vec::with_capacity(GOSSIP_BYTES_MAX);
     Decompress::new(false).decompress_vec(kept, &mut bytes, FlushDecompress::Finish).ok()?;
-    NoticeItem::decode_kept(&bytes).ok()
+    Some(bytes)
 }
 
 #[cfg(test)]

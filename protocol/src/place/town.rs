@@ -16,6 +16,13 @@ static TEXT: LazyLock<String> =
 /// Sorted by the key of the English name.
 pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| TEXT.lines().map(Row::read).collect());
 
+/// The id and the position of each row, sorted.
+static IDS: LazyLock<Vec<(u32, usize)>> = LazyLock::new(|| {
+    let mut ids: Vec<_> = ROWS.iter().map(|row| row.id).zip(0..).collect();
+    ids.sort_unstable();
+    ids
+});
+
 pub(super) struct Row {
     pub name: &'static str,
     id: u32,
@@ -74,7 +81,8 @@ impl Town {
 
     /// The town with this GeoNames id.
     pub fn by_id(id: u32) -> Option<Town> {
-        ROWS.iter().find(|row| row.id == id).map(Town)
+        let first = IDS.get(IDS.partition_point(|(other, _)| *other < id));
+        first.filter(|(found, _)| *found == id).map(|(_, at)| Town(&ROWS[*at]))
     }
 
     /// Every town.
@@ -114,6 +122,7 @@ impl Town {
         self.0.point.km_to(other.0.point)
     }
 
+    /// How many people live there.
     pub fn inhabitants(self) -> u32 {
         self.0.size * 100
     }

@@ -134,7 +134,7 @@ pub(crate) struct Listing {
     pub key: PublicKey,
     pub issued: Timestamp,
     /// The page as it was signed.
-    url: String,
+    pub url: String,
 }
 
 impl Listing {

@@ -21,7 +21,7 @@ impl Jobs<'_> {
     /// [`Code::POSTING_CLOSED`], [`Code::ADVERT_NOT_POSTED`], [`Code::EMPLOYER_OFFLINE`], [`Code::ADVERT_CHANGED`]; when no
     /// node runs for this home.
     pub async fn posted_advert(&self, posting: PublicKey) -> Result<PostedAdvert, Error> {
-        let board = self.board().await?;
+        let board = self.board_of_key(posting).await?;
         let job = board.job_by_key(posting).ok_or_else(closed)?;
         let (title, details) = (job.role.title().to_owned(), board.details(job.notice));
         let (digest, node) = details.text.zip(details.node).ok_or_else(|| {

@@ -141,7 +141,7 @@ impl Jobs<'_> {
     }
 
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role), Error> {
-        let board = self.board().await?;
+        let board = self.board_of_key(posting).await?;
         let job = board.job_by_key(posting).ok_or_else(closed)?;
         let details = board.details(job.notice);
         let terms = details.application_terms().filter(|_| job.notice.vouched && !job.notice.own);

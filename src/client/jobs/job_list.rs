@@ -11,19 +11,31 @@ use knackmesh_protocol::{
 
 use super::{ApplicationRow, Board, Job, JobRow, Jobs};
 use crate::{
-    api::{Error, place::Place},
+    api::{
+        Error,
+        jobs::selection::{Selection, Words},
+        place::Place,
+    },
     clock::now,
 };
 
 /// For how long a job is marked as new.
 const NEW_MS: u64 = 3 * 24 * 3600 * 1000;
 
-/// The postings, and all of the holder that they are compared with.
+/// Some postings, and all of the holder that they are compared with.
 pub(crate) struct Market {
     pub board: Board,
     pub holdings: Vec<Holding>,
     pub place: Place,
     pub applications: Vec<ApplicationRow>,
+}
+
+/// A part of the holder's list of jobs.
+pub(crate) struct ListPart {
+    pub rows: Vec<JobRow>,
+    /// The length of the whole list.
+    pub total: usize,
+    pub market: Market,
 }
 
 impl Jobs<'_> {
@@ -33,7 +45,28 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
-        Ok(self.market().await?.rows(region, vocabulary))
+        Ok(self.list_part((region, &Words::default()), 0, usize::MAX, vocabulary).await?.rows)
+    }
+
+    /// A part of the list of the jobs that have the words.
+    pub(crate) async fn list_part(
+        &self,
+        (region, words): (Option<&Region>, &Words),
+        skip: usize,
+        most: usize,
+        vocabulary: &Vocabulary,
+    ) -> Result<ListPart, Error> {
+        let mut market = self.market().await?;
+        let seeker = market.board.seeker(region, &market.holdings, vocabulary);
+        let selection = Selection::Listed { seeker, within: market.place.within(), words: words.clone() };
+        let total = self.select(&mut market.board, selection, skip, most).await?;
+        let mut rows = market.rows(region, vocabulary);
+        if let Some(total) = total {
+            return Ok(ListPart { rows, total, market });
+        }
+        rows.retain(|row| row.has(words));
+        let total = rows.len();
+        Ok(ListPart { rows: rows.into_iter().skip(skip).take(most).collect(), total, market })
     }
 
     /// Others' jobs in the holder's occupation, or of which she meets at least half of the requirements; newest first.
@@ -42,21 +75,34 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn newest_fitting(&self, most: usize, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
-        let market = self.market().await?;
-        let mut rows = market.rows(None, vocabulary);
-        rows.retain(|row| {
-            let is_far = !row.is_near && row.town.is_some() && market.place.within().is_some();
-            !row.own && !is_far && (row.is_own_occupation || (row.met > 0 && 2 * row.met >= row.required))
-        });
-        rows.sort_by_key(|row| Reverse(row.posted));
-        rows.truncate(most);
-        Ok(rows)
+        let mut market = self.market().await?;
+        let seeker = market.board.seeker(None, &market.holdings, vocabulary);
+        self.select(&mut market.board, Selection::Newest { seeker, within: market.place.within() }, 0, most)
+            .await?;
+        Ok(market.newest(most, vocabulary))
     }
 
+    /// The holder's side, with an empty board.
     pub(crate) async fn market(&self) -> Result<Market, Error> {
-        let (board, (holdings, _)) = (self.board().await?, self.holdings().await?);
+        let (board, (holdings, _)) = (self.empty_board().await?, self.holdings().await?);
         let (place, applications) = (self.client.wallet().place().await?, self.applications().await?);
         Ok(Market { board, holdings, place, applications })
+    }
+
+    /// The holder's side, with the jobs of `board` and all courses.
+    pub(crate) async fn market_with(&self, mut board: Board) -> Result<Market, Error> {
+        self.select(&mut board, Selection::Kind { are_jobs: false, only_own: false }, 0, usize::MAX).await?;
+        Ok(Market { board, ..self.market().await? })
+    }
+}
+
+impl JobRow {
+    pub(super) fn has(&self, words: &Words) -> bool {
+        let town = self.town.map(|town| town.name(words.german));
+        [Some(self.title.as_str()), self.organisation.as_deref(), town]
+            .into_iter()
+            .flatten()
+            .any(|text| words.occur_in(text))
     }
 }
 
@@ -70,9 +116,20 @@ impl Market {
         rows
     }
 
+    pub(super) fn newest(&self, most: usize, vocabulary: &Vocabulary) -> Vec<JobRow> {
+        let mut rows = self.rows(None, vocabulary);
+        rows.retain(|row| {
+            let is_far = !row.is_near && row.town.is_some() && self.place.within().is_some();
+            !row.own && !is_far && (row.is_own_occupation || (row.met > 0 && 2 * row.met >= row.required))
+        });
+        rows.sort_by_key(|row| Reverse(row.posted));
+        rows.truncate(most);
+        rows
+    }
+
     pub fn row(&self, Job { notice, role }: Job<'_>, coverage: &Coverage<'_>) -> Option<JobRow> {
         let particulars = self.board.particulars(notice)?;
-        let (key, details) = (particulars.key, &particulars.details);
+        let (key, (details, posted)) = (particulars.key, particulars.read());
         let lines = coverage.readiness(role.must(), |_| 0).gap.0;
         let (occupations, skills): (Vec<_>, Vec<_>) =
             lines.iter().partition(|line| line.need.any_of().iter().all(SkillId::is_occupation));
@@ -96,8 +153,8 @@ impl Market {
             met: skills.iter().filter(|line| line.state == State::Met).count(),
             required: skills.len(),
             is_own_occupation: occupations.iter().any(|line| line.state == State::Met),
-            posted: particulars.posted,
-            is_new: now().since_ms(particulars.posted) < NEW_MS && application.is_none() && !notice.own,
+            posted,
+            is_new: now().since_ms(posted) < NEW_MS && application.is_none() && !notice.own,
             application,
         })
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding},
-    key::Did,
     role::Role,
     skill::Level,
     terms::Region,
@@ -15,12 +14,15 @@ use knackmesh_protocol::{
 use super::{
     Jobs,
     inputs::{holding, holdings_of},
-    postings::{Application, Job},
+    postings::{Application, Board, Fit, Job},
     report::{DemandReport, GapReport},
     roles::occupation,
 };
 use crate::{
-    api::{Code, Error, Exit, Reply, Request, ShowOrder, ShownRow},
+    api::{
+        Code, Error, Exit, Reply, Request, ShowOrder, ShownRow,
+        jobs::selection::{CountDemand, ListJobDigests, Selection, job_digest},
+    },
     client::mismatch,
     taxonomies,
 };
@@ -38,8 +40,28 @@ pub struct Assumed {
     pub skills: Vec<(String, Level)>,
 }
 
-/// The employer and title of a job, which stay the same when it is posted again.
-pub(crate) type JobKey = (Did, String);
+/// The posted jobs for which somebody is readiest.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Matches {
+    /// How many jobs were compared.
+    pub compared: usize,
+    board: Board,
+    /// One for each job of the board.
+    gaps: Vec<GapReport>,
+}
+
+impl Matches {
+    /// The jobs with their reasons, the best first.
+    pub fn fits(&self) -> Vec<Fit<'_>> {
+        self.board
+            .notices
+            .iter()
+            .zip(&self.gaps)
+            .map(|(notice, gap)| Fit { notice, gap: gap.clone() })
+            .collect()
+    }
+}
 
 impl Jobs<'_> {
     /// Every claim of the holder, published or not, and the credentials that back none, each with the reason.
@@ -98,6 +120,29 @@ impl Jobs<'_> {
         Ok(GapReport::new(role, &self.holdings_with(assumed, vocabulary, on_note).await?, vocabulary))
     }
 
+    /// The first `most` jobs of [`Board::ranked`], without reading the others.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn matches(
+        &self,
+        region: Option<&Region>,
+        holdings: &[Holding],
+        most: usize,
+        vocabulary: &Vocabulary,
+    ) -> Result<Matches, Error> {
+        let mut board = self.empty_board().await?;
+        let seeker = board.seeker(region, holdings, vocabulary);
+        let total =
+            self.select(&mut board, Selection::Readiest { seeker, least_percent: 0 }, 0, most).await?;
+        let (ranked, gap) =
+            (board.ranked(region, holdings, vocabulary), GapReport::for_holder(holdings, vocabulary));
+        let compared = total.unwrap_or(ranked.len());
+        let (notices, gaps) = ranked.iter().take(most).map(|job| (job.notice.clone(), gap(job.role))).unzip();
+        board.notices = notices;
+        Ok(Matches { compared, board, gaps })
+    }
+
     /// The skills that posted jobs ask for, in a region if one is named.
     ///
     /// # Errors
@@ -107,34 +152,59 @@ impl Jobs<'_> {
         region: Option<&Region>,
         assumed: &Assumed,
         vocabulary: &Vocabulary,
-        on_note: impl FnMut(&str),
+        mut on_note: impl FnMut(&str),
     ) -> Result<DemandReport, Error> {
-        let board = self.board().await?;
-        if !board.jobs(region).iter().any(|job| job.notice.vouched) {
+        // That no job is posted is said before anything about the holder.
+        let mut notes = Vec::new();
+        let holdings = self.holdings_with(assumed, vocabulary, |note| notes.push(note.to_owned())).await;
+        let report = self.demand_for(region, holdings.as_deref().unwrap_or_default(), vocabulary).await?;
+        if report.roles == 0 {
             let hint = "name occupations, or files with jobs' texts: knack job demand jobs/*.txt";
             return Err(Error::new(Exit::Usage, "this home knows of no job postings", hint));
         }
-        Ok(board.demand(region, &self.holdings_with(assumed, vocabulary, on_note).await?, vocabulary))
+        notes.iter().for_each(|note| on_note(note));
+        holdings.map(|_| report)
+    }
+
+    /// As [`Board::demand`], without reading the jobs.
+    pub(crate) async fn demand_for(
+        &self,
+        region: Option<&Region>,
+        holdings: &[Holding],
+        vocabulary: &Vocabulary,
+    ) -> Result<DemandReport, Error> {
+        let asked = CountDemand { seeker: self.empty_board().await?.seeker(region, holdings, vocabulary) };
+        let counts = if self.is_home_missing() { None } else { self.client.call_if_known(&asked).await? };
+        let Some(counts) = counts else {
+            return Ok(self.board().await?.demand(region, holdings, vocabulary));
+        };
+        let covered = Coverage::new(holdings, vocabulary).holdings();
+        let [vouched, recognised] = counts.map(|counts| DemandReport::labelled(counts, &covered, vocabulary));
+        Ok(vouched.led_by(&recognised))
     }
 
     /// The titles of others' jobs that match the holder and are not `seen` yet.
-    pub(crate) async fn new_matches(&self, seen: &mut BTreeSet<JobKey>) -> Result<Vec<String>, Error> {
-        let board = self.board().await?;
-        let mut jobs = board.jobs(None);
-        let key = |Job { notice, role }: &Job<'_>| (notice.by.clone(), role.title().to_owned());
-        let alive: BTreeSet<JobKey> = jobs.iter().map(key).collect();
-        jobs.retain(|job| !job.notice.own && !seen.contains(&key(job)));
-        if jobs.is_empty() {
+    pub(crate) async fn new_matches(&self, seen: &mut BTreeSet<u64>) -> Result<Vec<String>, Error> {
+        let alive = BTreeSet::from_iter(self.client.call(&ListJobDigests {}).await?);
+        if alive.is_subset(seen) {
             return Ok(Vec::new());
         }
-        let (holdings, _) = self.holdings().await?;
-        *seen = alive;
+        let ((holdings, _), mut board) = (self.holdings().await?, self.empty_board().await?);
         if holdings.is_empty() {
+            *seen = alive;
             return Ok(Vec::new());
         }
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
-        let coverage = Coverage::new(&holdings, &vocabulary);
+        let seeker = board.seeker(None, &holdings, &vocabulary);
+        self.select(&mut board, Selection::Readiest { seeker, least_percent: MATCH_PERCENT }, 0, usize::MAX)
+            .await?;
+        let (mut jobs, coverage) = (board.jobs(None), Coverage::new(&holdings, &vocabulary));
+        let digest = |job: &Job<'_>| job_digest(&job.notice.by, job.role.title());
+        jobs.retain(|job| !job.notice.own && !seen.contains(&digest(job)));
         jobs.retain(|job| coverage.readiness(job.role.must(), |_| 0).gap.percent() >= MATCH_PERCENT);
+        *seen = alive;
+        // A job may have arrived between the two requests.
+        seen.extend(jobs.iter().map(digest));
         Ok(jobs.into_iter().map(|job| shown(job.role.title())).collect())
     }
 

@@ -30,11 +30,9 @@ use super::{
 };
 use crate::api::{
     Code, Error, Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
-    jobs::postings::Listing,
+    jobs::{postings::Listing, selection::PAGE},
 };
 
-/// Notices that one answer of the node holds.
-pub(super) const PAGE: usize = 1000;
 /// Ids that are named when a title means several roles.
 const NAMED: usize = 5;
 
@@ -44,7 +42,7 @@ pub struct Board {
     /// In no order that means anything.
     pub notices: Vec<NoticeRow>,
     /// Who is on the home's trust list and not distrusted.
-    listed: BTreeSet<Did>,
+    pub(super) listed: BTreeSet<Did>,
     /// By the ids of the notices. A node of an earlier release gives none.
     particulars: BTreeMap<Id, Particulars>,
 }
@@ -53,8 +51,18 @@ pub struct Board {
 #[derive(Debug)]
 pub(crate) struct Particulars {
     pub key: PublicKey,
-    pub posted: Timestamp,
-    pub details: Details,
+    issued: Timestamp,
+    /// The page as it was signed.
+    url: String,
+}
+
+impl Particulars {
+    /// The details, and when the posting was first posted.
+    pub fn read(&self) -> (Details, Timestamp) {
+        let (_, details) = Details::split(&self.url);
+        let posted = details.posted.map_or(self.issued, |posted| posted.min(self.issued));
+        (details, posted)
+    }
 }
 
 /// An announced role.
@@ -112,15 +120,13 @@ impl Board {
         Board { notices, listed: listed.map(|entry| entry.issuer).collect(), particulars: BTreeMap::new() }
     }
 
-    pub(super) fn of_listings(listings: Vec<Listing>, trust: TrustReport) -> Self {
-        let mut board = Board::new(Vec::new(), trust);
-        for listing in listings {
-            let details = listing.details();
-            let posted = details.posted.map_or(listing.issued, |posted| posted.min(listing.issued));
-            board.particulars.insert(listing.row.id, Particulars { key: listing.key, posted, details });
-            board.notices.push(listing.row);
+    pub(super) fn add(&mut self, listings: Vec<Listing>) {
+        for Listing { row, key, issued, url } in listings {
+            // Pages overlap when postings arrive between them.
+            if self.particulars.insert(row.id, Particulars { key, issued, url }).is_none() {
+                self.notices.push(row);
+            }
         }
-        board
     }
 
     pub(crate) fn particulars(&self, notice: &NoticeRow) -> Option<&Particulars> {
@@ -134,7 +140,7 @@ impl Board {
 
     /// The organisation's name, the town and whatever else a posting states besides its role or offer.
     pub fn details(&self, notice: &NoticeRow) -> Details {
-        self.particulars(notice).map(|particulars| particulars.details.clone()).unwrap_or_default()
+        self.particulars(notice).map(|particulars| particulars.read().0).unwrap_or_default()
     }
 
     /// The job with this key.

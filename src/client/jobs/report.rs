@@ -1,11 +1,14 @@
 //! What `knack job gap`, `knack job path` and `knack job demand` print.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{
     growth::{
-        Basis, By, Coverage, Credit, Demand, Gain, Gap, Holding, Line, Need, Opening, Readiness, State,
-        demand, path, requirements,
+        Basis, By, Coverage, Credit, Gain, Gap, Holding, Line, Need, Opening, Readiness, State, demand, path,
+        requirements,
     },
     id::Id,
     role::{Cost, Role},
@@ -15,6 +18,7 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::offers::{Offered, courses_of};
+use crate::api::jobs::selection::DemandCounts;
 
 /// Begins the explanation of a missing licence.
 const REQUIRED: &str = "required";
@@ -68,10 +72,26 @@ pub struct GapRow {
 impl GapReport {
     /// What `holdings` leave open of a role.
     pub fn new(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> Self {
+        Self::for_holder(holdings, vocabulary)(role)
+    }
+
+    /// The same for any number of roles: what depends on the holder alone is computed once.
+    pub(super) fn for_holder<'a>(
+        holdings: &'a [Holding],
+        vocabulary: &'a Vocabulary,
+    ) -> impl Fn(&Role) -> Self + use<'a> {
         let held: Vec<SkillId> = holdings.iter().map(|holding| holding.skill.clone()).collect();
-        let usual = vocabulary.usual(&held);
+        let (usual, coverage) = (vocabulary.usual(&held), Coverage::new(holdings, vocabulary));
+        move |role: &Role| Self::of_role(role, &coverage, &usual, vocabulary)
+    }
+
+    fn of_role(
+        role: &Role,
+        coverage: &Coverage<'_>,
+        usual: &BTreeMap<SkillId, u32>,
+        vocabulary: &Vocabulary,
+    ) -> Self {
         let usual = |id: &SkillId| usual.get(id).copied().unwrap_or_default();
-        let coverage = Coverage::new(holdings, vocabulary);
         let rows = |found: &Readiness<'_>| -> Vec<GapRow> {
             found
                 .gap
@@ -263,19 +283,23 @@ impl DemandReport {
         let mut organisations: Vec<&str> = openings.iter().map(|opening| opening.by).collect();
         organisations.sort_unstable();
         organisations.dedup();
-        let row = |row: Demand| DemandRow {
-            label: vocabulary.need_name(&row.skill),
-            held: holdings.iter().any(|holding| holding.skill == row.skill),
-            organisations: row.organisations,
-            opens: row.opens,
+        let counts = DemandCounts::new(openings.len(), organisations.len(), demand(&openings, &holdings));
+        Self::labelled(counts, &holdings, vocabulary)
+    }
+
+    /// `covered` are the holder's claims and all that they stand in for.
+    pub(super) fn labelled(counts: DemandCounts, covered: &[Holding], vocabulary: &Vocabulary) -> Self {
+        let held: BTreeSet<&SkillId> = covered.iter().map(|holding| &holding.skill).collect();
+        let row = |(skill, organisations, opens): (SkillId, usize, usize)| DemandRow {
+            label: vocabulary.need_name(&skill),
+            held: held.contains(&skill),
+            organisations,
+            opens,
             recognised: None,
-            skill: row.skill,
+            skill,
         };
-        DemandReport {
-            roles: openings.len(),
-            organisations: organisations.len(),
-            skills: demand(&openings, &holdings).into_iter().map(row).collect(),
-        }
+        let DemandCounts { roles, organisations, skills } = counts;
+        DemandReport { roles, organisations, skills: skills.into_iter().map(row).collect() }
     }
 }
 

@@ -33,7 +33,7 @@ async fn suggest(site: &Site, language: Language, asked: &Sent) -> Outcome {
     ))
 }
 
-fn is_german(language: Language) -> bool {
+pub(crate) fn is_german(language: Language) -> bool {
     language == Language::German
 }
 

@@ -1,5 +1,7 @@
 //! The jobs and courses that a home has posted, and their keys.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     advert,
     id::Id,
@@ -133,6 +135,10 @@ impl OpenHome {
 
     pub(crate) fn own_notices(&self) -> Result<Own, StoreError> {
         Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+
+    pub(crate) fn own_posting_ids(&self) -> Result<BTreeSet<Id>, StoreError> {
+        Ok(self.own_notices()?.notices.iter().map(|own| own.notice.id()).collect())
     }
 
     pub(crate) fn notice_key(&self, number: u32) -> SecretKey {

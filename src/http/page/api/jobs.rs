@@ -65,9 +65,7 @@ fn vocabulary(client: &Client) -> Result<Vocabulary, Error> {
 }
 
 pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
-    let mut rows = client.jobs().list(None, &vocabulary(&client)?).await?;
-    rows.truncate(JOBS_MAX);
-    Ok(rows)
+    Ok(client.jobs().list_part((None, &Default::default()), 0, JOBS_MAX, &vocabulary(&client)?).await?.rows)
 }
 
 pub(super) async fn advert(client: Client, Body(key): Body<PostingKey>) -> Result<PostedAdvert, Error> {

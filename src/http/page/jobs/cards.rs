@@ -14,7 +14,7 @@ use super::{
 use crate::client::jobs::JobRow;
 
 /// Postings on one screen.
-const AT_ONCE: usize = 20;
+pub(super) const AT_ONCE: usize = 20;
 
 /// Cards whose titles are `h3`.
 pub(crate) async fn job_cards(site: &Site, language: Language, rows: &[JobRow]) -> Markup {
@@ -84,8 +84,8 @@ pub(super) fn requirements(language: Language, met: usize, all: usize) -> Markup
 /// What one screen has of a long list.
 pub(super) struct Part<'l, T> {
     pub rows: &'l [T],
-    skipped: usize,
-    all: usize,
+    pub skipped: usize,
+    pub all: usize,
 }
 
 impl<'l, T> Part<'l, T> {

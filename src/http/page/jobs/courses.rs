@@ -31,7 +31,7 @@ use crate::{
 
 /// The courses whose title or skills have the words asked for, those of recognised schools first.
 pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
-    let (board, names) = (site.client().jobs().board().await?, Names::read(site).await?);
+    let (board, names) = (site.client().jobs().board_of_courses().await?, Names::read(site).await?);
     site.work(move |site| listed(site, &Form::of(language, asked), &board, &names)).await?
 }
 

@@ -49,7 +49,8 @@ struct Computed {
 
 pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, asked) = (form.language, std::mem::take(&mut form.sent));
-    let (market, names) = (site.client().jobs().market().await?, Names::read(site).await?);
+    let board = board(site, &asked).await?;
+    let (market, names) = (site.client().jobs().market_with(board).await?, Names::read(site).await?);
     let computed = site.work(move |site| {
         compute(site, language, &market, &names, &asked).ok_or_else(|| {
             let mut rows = market.applications.clone();
@@ -193,7 +194,7 @@ pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
         Error::new(Exit::Refused, message, "look at the job once more").with_code(Code::APPLICATION_CHANGED)
     };
     let jobs = site.client().jobs();
-    let (board, (holdings, _)) = (jobs.board().await?, jobs.holdings().await?);
+    let (board, (holdings, _)) = (board(site, sent).await?, jobs.holdings().await?);
     let application =
         jobs.application(find(&board, sent).ok_or_else(changed)?, &holdings, site.vocabulary())?;
     if digest(&jobs.preview(&application).await?) != sent.get("seen") {
@@ -201,6 +202,14 @@ pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
     }
     let text = format!("{}\n", jobs.apply(&application).await?.presentation);
     Ok(Answer::File("application/json", "application.json".to_owned(), text.into_bytes()))
+}
+
+/// A board in which to [`find`] the job.
+async fn board(site: &Site, sent: &Sent) -> Result<Board, Error> {
+    match sent.get("key").parse() {
+        Ok(key) => site.client().jobs().board_of_key(key).await,
+        Err(_) => site.client().jobs().board_of_name(sent.get("id")).await,
+    }
 }
 
 /// By its key or its whole id, and never by a title, which anybody can choose.

@@ -4,7 +4,7 @@ use maud::html;
 
 use super::{
     applying,
-    cards::{self, Part},
+    cards::{self, AT_ONCE, Part},
     form::Form,
     growing,
     labels::Labels,
@@ -14,27 +14,32 @@ use super::{
     site::{Outcome, Screen, Site},
     words::Language,
 };
-use crate::client::jobs::{JobRow, job_list::Market};
+use crate::{
+    api::jobs::selection::Words,
+    client::jobs::{JobRow, job_list::ListPart},
+};
 
 pub(super) const PLACE: &str = "/jobs";
 
 pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
-    let (market, names) = (site.client().jobs().market().await?, Names::read(site).await?);
-    site.work(move |site| listed(site, Form::of(language, asked), &market, &names)).await?
-}
-
-fn listed(site: &Site, mut form: Form, market: &Market, names: &Names) -> Outcome {
-    let (language, vocabulary) = (form.language, site.vocabulary());
-    let (region, wanted) = (places::read_country(&mut form, "region"), form.sent.get("q").to_lowercase());
-    let mut rows = market.rows(region.as_ref(), vocabulary);
-    rows.retain(|row| {
-        let town = row.town.map(|town| places::town(language, town));
-        [Some(&row.title), row.organisation.as_ref(), town.as_ref()]
-            .into_iter()
-            .flatten()
-            .any(|text| text.to_lowercase().contains(&wanted))
-    });
-    let part = Part::of(&rows, &form.sent);
+    let (jobs, mut form) = (site.client().jobs(), Form::of(language, asked));
+    let region = places::read_country(&mut form, "region");
+    let words = Words { text: form.sent.get("q").to_lowercase(), german: places::is_german(language) };
+    // Reading all names takes a while the first time.
+    site.work(|site| site.vocabulary().skills().len()).await?;
+    let (filter, vocabulary) = ((region.as_ref(), &words), site.vocabulary());
+    let mut skipped = form.sent.get("from").parse().unwrap_or(0);
+    let mut list = jobs.list_part(filter, skipped, AT_ONCE, vocabulary).await?;
+    // The list has become shorter since the link was made.
+    if skipped > 0 && skipped >= list.total {
+        (skipped, list) = (0, jobs.list_part(filter, 0, AT_ONCE, vocabulary).await?);
+    }
+    let ListPart { rows, total, market } = list;
+    let demand = match total {
+        0 => None,
+        _ => Some(jobs.demand_for(region.as_ref(), &market.holdings, vocabulary).await?),
+    };
+    let (names, part) = (&Names::read(site).await?, Part { rows: &rows, skipped, all: total });
     let within = market.place.within();
     let heading = |row: &JobRow| match (within, row.is_near) {
         (Some(within), true) => {
@@ -62,15 +67,14 @@ fn listed(site: &Site, mut form: Form, market: &Market, names: &Names) -> Outcom
         @if rows.is_empty() {
             div.empty {
                 h2 { (language.say("jobs-none")) }
-                p { (language.say(if wanted.is_empty() && region.is_none() { "jobs-none-why" } else { "jobs-none-filtered" })) }
+                p { (language.say(if words.text.is_empty() && region.is_none() { "jobs-none-why" } else { "jobs-none-filtered" })) }
             }
         }
         @for group in part.rows.chunk_by(|a, b| a.is_near == b.is_near) {
             section { h2 { (heading(&group[0])) } (cards::cards(language, group, names)) }
         }
         (part.pages(language, PLACE, &form.sent, &["q", "region"]))
-        @if !rows.is_empty() {
-            @let demand = market.board.demand(region.as_ref(), &market.holdings, vocabulary);
+        @if let Some(demand) = demand {
             details { summary { (language.say("jobs-demand")) } div #demand { (growing::asked_for(language, Labels::new(site, language), &demand)) } }
         }
         p.jump { a href="/courses" { (language.say("courses-title")) } a href="/grow" { (language.say("grow-title")) } }
