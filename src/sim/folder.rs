@@ -9,8 +9,15 @@ use std::{
 use knackmesh_simulations::plan::File;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use super::record::{Manifest, RUN_FORMAT, Record, SWEEP_FORMAT, Sweep};
-use crate::api::{Exit, Refusal, error::as_refusal};
+use super::{
+    combination::Combination,
+    record::{Manifest, RUN_FORMAT, Record, SWEEP_FORMAT, Sweep},
+    statistics::mean,
+};
+use crate::{
+    api::{Exit, Refusal, error::as_refusal},
+    client::search::export::plain,
+};
 
 /// The list of plots.
 const PLOTS: &str = "plots/index.json";
@@ -177,7 +184,24 @@ impl Folder {
             rows.push(head.into_iter().chain(run.values.clone()).chain(metrics.clone().map(value)).collect());
         }
         self.rows("runs.csv", &rows)?;
+        self.write_means(sweep)?;
         self.write_json("manifest.json", sweep)
+    }
+
+    /// Writes `means.csv`: a row for each metric and each combination of swept values that measured it.
+    pub(super) fn write_means(&self, sweep: &Sweep) -> Result<(), FolderError> {
+        let head = ["metric", "mean", "interval", "seeds"].map(str::to_owned);
+        let mut rows = vec![[sweep.keys.as_slice(), &head].concat()];
+        let combinations = Combination::all(sweep);
+        for metric in super::METRICS {
+            for combination in &combinations {
+                let Some(of) = mean(&combination.samples(metric.name)) else { continue };
+                let interval = of.half_width.map_or(String::new(), |half| half.to_string());
+                let cells = [metric.name.to_owned(), of.mean.to_string(), interval, of.runs.to_string()];
+                rows.push([combination.values.as_slice(), &cells].concat());
+            }
+        }
+        self.rows("means.csv", &rows)
     }
 
     /// The manifest of a run.
@@ -285,7 +309,14 @@ impl Folder {
 
     fn rows(&self, name: &str, rows: &[Vec<String>]) -> Result<(), FolderError> {
         let mut writer = csv::Writer::from_writer(Vec::new());
-        rows.iter().try_for_each(|row| writer.write_record(row)).map_err(|e| self.damaged(name, &e))?;
+        // Swept values are any text of a scenario file, which a spreadsheet must not evaluate as a formula.
+        let safe = |cell: &String| match cell.parse().is_ok_and(f64::is_finite) {
+            true => cell.clone(),
+            false => plain(cell).into_owned(),
+        };
+        for row in rows {
+            writer.write_record(row.iter().map(safe)).map_err(|e| self.damaged(name, &e))?;
+        }
         let bytes = writer.into_inner().map_err(|e| self.damaged(name, &e))?;
         self.write(name, &bytes)
     }

@@ -4,6 +4,7 @@
 //! plots. One run is one thread; runs of different seeds go side by side. Everything in a folder of results but the wall
 //! clock's figures follows from the scenario, the seed and the program.
 
+mod combination;
 mod comparing;
 mod folder;
 mod inputs;
@@ -19,6 +20,9 @@ pub mod statistics;
 mod sweeping;
 pub mod validating;
 
+pub(crate) use knackmesh_simulations::{population::Population, scenario::Scenario};
+
+pub(crate) use self::comparing::{Explained, compare_explained};
 pub use self::{
     comparing::{Comparison, Difference, compare},
     folder::{Folder, FolderError, Plot},

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::{
+    combination::Combination,
     folder::{Folder, FolderError, Plot},
     metrics::{METRICS, label},
     plots::{self, Chart, Drawn, Section},
@@ -18,6 +19,8 @@ use super::{
 pub fn write_report(folder: &Folder) -> Result<(), FolderError> {
     let (title, sections, (numbers, origin)) = if folder.is_sweep()? {
         let sweep = folder.sweep()?;
+        // Sweeps of earlier versions lack the file.
+        folder.write_means(&sweep)?;
         let drawn = drawn_runs(folder, &sweep)?;
         let bodies = (sweep_numbers(&sweep), sweep_origin(&sweep));
         (sweep.title.clone(), plots::of_sweep(&sweep, &drawn), bodies)
@@ -245,34 +248,23 @@ fn sweep_numbers(sweep: &Sweep) -> String {
 
 /// A table of metrics, a column for each combination of values.
 fn table(body: &mut String, sweep: &Sweep, is_main: bool) {
-    let mut groups: Vec<(&[String], Vec<&super::SweepRow>)> = Vec::new();
-    for run in sweep.runs.iter().filter(|run| !run.partial) {
-        match groups.iter_mut().find(|(values, _)| *values == run.values) {
-            Some((_, runs)) => runs.push(run),
-            None => groups.push((&run.values, vec![run])),
-        }
-    }
+    let combinations = Combination::all(sweep);
     let _ = write!(
         body,
         "<div class=\"wide\"><table>\n<tr><th class=\"what\">{}</th>",
         escaped(&sweep.keys.join(", "))
     );
-    for (values, _) in &groups {
+    for Combination { values, .. } in &combinations {
         let _ = write!(body, "<th class=\"n\">{}</th>", escaped(&values.join(", ")));
     }
     body.push_str("</tr>\n");
     for metric in METRICS.iter().filter(|metric| metric.is_main == is_main) {
-        let values: Vec<Vec<f64>> = groups
-            .iter()
-            .map(|(_, runs)| {
-                runs.iter().filter_map(|run| run.summary.get(metric.name).copied().flatten()).collect()
-            })
-            .collect();
+        let values: Vec<Vec<f64>> = combinations.iter().map(|of| of.samples(metric.name)).collect();
         if values.iter().all(Vec::is_empty) {
             continue;
         }
         let _ = write!(body, "<tr><td>{}</td>", escaped(label(metric.name)));
-        for (values, (_, runs)) in values.iter().zip(&groups) {
+        for (values, Combination { runs, .. }) in values.iter().zip(&combinations) {
             let mut text = mean(values).map_or("-".to_owned(), |mean| match mean.half_width {
                 Some(half) => uncertain(mean.mean, half),
                 None => number(mean.mean),

@@ -231,6 +231,8 @@ fn a_sweep_runs_each_value_with_each_seed_and_is_compared() {
     assert_eq!(runs.len(), 6);
     assert_eq!(runs[5]["values"][0], "20 %");
     assert_eq!(desk.read("s/runs.csv").lines().count(), 7);
+    let means = desk.read("s/means.csv");
+    assert!(means.lines().any(|row| row.starts_with("20 %,recall_mean,") && row.ends_with(",3")), "{means}");
     // Measures against what is swept, and lines of runs averaged over seeds.
     for plot in ["recall_mean", "messages_per_query", "mean-recall", "mean-coverage", "mean-load"] {
         assert!(is_png(&desk.path(&format!("s/plots/{plot}.png"))), "{plot}");
@@ -259,6 +261,96 @@ fn a_sweep_runs_each_value_with_each_seed_and_is_compared() {
     assert_eq!(compared["differences"][0]["change"]["mean"], 0.0);
     let single = finish(&mut desk.sim(&["compare", "r", "s/runs/0000"])).ok();
     assert!(single.stderr.contains("one seed is not enough"), "{single:?}");
+}
+
+/// Writes a sweep whose runs are only their values and their recall; a negative recall is a run that ended early.
+fn write_sweep(desk: &Desk, out: &str, keys: &[&str], runs: &[(&[&str], f64)]) {
+    use knackmesh::sim::{Folder, Plan, Sweep, SweepRow, machine};
+    let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
+    let row = |(seed, (values, recall)): (u64, &(&[&str], f64))| SweepRow {
+        folder: format!("runs/{seed:04}"),
+        values: texts(values),
+        seed,
+        partial: *recall < 0.0,
+        trace_hash: format!("{out}{seed}"),
+        nodes: 10,
+        attackers: 0,
+        summary: [("recall_mean".to_owned(), Some(*recall))].into(),
+    };
+    let sweep = Sweep {
+        format: "knackmesh-sweep-1".to_owned(),
+        title: out.to_owned(),
+        scenario: Plan::read(SMALL, &[]).expect("a plan").file,
+        keys: texts(keys),
+        seeds: vec![1, 2],
+        partial: false,
+        program: machine::Program::this(),
+        machine: machine::Machine::this(),
+        wall_seconds: 1.0,
+        runs: (0..).zip(runs).map(row).collect(),
+    };
+    Folder::at(desk.path(out)).write_sweep(&sweep).expect("written");
+}
+
+#[test]
+fn means_of_a_sweep_have_a_column_for_each_key_and_no_formula() {
+    let desk = Desk::new();
+    let (plain, formula): (&[&str], &[&str]) = (&["2 %", "-1"], &["2 %", "=1+1"]);
+    let runs = [(plain, 0.25), (plain, 0.75), (formula, 1.0), (formula, -1.0)];
+    write_sweep(&desk, "s", &["network.loss", "title"], &runs);
+    let means = desk.read("s/means.csv");
+    // The standard error is 0.25, and Student's t for two seeds 12.706.
+    let expected = [
+        "network.loss,title,metric,mean,interval,seeds",
+        "2 %,-1,recall_mean,0.5,3.1765,2",
+        "2 %,'=1+1,recall_mean,1,,1",
+    ];
+    assert_eq!(means.lines().collect::<Vec<_>>(), expected);
+    assert!(!desk.read("s/runs.csv").contains(",=1+1"));
+}
+
+#[test]
+fn sweeps_over_different_keys_or_values_are_compared() {
+    let desk = Desk::new();
+    write_sweep(&desk, "loss", &["loss"], &[(&["0 %"], 1.0), (&["10 %"], 0.75)]);
+    write_sweep(&desk, "censor", &["censor"], &[(&["0 %"], 1.0), (&["10 %"], 0.5)]);
+    write_sweep(&desk, "more", &["loss"], &[(&["10 %"], 0.5), (&["20 %"], 0.25)]);
+    write_sweep(&desk, "other", &["loss"], &[(&["30 %"], 0.25)]);
+    write_sweep(&desk, "both", &["censor", "loss"], &[(&["5 %", "10 %"], 0.5), (&["9 %", "10 %"], 0.25)]);
+    write_sweep(&desk, "ended", &["loss"], &[(&["0 %"], -1.0)]);
+    let changes = |b: &str| -> Vec<String> {
+        let folder = |name| knackmesh::sim::Folder::at(desk.path(name));
+        let compared = knackmesh::sim::compare(&folder("loss"), &folder(b)).expect("compared");
+        compared
+            .differences
+            .iter()
+            .map(|one| format!("{}: {}", one.values.join("; "), one.change.mean))
+            .collect()
+    };
+    // Equal values of different keys are not the same setting.
+    let by_first = [
+        "A: loss = 0 %; B: censor = 0 %: 0",
+        "A: loss = 0 %; B: censor = 10 %: -0.5",
+        "A: loss = 10 %; B: censor = 0 %: 0.25",
+    ];
+    assert_eq!(changes("censor"), by_first);
+    assert_eq!(changes("more"), ["10 %: -0.25"]);
+    assert_eq!(
+        changes("other"),
+        ["A: loss = 0 %; B: loss = 30 %: -0.75", "A: loss = 10 %; B: loss = 30 %: -0.5"]
+    );
+    let by_loss = [
+        "A: loss = 10 %; B: censor = 5 %, loss = 10 %: -0.25",
+        "A: loss = 10 %; B: censor = 9 %, loss = 10 %: -0.5",
+    ];
+    assert_eq!(changes("both"), by_loss);
+
+    let shown = |b| finish(&mut desk.sim(&["compare", "loss", b])).ok();
+    let different = shown("censor");
+    assert!(different.stdout.contains("A: loss = 0 % against B: censor = 10 %"), "{different:?}");
+    assert!(different.stderr.contains("A varies loss and B varies censor"), "{different:?}");
+    assert!(shown("more").stderr.contains("without a counterpart: B: loss = 20 %"));
+    assert!(shown("ended").stderr.contains("nothing to compare"));
 }
 
 #[test]

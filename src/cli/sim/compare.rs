@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen, run::number};
 use crate::{
     cli::screen::table,
-    sim::{Folder, compare},
+    sim::{Difference, Explained, Folder, compare_explained},
 };
 
 /// Compare two results, metric by metric
@@ -28,27 +28,18 @@ pub struct Args {
 
 impl Args {
     pub fn run(self, screen: &Screen) -> Outcome {
-        let comparison = compare(&Folder::at(&self.a), &Folder::at(&self.b))?;
-        screen.show(&comparison, || {
-            let mut table = table(["METRIC", "A", "B", "B - A", "95 %", "DIFFERS"]);
-            for one in &comparison.differences {
-                let name = if one.values.is_empty() {
-                    one.metric.to_owned()
-                } else {
-                    format!("{} ({})", one.metric, one.values.join(", "))
-                };
-                let half =
-                    one.change.half_width.map_or("-".to_owned(), |half| format!("+- {}", number(half)));
-                let differs = match one.differs {
-                    Some(true) => "yes",
-                    Some(false) => "no",
-                    None => "unknown",
-                };
-                let (a, b, change) = (one.a.mean, one.b.mean, one.change.mean);
-                let [a, b, change] = [a, b, change].map(number);
-                table.add_row([name, a, b, change, half, differs.to_owned()]);
+        let explained = compare_explained(&Folder::at(&self.a), &Folder::at(&self.b))?;
+        screen.show(&explained, || {
+            let Explained { comparison, same_values, notes } = &explained;
+            for differences in comparison.differences.chunk_by(|a, b| *same_values || a.values == b.values) {
+                if !same_values && let Some(first) = differences.first() {
+                    data!("{}", first.values.join(" against "));
+                }
+                show(differences, *same_values);
             }
-            data!("{table}");
+            for note in notes {
+                screen.say(note);
+            }
             if comparison.same_history {
                 screen.say("both have the same trace, event for event");
             } else if comparison.one_seed {
@@ -58,4 +49,24 @@ impl Args {
         });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn show(differences: &[Difference], with_values: bool) {
+    let mut table = table(["METRIC", "A", "B", "B - A", "95 %", "DIFFERS"]);
+    for one in differences {
+        let name = if with_values && !one.values.is_empty() {
+            format!("{} ({})", one.metric, one.values.join(", "))
+        } else {
+            one.metric.to_owned()
+        };
+        let half = one.change.half_width.map_or("-".to_owned(), |half| format!("+- {}", number(half)));
+        let differs = match one.differs {
+            Some(true) => "yes",
+            Some(false) => "no",
+            None => "unknown",
+        };
+        let [a, b, change] = [one.a.mean, one.b.mean, one.change.mean].map(number);
+        table.add_row([name, a, b, change, half, differs.to_owned()]);
+    }
+    data!("{table}");
 }

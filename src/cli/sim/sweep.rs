@@ -46,7 +46,7 @@ const RUNNING: &str = "{msg} {wide_bar} {percent} % ({elapsed}, {eta} left)";
 /// Parts of a run that are told apart in the bar.
 const PARTS: u64 = 1000;
 
-/// Metrics in the table; all are in `runs.csv`.
+/// Metrics in the table; all are in `runs.csv` and `means.csv`.
 const SHOWN: [&str; 9] = [
     "answered_with_hub_share",
     "answered_without_hub_share",

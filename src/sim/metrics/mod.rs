@@ -37,8 +37,16 @@ pub static METRICS: &[Metric] = &[
     main("ranked_recall_mean", "recall against exhaustive ranking, mean (share)", |r| {
         average(r.queries.iter().filter_map(|line| line.ranked_recall))
     }),
-    rest("queries", "searches", |r| count(r.queries.len())),
-    rest("answered_share", "searches answered (share)", |r| share(r.queries.len(), answered(r).count())),
+    rest("queries", "searches scheduled", |r| count(r.queries.len())),
+    rest("queries_not_begun", "searches that never began: offline or refused", |r| {
+        part(r.queries.len(), r.queries.len() - begun(r).count())
+    }),
+    rest("queries_refused", "searches refused by the searcher's own node", |r| {
+        part(r.queries.len(), r.queries.iter().filter(|line| line.outcome == "refused").count())
+    }),
+    rest("answered_share", "searches answered (share of those begun)", |r| {
+        share(begun(r).count(), answered(r).count())
+    }),
     main("query_latency_p50_ms", "search latency, median (ms)", |r| latency(r, 0.5)),
     rest("query_latency_p95_ms", "search latency, 95th percentile (ms)", |r| latency(r, 0.95)),
     main("messages_per_query", "messages sent for a search, mean", |r| for_query(r, sent)),
@@ -61,6 +69,10 @@ pub static METRICS: &[Metric] = &[
     }),
     rest("discoverable_share", "publications that became known (share of observers)", |r| {
         known(r, "publication")
+    }),
+    rest("orders_not_begun", "publications and withdrawals that never began", |r| {
+        let orders = r.manifest.orders?;
+        (orders.publications + orders.withdrawals + orders.undone > 0).then_some(orders.undone as f64)
     }),
     main("messages_per_publication", "messages sent for a publication, mean", |r| for_publication(r, sent)),
     main("bytes_per_publication", "bytes sent for a publication, mean", |r| for_publication(r, sent_bytes)),
@@ -106,6 +118,9 @@ pub static METRICS: &[Metric] = &[
         spread(r, WITHOUT_HUB, 0.5).map(|seconds| seconds / 3600.0)
     }),
     rest("look_ups", "look-ups that ended by themselves", |r| count(ended(r).count())),
+    rest("look_ups_not_begun", "look-ups that never began", |r| {
+        part(r.look_ups.len(), r.look_ups.len() - look_ups_begun(r))
+    }),
     main("found_share", "targets found (share of look-ups that ended)", |r| {
         share(ended(r).count(), found(r).count())
     }),
@@ -168,6 +183,16 @@ pub fn answered(record: &Record) -> impl Iterator<Item = &QueryLine> {
     record.queries.iter().filter(|line| line.outcome == "answered")
 }
 
+/// Searches that began: the searcher's node was running and accepted them.
+fn begun(record: &Record) -> impl Iterator<Item = &QueryLine> {
+    record.queries.iter().filter(|line| line.outcome == "answered" || line.outcome == "open")
+}
+
+/// A lookup that never began, for lack of two honest nodes online, has node 0 as both its origin and its target.
+fn look_ups_begun(record: &Record) -> usize {
+    record.look_ups.iter().filter(|line| line.from != line.target).count()
+}
+
 /// Messages that each node received, sorted; nodes that received none count.
 pub fn loads(record: &Record) -> Vec<f64> {
     sorted(record.load.iter().map(|line| line.messages as f64))
@@ -183,7 +208,7 @@ fn recalls(record: &Record) -> impl Iterator<Item = f64> {
 }
 
 fn bytes(record: &Record, of: fn(&QueryLine) -> Option<u64>) -> impl Iterator<Item = f64> {
-    record.queries.iter().filter_map(of).map(|bytes| bytes as f64)
+    begun(record).filter_map(of).map(|bytes| bytes as f64)
 }
 
 fn latency(record: &Record, share: f64) -> Option<f64> {
@@ -204,6 +229,11 @@ fn count(count: usize) -> Option<f64> {
     (count > 0).then_some(count as f64)
 }
 
+/// A count that may be zero, of a run that has any of `all`.
+fn part(all: usize, part: usize) -> Option<f64> {
+    (all > 0).then_some(part as f64)
+}
+
 fn share(all: usize, part: usize) -> Option<f64> {
     (all > 0).then(|| part as f64 / all as f64)
 }
@@ -215,8 +245,7 @@ fn average(values: impl Iterator<Item = f64>) -> Option<f64> {
 
 /// What was sent for a search: the search itself, its leads, inquiries and their answers, over the searches that were begun.
 fn for_query(record: &Record, of: fn(&MessageLine) -> u64) -> Option<f64> {
-    let begun = record.queries.iter().filter(|line| line.outcome == "answered" || line.outcome == "open");
-    ratio(sent_as(record, &["search", "inquiry"], of), begun.count() as f64)
+    ratio(sent_as(record, &["search", "inquiry"], of), begun(record).count() as f64)
 }
 
 /// What was sent for a publication: by gossip and to the hash table, over the publications that were ordered.
@@ -227,7 +256,7 @@ fn for_publication(record: &Record, of: fn(&MessageLine) -> u64) -> Option<f64> 
 
 /// What was sent for a look-up, those included that the overlay makes for itself.
 fn for_look_up(record: &Record, of: fn(&MessageLine) -> u64) -> Option<f64> {
-    ratio(all_sent(record, of), record.look_ups.len() as f64)
+    ratio(all_sent(record, of), look_ups_begun(record) as f64)
 }
 
 fn sent_as(record: &Record, kinds: &[&str], of: fn(&MessageLine) -> u64) -> u64 {
@@ -284,6 +313,46 @@ mod tests {
         assert_eq!((of("messages_per_query"), of("bytes_per_query")), (Some(20.0), Some(4000.0)));
         assert_eq!((of("messages_per_publication"), of("bytes_per_publication")), (Some(20.0), Some(2000.0)));
         assert_eq!((of("messages_per_node"), of("messages_per_look_up")), (Some(114.0), None));
+    }
+
+    #[test]
+    fn searches_that_never_began_are_counted_apart() {
+        let mut record = made_up::record("");
+        let searches = |outcome: &str, count, bytes| {
+            let outcome = outcome.to_owned();
+            vec![QueryLine { outcome, retrieval_bytes: Some(bytes), ..QueryLine::default() }; count]
+        };
+        let never = [searches("not_running", 220, 0), searches("refused", 4, 0)].concat();
+        record.queries = [searches("answered", 286, 900), searches("open", 1, 900), never.clone()].concat();
+        record.manifest.orders = Some(Orders { publications: 5, withdrawals: 0, undone: 3 });
+        let of = summary(&record);
+        assert_eq!(of["answered_share"], Some(286.0 / 287.0));
+        assert_eq!(of["retrieval_bytes_mean"], Some(900.0));
+        let counts = ["queries", "queries_not_begun", "queries_refused", "orders_not_begun"];
+        assert_eq!(counts.map(|name| of[name]), [511.0, 224.0, 4.0, 3.0].map(Some));
+
+        record.queries = never;
+        assert_eq!(summary(&record)["answered_share"], None);
+    }
+
+    #[test]
+    fn look_ups_that_never_began_are_counted_apart() {
+        let mut record = made_up::record("");
+        let look_up = |target, outcome: &str| LookUpLine {
+            began_s: 1.0,
+            latency_ms: 0,
+            from: 0,
+            target,
+            requests: 0,
+            timeouts: 0,
+            hops: 0,
+            outcome: outcome.to_owned(),
+        };
+        record.look_ups = vec![look_up(1, "found"), look_up(2, "abandoned"), look_up(0, "abandoned")];
+        record.messages = vec![messages("request", 60, 2400)];
+        let of = summary(&record);
+        assert_eq!((of["messages_per_look_up"], of["look_ups_not_begun"]), (Some(30.0), Some(1.0)));
+        assert_eq!(of["queries_not_begun"], None);
     }
 
     #[test]

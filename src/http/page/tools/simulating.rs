@@ -382,10 +382,10 @@ impl Numbers {
 /// A number as people say it, by the unit at the end of the metric's name.
 fn said(language: Language, name: &str, value: &Mean) -> String {
     let (unit, factor) = match name {
-        name if name.ends_with("_share") || name == "recall_mean" => (" %", 100.0),
+        name if name.ends_with("_share") || name.ends_with("recall_mean") => (" %", 100.0),
         name if name.ends_with("_ms") => (" s", 0.001),
         name if name.ends_with("_s") => (" s", 1.0),
-        name if name.starts_with("bytes") => (" kB", 0.001),
+        name if name.contains("bytes") => (" kB", 0.001),
         _ => ("", 1.0),
     };
     let digits = |value: f64| {
@@ -521,6 +521,8 @@ mod tests {
         assert_eq!(said(Language::German, "query_latency_p50_ms", &value(812.0)), "0,81 s");
         let mean = Mean { mean: 120_000.0, half_width: Some(2_000.0), runs: 3 };
         assert_eq!(said(Language::English, "bytes_per_query", &mean), "120 \u{b1} 2 kB");
+        assert_eq!(said(Language::English, "retrieval_bytes_mean", &mean), "120 \u{b1} 2 kB");
+        assert_eq!(said(Language::English, "ranked_recall_mean", &value(0.985)), "98.5 %");
         assert_eq!(said(Language::English, "hops_mean", &value(3.0)), "3");
     }
 }
