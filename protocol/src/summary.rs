@@ -597,8 +597,13 @@ impl Summary {
 
     /// Whether it is alive at `now` and was not issued too far ahead of it.
     pub fn is_current(&self, now: Timestamp) -> bool {
-        self.issued <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < self.expires
+        is_current(self.issued, self.expires, now)
     }
+}
+
+/// Whether an item with these times is alive at `now` and was not issued too far ahead of it.
+pub(crate) fn is_current(issued: Timestamp, expires: Timestamp, now: Timestamp) -> bool {
+    issued <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < expires
 }
 
 impl Statement for Summary {
@@ -677,7 +682,7 @@ impl Tombstone {
 
     /// Whether it still matters at `now` and was not issued too far ahead of it.
     pub fn is_current(&self, now: Timestamp) -> bool {
-        self.issued <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < self.kept_until()
+        is_current(self.issued, self.kept_until(), now)
     }
 }
 

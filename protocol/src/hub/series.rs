@@ -16,8 +16,12 @@ use crate::{
 
 /// The hub of a summary that is a lease of a series. Only those have a sequence below their time of issue.
 pub fn hub_of(summary: &Summary) -> Option<&NodeId> {
-    let behind_ms = summary.issued().unix_ms().saturating_sub(summary.sequence());
-    (1..=SERIES_MAX_MS + SERIES_STEP_MS).contains(&behind_ms).then(|| summary.reach().node())
+    is_lease(summary.issued(), summary.sequence()).then(|| summary.reach().node())
+}
+
+/// Whether a summary with this time of issue and this sequence is a lease of a series.
+pub(crate) fn is_lease(issued: Timestamp, sequence: u64) -> bool {
+    (1..=SERIES_MAX_MS + SERIES_STEP_MS).contains(&issued.unix_ms().saturating_sub(sequence))
 }
 
 /// When the holder signed a summary: for a lease, to within a few milliseconds.

@@ -4,9 +4,13 @@
 //! up to its ceiling, also after a newer summary came and went, hence it is held beneath that; nothing past its signed
 //! expiry is held; the bounds of `limits` hold.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod entries;
 
-use super::room::{Origin, Room, Standing};
+use self::entries::{Entries, Entry, Kind};
+use super::{
+    SummaryHeader,
+    room::{Origin, Room, Standing},
+};
 use crate::{
     hub::series,
     id::Id,
@@ -61,27 +65,10 @@ impl Rejection {
     }
 }
 
-#[derive(Clone, Copy, Debug)]
-struct Held {
-    id: Id,
-    sequence: u64,
-    expires: Timestamp,
-    standing: Standing,
-}
-
-/// What is held of one view; at least one of the two.
-#[derive(Clone, Debug, Default)]
-struct View {
-    summary: Option<Held>,
-    tombstone: Option<Signed<Tombstone>>,
-}
-
 /// The items that a node holds, by view.
 #[derive(Clone, Debug)]
 pub(super) struct Catalogue {
-    views: BTreeMap<PublicKey, View>,
-    ids: BTreeMap<Id, PublicKey>,
-    expiries: BTreeSet<(Timestamp, Id)>,
+    entries: Entries,
     summaries: usize,
     tombstones: usize,
     /// Changes whenever an item comes or goes.
@@ -96,9 +83,7 @@ pub(super) struct Catalogue {
 impl Default for Catalogue {
     fn default() -> Self {
         Catalogue {
-            views: BTreeMap::new(),
-            ids: BTreeMap::new(),
-            expiries: BTreeSet::new(),
+            entries: Entries::default(),
             summaries: 0,
             tombstones: 0,
             version: 0,
@@ -134,86 +119,91 @@ impl Catalogue {
 
     /// What [`Catalogue::admit`] would say, but that it may find no room for what is of this origin rather than another.
     pub fn would_admit(&self, item: &Item, now: Timestamp) -> Result<Admission, Rejection> {
-        let current = match item {
-            Item::Summary(summary) => summary.body().is_current(now),
-            Item::Tombstone(tombstone) => tombstone.body().is_current(now),
-        };
-        if !current {
-            return Err(Rejection::NotCurrent);
-        }
-        let view = self.views.get(&item.view());
         match item {
-            Item::Summary(summary) => self.check_summary(view, summary),
-            Item::Tombstone(tombstone) => self.check_tombstone(view, tombstone),
+            Item::Summary(summary) => self.check_summary(&SummaryHeader::of(summary), now),
+            Item::Tombstone(tombstone) => self.check_tombstone(tombstone, now),
         }
     }
 
     /// Admits an item whose signature was verified when it was decoded, and whose proofs were since.
     pub fn admit(&mut self, item: &Item, now: Timestamp, origin: &Origin) -> Result<Admission, Rejection> {
-        let admission = self.would_admit(item, now)?;
-        if admission == Admission::New {
-            match item {
-                Item::Summary(summary) => {
-                    self.make_room(summary, origin)?;
-                    self.enter_summary(summary, origin);
+        match item {
+            Item::Summary(summary) => self.admit_summary(&SummaryHeader::of(summary), now, origin),
+            Item::Tombstone(tombstone) => {
+                let admission = self.check_tombstone(tombstone, now)?;
+                if admission == Admission::New {
+                    self.enter_tombstone(tombstone);
                 }
-                Item::Tombstone(tombstone) => self.enter_tombstone(tombstone),
+                Ok(admission)
             }
+        }
+    }
+
+    /// The same for a summary, of which the header is all that matters here.
+    pub fn admit_summary(
+        &mut self,
+        summary: &SummaryHeader,
+        now: Timestamp,
+        origin: &Origin,
+    ) -> Result<Admission, Rejection> {
+        let admission = self.check_summary(summary, now)?;
+        if admission == Admission::New {
+            self.make_room(summary, origin)?;
+            self.enter_summary(summary, origin);
         }
         Ok(admission)
     }
 
-    fn check_summary(&self, view: Option<&View>, signed: &Signed<Summary>) -> Result<Admission, Rejection> {
-        let (id, summary) = (signed.id(), signed.body());
-        let (held, withdrawn) = match view {
-            Some(view) => (view.summary, view.tombstone.as_ref().map(|t| t.body().ceiling())),
-            None => (None, None),
-        };
-        if held.is_some_and(|held| held.id == id) {
+    fn check_summary(&self, summary: &SummaryHeader, now: Timestamp) -> Result<Admission, Rejection> {
+        if !summary.is_current(now) {
+            return Err(Rejection::NotCurrent);
+        }
+        let (held, tombstone) = self.entries.of_view(&summary.view);
+        if held.is_some_and(|held| held.id == summary.id) {
             return Ok(Admission::Known);
         }
-        if withdrawn.is_some_and(|ceiling| summary.sequence() <= ceiling) {
+        if tombstone.is_some_and(|tombstone| summary.sequence <= tombstone.sequence()) {
             return Err(Rejection::Withdrawn);
         }
-        if held.is_some_and(|held| summary.sequence() <= held.sequence) {
+        if held.is_some_and(|held| summary.sequence <= held.sequence()) {
             return Err(Rejection::Outdated);
         }
         Ok(Admission::New)
     }
 
-    fn standing(&self, summary: &Summary, origin: &Origin) -> Standing {
+    fn standing(&self, summary: &SummaryHeader, origin: &Origin) -> Standing {
         match self.room.standing(origin) {
-            Standing::Brought(party) if series::hub_of(summary).is_some() => Standing::Hosted(party),
+            Standing::Brought(party) if series::is_lease(summary.issued, summary.sequence) => {
+                Standing::Hosted(party)
+            }
             standing => standing,
         }
     }
 
+    fn summary(&self, view: &PublicKey) -> Option<&Entry> {
+        self.entries.of_view(view).0
+    }
+
     /// Holds the summary of a view as our own from now on, whoever brought it, so that it makes room for nobody.
     pub fn adopt(&mut self, view: &PublicKey) {
-        if let Some(held) = self.views.get_mut(view).and_then(|v| v.summary.as_mut()) {
-            self.room.leave(std::mem::replace(&mut held.standing, Standing::Own), self.summaries);
+        let id = self.summary(view).map(|held| held.id);
+        if let Some(Kind::Summary { standing, .. }) = id.and_then(|id| self.entries.kind_mut(&id)) {
+            self.room.leave(std::mem::replace(standing, Standing::Own), self.summaries);
         }
     }
 
     /// Makes room for a summary, if others can be expected to give way to it.
-    fn make_room(&mut self, newcomer: &Signed<Summary>, origin: &Origin) -> Result<(), Rejection> {
-        let holds = |view: &PublicKey| self.views.get(view).is_some_and(|v| v.summary.is_some());
-        if self.summaries < self.room.summaries_max || holds(&newcomer.body().view()) {
+    fn make_room(&mut self, newcomer: &SummaryHeader, origin: &Origin) -> Result<(), Rejection> {
+        if self.summaries < self.room.summaries_max || self.summary(&newcomer.view).is_some() {
             return Ok(());
         }
         if !self.room.is_pressed() {
-            let held = self.views.values().filter_map(|v| v.summary.map(|held| held.standing));
-            self.room.begin_pressure(held);
+            self.room.begin_pressure(self.entries.by_view().filter_map(Entry::standing));
         }
-        let yields = self.room.yields_to(self.standing(newcomer.body(), origin)).ok_or(Rejection::Full)?;
+        let yields = self.room.yields_to(self.standing(newcomer, origin)).ok_or(Rejection::Full)?;
         // Which of a party's goes is chance, as nobody can say in advance which ids there will be.
-        let mut after = self.ids.range(newcomer.id()..).chain(self.ids.range(..newcomer.id()));
-        let goes = |(id, view): &(&Id, &PublicKey)| {
-            let held = self.views.get(view).and_then(|v| v.summary);
-            held.is_some_and(|held| held.id == **id && held.standing == yields)
-        };
-        let (_, view) = after.find(goes).ok_or(Rejection::Full)?;
-        let view = *view;
+        let goes = self.entries.by_id_from(&newcomer.id).find(|held| held.standing() == Some(yields));
+        let view = goes.ok_or(Rejection::Full)?.view;
         let left = self.let_go(&view);
         self.evicted.extend(left);
         Ok(())
@@ -224,28 +214,27 @@ impl Catalogue {
         std::mem::take(&mut self.evicted)
     }
 
-    fn enter_summary(&mut self, signed: &Signed<Summary>, origin: &Origin) {
-        let (id, summary) = (signed.id(), signed.body());
-        let (view, sequence, expires) = (summary.view(), summary.sequence(), summary.expires());
-        self.remove_summary(&view);
+    fn enter_summary(&mut self, summary: &SummaryHeader, origin: &Origin) {
+        let SummaryHeader { view, id, sequence, expires, .. } = *summary;
+        if let Some(earlier) = self.summary(&view).map(|held| held.id) {
+            self.remove(&earlier);
+        }
         let standing = self.standing(summary, origin);
         self.room.enter(origin, standing);
-        self.views.entry(view).or_default().summary = Some(Held { id, sequence, expires, standing });
         self.summaries += 1;
-        self.enter(id, view, expires);
+        self.enter(Entry { view, id, expires, kind: Kind::Summary { sequence, standing } });
     }
 
-    fn check_tombstone(
-        &self,
-        view: Option<&View>,
-        signed: &Signed<Tombstone>,
-    ) -> Result<Admission, Rejection> {
+    fn check_tombstone(&self, signed: &Signed<Tombstone>, now: Timestamp) -> Result<Admission, Rejection> {
+        if !signed.body().is_current(now) {
+            return Err(Rejection::NotCurrent);
+        }
         let (ceiling, expires) = (signed.body().ceiling(), signed.body().kept_until());
-        let earlier = view.and_then(|view| view.tombstone.as_ref());
-        if earlier.is_some_and(|t| t.id() == signed.id()) {
+        let (_, earlier) = self.entries.of_view(&signed.body().view());
+        if earlier.is_some_and(|earlier| earlier.id == signed.id()) {
             return Ok(Admission::Known);
         }
-        if earlier.is_some_and(|t| (ceiling, expires) <= (t.body().ceiling(), t.body().kept_until())) {
+        if earlier.is_some_and(|earlier| (ceiling, expires) <= (earlier.sequence(), earlier.expires)) {
             return Err(Rejection::Outdated);
         }
         if earlier.is_none() && self.tombstones >= TOMBSTONES_MAX {
@@ -256,70 +245,44 @@ impl Catalogue {
 
     fn enter_tombstone(&mut self, signed: &Signed<Tombstone>) {
         let (id, tombstone) = (signed.id(), signed.body());
-        let (view, ceiling, expires) = (tombstone.view(), tombstone.ceiling(), tombstone.kept_until());
-        let sequence = self.views.get(&view).and_then(|v| v.summary).map(|held| held.sequence);
-        self.remove_tombstone(&view);
-        if sequence.is_some_and(|sequence| sequence <= ceiling) {
-            self.remove_summary(&view);
+        let (view, expires) = (tombstone.view(), tombstone.kept_until());
+        let (summary, earlier) = self.entries.of_view(&view);
+        let withdrawn = summary.filter(|held| held.sequence() <= tombstone.ceiling());
+        for replaced in [earlier, withdrawn].map(|held| held.map(|held| held.id)).iter().flatten() {
+            self.remove(replaced);
         }
-        self.views.entry(view).or_default().tombstone = Some(signed.clone());
         self.tombstones += 1;
-        self.enter(id, view, expires);
+        self.enter(Entry { view, id, expires, kind: Kind::Tombstone(signed.clone()) });
     }
 
-    fn enter(&mut self, id: Id, view: PublicKey, expires: Timestamp) {
-        self.ids.insert(id, view);
-        self.expiries.insert((expires, id));
+    fn enter(&mut self, entry: Entry) {
+        self.entries.insert(entry);
         self.version += 1;
     }
 
-    fn leave(&mut self, id: Id, view: &PublicKey, expires: Timestamp) {
-        self.ids.remove(&id);
-        self.expiries.remove(&(expires, id));
+    fn remove(&mut self, id: &Id) -> Option<Entry> {
+        let entry = self.entries.remove(id)?;
         self.version += 1;
-        if self.views.get(view).is_some_and(|v| v.summary.is_none() && v.tombstone.is_none()) {
-            self.views.remove(view);
+        match entry.standing() {
+            Some(standing) => {
+                self.summaries -= 1;
+                self.room.leave(standing, self.summaries);
+                self.departed.push((entry.expires, entry.id));
+            }
+            None => self.tombstones -= 1,
         }
-    }
-
-    fn remove_summary(&mut self, view: &PublicKey) {
-        if let Some(held) = self.views.get_mut(view).and_then(|v| v.summary.take()) {
-            self.summaries -= 1;
-            self.room.leave(held.standing, self.summaries);
-            self.departed.push((held.expires, held.id));
-            self.leave(held.id, view, held.expires);
-        }
-    }
-
-    fn remove_tombstone(&mut self, view: &PublicKey) {
-        if let Some(tombstone) = self.views.get_mut(view).and_then(|v| v.tombstone.take()) {
-            self.tombstones -= 1;
-            self.leave(tombstone.id(), view, tombstone.body().kept_until());
-        }
+        Some(entry)
     }
 
     /// Drops what has expired; says what is left of each view whose newest item that was.
     pub fn expire(&mut self, now: Timestamp) -> Vec<Left> {
         let mut left = Vec::new();
-        while let Some((at, id)) = self.expiries.first().copied() {
-            if at > now {
-                break;
-            }
-            self.expiries.pop_first();
-            let Some(view) = self.ids.get(&id).copied() else { continue };
-            let was_summary = self.views.get(&view).and_then(|v| v.summary).is_some_and(|held| held.id == id);
-            if was_summary {
-                self.remove_summary(&view);
-            } else {
-                self.remove_tombstone(&view);
-            }
-            match self.views.get(&view) {
-                None => left.push(Left::Nothing(view)),
-                Some(View { tombstone: Some(tombstone), .. }) if was_summary => {
-                    left.push(Left::Tombstone(tombstone.clone()));
-                }
-                // The summary that stood on the tombstone is the newest item still.
-                Some(_) => {}
+        while let Some(id) = self.entries.first_to_expire().filter(|first| first.expires <= now).map(|e| e.id)
+        {
+            let Some(Entry { view, .. }) = self.remove(&id) else { break };
+            // A summary that stood on an expired tombstone is the newest item still.
+            if self.summary(&view).is_none() {
+                left.push(self.left_of(&view));
             }
         }
         left
@@ -327,12 +290,13 @@ impl Catalogue {
 
     /// Drops the summary of a view, if one is held; says what is left.
     pub fn let_go(&mut self, view: &PublicKey) -> Option<Left> {
-        self.views.get(view)?.summary?;
-        self.remove_summary(view);
-        Some(match self.tombstone(view) {
-            Some(tombstone) => Left::Tombstone(tombstone.clone()),
-            None => Left::Nothing(*view),
-        })
+        let id = self.summary(view)?.id;
+        self.remove(&id);
+        Some(self.left_of(view))
+    }
+
+    fn left_of(&self, view: &PublicKey) -> Left {
+        self.tombstone(view).map_or(Left::Nothing(*view), |tombstone| Left::Tombstone(tombstone.clone()))
     }
 
     /// Expiry and id of summaries that went since this was last asked.
@@ -342,18 +306,22 @@ impl Catalogue {
 
     /// View and id of every summary held.
     pub fn summaries_held(&self) -> Vec<(PublicKey, Id)> {
-        self.views.iter().filter_map(|(view, v)| Some((*view, v.summary?.id))).collect()
+        self.all_summaries().map(|held| (held.view, held.id)).collect()
+    }
+
+    fn all_summaries(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.by_view().filter(|held| held.tombstone().is_none())
     }
 
     /// Expiry and id of every tombstone that lives past `as_of`.
     pub fn withdrawals(&self, as_of: Timestamp) -> impl Iterator<Item = (Timestamp, Id)> + '_ {
-        let tombstones = self.views.values().filter_map(|view| view.tombstone.as_ref());
-        tombstones.map(|t| (t.body().kept_until(), t.id())).filter(move |(until, _)| *until > as_of)
+        let tombstones = self.entries.expiring_after(as_of).filter(|held| held.tombstone().is_some());
+        tombstones.map(|held| (held.expires, held.id))
     }
 
     /// When something next expires.
     pub fn next_expiry(&self) -> Option<Timestamp> {
-        self.expiries.first().map(|(at, _)| *at)
+        self.entries.first_to_expire().map(|held| held.expires)
     }
 
     /// Summaries held.
@@ -363,49 +331,40 @@ impl Catalogue {
 
     /// Whether an item is the newest of its view: it is held, and is no tombstone beneath a newer summary.
     pub fn is_newest(&self, item: &Item) -> bool {
-        let newest = self.views.get(&item.view()).and_then(|v| match &v.summary {
-            Some(held) => Some(held.id),
-            None => v.tombstone.as_ref().map(Signed::id),
-        });
-        newest == Some(item.id())
+        let (summary, tombstone) = self.entries.of_view(&item.view());
+        summary.or(tombstone).is_some_and(|newest| newest.id == item.id())
     }
 
     /// Id and expiry of the summary that is held of a view.
     pub fn summary_of(&self, view: &PublicKey) -> Option<(Id, Timestamp)> {
-        self.views.get(view)?.summary.map(|held| (held.id, held.expires))
+        self.summary(view).map(|held| (held.id, held.expires))
     }
 
     /// The tombstone of a view.
     pub fn tombstone(&self, view: &PublicKey) -> Option<&Signed<Tombstone>> {
-        self.views.get(view)?.tombstone.as_ref()
+        self.entries.of_view(view).1?.tombstone()
     }
 
     /// The greatest sequence of a view that is held or withdrawn; zero when nothing is.
     pub fn sequence(&self, view: &PublicKey) -> u64 {
-        let Some(view) = self.views.get(view) else { return 0 };
-        let withdrawn = view.tombstone.as_ref().map_or(0, |t| t.body().ceiling());
-        view.summary.map_or(0, |held| held.sequence).max(withdrawn)
+        let (summary, tombstone) = self.entries.of_view(view);
+        summary.into_iter().chain(tombstone).map(Entry::sequence).max().unwrap_or(0)
     }
 
     /// The view, sequence and expiry of every summary held.
     pub fn held(&self) -> impl Iterator<Item = (PublicKey, u64, Timestamp)> + '_ {
-        self.views.iter().filter_map(|(view, v)| v.summary.map(|held| (*view, held.sequence, held.expires)))
+        self.all_summaries().map(|held| (held.view, held.sequence(), held.expires))
     }
 
     /// What is held under an id.
     pub fn holding(&self, id: &Id) -> Option<Holding<'_>> {
-        let view = self.ids.get(id)?;
-        let held = self.views.get(view)?;
-        match &held.tombstone {
-            Some(tombstone) if tombstone.id() == *id => Some(Holding::Tombstone(tombstone)),
-            _ => Some(Holding::Summary(*view)),
-        }
+        let held = self.entries.get(id)?;
+        Some(held.tombstone().map_or(Holding::Summary(held.view), Holding::Tombstone))
     }
 
     /// Whether this very summary is the one held of its view.
     pub fn is_alive(&self, summary: &Signed<Summary>) -> bool {
-        let held = self.views.get(&summary.body().view()).and_then(|v| v.summary);
-        held.is_some_and(|held| held.id == summary.id())
+        self.summary(&summary.body().view()).is_some_and(|held| held.id == summary.id())
     }
 
     /// Whether nothing speaks against a summary: it is current, and neither withdrawn nor replaced, as far as is known here.
@@ -416,13 +375,12 @@ impl Catalogue {
 
     /// Expiry and id of every item that lives past `as_of`.
     pub fn alive(&self, as_of: Timestamp) -> impl Iterator<Item = (Timestamp, Id)> + '_ {
-        self.expiries.range((as_of.plus_ms(1), Id([0; 32]))..).copied()
+        self.entries.expiring_after(as_of).map(|held| (held.expires, held.id))
     }
 
     /// Whether what is alive as of one of two instants differs from what is as of the other.
     pub fn expires_between(&self, one: Timestamp, other: Timestamp) -> bool {
-        let after = |at: Timestamp| (at.plus_ms(1), Id([0; 32]));
-        self.expiries.range(after(one.min(other))..after(one.max(other))).next().is_some()
+        self.entries.expiring_after(one.min(other)).next().is_some_and(|held| held.expires <= one.max(other))
     }
 
     /// Changes whenever an item comes or goes.
