@@ -12,7 +12,7 @@ use crate::api::{
     hub::membership,
     hub::operation,
     hub::series,
-    jobs::postings,
+    jobs::{postings, selection},
     method::{Call, Method, decode, encode},
 };
 
@@ -84,6 +84,9 @@ dispatch! { node, params, sender:
         postings::Post => node.post_with_details(params),
         postings::RenewPostings => node.renew_postings(),
         postings::WithdrawPosting => node.withdraw_posting(params.0),
+        selection::CountDemand => node.posting_index.of(&node.notices).demand(&node.own, &params.seeker),
+        selection::ListJobDigests => node.posting_index.of(&node.notices).job_digests(&node.own),
+        selection::SelectPostings => node.posting_index.of(&node.notices).select(&node.own, &params),
     }
     later {
         membership::ApplyMemberships => node.apply_memberships(sender).await,

@@ -19,6 +19,7 @@ mod outbox;
 mod pickups;
 mod postings;
 mod publication;
+mod recovery;
 mod requests;
 mod search;
 mod shelf;
@@ -53,6 +54,7 @@ use self::{
     hub::withdrawals::Spreading,
     obtaining::{Obtaining, Refresh},
     outbox::Post,
+    recovery::Extent,
     requests::Wait,
     shelf::Shelf,
     team::Rounds,
@@ -63,9 +65,9 @@ use crate::{
     api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Method},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
-    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL},
+    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, jobs::index::PostingIndex},
     socket::{self, Handle, Pending},
-    store::{Mended, Store, StoreError},
+    store::{Items, Mended, Store, StoreError},
 };
 pub use crate::{
     clock::now,
@@ -92,6 +94,7 @@ pub struct Node {
     peer: Peer,
     /// Roles and offers, one's own and those of others.
     notices: Notices,
+    posting_index: PostingIndex,
     spreading: Spreading,
     network: Option<Network>,
     inputs: VecDeque<Input>,
@@ -188,8 +191,8 @@ impl Node {
     /// When the store or the disk cannot, or another process has the home open.
     pub fn rebuild_index(home: &Home) -> Result<IndexReport, NodeError> {
         let own = OpenHome::open(home)?;
-        let (items, _) = own.published()?;
-        let shelf = Shelf::rebuild(items, &home.index(), own.vocabulary.clone())?;
+        let rebuild = || Shelf::rebuild(own.published()?.0, &home.index(), own.vocabulary.clone());
+        let shelf = Items::repairing(home, rebuild)?;
         Ok(IndexReport { summaries: shelf.indexed() })
     }
 
@@ -198,16 +201,14 @@ impl Node {
     /// # Errors
     /// When the home is not set up, or another process has it open.
     pub fn open(home: &Home) -> Result<Self, NodeError> {
-        Self::over(OpenHome::open(home)?)
+        Self::over(OpenHome::open(home)?, Extent::All)
     }
 
     /// The node of a home that is open.
-    fn over(own: OpenHome) -> Result<Self, NodeError> {
-        let (items, memory) = own.published()?;
-        let shelf = Shelf::open(items, &own.home.index(), own.vocabulary.clone())?;
+    fn over(own: OpenHome, extent: Extent) -> Result<Self, NodeError> {
         let mut seed = [0; 32];
         getrandom::fill(&mut seed).map_err(HomeError::Random)?;
-        let peer = Peer::new(own.identity.clone(), seed, memory, now());
+        let (shelf, peer) = recovery::recover(&own, extent, seed)?;
         let notices = Notices::new(&shelf.items.notices(), now());
         let mut node = Node {
             own,
@@ -217,6 +218,7 @@ impl Node {
             shelf,
             peer,
             notices,
+            posting_index: PostingIndex::default(),
             network: None,
             inputs: VecDeque::new(),
             waiting: BTreeMap::new(),
@@ -466,7 +468,10 @@ impl Node {
         }
         self.tell().await?;
         self.settle_notices().await?;
-        self.settle_series().await?;
+        // A tombstone must be judged against the summary that is held of its view.
+        if self.extent() == Extent::All {
+            self.settle_series().await?;
+        }
         if !self.waiting.values().any(|wait| matches!(wait, Wait::Query { .. })) {
             self.own.knowledge.end_searches();
             self.own.erasures.during_search.clear();

@@ -2,17 +2,26 @@
 
 use tokio::sync::oneshot;
 
-use super::{Node, NodeError, methods};
+use super::{Node, NodeError, methods, recovery::Extent};
 use crate::{
-    api::{Error, Exit, Refusal, Reply, Request, method::Call},
+    api::{
+        Error, Exit, Refusal, Reply, Request,
+        hub::series::GetDuties,
+        method::{Call, Method},
+    },
     home::Home,
-    service::OpenHome,
+    service::{OpenHome, jobs::index::StoredPostings},
+    store::Items,
 };
 
 /// A home that is open for commands, as far as they need it: most need no index and nothing that others publish.
 pub struct Opened {
     state: State,
-    /// Whether its owner was told what had to be done.
+    /// Read at their first use. They cannot change until the node is opened.
+    postings: Option<StoredPostings>,
+    /// What had to be done when the store was opened, until the owner is told.
+    notice: Option<&'static str>,
+    /// Whether the owner was told.
     told: bool,
 }
 
@@ -29,15 +38,17 @@ impl Opened {
     /// # Errors
     /// When the home is not set up, or another process has it open.
     pub fn open(home: &Home) -> Result<Self, NodeError> {
-        Ok(Opened { state: State::Home(Box::new(OpenHome::open(home)?)), told: false })
+        Ok(Opened {
+            state: State::Home(Box::new(OpenHome::open(home)?)),
+            postings: None,
+            notice: None,
+            told: false,
+        })
     }
 
     /// What had to be done when the home was opened, if the owner should know of it: once.
     pub fn notice(&mut self) -> Option<&'static str> {
-        match &self.state {
-            State::Node(node) if !std::mem::replace(&mut self.told, true) => node.notice(),
-            _ => None,
-        }
+        self.notice.take().filter(|_| !std::mem::replace(&mut self.told, true))
     }
 
     /// Carries out a typed method.
@@ -45,7 +56,17 @@ impl Opened {
         if let (State::Home(home), false) = (&mut self.state, methods::needs_node(&call)) {
             return home.invoke(call).await;
         }
-        let (node, (sender, receiver)) = (self.node()?, oneshot::channel());
+        if let State::Home(home) = &self.state
+            && let Some(answer) = StoredPostings::answer(&mut self.postings, home, &call)
+        {
+            return answer;
+        }
+        let mut extent = Extent::of_call(&call);
+        // Listing the duties retires an abandoned series, which applies its tombstone.
+        if call.method == GetDuties::NAME && self.node(extent)?.abandoned_ceiling()?.is_some() {
+            extent = Extent::All;
+        }
+        let (node, (sender, receiver)) = (self.node(extent)?, oneshot::channel());
         methods::invoke(node, call, sender).await?;
         node.run_until_answered(receiver).await
     }
@@ -65,15 +86,31 @@ impl Opened {
         {
             return answer;
         }
-        self.node()?.answer(request.clone()).await
+        let node = self.node(Extent::of_request(request))?;
+        let answer = node.answer(request.clone()).await;
+        // Counting the summaries met damage, which opening them repairs.
+        if answer.is_err() && node.extent() == Extent::Own && Items::is_damaged(&node.own.home) {
+            return self.node(Extent::All)?.answer(request.clone()).await;
+        }
+        answer
     }
 
-    /// Opens the index and the summaries too, if they are not open yet.
-    fn node(&mut self) -> Result<&mut Node, Error> {
-        self.state = match std::mem::replace(&mut self.state, State::Closed) {
-            State::Home(home) => State::Node(Box::new(Node::over(*home)?)),
-            state => state,
+    /// The node, with at least this much loaded.
+    fn node(&mut self, extent: Extent) -> Result<&mut Node, Error> {
+        let own = match std::mem::replace(&mut self.state, State::Closed) {
+            State::Home(home) => Some(*home),
+            State::Node(node) if node.extent() < extent => Some(node.into_home()),
+            state => {
+                self.state = state;
+                None
+            }
         };
+        if let Some(own) = own {
+            self.postings = None;
+            let node = Node::over(own, extent)?;
+            self.notice = self.notice.or(node.notice());
+            self.state = State::Node(Box::new(node));
+        }
         match &mut self.state {
             State::Node(node) => Ok(node),
             _ => Err(Error::new(Exit::Failed, "the home is closed", "try again")),

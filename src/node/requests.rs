@@ -275,7 +275,7 @@ impl Node {
             listen: snapshot.map(|s| s.listen).unwrap_or_default(),
             peers: self.peer.peers().len(),
             index: IndexRow {
-                summaries: self.peer.summaries(),
+                summaries: self.summaries_held()?,
                 replica: self.peer.replica(),
                 cells: self.peer.cells().count(),
             },

@@ -35,12 +35,17 @@ use crate::{
 /// Uncommitted summaries after which the index commits.
 const UNCOMMITTED_MAX: usize = 512;
 
+/// Summaries that are decoded at a time, and committed together, while the index catches up with the store. They bound its memory.
+const CATCH_UP_BATCH: u64 = 256;
+const CATCH_UP_COMMIT: usize = 2048;
+
 /// Changes that are remembered until they are committed, for a disk that refuses them. Older ones are fetched again.
 const UNKEPT_MAX: usize = 10_000;
 
 pub(super) struct Shelf {
     pub items: Items,
-    index: SummaryIndex,
+    /// `None` on a shelf that is only opened for its store.
+    index: Option<SummaryIndex>,
     vocabulary: Arc<Vocabulary>,
     recent: BTreeMap<PublicKey, Signed<Summary>>,
     /// Changes since the last commit, in their order.
@@ -62,26 +67,46 @@ pub enum ShelfError {
 
 impl Shelf {
     /// Joins what is kept with the index in the folder `index`. Where the disk refuses that, the index is in memory.
-    pub fn open(mut items: Items, index: &Path, vocabulary: Arc<Vocabulary>) -> Result<Self, ShelfError> {
+    pub fn open(items: Items, index: &Path, vocabulary: Arc<Vocabulary>) -> Result<Self, ShelfError> {
+        let mut shelf = Self::without_index(items, index, vocabulary)?;
+        shelf.index = Some(match shelf.open_index(index) {
+            Err(ShelfError::Index(error @ IndexError::Storage { .. })) => {
+                warn!(%error, "the index is kept in memory");
+                fill(SummaryIndex::in_memory(shelf.vocabulary.clone())?, &shelf.items)?
+            }
+            index => index?,
+        });
+        Ok(shelf)
+    }
+
+    /// The store alone, for requests that neither search nor change summaries.
+    pub fn without_index(
+        items: Items,
+        index: &Path,
+        vocabulary: Arc<Vocabulary>,
+    ) -> Result<Self, ShelfError> {
+        // Only this process knows that the store is new.
         if items.mended == Some(Mended::Renewed) {
             remove(index)?;
         }
-        let opened = SummaryIndex::open(index, vocabulary.clone()).map_err(ShelfError::from);
-        let index = match opened.and_then(|index| fill(index, &mut items)) {
-            Err(ShelfError::Index(error @ IndexError::Storage { .. })) => {
-                warn!(%error, "the index is kept in memory");
-                fill(SummaryIndex::in_memory(vocabulary.clone())?, &mut items)?
-            }
-            index => index?,
-        };
-        Ok(Shelf {
-            items,
-            index,
-            vocabulary,
-            recent: BTreeMap::new(),
-            unkept: VecDeque::new(),
-            refused: None,
-        })
+        let (recent, unkept) = (BTreeMap::new(), VecDeque::new());
+        Ok(Shelf { items, index: None, vocabulary, recent, unkept, refused: None })
+    }
+
+    fn open_index(&self, dir: &Path) -> Result<SummaryIndex, ShelfError> {
+        let mut index = SummaryIndex::open(dir, self.vocabulary.clone())?;
+        // The store is flushed before the index commits, so an index that is ahead was made from another store.
+        if index.serial() > self.items.serial() {
+            drop(index);
+            remove(dir)?;
+            index = SummaryIndex::open(dir, self.vocabulary.clone())?;
+        }
+        fill(index, &self.items)
+    }
+
+    /// Whether it was opened with its index.
+    pub fn has_index(&self) -> bool {
+        self.index.is_some()
     }
 
     /// The same with an index that is made anew.
@@ -92,7 +117,7 @@ impl Shelf {
 
     /// Summaries in the index, as of its last commit.
     pub fn indexed(&self) -> usize {
-        self.index.summaries()
+        self.index.as_ref().map_or(0, SummaryIndex::summaries)
     }
 
     /// Makes a change visible at once. What the disk refuses is tried again at the next commit.
@@ -100,7 +125,9 @@ impl Shelf {
         if let Err(error) = self.keep(change) {
             self.refuse(error);
         }
-        if self.recent.len() >= UNCOMMITTED_MAX && self.refused.is_none() {
+        // Removals take memory too, and after a long stop every summary has expired at once.
+        let is_due = self.recent.len() >= UNCOMMITTED_MAX || self.unkept.len() >= UNKEPT_MAX / 2;
+        if is_due && self.refused.is_none() {
             self.commit();
         }
     }
@@ -118,7 +145,9 @@ impl Shelf {
             Change::Keep(Item::Summary(summary)) => {
                 self.recent.insert(summary.body().view(), summary.clone());
                 let serial = kept.as_ref().ok().copied().flatten();
-                self.index.put(summary.body(), serial.unwrap_or(0))?;
+                if let Some(index) = &mut self.index {
+                    index.put(summary.body(), serial.unwrap_or(0))?;
+                }
             }
             Change::Keep(Item::Tombstone(tombstone)) => self.forget(tombstone.body().view())?,
             Change::Forget(view) => self.forget(*view)?,
@@ -137,8 +166,7 @@ impl Shelf {
 
     fn forget(&mut self, view: PublicKey) -> Result<(), ShelfError> {
         self.recent.remove(&view);
-        self.index.remove(&view)?;
-        Ok(())
+        Ok(self.index.as_mut().map_or(Ok(()), |index| index.remove(&view))?)
     }
 
     fn refuse(&mut self, error: ShelfError) {
@@ -178,12 +206,12 @@ impl Shelf {
                 self.items.apply(change)?;
             }
             // The index's serial stands still, so a restart puts them as well.
-            for summary in self.recent.values() {
-                self.index.put(summary.body(), 0)?;
+            if let Some(index) = &mut self.index {
+                self.recent.values().try_for_each(|summary| index.put(summary.body(), 0))?;
             }
         }
         self.items.flush()?;
-        self.index.commit()?;
+        self.index.as_mut().map_or(Ok(()), SummaryIndex::commit)?;
         self.recent.clear();
         self.unkept.clear();
         Ok(())
@@ -197,17 +225,24 @@ impl Shelf {
     }
 }
 
-/// Puts into the index what it lacks.
-fn fill(mut index: SummaryIndex, items: &mut Items) -> Result<SummaryIndex, ShelfError> {
-    items.count_from(index.serial());
-    let lacking = items.summaries_after(index.serial())?;
-    if !lacking.is_empty() {
-        for (serial, summary) in &lacking {
+/// Puts into the index what it lacks. After a kill it goes on from its last commit.
+fn fill(mut index: SummaryIndex, items: &Items) -> Result<SummaryIndex, ShelfError> {
+    let (mut last, mut uncommitted) = (index.serial(), 0);
+    loop {
+        let batch = items.batch_after(last, CATCH_UP_BATCH)?;
+        for (serial, summary) in &batch {
             index.put(summary.body(), *serial)?;
+            last = *serial;
         }
-        index.commit()?;
+        uncommitted += batch.len();
+        if batch.is_empty() || uncommitted >= CATCH_UP_COMMIT {
+            index.commit()?;
+            uncommitted = 0;
+        }
+        if batch.is_empty() {
+            return Ok(index);
+        }
     }
-    Ok(index)
 }
 
 fn remove(index: &Path) -> Result<(), ShelfError> {
@@ -222,7 +257,8 @@ fn remove(index: &Path) -> Result<(), ShelfError> {
 
 impl Index for Shelf {
     fn nominate(&self, query: &Query, limit: usize, now: Timestamp) -> Nominated {
-        let candidates = self.index.nominate(query, limit, now).unwrap_or_else(|error| {
+        let Some(index) = &self.index else { return Nominated::default() };
+        let candidates = index.nominate(query, limit, now).unwrap_or_else(|error| {
             warn!(%error, "the index cannot answer");
             Default::default()
         });
@@ -237,12 +273,10 @@ impl Index for Shelf {
         let matched = candidates.matched + recent.len();
         if !recent.is_empty() {
             summaries.extend(recent);
-            let points = |s: &Signed<Summary>| {
-                let stated = ranking::stated_for_anyone(s.body());
-                ranking::score(query, s.body(), &stated, &self.vocabulary, now).points
-            };
+            let ranker = ranking::Ranker::new(query, &self.vocabulary, now);
+            let points = |s: &Signed<Summary>| ranker.points(s.body(), &ranking::stated_for_anyone(s.body()));
             // Equals stand as the index has them, so that a commit between two pages of a search moves nobody.
-            let shuffle = self.index.shuffle(query, now);
+            let shuffle = index.shuffle(query, now);
             let rank = |s: &Signed<Summary>| (std::cmp::Reverse(points(s)), shuffle.place(&s.body().view()));
             summaries.sort_by_cached_key(rank);
             summaries.truncate(limit);

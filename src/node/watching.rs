@@ -12,6 +12,7 @@ use crate::{
     },
     network::{self, Snapshot},
     service::Answer,
+    store::StoreError,
 };
 
 /// The end of a text in the OpenMetrics format.
@@ -30,7 +31,7 @@ impl Node {
     /// How the home is.
     pub(super) async fn condition(&self) -> Answer {
         let snapshot = self.looked_at().await;
-        Ok(Reply::Condition(Box::new(self.condition_of(snapshot))))
+        Ok(Reply::Condition(Box::new(self.condition_of(snapshot)?)))
     }
 
     /// What is counted, as OpenMetrics text. Nothing in it names a person, a peer or a query.
@@ -38,7 +39,7 @@ impl Node {
         let snapshot = self.looked_at().await;
         let counted = snapshot.as_ref().map(|s| s.counters.clone()).unwrap_or_default();
         let running = self.waiting.values().filter(|wait| matches!(wait, Wait::Query { .. })).count();
-        let own = metrics_of(&self.condition_of(snapshot), running);
+        let own = metrics_of(&self.condition_of(snapshot)?, running);
         let mut text = counted.strip_suffix(END).unwrap_or(&counted).to_owned();
         text.push_str(&own);
         if let Some(server) = &self.hub_server {
@@ -62,17 +63,17 @@ impl Node {
         own.or_else(|| self.shelf.refused().map(str::to_owned)).or_else(|| self.notice().map(str::to_owned))
     }
 
-    fn condition_of(&self, snapshot: Option<Snapshot>) -> ConditionReport {
-        ConditionReport {
+    fn condition_of(&self, snapshot: Option<Snapshot>) -> Result<ConditionReport, StoreError> {
+        Ok(ConditionReport {
             running: self.network.is_some(),
-            summaries: self.peer.summaries(),
+            summaries: self.summaries_held()?,
             uncommitted: self.shelf.uncommitted(),
             store_bytes: self.own.store.size_bytes() + self.shelf.items.size_bytes(),
             credentials: self.own.store.credential_count().unwrap_or_default(),
             refused: self.refused(),
             searches: self.searches,
             network: snapshot.map(|snapshot| network_report(snapshot, self.peer.clock_difference())),
-        }
+        })
     }
 
     /// How far the clock is off, where that matters.

@@ -127,31 +127,27 @@ impl OpenHome {
         })
     }
 
-    /// What the network publishes, as far as it is kept, and what the peer remembers.
+    /// What the network publishes, as far as it is kept, and what the peer remembers of the owner: no item of anybody else.
     ///
     /// # Errors
     /// When the disk refuses.
     pub fn published(&self) -> Result<(Items, Memory), StoreError> {
-        let (mut items, mut memory) = Items::open(&self.home, &self.store.published()?)?;
+        let (mut items, mut memory) = Items::open_unread(&self.home, &self.store.published()?)?;
         let view = self.identity.view.public();
-        let held = memory.items.iter().position(|item| item.view() == view);
-        match (self.store.item()?, held) {
+        let (own, held) = (self.store.item()?, items.item(&view)?);
+        match (&own, &held) {
             // What the owner signed last stands, whatever the network's file has lost.
-            (Some(own), held) => {
-                let is_held = held.is_some_and(|at| memory.items[at].encode() == own.encode());
-                if !is_held {
-                    items.apply(&Change::Keep(own.clone()))?;
-                    held.map(|at| memory.items.swap_remove(at));
-                    memory.items.push(own);
-                }
+            (Some(own), held) if held.as_ref() != Some(own) => {
+                items.apply(&Change::Keep(own.clone()))?;
             }
             // A home of format 1 had it there alone.
-            (None, Some(at)) if !self.store.is_read_only() => {
-                self.store.apply(&Change::Keep(memory.items[at].clone()), &view)?;
+            (None, Some(held)) if !self.store.is_read_only() => {
+                self.store.apply(&Change::Keep(held.clone()), &view)?;
                 self.store.flush()?;
             }
-            (None, _) => {}
+            _ => {}
         }
+        memory.items.extend(own.or(held));
         Ok((items, memory))
     }
 

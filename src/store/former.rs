@@ -19,7 +19,8 @@ use super::{
     database::Database,
     decode, integer,
     items::{self, KnownNode},
-    trees,
+    sled_items,
+    trees::{self, remove_folder as remove},
 };
 use crate::{descriptors, home::Home};
 
@@ -102,13 +103,6 @@ fn clear(home: &Home, former: &Path, aside: &Path) {
     };
     if let Err(error) = cleared() {
         warn!(%error, "the folder of the former format is still there");
-    }
-}
-
-fn remove(dir: &Path) -> io::Result<()> {
-    match fs::remove_dir_all(dir) {
-        Err(e) if e.kind() != io::ErrorKind::NotFound => Err(e),
-        _ => Ok(()),
     }
 }
 
@@ -217,7 +211,9 @@ impl Trees<'_> {
     }
 
     fn network(&self, network: &items::Trees) -> Result<(), StoreError> {
-        for (name, to) in [("items", &network.items), ("cells", &network.cells)] {
+        // They are migrated once more when the folder is opened, where damage to them cannot keep the home from opening.
+        let items = network.db.open_tree(sled_items::TREE).map_err(refusal)?;
+        for (name, to) in [("items", &items), ("cells", &network.cells)] {
             let tree = self.tree(name)?;
             for entry in &tree {
                 let (key, value) = entry.map_err(refusal)?;

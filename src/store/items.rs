@@ -1,13 +1,16 @@
-//! What the network publishes: summaries, tombstones and their series, cells, and the nodes met, in sled. All of it can be fetched again.
+//! What the network publishes: summaries and tombstones in SQLite; postings, series of tombstones, cells and the nodes met in sled.
+//! All of it can be fetched again.
 //!
 //! So a folder that cannot be read is moved aside, and a new one is filled by the network. Where the disk takes nothing, it is read
 //! from a copy in memory, and what comes is kept as long as the process lives.
+
+#[cfg(test)]
+mod tests;
 
 use std::{
     fs,
     io::{self, Write},
     path::Path,
-    time::{Duration, Instant},
 };
 
 use knackmesh_protocol::{
@@ -21,19 +24,23 @@ use knackmesh_protocol::{
     limits::PEERS_REMEMBERED_MAX,
     message::Item,
     notice::NoticeItem,
-    peer::{Change, Memory},
+    peer::{Change, Memory, SummaryHeader},
     signed::Signed,
     summary::Summary,
+    time::Timestamp,
     wire,
 };
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
-use super::{Published, StoreError, decode, trees};
+use super::{
+    Published, StoreError, decode,
+    item_table::{self, ItemTable},
+    sled_items, trees,
+};
 use crate::home::Home;
 
 /// The trees.
-const ITEMS: &str = "items";
 const CELLS: &str = "cells";
 const NODES: &str = "nodes";
 const NOTICES: &str = "notices";
@@ -42,10 +49,6 @@ const SERIES_HEADS: &str = "series-heads";
 
 /// What must be free before a disk that refused something is tried again: several of sled's segments.
 const ROOM_BYTES: usize = 4 * 1024 * 1024;
-
-/// How long a process that ends, or sled's threads, may hold the folder after the store.
-const LET_GO_MAX: Duration = Duration::from_secs(5);
-const LET_GO_POLL: Duration = Duration::from_millis(10);
 
 /// What other nodes publish, an item a view.
 pub struct Items {
@@ -89,11 +92,11 @@ pub struct KnownNode {
 
 /// An open folder.
 pub(super) struct Trees {
-    db: sled::Db,
-    pub items: sled::Tree,
+    items: ItemTable,
+    pub db: sled::Db,
     pub cells: sled::Tree,
     pub nodes: sled::Tree,
-    notices: sled::Tree,
+    pub notices: sled::Tree,
     series: sled::Tree,
     series_heads: sled::Tree,
     /// Where it is, when that is not in the home.
@@ -102,10 +105,13 @@ pub(super) struct Trees {
 
 impl Trees {
     pub fn open(dir: &Path) -> Result<Self, StoreError> {
-        let db = trees::open(dir)?;
+        Self::over(trees::open(dir)?, dir)
+    }
+
+    fn over(db: sled::Db, dir: &Path) -> Result<Self, StoreError> {
         let tree = |name: &str| db.open_tree(name).map_err(|e| trees::refusal(dir, e));
         Ok(Trees {
-            items: tree(ITEMS)?,
+            items: ItemTable::open(dir)?,
             cells: tree(CELLS)?,
             nodes: tree(NODES)?,
             notices: tree(NOTICES)?,
@@ -116,39 +122,25 @@ impl Trees {
         })
     }
 
-    /// Opens the folder of a home whose store is open, so that nobody else will hold it for long.
-    fn of(dir: &Path) -> Result<Self, StoreError> {
-        let end = Instant::now() + LET_GO_MAX;
-        loop {
-            match Self::mend(dir) {
-                Err(StoreError::Locked(_)) if Instant::now() < end => std::thread::sleep(LET_GO_POLL),
-                opened => return opened,
-            }
+    /// Opens the folder of a home whose store is open. One of an earlier version is migrated first.
+    pub fn of(dir: &Path) -> Result<Self, StoreError> {
+        sled_items::resume(dir)?;
+        let db = trees::open_mended(dir)?;
+        if !sled_items::is_in(&db) {
+            return Self::over(db, dir);
         }
-    }
-
-    /// What sled does not open although its log is whole is put right before.
-    fn mend(dir: &Path) -> Result<Self, StoreError> {
-        // A full disk and a killed process leave an unfinished snapshot, which sled would take for its newest.
-        if dir.exists() {
-            trees::remove(dir, ".generating").map_err(|e| StoreError::of_file(dir, &e))?;
-        }
-        match Self::open(dir) {
-            Err(StoreError::Damaged(_) | StoreError::Refused(_)) => {
-                trees::remove(dir, "snap.").map_err(|e| StoreError::of_file(dir, &e))?;
-                Self::open(dir)
-            }
-            opened => opened,
-        }
+        drop(db);
+        sled_items::migrate(dir)?;
+        Self::over(trees::open_mended(dir)?, dir)
     }
 
     /// The same in memory, with what can be read of the folder.
     fn in_memory(dir: &Path) -> Result<Self, StoreError> {
         let made = || trees::elsewhere().map_err(|e| StoreError::of_file(dir, &e));
         let copied = made()?;
-        let copy =
-            trees::copy(dir, copied.path(), &[".generating"]).map_err(|e| StoreError::of_file(dir, &e));
-        let (elsewhere, opened) = match copy.and_then(|()| Self::open(copied.path())) {
+        let copy = copied.path().join("network");
+        let written = trees::copy(dir, &copy, &[".generating"]).map_err(|e| StoreError::of_file(dir, &e));
+        let (elsewhere, opened) = match written.and_then(|()| Self::of(&copy)) {
             Ok(opened) => (copied, opened),
             Err(_) => {
                 let empty = made()?;
@@ -160,7 +152,8 @@ impl Trees {
     }
 
     pub fn flush(&self) -> Result<(), StoreError> {
-        self.db.flush().map(drop).map_err(|e| self.refusal(e))
+        self.db.flush().map_err(|e| self.refusal(e))?;
+        self.items.commit()
     }
 
     fn refusal(&self, e: sled::Error) -> StoreError {
@@ -174,15 +167,35 @@ impl Items {
     /// # Errors
     /// When the disk refuses.
     pub fn open(home: &Home, published: &Published) -> Result<(Self, Memory), StoreError> {
+        Self::repairing(home, || {
+            let (items, mut memory) = Self::open_unread(home, published)?;
+            memory.items = items.trees.items.all()?;
+            Ok((items, memory))
+        })
+    }
+
+    /// Runs `read`, which opens the folder and reads from it. If it meets damage it is run once more, and then finds a new folder.
+    pub(crate) fn repairing<T, E>(home: &Home, read: impl Fn() -> Result<T, E>) -> Result<T, E> {
+        read().or_else(|error| if Self::is_damaged(home) { read() } else { Err(error) })
+    }
+
+    /// Whether damage was found that opening the folder will repair.
+    pub(crate) fn is_damaged(home: &Home) -> bool {
+        item_table::is_damaged(&home.network())
+    }
+
+    /// As [`Items::open`], but the memory has no items.
+    pub(crate) fn open_unread(home: &Home, published: &Published) -> Result<(Self, Memory), StoreError> {
         let dir = home.network();
         let read = |trees, mended| Self::read(home, trees, mended, published);
-        match Trees::of(&dir).and_then(|trees| read(trees, None)) {
+        let opened = match Self::is_damaged(home) {
+            true => Err(StoreError::Damaged(dir.clone())),
+            false => Trees::of(&dir).and_then(|trees| read(trees, None)),
+        };
+        match opened {
             Err(StoreError::Damaged(_) | StoreError::Entry(_) | StoreError::Refused(_)) => {
                 let aside = dir.with_extension("damaged");
-                let moved = match fs::remove_dir_all(&aside) {
-                    Err(e) if e.kind() != io::ErrorKind::NotFound => Err(e),
-                    _ => fs::rename(&dir, &aside),
-                };
+                let moved = trees::remove_folder(&aside).and_then(|()| fs::rename(&dir, &aside));
                 moved.map_err(|e| StoreError::of_file(&dir, &e))?;
                 read(Trees::of(&dir)?, Some(Mended::Renewed))
             }
@@ -199,12 +212,7 @@ impl Items {
         mended: Option<Mended>,
         published: &Published,
     ) -> Result<(Self, Memory), StoreError> {
-        let (mut serial, mut items, mut cells) = (0, Vec::new(), Vec::new());
-        for entry in trees.items.iter().values() {
-            let entry = entry.map_err(|e| trees.refusal(e))?;
-            serial = serial.max(serial_of(&entry)?);
-            items.push(decode_item(&entry)?);
-        }
+        let (serial, mut cells) = (trees.items.last_serial()?, Vec::new());
         for entry in trees.cells.iter().values() {
             cells.push(decode::<Cell>(&entry.map_err(|e| trees.refusal(e))?, CELLS)?);
         }
@@ -212,15 +220,16 @@ impl Items {
         let publication = publication.map(|p| *p);
         let kept = Items { home: home.clone(), trees, serial, mended };
         kept.nodes()?;
-        Ok((kept, Memory { publication, last_sequence, greatest_expiry, items, cells }))
+        Ok((kept, Memory { publication, last_sequence, greatest_expiry, items: Vec::new(), cells }))
     }
 
-    /// After the disk refused something, sled refuses every change until it is opened anew. What was not flushed is lost by that.
+    /// After the disk refused something, every change is refused until the folder is opened anew. What was not flushed is lost by that.
     ///
     /// # Errors
     /// When the disk still refuses: then what is kept can still be read.
     pub fn reopen(&mut self) -> Result<(), StoreError> {
         if self.trees.elsewhere.is_some() {
+            self.trees.items.clear_failure();
             return Ok(());
         }
         let dir = self.home.network();
@@ -247,22 +256,23 @@ impl Items {
         self.serial = self.serial.max(serial);
     }
 
+    /// The number of the last item kept.
+    pub(crate) fn serial(&self) -> u64 {
+        self.serial
+    }
+
     /// Applies a change of the peer. For a kept summary, returns its number, by which the index knows how far it is.
     ///
     /// # Errors
     /// When the disk refuses.
     pub fn apply(&mut self, change: &Change) -> Result<Option<u64>, StoreError> {
-        let (items, cells) = (&self.trees.items, &self.trees.cells);
-        let mut number = None;
+        let cells = &self.trees.cells;
         let applied = match change {
             Change::Keep(item) => {
                 self.serial += 1;
-                number = Some(self.serial);
-                let mut value = self.serial.to_be_bytes().to_vec();
-                value.extend(item.encode());
-                items.insert(item.view().as_bytes(), value)
+                return self.trees.items.put(self.serial, item).map(|()| Some(self.serial));
             }
-            Change::Forget(view) => items.remove(view.as_bytes()),
+            Change::Forget(view) => return self.trees.items.remove(view).map(|()| None),
             Change::KeepCell(cell) => cells.insert(cell.key().0, wire::encode(cell)),
             Change::ForgetCell(cell) => cells.remove(cell.key().0),
             Change::Publication { .. }
@@ -273,7 +283,7 @@ impl Items {
             | Change::Survey { .. }
             | Change::Disclosed { .. } => Ok(None),
         };
-        applied.map(|_| number).map_err(|e| self.trees.refusal(e))
+        applied.map(|_| None).map_err(|e| self.trees.refusal(e))
     }
 
     /// Writes what was applied. It is written twice a second in any case.
@@ -286,7 +296,7 @@ impl Items {
 
     /// Bytes on disk.
     pub fn size_bytes(&self) -> u64 {
-        self.trees.db.size_on_disk().unwrap_or_default()
+        self.trees.db.size_on_disk().unwrap_or_default() + self.trees.items.size_bytes()
     }
 
     /// The summary kept of a view; `None` for a tombstone.
@@ -294,11 +304,27 @@ impl Items {
     /// # Errors
     /// When the entry is damaged.
     pub fn summary(&self, view: &PublicKey) -> Result<Option<Signed<Summary>>, StoreError> {
-        let entry = self.trees.items.get(view.as_bytes()).map_err(|e| self.trees.refusal(e))?;
-        Ok(match entry.map(|entry| decode_item(&entry)).transpose()? {
-            Some(Item::Summary(summary)) => Some(summary),
-            Some(Item::Tombstone(_)) | None => None,
-        })
+        Ok(self.item(view)?.as_ref().and_then(Item::summary).cloned())
+    }
+
+    /// The summary or the tombstone of a view.
+    pub(crate) fn item(&self, view: &PublicKey) -> Result<Option<Item>, StoreError> {
+        self.trees.items.get(view)
+    }
+
+    /// Calls `visit` with the header of each public summary. None is decoded.
+    pub(crate) fn for_each_header(&self, visit: impl FnMut(&SummaryHeader)) -> Result<(), StoreError> {
+        self.trees.items.for_each_header(visit)
+    }
+
+    /// The other items, of which a peer needs more than a header: tombstones and restricted summaries.
+    pub(crate) fn without_header(&self) -> Result<Vec<Item>, StoreError> {
+        self.trees.items.without_header()
+    }
+
+    /// How many public summaries of other views than `own` are current at `now`.
+    pub(crate) fn count_current(&self, own: &PublicKey, now: Timestamp) -> Result<usize, StoreError> {
+        Ok(usize::try_from(self.trees.items.count_current(own, now)?).unwrap_or(usize::MAX))
     }
 
     /// Summaries kept after the one with number `serial`, with their numbers: what an index that got so far lacks.
@@ -306,18 +332,17 @@ impl Items {
     /// # Errors
     /// When an entry is damaged.
     pub fn summaries_after(&self, serial: u64) -> Result<Vec<(u64, Signed<Summary>)>, StoreError> {
-        let mut later = Vec::new();
-        for entry in self.trees.items.iter().values() {
-            let entry = entry.map_err(|e| self.trees.refusal(e))?;
-            let number = serial_of(&entry)?;
-            if number > serial
-                && let Item::Summary(summary) = decode_item(&entry)?
-            {
-                later.push((number, summary));
-            }
-        }
-        later.sort_by_key(|(number, _)| *number);
-        Ok(later)
+        self.batch_after(serial, u64::MAX)
+    }
+
+    /// The first `limit` of [`Items::summaries_after`].
+    pub(crate) fn batch_after(
+        &self,
+        serial: u64,
+        limit: u64,
+    ) -> Result<Vec<(u64, Signed<Summary>)>, StoreError> {
+        let later = self.trees.items.summaries_after(serial, limit)?;
+        Ok(later.iter().filter_map(|(serial, item)| Some((*serial, item.summary()?.clone()))).collect())
     }
 
     /// What others announce, as far as it can be read.
@@ -387,13 +412,4 @@ impl Items {
 pub(super) fn set_nodes(trees: &Trees, nodes: &[KnownNode]) -> Result<(), StoreError> {
     let nodes = wire::encode(&&nodes[..nodes.len().min(PEERS_REMEMBERED_MAX)]);
     trees.nodes.insert(NODES, nodes).map(drop).map_err(|e| trees.refusal(e))
-}
-
-fn serial_of(entry: &[u8]) -> Result<u64, StoreError> {
-    let serial = entry.get(..8).and_then(|bytes| bytes.try_into().ok()).map(u64::from_be_bytes);
-    serial.ok_or(StoreError::Entry(ITEMS))
-}
-
-fn decode_item(entry: &[u8]) -> Result<Item, StoreError> {
-    entry.get(8..).and_then(|bytes| Item::decode_kept(bytes).ok()).ok_or(StoreError::Entry(ITEMS))
 }

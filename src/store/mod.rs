@@ -2,7 +2,7 @@
 //!
 //! `own.db`, of SQLite, has what its owner did: credentials, profile, trust, publications, disclosures, and everything issued. It is lost
 //! with its file, so a command is one transaction that is on disk before the command is confirmed ([`Store::flush`]). `network/`, of
-//! sled, has what other nodes publish ([`Items`]); a damaged one is made anew. What is kept was checked before, so reading decodes
+//! both, has what other nodes publish ([`Items`]); a damaged one is made anew. What is kept was checked before, so reading decodes
 //! without verifying again.
 
 mod adverts;
@@ -18,14 +18,17 @@ mod former;
 pub(crate) mod hub;
 mod inquiries;
 mod issued;
+mod item_table;
 mod items;
 mod journal;
 mod log;
 mod names;
 pub(crate) mod pickups;
+mod postings;
 mod saved_jobs;
 mod settings;
 mod shortlist;
+mod sled_items;
 mod teams;
 mod trees;
 
@@ -54,6 +57,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 pub(crate) use self::attachments::attachment_item;
 use self::database::{Database, Form};
 pub(crate) use self::erasure::Erasure;
+pub(crate) use self::postings::KeptPosting;
 pub(crate) use self::saved_jobs::Match;
 pub use self::{
     archive::{Restored, unpack},
@@ -473,7 +477,15 @@ pub(crate) mod tests {
 
     use std::collections::BTreeMap;
 
-    use knackmesh_protocol::credential::TrustEntry;
+    use knackmesh_protocol::{
+        consent::{self, Present},
+        credential::TrustEntry,
+        id::NodeId,
+        key::SecretKey,
+        skill::Level,
+        summary::{Content, Reach, Summary, Terms, Tombstone},
+        vocabulary::Vocabulary,
+    };
 
     use super::*;
 
@@ -482,6 +494,24 @@ pub(crate) mod tests {
         let dir = tempfile::tempdir().unwrap();
         let store = Store::open(&Home::find(Some(dir.path().to_owned())).unwrap()).unwrap();
         (dir, store)
+    }
+
+    /// A summary of person `n` that claims `urn:skill:a` and lasts an hour.
+    pub(crate) fn summary(n: u8, sequence: u64, issued: Timestamp) -> Item {
+        let (key, claims) = (SecretKey::from_seed([n; 32]), [("urn:skill:a".parse().unwrap(), Level::MIN)]);
+        let (content, _) =
+            Content::draft(&[], &claims, Terms::default(), &Vocabulary::sample(), &key).unwrap();
+        let consent = consent::Consent::give(key.public(), content, Present::Ask, issued, 3_600_000).unwrap();
+        let reach = Reach::Direct(NodeId::of(&key.public()));
+        let summary = Summary::new(&Signed::sign(consent, &key), sequence, reach, issued).unwrap();
+        Item::Summary(Signed::sign(summary, &key))
+    }
+
+    /// The withdrawal of such summaries.
+    pub(crate) fn tombstone(n: u8, ceiling: u64, issued: Timestamp) -> Item {
+        let key = SecretKey::from_seed([n; 32]);
+        let tombstone = Tombstone::up_to(key.public(), ceiling, issued.plus_ms(3_600_000), issued);
+        Item::Tombstone(Signed::sign(tombstone, &key))
     }
 
     /// An entry of the trust list as it was kept before entries had scopes and lists were followed.

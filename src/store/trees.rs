@@ -4,6 +4,7 @@ use std::{
     fs, io,
     panic::{self, AssertUnwindSafe},
     path::{Path, PathBuf},
+    time::{Duration, Instant},
 };
 
 use tempfile::TempDir;
@@ -13,6 +14,36 @@ use crate::home::{HomeError, private_dir};
 
 /// Where Linux has files that take no room on a disk.
 const MEMORY: &str = "/dev/shm";
+
+/// How long a process that ends, or sled's threads, may hold the folder after the store.
+const LET_GO_MAX: Duration = Duration::from_secs(5);
+const LET_GO_POLL: Duration = Duration::from_millis(10);
+
+/// Opens the folder of a home whose store is open, so that nobody else will hold it for long.
+pub(super) fn open_mended(dir: &Path) -> Result<sled::Db, StoreError> {
+    let end = Instant::now() + LET_GO_MAX;
+    loop {
+        match mend(dir) {
+            Err(StoreError::Locked(_)) if Instant::now() < end => std::thread::sleep(LET_GO_POLL),
+            opened => return opened,
+        }
+    }
+}
+
+/// What sled does not open although its log is whole is put right before.
+fn mend(dir: &Path) -> Result<sled::Db, StoreError> {
+    // A full disk and a killed process leave an unfinished snapshot, which sled would take for its newest.
+    if dir.exists() {
+        remove(dir, ".generating").map_err(|e| StoreError::of_file(dir, &e))?;
+    }
+    match open(dir) {
+        Err(StoreError::Damaged(_) | StoreError::Refused(_)) => {
+            remove(dir, "snap.").map_err(|e| StoreError::of_file(dir, &e))?;
+            open(dir)
+        }
+        opened => opened,
+    }
+}
 
 /// Opens the folder, or makes it where there is none.
 ///
@@ -70,6 +101,14 @@ pub(super) fn remove(dir: &Path, part: &str) -> io::Result<()> {
     let files: Vec<PathBuf> =
         fs::read_dir(dir)?.filter_map(|entry| Some(entry.ok()?.path())).filter(named).collect();
     files.iter().try_for_each(fs::remove_file)
+}
+
+/// Removes a folder, if there is one.
+pub(super) fn remove_folder(dir: &Path) -> io::Result<()> {
+    match fs::remove_dir_all(dir) {
+        Err(e) if e.kind() != io::ErrorKind::NotFound => Err(e),
+        _ => Ok(()),
+    }
 }
 
 /// What sled says of the folder at `path`.

@@ -249,14 +249,20 @@ impl Node {
 
     /// Signs tombstones for a series that the peer ended on news from the network, or just before a kill. A restore ends none.
     fn retire_abandoned_series(&mut self) -> Result<(), Error> {
-        let state = self.series_state()?;
-        let Some(series) = state.series.as_ref().filter(|series| series.end > now()) else { return Ok(()) };
-        let is_restored = self.own.store.restored()?.is_some_and(|restored| restored.at >= series.signed);
-        if self.current_series(&state).is_none() && !is_restored {
-            let (ceiling, until) = (series.ceiling, self.known_until(&state)?);
+        if let Some(ceiling) = self.abandoned_ceiling()? {
+            let state = self.series_state()?;
+            let until = self.known_until(&state)?;
             self.retire(state, ceiling, until);
         }
         Ok(())
+    }
+
+    /// The ceiling of such a series, if there is one.
+    pub(in crate::node) fn abandoned_ceiling(&self) -> Result<Option<u64>, Error> {
+        let state = self.series_state()?;
+        let Some(series) = state.series.as_ref().filter(|series| series.end > now()) else { return Ok(None) };
+        let is_restored = self.own.store.restored()?.is_some_and(|restored| restored.at >= series.signed);
+        Ok((self.current_series(&state).is_none() && !is_restored).then_some(series.ceiling))
     }
 
     pub(in crate::node) fn series_deposit(&self, params: GetDeposit) -> Result<Option<String>, Error> {
