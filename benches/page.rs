@@ -2,8 +2,9 @@
 //!
 //! `KNACK_BENCH_HOME` names a folder in which the home is kept for the next run.
 
+mod population;
+
 use std::{
-    error::Error,
     io::{BufRead, BufReader, Read, Write},
     net::TcpStream,
     path::{Path, PathBuf},
@@ -15,32 +16,24 @@ use knackmesh::{
     Client,
     home::Home,
     node::now,
-    store::{Items, KeptCredential, Published, Store},
+    store::{KeptCredential, Store},
 };
 use knackmesh_protocol::{
-    consent::{Consent, Present},
     credential::{
         Format, Signer,
         open_badge::{AlignedSkill, Issuance},
     },
-    id::{Id, NodeId},
     key::{SecretKey, SigningKey},
-    limits::LEASE_MAX_MS,
-    message::Item,
-    peer::Change,
-    place,
-    signed::Signed,
     skill::Level,
-    summary::{Reach, Selection, Summary, Terms},
+    summary::{Selection, Terms},
     vocabulary::Vocabulary,
 };
 
-type Result<T> = std::result::Result<T, Box<dyn Error>>;
+use self::population::Result;
 
 const CREDENTIALS: usize = 10_000;
 const SUMMARIES: usize = 100_000;
 const RUNS: usize = 9;
-const TOWNS: [&str; 4] = ["Bremen", "Achim", "Hamburg", "Munich"];
 const ADVERT: &str = "tests/page/cases/job-nurse.txt";
 const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /find /shortlist /our-organisation \
     /certificates /recipients /announce /courses /settings /tools /suggest?people=1&q=wou /places?q=brem";
@@ -105,23 +98,15 @@ fn fill_wallet(home: &Home, vocabulary: &Vocabulary) -> Result<()> {
 
 /// Each person has one of ESCO's occupations and four of its essential skills.
 fn fill_summaries(home: &Home, vocabulary: &Vocabulary) -> Result<()> {
-    let (mut items, _) = Items::open(home, &Published::default())?;
-    let areas: Vec<_> =
-        TOWNS.iter().filter_map(|name| place::find(name).found()).map(place::Town::area).collect();
-    let people = vocabulary.occupations().iter().cycle().zip(areas.iter().cycle()).take(SUMMARIES);
-    for (n, (occupation, area)) in people.enumerate() {
-        let view = SecretKey::from_seed(Id::of(&n.to_le_bytes()).0);
-        let skills = vocabulary.essential(occupation).take(4).map(|skill| skill.id.clone());
-        let claims: Vec<_> = skills.chain([occupation.id.clone()]).map(|id| (id, Level::UNSTATED)).collect();
-        let mut selection = Selection::new(&[], &claims, vocabulary, &view);
-        selection.set_place(Some(*area), None);
-        let (content, _) = selection.content(Terms::default(), vocabulary)?;
-        let consent = Consent::give(view.public(), content, Present::Ask, now(), LEASE_MAX_MS)?;
-        let summary =
-            Summary::new(&Signed::sign(consent, &view), 1, Reach::Direct(NodeId::of(&view.public())), now())?;
-        items.apply(&Change::Keep(Item::Summary(Signed::sign(summary, &view))))?;
-    }
-    Ok(items.flush()?)
+    population::fill(home, vocabulary, SUMMARIES, |person| {
+        let skills = vocabulary.essential(person.occupation).take(4).map(|skill| skill.id.clone());
+        let ids = skills.chain([person.occupation.id.clone()]);
+        let claims: Vec<_> = ids.map(|id| (id, Level::UNSTATED)).collect();
+        let mut selection = Selection::new(&[], &claims, vocabulary, &person.view);
+        selection.set_place(Some(person.area), None);
+        Ok(selection.content(Terms::default(), vocabulary)?.0)
+    })
+    .map(drop)
 }
 
 fn measure(home: &Path) -> Result<()> {
