@@ -431,12 +431,13 @@ fn the_replication_factor_decides_placement_repair_and_search() {
             "publications.0.who=professional 0",
             "queries.0.ask={skill 1} OR {skill 2} OR {skill 3} OR {skill 4}",
         ];
-        let run = finished(SHARDED, &[&setting, alone[0], alone[1], "duration=25 s"]);
+        let run = finished(SHARDED, &[&setting, alone[0], alone[1], "duration=80 s"]);
         let publisher = run.world().node(28).peer.as_ref().unwrap();
         assert!(publisher.placement().receipts.values().all(|receipts| *receipts == 2 * factor));
         // Repair offers a shard to the nearest others, which are one further where the replica is itself among the nearest.
         let replicas = replicas(&run);
         assert!(replicas.values().all(|nodes| (factor..=factor + 1).contains(&nodes.len())), "{replicas:?}");
+        assert!(factor > 1 || replicas.values().all(|nodes| nodes.len() == 2), "not repaired: {replicas:?}");
         assert!(run.searches().iter().all(|search| search.ranked_recall() == Some(1.0)));
     }
     // A searcher that chose among four would be refused by most, and ask again.

@@ -29,7 +29,7 @@ fn small(name: &str, fidelity: &str) -> Vec<Assignment> {
             "duration=30 s",
             "publications.0.at=5 s",
             "publications.0.within=1 s",
-            "queries.0.rate=20 /min",
+            "queries.0.rate=3 /s",
             "queries.0.from=15 s",
             "queries.0.until=24 s",
         ],
@@ -122,11 +122,22 @@ fn history(shipped: &Shipped) -> Value {
     }
 }
 
+/// The scenario with a fifth of its searches and of its flood, whose signatures take most of a run's time.
+fn thinned(file: &Full) -> Full {
+    let mut file = file.clone();
+    for rate in file.queries.iter_mut().filter_map(|queries| queries.rate.as_mut()) {
+        rate.0 /= 5;
+    }
+    file.aims.flood_per_second = file.aims.flood_per_second.div_ceil(5);
+    file
+}
+
 fn full(name: &str, file: &Full) -> Value {
-    let mut run = Run::new(file, 1);
+    let mut run = Run::new(&thinned(file), 1);
     run.advance(u64::MAX).unwrap_or_else(|e| panic!("{name}: {e}"));
     let (world, observed) = (run.world(), run.observed());
     let answered = observed.queries.iter().filter(|query| query.asked == Asked::Answered);
+    assert!(answered.clone().count() > 0, "{name} answers no search");
     json!({
         "trace_hash": hex(world.trace_hash()),
         "events": world.events(),

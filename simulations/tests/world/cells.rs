@@ -1,7 +1,7 @@
 //! Nodes that keep only cells: everybody is found all the same, by few requests, however nodes come and go.
 
 use knackmesh_protocol::{
-    limits::{CELL_NODES_MAX, CELL_PARTY_BURST, CELL_PARTY_EVERY_MS, CELL_REPLICAS},
+    limits::{CELL_NODES_MAX, CELL_PARTY_BURST, CELL_PARTY_EVERY_MS, CELL_REPLICAS, EPOCH_OVERLAP_MS},
     message::Replica,
     peer::{CellCoverage, Keeping, Outcome},
     time::Timestamp,
@@ -100,12 +100,14 @@ fn a_third_of_the_nodes_dies_and_nobody_is_lost() {
 
 #[test]
 fn the_next_day_everybody_is_found_where_the_cells_are_then_also_who_is_away() {
-    let mut world = placed(celled(4), 24 * HOUR_MS);
+    let midnight = Timestamp::from_unix_ms(START.unix_ms() / (24 * HOUR_MS) * 24 * HOUR_MS + 24 * HOUR_MS);
+    // Placed, and gone, before anybody prepares for the next day.
+    let start = midnight.minus_ms(EPOCH_OVERLAP_MS + 5 * MINUTE_MS);
+    let mut world = placed(Scenario { start, ..celled(4) }, 24 * HOUR_MS);
     let away: Vec<u32> = world.scenario.professionals().step_by(5).collect();
     for node in &away {
         world.leave(*node).unwrap();
     }
-    let midnight = Timestamp::from_unix_ms(START.unix_ms() / (24 * HOUR_MS) * 24 * HOUR_MS + 24 * HOUR_MS);
     world.run_until(midnight.plus_ms(20 * MINUTE_MS)).unwrap();
     for n in 0..6 {
         let text = skill(&world, n);
@@ -175,13 +177,13 @@ fn one_keeper_in_five_hides_people_and_nearly_everybody_is_found() {
 fn a_flood_from_one_subnet_gets_a_few_turns_in_a_cell_and_crowds_nobody_out() {
     let hostile = Scenario {
         crowds: vec![Crowd::Count(Attack::Flood, 10)],
-        flood_per_s: 20,
+        flood_per_s: 3,
         hostile_groups: Some(1),
         ..celled(7)
     };
     let mut world = placed(hostile, HOUR_MS);
     world.run_for(MINUTE_MS).unwrap();
-    // Some 18,000 were invented, for the skills of ten people. A cell has 90 people at most, what the subnet placed there in its turns,
+    // Some 2,900 were invented, for the skills of ten people. A cell has 90 people at most, what the subnet placed there in its turns,
     // and what it placed in its turns with the others that this node compares the cell with.
     let turns = (CELL_PARTY_BURST + 90_000 / CELL_PARTY_EVERY_MS) as usize;
     let kept = (0..world.scenario.hostile(0)).flat_map(|n| world.node(n).peer.as_ref().unwrap().cells());

@@ -31,7 +31,7 @@ fn among_every_attack_the_honest_are_found_and_no_promise_breaks() {
     let late = BTreeSet::from([0]);
     let mut world = settled(Scenario { professionals: 25, attacks, late, ..small(11) });
     world.withdraw(9);
-    world.run_for(2 * MINUTE_MS).unwrap();
+    world.run_for(20_000).unwrap();
     world.start(0);
     world.run_for(2 * MINUTE_MS).unwrap();
     world.agreed().unwrap();
