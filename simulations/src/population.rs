@@ -82,6 +82,21 @@ impl Population {
         Population::with(scenario, Profiles::Sample)
     }
 
+    /// The population of a scenario, with profiles drawn from ESCO.
+    pub fn of_esco(scenario: &Scenario) -> Self {
+        Population::with(scenario, Profiles::Esco)
+    }
+
+    /// The query for a drawn occupation, if profiles are drawn from ESCO.
+    pub fn job_title(&self, rng: &mut ChaCha20Rng) -> Option<String> {
+        Some(self.market.as_ref()?.title(rng))
+    }
+
+    /// The query for a drawn advert, if profiles are drawn from ESCO.
+    pub fn job_advert(&self, rng: &mut ChaCha20Rng) -> Option<String> {
+        Some(self.market.as_ref()?.advert(|rng| self.skill(rng), rng))
+    }
+
     /// The population of a scenario, with these profiles.
     pub(crate) fn with(scenario: &Scenario, profiles: Profiles) -> Self {
         let sample = Vocabulary::sample();
