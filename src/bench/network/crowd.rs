@@ -220,10 +220,19 @@ fn summary(
     skill: &SkillId,
     vocabulary: &Vocabulary,
 ) -> Result<Signed<Summary>, Refusal> {
-    let now = now();
     let bare = [(skill.clone(), Level::MAX)];
     let (content, _) =
         Content::draft(&[], &bare, Terms::default(), vocabulary, view).map_err(|e| failed(&e))?;
+    summary_of(view, node, content)
+}
+
+/// The summary of somebody who decides on each inquiry.
+pub(super) fn summary_of(
+    view: &SecretKey,
+    node: NodeId,
+    content: Content,
+) -> Result<Signed<Summary>, Refusal> {
+    let now = now();
     let consent = Consent::give(view.public(), content, Present::Ask, now, LEASE_MS);
     let consent = Signed::sign(consent.map_err(|e| failed(&e))?, view);
     let summary = Summary::new(&consent, now.unix_ms(), Reach::Direct(node), now).map_err(|e| failed(&e))?;
@@ -300,10 +309,18 @@ impl Carrier {
         &mut self,
         requests: Vec<(NodeId, Cell, Vec<Item>)>,
     ) -> Result<Vec<Option<Response>>, Refusal> {
+        let store = |(node, cell, items)| (node, Vec::new(), Request::Store { cells: vec![cell], items });
+        self.exchange(requests.into_iter().map(store).collect()).await
+    }
+
+    /// Sends requests to nodes at these addresses, all at once; what each answered, if it did.
+    pub(super) async fn exchange(
+        &mut self,
+        requests: Vec<(NodeId, Vec<String>, Request)>,
+    ) -> Result<Vec<Option<Response>>, Refusal> {
         let mut waiting = BTreeSet::new();
-        for (token, (peer, cell, items)) in (1_u64..).zip(requests) {
-            let bytes = Request::Store { cells: vec![cell], items }.encode();
-            let request = Command::Request { token, peer, addresses: Vec::new(), bytes };
+        for (token, (peer, addresses, request)) in (1_u64..).zip(requests) {
+            let request = Command::Request { token, peer, addresses, bytes: request.encode() };
             self.network.send(request).await.map_err(|e| failed(&e))?;
             waiting.insert(token);
         }

@@ -6,6 +6,7 @@
 
 mod crowd;
 mod hostile;
+mod jobs;
 mod people;
 mod questions;
 mod report;
@@ -24,6 +25,7 @@ use serde::Serialize;
 use tempfile::TempDir;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
+pub(crate) use self::jobs::{JobsReport, measure_jobs};
 pub use self::{
     crowd::Crowd,
     hostile::{Attacked, Hostile},
@@ -204,10 +206,7 @@ pub async fn run(settings: &Settings, progress: &Progress<'_>) -> Result<Report,
     let end = Taken::now();
     let peak_bytes = machine::peak_memory_bytes();
     progress("stopping");
-    let stopping = started.people.into_iter().filter_map(|person| person.node).map(|node| node.stop());
-    for stopped in futures::future::join_all(stopping).await {
-        stopped?;
-    }
+    started.stop().await?;
     Ok(Report {
         format: "knackmesh/bench-network/1",
         program: machine::Program::this(),
@@ -282,6 +281,14 @@ struct Traffic {
 }
 
 impl Started {
+    async fn stop(self) -> Result<(), Refusal> {
+        let stopping = self.people.into_iter().filter_map(|person| person.node).map(|node| node.stop());
+        for stopped in futures::future::join_all(stopping).await {
+            stopped?;
+        }
+        Ok(())
+    }
+
     /// The home of one more node.
     fn home(&self, name: &str) -> Result<Home, Refusal> {
         Ok(Home::find(Some(self.dir.path().join(name)))?)

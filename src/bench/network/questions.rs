@@ -126,7 +126,16 @@ pub async fn asked(
     let relevant = watch.log().holders(|summary| {
         ranking::matches(&parsed.query, summary, &ranking::stated(summary, &trust), vocabulary)
     });
-    let order = QueryOrder {
+    let report = person.client().search().run(order(text, top, deadline_ms)).await?;
+    let found: BTreeSet<&str> = report.results.iter().map(|row| row.view.as_str()).collect();
+    let did = |view: &PublicKey| view.did().to_string();
+    let hits = relevant.iter().filter(|view| found.contains(did(view).as_str())).count();
+    Ok(Answer { relevant: relevant.len(), hits, surplus: found.len() - hits, report })
+}
+
+/// The request for a search.
+pub fn order(text: &str, top: usize, deadline_ms: u64) -> QueryOrder {
+    QueryOrder {
         query: text.to_owned(),
         top,
         deadline_ms,
@@ -134,10 +143,5 @@ pub async fn asked(
         retention_days: 1,
         contact: "bench@example.org".to_owned(),
         fetch: false,
-    };
-    let report = person.client().search().run(order).await?;
-    let found: BTreeSet<&str> = report.results.iter().map(|row| row.view.as_str()).collect();
-    let did = |view: &PublicKey| view.did().to_string();
-    let hits = relevant.iter().filter(|view| found.contains(did(view).as_str())).count();
-    Ok(Answer { relevant: relevant.len(), hits, surplus: found.len() - hits, report })
+    }
 }

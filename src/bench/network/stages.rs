@@ -318,7 +318,7 @@ fn summarised(question: Question, answers: &[Answer]) -> Asked {
 }
 
 /// What one of so many deeds cost, from looks before and after all of them.
-fn cost(
+pub(super) fn cost(
     deeds: usize,
     idle: &Idle,
     nodes: usize,

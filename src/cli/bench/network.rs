@@ -5,7 +5,10 @@ use std::{fs, path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen};
 use crate::{
     api::{Error, Exit},
-    bench::network::{Asked, Attacked, Hostile, Mode, PerDeed, Report, Settings, Spread, Transport, run},
+    bench::network::{
+        Asked, Attacked, Hostile, JobsReport, Mode, PerDeed, Report, Settings, Spread, Transport,
+        measure_jobs, run,
+    },
     cli::screen::table,
     sim::Folder,
 };
@@ -25,6 +28,7 @@ Examples:
   knack bench network --nodes 200 --mode cells --crowd 5000 --out cells-200
   knack bench network --nodes 400 --connections 10
   knack bench network --nodes 50 --mode cells --hostile withhold
+  knack bench network --mode cells --jobs 500
 
 Exit code 3: a search missed an expected result.")]
 pub struct Args {
@@ -54,6 +58,10 @@ pub struct Args {
     /// per-address limits apply.
     #[arg(long, value_name = "WHO", value_enum, conflicts_with = "crowd")]
     hostile: Option<Hostile>,
+
+    /// Measure occupation and advert queries instead, among so many people with ESCO profiles (needs --mode cells)
+    #[arg(long, value_name = "N", conflicts_with_all = ["crowd", "hostile"])]
+    jobs: Option<usize>,
 
     /// Maximum outbound connections per node, to fit more nodes on the machine
     #[arg(long, value_name = "N")]
@@ -86,15 +94,15 @@ impl Args {
             connections: self.connections,
             idle_ms: self.idle,
         };
-        let report = run(&settings, &|step| screen.say(&format!("- {step}"))).await?;
-        if let Some(folder) = &folder {
-            let path = folder.path().join("report.json");
-            let json = serde_json::to_string_pretty(&report).unwrap_or_default();
-            fs::write(&path, json + "\n").map_err(|e| {
-                let message = format!("{}: {e}", path.display());
-                Error::new(Exit::Failed, message, "free some space, and run it again")
-            })?;
+        let progress = |step: &str| screen.say(&format!("- {step}"));
+        if let Some(people) = self.jobs {
+            let report = measure_jobs(&settings, people, &progress).await?;
+            save(folder.as_ref(), &report)?;
+            screen.show(&report, || print_jobs(&report));
+            return Ok(ExitCode::SUCCESS);
         }
+        let report = run(&settings, &progress).await?;
+        save(folder.as_ref(), &report)?;
         screen.show(&report, || print(&report));
         let faults = report.faults();
         if faults.is_empty() {
@@ -106,6 +114,37 @@ impl Args {
             "use fewer nodes with --nodes, or a less busy machine",
         ))
     }
+}
+
+fn save(folder: Option<&Folder>, report: &impl serde::Serialize) -> Result<(), Error> {
+    let Some(folder) = folder else { return Ok(()) };
+    let path = folder.path().join("report.json");
+    let json = serde_json::to_string_pretty(report).unwrap_or_default();
+    fs::write(&path, json + "\n").map_err(|e| {
+        let message = format!("{}: {e}", path.display());
+        Error::new(Exit::Failed, message, "free some space, and run it again")
+    })
+}
+
+fn print_jobs(report: &JobsReport) {
+    let mut table = table(["WHAT", "MEASURED"]);
+    let mut row = |what: &str, value: String| {
+        table.add_row([what.to_owned(), value]);
+    };
+    row("nodes, people", format!("{}, {}", report.settings.nodes, report.people));
+    for searches in &report.searches {
+        let kind = searches.kind;
+        let mean_and_most = |spread: Option<Spread>, unit: f64| {
+            spread.map_or("-".to_owned(), |s| format!("mean {:.0}, most {:.0}", s.mean / unit, s.most / unit))
+        };
+        let recall = searches.recall.map_or("nobody to find".to_owned(), |recall| format!("{recall:.4}"));
+        row(&format!("{kind} ({} queries): recall@10", searches.each.of), recall);
+        row(&format!("{kind}: shards asked"), mean_and_most(searches.shards, 1.0));
+        row(&format!("{kind}: kB of candidate retrieval"), mean_and_most(searches.retrieval_bytes, 1000.0));
+        row(&format!("{kind}: time"), spread(searches.ms.as_ref(), "ms"));
+        deed(&mut row, &format!("query by {kind}"), &searches.each);
+    }
+    data!("{table}");
 }
 
 fn print(report: &Report) {
