@@ -15,7 +15,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use knackmesh::{Client, home::Home, node::now};
+use knackmesh::{Client, api::Exit, home::Home, node::now};
 use knackmesh_protocol::{
     id::Id,
     limits::SUMMARY_BYTES_MAX,
@@ -184,7 +184,9 @@ impl Knack {
 
     fn run(&self, arguments: &[&str]) -> Result<Vec<u8>> {
         let output = self.command().args(arguments).output()?;
-        match output.status.success() {
+        // A search that reached no other node says so by its exit code, and has results all the same.
+        let is_alone = arguments.contains(&"query") && output.status.code() == Some(Exit::Network as i32);
+        match output.status.success() || is_alone {
             true => Ok(output.stdout),
             false => Err(format!("{arguments:?}: {}", String::from_utf8_lossy(&output.stderr)).into()),
         }
