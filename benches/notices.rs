@@ -1,5 +1,10 @@
 //! From announcing to being known: 10 real nodes on loopback in one process. Each in turn announces a role and an offer, and
 //! withdraws them. A sample is the time from the start of the request until the last node lists both, or neither.
+//!
+//! With the argument `matches` it measures the commands and screens that search all postings instead.
+
+#[path = "notices/matches.rs"]
+mod matches;
 
 use std::time::{Duration, Instant};
 
@@ -19,6 +24,9 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 #[tokio::main]
 async fn main() {
+    if std::env::args().any(|argument| argument == "matches") {
+        return matches::run().await.expect("the benchmark runs");
+    }
     let dir = tempfile::tempdir().expect("a temporary folder");
     let mut nodes: Vec<Running> = Vec::new();
     for n in 0..NODES {
