@@ -164,4 +164,11 @@ fn fill(dir: &Path, summaries: usize, population: &mut Population) {
     );
     commits("one put and its commit", &mut index, population);
     assert_eq!(index.summaries(), summaries + COMMITS);
+    // A node is not filled in one go, so its merges keep up. One that runs writes to the folder.
+    let written =
+        || fs::read_dir(dir).unwrap().filter_map(|e| e.ok()?.metadata().ok()?.modified().ok()).max();
+    let mut last = None;
+    while std::mem::replace(&mut last, written()) != last {
+        std::thread::sleep(Duration::from_secs(10));
+    }
 }

@@ -245,6 +245,8 @@ limits! {
     FETCH_IDS_MAX: usize = 256;
     /// Rounds of one reconciliation session.
     RECONCILE_ROUNDS_MAX: u32 = 64;
+    /// The same once a summary is found lacking, so that the rate limit of the largest node leaves room for fetching.
+    RECONCILE_ROUNDS_LACKING_MAX: u32 = 16;
     /// Time between two periodic reconciliations with a random peer.
     RECONCILE_EVERY_MS: u64 = 120_000;
     /// Ids that a session may be asked to fetch; more waits for the next session.

@@ -1,11 +1,11 @@
-//! A ceiling of each match's score, from the forward index and two small tables: one by skill, one by class of claim.
+//! A close ceiling of a match's score, from its claims and two small tables: one by skill, one by class of claim.
 //!
 //! Entries are computed when they are first met. A missing one is NaN and shows in the sum, so the inner loops have no
 //! branch.
 
 use knackmesh_protocol::{
     ranking::{ClaimWeights, Concept, Focus, JobScorer, Potential, SCALE, Tally},
-    skill::{Level, Tier},
+    skill::Level,
 };
 
 use super::{
@@ -15,7 +15,7 @@ use super::{
 };
 
 /// Far above what rounding can lose.
-const MARGIN: f32 = 1.0001;
+pub(super) const MARGIN: f32 = 1.0001;
 
 /// The ceilings of one query.
 pub(super) struct Ceilings<'q> {
@@ -33,7 +33,7 @@ impl<'q> Ceilings<'q> {
 
     /// At least what a document's claims earn.
     #[inline]
-    pub fn of_claims(&mut self, claims: &Claims, document: u32, signals: &mut Signals) -> f32 {
+    pub fn close(&mut self, claims: &Claims, document: u32, signals: &mut Signals) -> f32 {
         let rows = claims.of(document);
         let mut ceiling = self.skills.as_mut().map_or(0.0, |skills| skills.of(rows, signals));
         for job in &mut self.jobs {
@@ -44,7 +44,17 @@ impl<'q> Ceilings<'q> {
         ceiling
     }
 
-    /// The same with the phrases whose bits are set in `texts`.
+    /// What the claims must earn for a score of `floor`, even with every phrase.
+    pub fn floor_of_claims(&self, floor: f32) -> f32 {
+        let texts = self.with_texts(0.0, u64::MAX);
+        match self.is_choice {
+            true if texts < floor => floor,
+            true => 0.0,
+            false => floor - texts,
+        }
+    }
+
+    /// A ceiling of the claims, with the phrases whose bits are set in `texts`.
     #[inline]
     pub fn with_texts(&self, of_claims: f32, texts: u64) -> f32 {
         let found = self.request.texts.iter().enumerate().filter(|(at, _)| texts >> at & 1 == 1);
@@ -52,8 +62,9 @@ impl<'q> Ceilings<'q> {
     }
 }
 
+/// The ceiling of two parts of a query, of which only the better counts in a choice.
 #[inline]
-fn join(a: f32, b: f32, is_choice: bool) -> f32 {
+pub(super) fn join(a: f32, b: f32, is_choice: bool) -> f32 {
     match is_choice {
         true if a > b => a,
         true => b,
@@ -110,6 +121,8 @@ impl SkillCeiling {
 pub(super) struct JobCeiling<'q> {
     scorer: &'q JobScorer,
     levels: Levels,
+    /// The numbers of the skills that meet a requirement, ascending.
+    asked: Vec<u32>,
     /// By skill.
     potentials: Vec<Potential>,
     /// By class.
@@ -118,17 +131,14 @@ pub(super) struct JobCeiling<'q> {
 
 impl<'q> JobCeiling<'q> {
     fn new(levels: Levels, scorer: &'q JobScorer, request: &Request<'_>) -> Self {
-        let (concepts, unknown) = (request.concepts, Concept::unknown(false));
+        let concepts = request.concepts;
+        let asked = request.unknown.iter().map(Some).chain([None]);
         let mut potentials = vec![Potential::PENDING; concepts.count()];
-        for id in scorer.asked() {
-            if let Some((number, meaning)) = concepts.number(id).and_then(|n| Some((n, concepts.meaning(n)?)))
-            {
-                potentials[number as usize] = scorer.potential(meaning, Some(id));
-            }
-        }
-        let asked = request.unknown.iter().map(|id| scorer.potential(&unknown, Some(id)));
-        potentials[UNKNOWN as usize] = asked.fold(scorer.potential(&unknown, None), Potential::max);
-        JobCeiling { scorer, levels, potentials, weights: vec![ClaimWeights::PENDING; CLASSES] }
+        let unknown = asked.map(|id| scorer.potential(&Concept::unknown(false), id)).reduce(Potential::max);
+        potentials[UNKNOWN as usize] = unknown.unwrap_or(Potential::PENDING);
+        let mut asked: Vec<u32> = scorer.asked().filter_map(|id| concepts.number(id)).collect();
+        asked.sort_unstable();
+        JobCeiling { scorer, levels, asked, potentials, weights: vec![ClaimWeights::PENDING; CLASSES] }
     }
 
     /// A stored focus is that of all claims, so it says nothing where some levels do not count.
@@ -157,15 +167,15 @@ impl<'q> JobCeiling<'q> {
             let potential = &mut self.potentials[concept as usize];
             if potential.is_pending() {
                 *potential = match request.concepts.meaning(concept) {
-                    Some(meaning) => self.scorer.potential(meaning, None),
+                    Some(meaning) => {
+                        let is_asked = self.asked.binary_search(&concept).is_ok();
+                        self.scorer.potential(meaning, request.concepts.id(concept).filter(|_| is_asked))
+                    }
                     None => self.scorer.potential(&Concept::unknown(false), None),
                 };
             }
             if self.weights[class.0].is_pending() {
-                let facts = class.facts(signals.month);
-                let tier = Tier::ALL.get(usize::from(facts.tier)).copied().unwrap_or(Tier::Claimed);
-                let strength = signals.apply(SCALE, self.levels, facts, None);
-                self.weights[class.0] = ClaimWeights::new(facts.level, tier, strength, class.role());
+                self.weights[class.0] = class.weights(self.levels, signals);
             }
         }
     }

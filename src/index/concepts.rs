@@ -6,7 +6,7 @@ use std::{cell::OnceCell, collections::HashMap, sync::Arc};
 
 use knackmesh_protocol::{
     query::Words,
-    ranking::{Concept, Focus, WEIGHTS_VERSION_4, WorkRole},
+    ranking::{Concept, Focus, Hint, WEIGHTS_VERSION_4, WorkRole},
     skill::SkillId,
     summary::Summary,
     vocabulary::Vocabulary,
@@ -24,6 +24,8 @@ pub(super) struct Concepts {
     numbers: HashMap<Box<str>, u32>,
     /// From number 1 on, each with its meaning once a job asked for it.
     known: Vec<(SkillId, OnceCell<Concept>)>,
+    /// Ascending.
+    hinting: Vec<u32>,
     /// The numbers whose labels have a word, ascending; as far as `worded` of them.
     by_word: HashMap<String, Vec<u32>>,
     worded: usize,
@@ -35,6 +37,7 @@ impl Concepts {
             vocabulary,
             numbers: HashMap::new(),
             known: Vec::new(),
+            hinting: Vec::new(),
             by_word: HashMap::new(),
             worded: 0,
         }
@@ -58,6 +61,7 @@ impl Concepts {
             return UNKNOWN;
         };
         let number = self.count() as u32;
+        self.hinting.extend(Hint::is_given_by(&id).then_some(number));
         self.known.push((id, OnceCell::new()));
         self.numbers.insert(uri.into(), number);
         number
@@ -66,6 +70,11 @@ impl Concepts {
     /// The number of `id`, if it has one of its own.
     pub fn number(&self, id: &SkillId) -> Option<u32> {
         self.numbers.get(id.as_str()).copied()
+    }
+
+    /// The numbers of occupations and licences: see [`Hint::is_given_by`].
+    pub fn hinting(&self) -> &[u32] {
+        &self.hinting
     }
 
     pub fn id(&self, number: u32) -> Option<&SkillId> {

@@ -5,14 +5,15 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use knackmesh_protocol::{
-    ranking::{Focus, WorkRole},
-    skill::SkillId,
+    ranking::{ClaimWeights, Focus, Outline, SCALE, WorkRole},
+    skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
 };
 use tantivy::{Searcher, SegmentReader, TantivyError, index::SegmentId};
 
 use super::{
-    concepts::{Concepts, UNKNOWN},
+    concepts::Concepts,
+    request::{Levels, Signals},
     schema::{ClaimColumns, Facts, Views, focus_column},
 };
 
@@ -30,12 +31,19 @@ pub(super) struct Forward {
     pub concepts: Concepts,
     /// The month, since 1970-01, that ages count from.
     month: u32,
+    /// By class, for a query that asks for the lowest level; each computed when it is first met.
+    weights: Vec<ClaimWeights>,
     segments: BTreeMap<SegmentId, Arc<Claims>>,
 }
 
 impl Forward {
     pub fn new(vocabulary: Arc<Vocabulary>) -> Self {
-        Forward { concepts: Concepts::new(vocabulary), month: 0, segments: BTreeMap::new() }
+        Forward {
+            concepts: Concepts::new(vocabulary),
+            month: 0,
+            weights: Vec::new(),
+            segments: BTreeMap::new(),
+        }
     }
 
     /// Drops the segments that were merged away.
@@ -43,15 +51,20 @@ impl Forward {
         self.segments.retain(|id, _| searcher.segment_readers().iter().any(|s| s.segment_id() == *id));
     }
 
-    /// The claims of each segment of `searcher` as of `month`; `None` for an empty one.
-    pub fn load(&mut self, searcher: &Searcher, month: u32) -> tantivy::Result<Vec<Option<Arc<Claims>>>> {
-        if std::mem::replace(&mut self.month, month) != month {
+    /// The claims of each segment of `searcher` as of the month of `signals`; `None` for an empty one.
+    pub fn load(
+        &mut self,
+        searcher: &Searcher,
+        signals: &mut Signals,
+    ) -> tantivy::Result<Vec<Option<Arc<Claims>>>> {
+        if std::mem::replace(&mut self.month, signals.month) != signals.month || self.weights.is_empty() {
+            self.weights = vec![ClaimWeights::PENDING; CLASSES];
             self.segments.clear();
         }
         let mut all = Vec::new();
         for segment in searcher.segment_readers() {
             if !self.segments.contains_key(&segment.segment_id())
-                && let Some(claims) = Claims::read(segment, &mut self.concepts, month)?
+                && let Some(claims) = Claims::read(segment, &mut self.concepts, &mut self.weights, signals)?
             {
                 self.segments.insert(segment.segment_id(), Arc::new(claims));
             }
@@ -65,13 +78,20 @@ impl Forward {
 pub(super) struct Claims {
     pub columns: ClaimColumns,
     pub views: Views,
-    /// One for each document, and one that ends the last.
-    people: Vec<Person>,
+    /// These three by document, apart because most matches need only one of them. `spans` has one more, to end the last.
+    strongest: Vec<f32>,
+    outlines: Vec<(Outline, Work)>,
+    spans: Vec<Span>,
     rows: Vec<Row>,
 }
 
+/// A person's occupations and licences, by their places in `Concepts::hinting` from 1; the rest are 0.
+pub(super) type Work = [u16; 4];
+/// No person has this, since places are filled from the first on.
+const TOO_MUCH_WORK: Work = [0, 0, 0, 1];
+
 #[derive(Clone, Copy)]
-struct Person {
+struct Span {
     first_row: u32,
     focus: Focus,
 }
@@ -109,75 +129,127 @@ impl Class {
         Facts { level: level as u8 + 1, tier: tier as u8, awarded: Some(month.saturating_sub(age as u32)) }
     }
 
+    /// The weights of that claim in a job that asks for `levels`.
+    pub fn weights(self, levels: Levels, signals: &mut Signals) -> ClaimWeights {
+        let facts = self.facts(signals.month);
+        let tier = Tier::ALL.get(usize::from(facts.tier)).copied().unwrap_or(Tier::Claimed);
+        ClaimWeights::new(facts.level, tier, signals.apply(SCALE, levels, facts, None), self.role())
+    }
+
     pub fn role(self) -> WorkRole {
         WorkRole::ALL.get(self.0 / GRADES / AGES / GRADES).copied().unwrap_or(WorkRole::None)
     }
 }
 
 impl Claims {
-    fn read(segment: &SegmentReader, concepts: &mut Concepts, month: u32) -> tantivy::Result<Option<Claims>> {
+    fn read(
+        segment: &SegmentReader,
+        concepts: &mut Concepts,
+        weights: &mut [ClaimWeights],
+        signals: &mut Signals,
+    ) -> tantivy::Result<Option<Claims>> {
         let Some((views, columns)) = Views::open(segment)?.zip(ClaimColumns::open(segment)?) else {
             return Ok(None);
         };
-        let focuses = focus_column(segment)?;
-        let mut skills: Vec<(u32, bool)> = Vec::new();
-        columns.each_skill(|uri| {
-            let number = concepts.enter(uri);
-            let is_unknown_occupation = || uri.parse().is_ok_and(|id: SkillId| id.is_occupation());
-            skills.push((
-                number,
-                concepts.id(number).map_or_else(is_unknown_occupation, SkillId::is_occupation),
-            ));
-        })?;
+        let (stored, month) = (focus_column(segment)?, signals.month);
+        let mut skills = Vec::new();
+        columns.each_skill(|uri| skills.push(Claimed::of(uri, concepts)))?;
         if concepts.count() > 1 << (u32::BITS - CLASS_BITS) {
             let message =
                 format!("{} different skills are claimed; import fewer taxonomies", concepts.count());
             return Err(TantivyError::InvalidArgument(message));
         }
-        let skill = |number: &u64| skills.get(*number as usize).copied().unwrap_or((UNKNOWN, false));
-        let mut people = Vec::with_capacity(segment.max_doc() as usize + 1);
-        let mut rows = Vec::with_capacity(columns.row_count());
-        let mut numbers = Vec::new();
+        let skill = |number: &u64| skills.get(*number as usize).copied().unwrap_or_default();
+        let people = segment.max_doc() as usize;
+        let (mut strongest, mut outlines) = (Vec::with_capacity(people), Vec::with_capacity(people));
+        let (mut spans, mut rows) = (Vec::with_capacity(people + 1), Vec::with_capacity(columns.row_count()));
+        let (mut numbers, mut weighed) = (Vec::new(), Vec::new());
         for document in 0..segment.max_doc() {
-            let focus = focuses.as_ref().and_then(|column| u32::try_from(column.first(document)?).ok());
+            let focus = stored.as_ref().and_then(|column| u32::try_from(column.first(document)?).ok());
             let focus = focus.map_or(Focus::UNKNOWN, Focus::from_bits);
-            people.push(Person { first_row: rows.len() as u32, focus });
+            spans.push(Span { first_row: rows.len() as u32, focus });
             let range = columns.rows(document);
             columns.skills(range.clone(), &mut numbers);
-            let has_occupation = numbers.iter().any(|number| skill(number).1);
-            rows.extend(range.zip(numbers.iter().map(skill)).map(|(row, (concept, is_occupation))| {
-                let class = Class::of(columns.facts(row), WorkRole::of(is_occupation, has_occupation), month);
-                Row(concept << CLASS_BITS | class.0 as u32)
-            }));
+            let has_occupation = numbers.iter().any(|number| skill(number).is_occupation);
+            weighed.clear();
+            for (row, claimed) in range.zip(numbers.iter().map(skill)) {
+                let role = WorkRole::of(claimed.is_occupation, has_occupation);
+                let class = Class::of(columns.facts(row), role, month);
+                if weights[class.0].is_pending() {
+                    weights[class.0] = class.weights((Level::MIN, Level::MAX), signals);
+                }
+                weighed.push((weights[class.0], role));
+                rows.push(Row(claimed.concept << CLASS_BITS | class.0 as u32));
+            }
+            let outline = Outline::of(&weighed, focus);
+            strongest.push(outline.strongest());
+            outlines.push((outline, work(numbers.iter().map(skill)).unwrap_or(TOO_MUCH_WORK)));
         }
-        people.push(Person { first_row: rows.len() as u32, focus: Focus::UNKNOWN });
-        Ok(Some(Claims { columns, views, people, rows }))
+        spans.push(Span { first_row: rows.len() as u32, focus: Focus::UNKNOWN });
+        Ok(Some(Claims { columns, views, strongest, outlines, spans, rows }))
     }
 
     /// A document's claims.
     #[inline]
     pub fn of(&self, document: u32) -> &[Row] {
-        let Some([person, next]) = self.people.get(document as usize..document as usize + 2) else {
+        let Some([person, next]) = self.spans.get(document as usize..document as usize + 2) else {
             return &[];
         };
         self.rows.get(person.first_row as usize..next.first_row as usize).unwrap_or_default()
     }
 
-    /// Touches the claims of several documents, so that their cache misses overlap.
-    #[inline]
-    pub fn prefetch(&self, documents: &[u32]) {
-        let ends = |rows: &[Row]| rows.first().zip(rows.last()).map_or(0, |(first, last)| first.0 ^ last.0);
-        std::hint::black_box(documents.iter().fold(0, |sum, document| sum ^ ends(self.of(*document))));
-    }
-
     /// A document's claims, each with its row in the columns.
     pub fn numbered(&self, document: u32) -> impl Iterator<Item = (u32, Row)> {
-        let first = self.people.get(document as usize).map_or(0, |person| person.first_row);
+        let first = self.spans.get(document as usize).map_or(0, |person| person.first_row);
         (first..).zip(self.of(document).iter().copied())
     }
 
     #[inline]
     pub fn focus(&self, document: u32) -> Focus {
-        self.people.get(document as usize).map_or(Focus::UNKNOWN, |person| person.focus)
+        self.spans.get(document as usize).map_or(Focus::UNKNOWN, |person| person.focus)
     }
+
+    /// The strength of a person's strongest claim, as a factor.
+    #[inline]
+    pub fn strongest(&self, document: u32) -> f32 {
+        self.strongest.get(document as usize).copied().unwrap_or_default()
+    }
+
+    /// `None` for a person with more occupations and licences than fit.
+    #[inline]
+    pub fn outline(&self, document: u32) -> Option<&(Outline, Work)> {
+        self.outlines.get(document as usize).filter(|(_, work)| *work != TOO_MUCH_WORK)
+    }
+
+    /// Touches the claims of several documents, so that their cache misses overlap.
+    pub fn prefetch(&self, documents: &[u32]) {
+        let ends = |rows: &[Row]| rows.first().zip(rows.last()).map_or(0, |(first, last)| first.0 ^ last.0);
+        std::hint::black_box(documents.iter().fold(0, |sum, document| sum ^ ends(self.of(*document))));
+    }
+}
+
+/// What one of a segment's skills is.
+#[derive(Clone, Copy, Default)]
+struct Claimed {
+    concept: u32,
+    is_occupation: bool,
+    /// Its place in `Concepts::hinting`.
+    hinting: Option<usize>,
+}
+
+impl Claimed {
+    fn of(uri: &str, concepts: &mut Concepts) -> Claimed {
+        let concept = concepts.enter(uri);
+        let is_unknown_occupation = || uri.parse().is_ok_and(|id: SkillId| id.is_occupation());
+        let is_occupation = concepts.id(concept).map_or_else(is_unknown_occupation, SkillId::is_occupation);
+        Claimed { concept, is_occupation, hinting: concepts.hinting().binary_search(&concept).ok() }
+    }
+}
+
+fn work(claims: impl Iterator<Item = Claimed>) -> Option<Work> {
+    let mut work = Work::default();
+    for (at, place) in claims.filter_map(|claimed| claimed.hinting).enumerate() {
+        *work.get_mut(at)? = u16::try_from(place + 1).ok()?;
+    }
+    Some(work)
 }

@@ -15,6 +15,7 @@ mod files;
 mod forward;
 mod plan;
 mod request;
+mod rough;
 mod schema;
 mod score;
 mod search;

@@ -7,6 +7,7 @@
 use std::ops::Range;
 
 use knackmesh_protocol::{
+    id::Id,
     key::PublicKey,
     query::{NotWords, Words},
     ranking::{self, Focus},
@@ -88,7 +89,7 @@ impl Fields {
             facts: schema.add_u64_field(FACTS, FAST),
             issuer: schema.add_text_field(ISSUER, terms.clone().set_fast(WHOLE)),
             focus: schema.add_u64_field(FOCUS, FAST),
-            grade: schema.add_text_field("grade", terms.clone()),
+            grade: schema.add_bytes_field("grade", BytesOptions::default().set_indexed()),
             tier: schema.add_text_field("tier", terms.clone()),
             text: schema.add_text_field("text", indexed(WORDS, IndexRecordOption::WithFreqsAndPositions)),
             region: schema.add_text_field("region", terms.clone()),
@@ -128,14 +129,15 @@ impl Fields {
             document.add_text(self.skill, claim.skill().as_str());
             document.add_u64(self.facts, Facts::of(claim).pack());
             document.add_text(self.issuer, claim.backing().map_or(NO_ISSUER, |b| b.issuer.as_str()));
+            let skill = digest(claim.skill());
             for level in Level::MIN.get()..=claim.level().get() {
-                document.add_text(self.grade, grade(claim.skill(), level));
+                document.add_bytes(self.grade, &grade(skill, level));
             }
             best = best.max(claim.tier());
         }
         // Terms without columns: queries filter by the area and the hours, and no score sees them.
         for claim in content.place_claims() {
-            document.add_text(self.grade, grade(claim.skill(), claim.level().get()));
+            document.add_bytes(self.grade, &grade(digest(claim.skill()), claim.level().get()));
         }
         for tier in Tier::ALL.into_iter().filter(|tier| *tier <= best) {
             document.add_text(self.tier, tier.name());
@@ -169,7 +171,7 @@ impl Fields {
 
     /// The term of everyone who claims `skill` at `least` or above.
     pub fn grade(&self, skill: &SkillId, least: Level) -> Term {
-        Term::from_field_text(self.grade, &grade(skill, least.get()))
+        Term::from_field_bytes(self.grade, &grade(digest(skill), least.get()))
     }
 
     /// The term of everyone with a claim of the tier `least` or above.
@@ -208,9 +210,15 @@ impl Fields {
     }
 }
 
-/// No URI holds a space.
-fn grade(skill: &SkillId, level: u8) -> String {
-    format!("{skill} {level}")
+/// A term dictionary costs time for each byte of a term, and an ESCO URI has seventy. Whoever finds a URI with another's
+/// digest is found as if they had claimed that skill, which anybody may.
+fn digest(skill: &SkillId) -> [u8; 8] {
+    let [a, b, c, d, e, f, g, h, ..] = Id::of(skill.as_str().as_bytes()).0;
+    [a, b, c, d, e, f, g, h]
+}
+
+fn grade([a, b, c, d, e, f, g, h]: [u8; 8], level: u8) -> [u8; 9] {
+    [a, b, c, d, e, f, g, h, level]
 }
 
 /// What a claim states besides skill and issuer, as numbers that compare as what they stand for.

@@ -1,5 +1,5 @@
-//! One query over all segments: tantivy finds the matches, `ceiling` bounds their scores, and `score` scores the few
-//! that can be among the `best`.
+//! One query over all segments: tantivy finds the matches, `rough` and `ceiling` bound their scores, and `score` scores
+//! the few that can be among the `best`.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -21,9 +21,17 @@ use super::{
     forward::{Claims, Forward},
     plan,
     request::{Request, Signals},
+    rough::Rough,
     schema::Fields,
     score::Scoring,
 };
+
+/// For each result that is wanted, the matches that are looked at first.
+const PROMISING: usize = if cfg!(test) { 2 } else { 8 };
+/// One in so many ceilings is in the sample that chooses them.
+const SAMPLED: usize = if cfg!(test) { 2 } else { 16 };
+/// Matches that are compared with one floor.
+const CHUNK: usize = if cfg!(test) { 4 } else { 512 };
 
 // A match has a bit for each phrase.
 const _: () = assert!(QUERY_NODES_MAX <= u64::BITS as usize);
@@ -39,11 +47,8 @@ pub(super) struct Snapshot<'i> {
 impl Snapshot<'_> {
     /// How many match.
     pub fn count(&self, query: &Query) -> tantivy::Result<usize> {
-        let (weight, mut matched) = (self.weight(&*plan::search(query, self.fields))?, 0);
-        for segment in self.searcher.segment_readers() {
-            self.each_batch(&*weight, segment, |documents| matched += documents.len())?;
-        }
-        Ok(matched)
+        let weight = self.weight(&*plan::search(query, self.fields))?;
+        self.searcher.segment_readers().iter().map(|segment| Ok(self.matches(&*weight, segment)?.len())).sum()
     }
 
     /// The best `limit` matches, at least one, and how many match.
@@ -55,8 +60,8 @@ impl Snapshot<'_> {
         now: Timestamp,
         forward: &mut Forward,
     ) -> tantivy::Result<Candidates> {
-        let signals = Signals::new(now)?;
-        let segments = forward.load(&self.searcher, signals.month)?;
+        let mut signals = Signals::new(now)?;
+        let segments = forward.load(&self.searcher, &mut signals)?;
         if query.requirements().iter().any(|asked| matches!(asked, Requirement::Text(_))) {
             forward.concepts.read_labels();
         }
@@ -64,29 +69,26 @@ impl Snapshot<'_> {
         let weight = self.weight(&*plan::search(query, self.fields))?;
         let texts = request.texts.iter().map(|(words, _)| self.weight(&*plan::text(words, self.fields)));
         let texts: Vec<Box<dyn Weight>> = texts.collect::<tantivy::Result<_>>()?;
+        let (mut rough, mut found) = (Rough::new(&request, self.fields), Vec::new());
+        for ((ordinal, reader), claims) in (0..).zip(self.searcher.segment_readers()).zip(&segments) {
+            let Some(claims) = claims else { continue };
+            let documents = self.matches(&*weight, reader)?;
+            let ceilings = rough.of(reader, claims, &documents)?;
+            found.push(Matches { ordinal, reader, claims, documents, ceilings });
+        }
         let mut selection = Selection {
             segments: &segments,
+            texts,
             ceilings: Ceilings::new(&request),
             scoring: Scoring::new(&request),
             signals,
             best: Best::new(limit, shuffle),
         };
-        let mut matched = 0;
-        for ((ordinal, segment), claims) in (0..).zip(self.searcher.segment_readers()).zip(&segments) {
-            let Some(claims) = claims else { continue };
-            let texts = texts.iter().map(|text| text.scorer(segment, 1.0));
-            let mut texts: Vec<Box<dyn Scorer>> = texts.collect::<tantivy::Result<_>>()?;
-            let mut outcome = Ok(());
-            self.each_batch(&*weight, segment, |documents| {
-                matched += documents.len();
-                selection.consider(documents, ordinal, claims, &mut texts);
-                if selection.best.is_due() && outcome.is_ok() {
-                    outcome = selection.settle();
-                }
-            })?;
-            outcome?;
-        }
-        selection.settle()?;
+        // The most promising first: the floor that they set rules out most others by their rough ceilings.
+        let promising = threshold(&found, PROMISING * limit);
+        selection.consider(&found, |rough| rough >= promising)?;
+        selection.consider(&found, |rough| rough < promising)?;
+        let matched = found.iter().map(|matches| matches.documents.len()).sum();
         let view = |(segment, document): (u32, u32)| {
             Some(segments.get(segment as usize)?.as_ref()?.views.key(document))
         };
@@ -97,30 +99,54 @@ impl Snapshot<'_> {
         search.weight(EnableScoring::disabled_from_searcher(&self.searcher))
     }
 
-    /// Calls `each` with the current documents of a segment that match, in ascending order.
-    fn each_batch(
-        &self,
-        weight: &dyn Weight,
-        segment: &SegmentReader,
-        mut each: impl FnMut(&[u32]),
-    ) -> tantivy::Result<()> {
-        let (alive, outdated) = (segment.alive_bitset(), self.outdated.get(&segment.segment_id()));
-        let is_current = |document: &u32| {
-            alive.is_none_or(|alive| alive.is_alive(*document))
-                && outdated.is_none_or(|outdated| !outdated.contains(*document))
-        };
-        let mut current = Vec::new();
-        weight.for_each_no_score(segment, &mut |documents| {
-            current.clear();
-            current.extend(documents.iter().copied().filter(is_current));
-            each(&current);
-        })
+    /// The current documents of a segment that match, ascending.
+    fn matches(&self, weight: &dyn Weight, segment: &SegmentReader) -> tantivy::Result<Vec<u32>> {
+        let mut documents = Vec::new();
+        weight.for_each_no_score(segment, &mut |block| documents.extend_from_slice(block))?;
+        if let Some(alive) = segment.alive_bitset() {
+            keep(&mut documents, |document| alive.is_alive(document));
+        }
+        if let Some(outdated) = self.outdated.get(&segment.segment_id()) {
+            keep(&mut documents, |document| !outdated.contains(document));
+        }
+        Ok(documents)
+    }
+}
+
+/// `Vec::retain` without a branch that depends on the answer.
+fn keep(documents: &mut Vec<u32>, is_kept: impl Fn(u32) -> bool) {
+    let mut kept = 0;
+    for at in 0..documents.len() {
+        documents[kept] = documents[at];
+        kept += usize::from(is_kept(documents[at]));
+    }
+    documents.truncate(kept);
+}
+
+/// The matches of one segment, each with its rough ceiling.
+struct Matches<'s> {
+    ordinal: u32,
+    reader: &'s SegmentReader,
+    claims: &'s Claims,
+    documents: Vec<u32>,
+    ceilings: Vec<f32>,
+}
+
+/// A ceiling that about `count` matches reach, from a sample.
+fn threshold(found: &[Matches<'_>], count: usize) -> f32 {
+    let sample = found.iter().flat_map(|matches| matches.ceilings.iter().step_by(SAMPLED));
+    let mut sample: Vec<f32> = sample.copied().filter(|ceiling| ceiling.is_finite()).collect();
+    match count / SAMPLED {
+        at if at < sample.len() => *sample.select_nth_unstable_by(at, |a, b| b.total_cmp(a)).1,
+        _ => 0.0,
     }
 }
 
 /// The state of one query.
 struct Selection<'q> {
     segments: &'q [Option<Arc<Claims>>],
+    /// The search for each phrase.
+    texts: Vec<Box<dyn Weight>>,
     ceilings: Ceilings<'q>,
     scoring: Scoring<'q>,
     signals: Signals,
@@ -128,21 +154,47 @@ struct Selection<'q> {
 }
 
 impl Selection<'_> {
-    /// Lets the documents wait whose ceilings reach the floor.
-    fn consider(&mut self, documents: &[u32], segment: u32, claims: &Claims, texts: &mut [Box<dyn Scorer>]) {
-        let floor = self.best.floor() as f32;
-        claims.prefetch(documents);
-        for document in documents.iter().copied() {
-            let of_claims = self.ceilings.of_claims(claims, document, &mut self.signals);
-            if self.ceilings.with_texts(of_claims, u64::MAX) < floor {
-                continue;
+    /// Takes the matches into account whose rough ceilings are `chosen`.
+    fn consider(&mut self, found: &[Matches<'_>], is_chosen: impl Fn(f32) -> bool) -> tantivy::Result<()> {
+        let mut left = Vec::new();
+        for matches in found {
+            let mut texts = Vec::new();
+            for (documents, ceilings) in matches.documents.chunks(CHUNK).zip(matches.ceilings.chunks(CHUNK)) {
+                let floor = self.ceilings.floor_of_claims(self.best.floor() as f32);
+                let reaching = documents
+                    .iter()
+                    .zip(ceilings)
+                    .filter(|(_, rough)| **rough >= floor && is_chosen(**rough));
+                left.clear();
+                left.extend(reaching.map(|(document, _)| *document));
+                matches.claims.prefetch(&left);
+                for document in left.iter().copied() {
+                    let of_claims = self.ceilings.close(matches.claims, document, &mut self.signals);
+                    if of_claims >= floor {
+                        let texts = self.texts_of(document, matches.reader, &mut texts)?;
+                        let ceiling = self.ceilings.with_texts(of_claims, texts) as u32;
+                        self.best.offer(Match { ceiling, segment: matches.ordinal, document, texts });
+                    }
+                }
+                if self.best.is_due() {
+                    self.settle()?;
+                }
             }
-            let bit =
-                |(at, text): (usize, &mut Box<dyn Scorer>)| u64::from(plan::holds(text, document)) << at;
-            let texts = texts.iter_mut().enumerate().map(bit).sum();
-            let ceiling = self.ceilings.with_texts(of_claims, texts) as u32;
-            self.best.offer(Match { ceiling, segment, document, texts });
         }
+        self.settle()
+    }
+
+    /// A bit for each phrase that a document has. `scorers` serve one segment, in ascending order of its documents.
+    fn texts_of(
+        &self,
+        document: u32,
+        segment: &SegmentReader,
+        scorers: &mut Vec<Box<dyn Scorer>>,
+    ) -> tantivy::Result<u64> {
+        for text in &self.texts[scorers.len()..] {
+            scorers.push(text.scorer(segment, 1.0)?);
+        }
+        Ok((0..).zip(scorers).map(|(at, text)| u64::from(plan::holds(text, document)) << at).sum())
     }
 
     fn settle(&mut self) -> tantivy::Result<()> {

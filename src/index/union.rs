@@ -20,20 +20,11 @@ impl Query for Union {
 impl Weight for Union {
     fn scorer(&self, segment: &SegmentReader, boost: Score) -> tantivy::Result<Box<dyn Scorer>> {
         let mut found = BitSet::with_max_value(segment.max_doc());
-        if let Some(first) = self.0.first() {
-            let inverted = segment.inverted_index(first.field())?;
-            for term in &self.0 {
-                let Some(mut block) = inverted.read_block_postings(term, IndexRecordOption::Basic)? else {
-                    continue;
-                };
-                while !block.docs().is_empty() {
-                    for document in block.docs() {
-                        found.insert(*document);
-                    }
-                    block.advance();
-                }
+        each_block(segment, self.0.iter(), |_, block| {
+            for document in block {
+                found.insert(*document);
             }
-        }
+        })?;
         Ok(Box::new(ConstScorer::new(BitSetDocSet::from(found), boost)))
     }
 
@@ -44,4 +35,34 @@ impl Weight for Union {
         }
         Ok(Explanation::new("has one of the terms", 1.0))
     }
+}
+
+/// Calls `each` with the place of each term, all of one field, and with its documents in a segment, block by block.
+pub(super) fn each_block<'t>(
+    segment: &SegmentReader,
+    terms: impl Iterator<Item = &'t Term>,
+    mut each: impl FnMut(usize, &[DocId]),
+) -> tantivy::Result<()> {
+    let mut terms = terms.peekable();
+    let Some(first) = terms.peek() else { return Ok(()) };
+    let inverted = segment.inverted_index(first.field())?;
+    // One cursor for all terms: it has kilobytes of buffers.
+    let mut cursor = None;
+    for (at, term) in terms.enumerate() {
+        let Some(found) = inverted.get_term_info(term)? else { continue };
+        let block = match &mut cursor {
+            None => {
+                cursor.insert(inverted.read_block_postings_from_terminfo(&found, IndexRecordOption::Basic)?)
+            }
+            Some(block) => {
+                inverted.reset_block_postings_from_terminfo(&found, block)?;
+                block
+            }
+        };
+        while !block.docs().is_empty() {
+            each(at, block.docs());
+            block.advance();
+        }
+    }
+    Ok(())
 }

@@ -31,8 +31,8 @@ use crate::{
     limits::{
         CELLS_MAX, FETCH_IDS_MAX, FULL_REPLICA_BELIEVED_MS, LEADS_BYTES_MAX, RECONCILE_AGAIN_MS,
         RECONCILE_EVERY_MS, RECONCILE_FRAME_TARGET_BYTES, RECONCILE_LASTING_MS, RECONCILE_NEED_MAX,
-        RECONCILE_ROUNDS_MAX, RECONCILE_SESSION_MAX_MS, RECONCILE_SESSIONS_MAX, REFUSED_IDS_MAX,
-        STORE_ITEMS_MAX,
+        RECONCILE_ROUNDS_LACKING_MAX, RECONCILE_ROUNDS_MAX, RECONCILE_SESSION_MAX_MS, RECONCILE_SESSIONS_MAX,
+        REFUSED_IDS_MAX, STORE_ITEMS_MAX,
     },
     message::{Frame, Item, Placed, Refusal, Replica, Request, Response, Scope},
     time::Timestamp,
@@ -399,6 +399,13 @@ impl Peer {
                 self.narrow_session(now, with);
                 return;
             }
+            // A session that began sooner would spend the little that is refilled on the same rounds, and fetch nothing.
+            Ok(Response::Refused(Refusal::Busy)) if session.rounds > 1 => {
+                let scope = session.scope.clone();
+                self.sessions.end_running(&with);
+                self.sessions.due(with, scope, now.plus_ms(BUDGET_REFILL_MS));
+                return;
+            }
             _ => {
                 self.retry_session(now, &with);
                 return;
@@ -419,8 +426,10 @@ impl Peer {
         }
         session.rounds += 1;
         let (as_of, scope) = (session.as_of, session.scope.clone());
+        let rounds_max =
+            if session.need.is_empty() { RECONCILE_ROUNDS_MAX } else { RECONCILE_ROUNDS_LACKING_MAX };
         match next {
-            Ok(Some(bytes)) if session.rounds <= RECONCILE_ROUNDS_MAX => match Frame::new(bytes) {
+            Ok(Some(bytes)) if session.rounds <= rounds_max => match Frame::new(bytes) {
                 Ok(frame) => {
                     let request = Request::Reconcile { as_of, frame, scope };
                     self.send_in_session(with.clone(), &request, Pending::Reconcile { with });

@@ -5,10 +5,14 @@
 //! Specification: `spec/ranking.md`, "Version 4".
 
 mod ceiling;
+mod outline;
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-pub use self::ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole};
+pub use self::{
+    ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole},
+    outline::{Hint, Outline},
+};
 use super::{Concept, SCALE, Score, Standing, points, signals};
 use crate::{
     linking::Embedding,

@@ -25,7 +25,9 @@ use serde::{Deserialize, Serialize};
 
 pub use concept::Concept;
 pub use evidence::Evidence;
-pub use job::{ClaimWeights, Focus, JobClaim, JobScorer, Potential, Relevance, Tally, WorkRole};
+pub use job::{
+    ClaimWeights, Focus, Hint, JobClaim, JobScorer, Outline, Potential, Relevance, Tally, WorkRole,
+};
 pub use likeness::likeness;
 pub use shares::Shares;
 pub use statement::{Recomputed, ScoreStatement, StatementError, version_of};

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod network;
+mod newcomer;
 mod people;
 
 use knackmesh_protocol::{

@@ -95,7 +95,7 @@ impl Machine {
         Machine { peer: Peer::new(identity, [7; 32], memory, NOW).keeping(keeping), held }
     }
 
-    fn handle(&mut self, now: Timestamp, input: Input) -> Vec<Output> {
+    pub fn handle(&mut self, now: Timestamp, input: Input) -> Vec<Output> {
         let (trust, known) = (TrustList::default(), Known::new());
         let (index, wallet) = (&self.held, &self.held);
         self.peer.handle(

@@ -23,7 +23,7 @@ const COSINE: usize = 3;
 type Lanes = [f32; 4];
 
 /// Far above what sums of 32 products lose to rounding.
-const MARGIN: f32 = 1.0001;
+pub(super) const MARGIN: f32 = 1.0001;
 
 /// What a claim of one skill can earn for one job.
 #[derive(Clone, Copy, Debug)]
@@ -42,6 +42,7 @@ impl Potential {
     }
 
     /// Whether it is [`Potential::PENDING`].
+    #[inline]
     pub fn is_pending(self) -> bool {
         self.0[ADDITIVE].is_nan()
     }
@@ -99,8 +100,21 @@ impl ClaimWeights {
     }
 
     /// Whether it is [`ClaimWeights::PENDING`].
+    #[inline]
     pub fn is_pending(self) -> bool {
         self.0[ADDITIVE].is_nan()
+    }
+
+    pub(super) fn strength(self) -> f32 {
+        self.0[ADDITIVE]
+    }
+
+    pub(super) fn proven_strength(self) -> f32 {
+        self.0[SKILL_PROOF]
+    }
+
+    pub(super) fn work_weight(self) -> f32 {
+        self.0[COSINE]
     }
 }
 
@@ -130,6 +144,11 @@ impl Tally {
     pub fn is_pending(&self) -> bool {
         self.sum[ADDITIVE].is_nan()
     }
+}
+
+/// How far up a ramp a cosine is, from 0 to 1.
+pub(super) fn ramp(cosine: i32, (from, to): (i32, i32)) -> f32 {
+    (cosine.clamp(from, to) - from) as f32 / (to - from) as f32
 }
 
 // Unlike `f32::max` and `f32::min`, these are one instruction each.
@@ -177,9 +196,18 @@ impl Focus {
     /// The greatest cosine of the stated work, in thousandths.
     #[inline]
     fn cosine(self, tally: &Tally) -> f32 {
-        let gain = (self.0 >> 8) as f32 / Focus::GAIN_ONE as f32;
-        let rounding = ((self.0 & Focus::ROUNDING_MAX) * Focus::ROUNDING_UNIT) as f32;
-        lesser(gain * greater(tally.sum[COSINE], 0.0) + rounding, 1000.0)
+        lesser(self.gain() * greater(tally.sum[COSINE], 0.0) + self.rounding(), 1000.0)
+    }
+
+    #[inline]
+    pub(super) fn gain(self) -> f32 {
+        (self.0 >> 8) as f32 / Focus::GAIN_ONE as f32
+    }
+
+    /// In thousandths.
+    #[inline]
+    pub(super) fn rounding(self) -> f32 {
+        ((self.0 & Focus::ROUNDING_MAX) * Focus::ROUNDING_UNIT) as f32
     }
 }
 
@@ -187,19 +215,24 @@ impl JobScorer {
     /// What a claim of `concept` can earn. Its id can be left out unless it is among [`JobScorer::asked`].
     pub fn potential(&self, concept: &Concept, id: Option<&SkillId>) -> Potential {
         let cosine = self.work.cosine(&concept.embedding);
-        let ramp = |(from, to): (i32, i32)| (cosine.clamp(from, to) - from) as f32 / (to - from) as f32;
+        let ramp = |between| ramp(cosine, between);
         let proof = (self.rest * PROOF / 1000) as f32;
         let mut lanes = [0.0; 4];
         match concept.names_work {
             true => lanes[WORK_PROOF] = proof * ramp(PROVEN_OCCUPATION_RAMP),
             false => lanes[SKILL_PROOF] = proof * ramp(PROVEN_SKILL_RAMP),
         }
-        let meetings = id.and_then(|id| self.meeting.get(id)).into_iter().flatten();
-        let required: u64 = meetings.map(|met| self.requirements[met.requirement] * met.factor / 1000).sum();
         let each = if concept.is_occupation { 0 } else { self.rest * TYPICAL / 1000 / TYPICAL_SKILLS as u64 };
-        lanes[ADDITIVE] = required as f32 + each as f32 * ramp(TYPICAL_RAMP);
+        lanes[ADDITIVE] =
+            id.map_or(0, |id| self.required_points(id)) as f32 + each as f32 * ramp(TYPICAL_RAMP);
         lanes[COSINE] = Spread::part(cosine) as f32;
         Potential(lanes)
+    }
+
+    /// The most that a claim of `id` at full strength earns in the requirements.
+    pub fn required_points(&self, id: &SkillId) -> u64 {
+        let meetings = self.meeting.get(id).into_iter().flatten();
+        meetings.map(|met| self.requirements[met.requirement] * met.factor / 1000).sum()
     }
 
     /// At least the [`JobScorer::points`] of the person whose claims were tallied.
@@ -218,6 +251,6 @@ impl JobScorer {
 
     #[inline]
     fn stated_ceiling(&self, tally: &Tally, focus: Focus) -> f32 {
-        self.stated_share as f32 * 0.001 * focus.cosine(tally)
+        self.stated_share as u32 as f32 * 0.001 * focus.cosine(tally)
     }
 }

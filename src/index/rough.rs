@@ -1,0 +1,140 @@
+//! A rough ceiling of every match's score, without reading its claims: those would each be a cache miss.
+//!
+//! What the skills that are asked for can earn is summed term by term, from tantivy's posting lists. All else comes from
+//! the person's outline in the forward index.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    limits::QUERY_EXPANSION_MAX,
+    ranking::{Evidence, Hint, JobScorer},
+    skill::{Level, SkillId},
+};
+use tantivy::{SegmentReader, Term};
+
+use super::{
+    ceiling::{MARGIN, join},
+    forward::Claims,
+    request::Request,
+    schema::Fields,
+    union::each_block,
+};
+
+/// Points in one unit of a sum. A sum that saturates is still above what one claim can earn for a whole query.
+const UNIT: u64 = 32;
+
+/// The rough ceilings of one query.
+pub(super) struct Rough<'q> {
+    /// The units that a claim of full strength earns, by the term of everybody who has such a claim.
+    terms: Vec<(Term, u16)>,
+    /// The points of the skill terms that are not summed, for claims of full strength.
+    assumed: f32,
+    jobs: Vec<Job<'q>>,
+    is_choice: bool,
+    /// By document of the segment at hand.
+    sums: Vec<u16>,
+}
+
+struct Job<'q> {
+    scorer: &'q JobScorer,
+    counts_all_levels: bool,
+    /// By the place in `Concepts::hinting`, from 1.
+    hints: Vec<Hint>,
+}
+
+impl<'q> Rough<'q> {
+    pub fn new(request: &'q Request<'q>, fields: &Fields) -> Self {
+        let mut skills = vec![0; request.skills.len()];
+        request.meetings.values().flatten().for_each(|met| skills[met.term] += 1);
+        // Summing tells little where there is one term, and takes long for the thousand skills that have a common word.
+        let is_alone = request.skills.len() == 1 && request.jobs.is_empty();
+        let is_assumed = |term: usize| is_alone || skills[term] > QUERY_EXPANSION_MAX;
+        let assumed = request.skills.iter().enumerate().filter(|(term, _)| is_assumed(*term));
+        let assumed: u64 = assumed.map(|(term, (_, share))| most(*share, skills[term])).sum();
+
+        let mut points: BTreeMap<(&SkillId, Level), u64> = BTreeMap::new();
+        for (number, meetings) in &request.meetings {
+            let Some(id) = request.id(*number) else { continue };
+            for met in meetings.iter().filter(|met| !is_assumed(met.term)) {
+                let ((min, _), share) = request.skills[met.term];
+                *points.entry((id, min)).or_default() += (share * met.factor).div_ceil(1000);
+            }
+        }
+        for ((min, _), scorer) in &request.jobs {
+            for id in scorer.asked() {
+                *points.entry((id, *min)).or_default() += scorer.required_points(id);
+            }
+        }
+        let units = |points: u64| u16::try_from(points.div_ceil(UNIT)).unwrap_or(u16::MAX);
+        let job = |(levels, scorer): &'q (_, JobScorer)| {
+            let concepts = request.concepts;
+            let hint = |number: &u32| concepts.meaning(*number).map(|concept| scorer.hint(concept));
+            let hints = concepts.hinting().iter().map(|number| hint(number).unwrap_or_default());
+            let hints = std::iter::once(Hint::default()).chain(hints).collect();
+            Job { scorer, counts_all_levels: *levels == (Level::MIN, Level::MAX), hints }
+        };
+        Rough {
+            terms: points
+                .into_iter()
+                .map(|((id, min), points)| (fields.grade(id, min), units(points)))
+                .collect(),
+            assumed: assumed as f32,
+            jobs: request.jobs.iter().map(job).collect(),
+            is_choice: request.shape.is_choice(),
+            sums: Vec::new(),
+        }
+    }
+
+    /// For each of these documents of a segment, at least what its claims earn.
+    pub fn of(
+        &mut self,
+        segment: &SegmentReader,
+        claims: &Claims,
+        documents: &[u32],
+    ) -> tantivy::Result<Vec<f32>> {
+        if documents.is_empty() {
+            return Ok(Vec::new());
+        }
+        self.sums.clear();
+        self.sums.resize(if self.terms.is_empty() { 0 } else { segment.max_doc() as usize }, 0);
+        each_block(segment, self.terms.iter().map(|(term, _)| term), |at, block| {
+            let units = self.terms[at].1;
+            for document in block {
+                let sum = &mut self.sums[*document as usize];
+                *sum = sum.saturating_add(units);
+            }
+        })?;
+        let mut ceilings = vec![0.0; documents.len()];
+        for job in &self.jobs {
+            for (ceiling, document) in ceilings.iter_mut().zip(documents) {
+                *ceiling = join(*ceiling, job.ceiling(claims, *document), self.is_choice);
+            }
+        }
+        if !self.terms.is_empty() || self.assumed > 0.0 {
+            for (ceiling, document) in ceilings.iter_mut().zip(documents) {
+                let units = self.sums.get(*document as usize).copied().unwrap_or(0);
+                *ceiling +=
+                    (f32::from(units) * UNIT as f32 + self.assumed) * claims.strongest(*document) * MARGIN;
+            }
+        }
+        Ok(ceilings)
+    }
+}
+
+impl Job<'_> {
+    /// At least what a person earns apart from the requirements.
+    #[inline]
+    fn ceiling(&self, claims: &Claims, document: u32) -> f32 {
+        let Some((outline, work)) = claims.outline(document) else { return f32::INFINITY };
+        let hints = work.iter().map(|place| self.hints[usize::from(*place)]).fold(Hint::default(), Hint::and);
+        self.scorer.rough_ceiling(if self.counts_all_levels { *outline } else { outline.unfocused() }, hints)
+    }
+}
+
+/// The most that claims of full strength earn of a term with so many skills.
+fn most(share: u64, skills: usize) -> u64 {
+    let mut evidence = Evidence::default();
+    (0..skills.min(2)).for_each(|issuer| evidence.add(share, Some(issuer)));
+    // Less is lost to rounding.
+    evidence.points() + 1
+}
