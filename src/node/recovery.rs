@@ -5,7 +5,7 @@ mod tests;
 
 use knackmesh_protocol::{limits::SUMMARIES_MAX, peer::Peer};
 
-use super::{Node, ShelfError, shelf::Shelf};
+use super::{Node, ShelfError, methods, shelf::Shelf};
 use crate::{
     api::{
         Request,
@@ -54,7 +54,8 @@ impl Extent {
             selection::ListJobDigests::NAME,
             selection::SelectPostings::NAME,
         ];
-        if own.contains(&call.method.as_str()) { Extent::Own } else { Extent::All }
+        let is_own = !methods::needs_node(call) || own.contains(&call.method.as_str());
+        if is_own { Extent::Own } else { Extent::All }
     }
 }
 

@@ -166,6 +166,9 @@ fn set(table: &mut toml::Table, Assignment { key, value }: &Assignment) -> Resul
 
 fn refusal(setting: &Assignment, message: &str) -> PlanError {
     let message = match error::unknown(message, None) {
+        Some(unknown @ PlanError::Unknown { nearest: None, .. }) => {
+            format!("{unknown}; {}", unknown.advice())
+        }
         Some(unknown) => unknown.to_string(),
         None => message.split_whitespace().collect::<Vec<_>>().join(" "),
     };

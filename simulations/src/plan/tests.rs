@@ -162,6 +162,7 @@ fn settings_replace_what_the_file_says() {
     assert!(aims.sybils_apart && aims.sybils_beside == Some(9));
     let refused = |setting: &str| read(&[setting]).unwrap_err().to_string();
     assert!(refused("network.los=2 %").contains("--set network.los: there is no `los`"));
+    assert!(refused("keeping.replica=sharded").contains("write one of"));
     assert!(refused("network.loss=2").contains("--set network.loss"));
     assert!(refused("queries.1.ask=rust").contains("counted from 0"));
     assert!(refused("title.x=1").contains("no parts"));

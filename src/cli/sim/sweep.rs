@@ -47,9 +47,11 @@ const RUNNING: &str = "{msg} {wide_bar} {percent} % ({elapsed}, {eta} left)";
 const PARTS: u64 = 1000;
 
 /// Metrics in the table; all are in `runs.csv` and `means.csv`.
-const SHOWN: [&str; 9] = [
+const SHOWN: [&str; 11] = [
     "answered_with_hub_share",
     "answered_without_hub_share",
+    "answered_share",
+    "queries_not_begun",
     "recall_mean",
     "discoverable_p50_s",
     "messages_per_query",

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
 
 use super::*;
 use crate::{
-    api::Reply,
+    api::{Reply, publication::state::GetPublication},
     home::Home,
     node::Opened,
     store::{
@@ -46,6 +46,7 @@ async fn status_counts_what_a_node_would_hold_and_opens_no_index() {
     let _ = fs::remove_dir_all(home.index());
     let mut opened = Opened::open(&home).unwrap();
     assert_eq!(counted(&mut opened).await, 2);
+    opened.call(Call::of(&GetPublication).unwrap()).await.unwrap();
     opened.call(Call::of(&GetDuties {}).unwrap()).await.unwrap();
     assert!(!home.index().exists());
     opened.execute(Request::Withdraw).await.unwrap();

@@ -49,8 +49,8 @@ pub static METRICS: &[Metric] = &[
     }),
     main("query_latency_p50_ms", "search latency, median (ms)", |r| latency(r, 0.5)),
     rest("query_latency_p95_ms", "search latency, 95th percentile (ms)", |r| latency(r, 0.95)),
-    main("messages_per_query", "messages sent for a search, mean", |r| for_query(r, sent)),
-    main("bytes_per_query", "bytes sent for a search, mean", |r| for_query(r, sent_bytes)),
+    main("messages_per_query", "messages sent for a search, without lookups, mean", |r| for_query(r, sent)),
+    main("bytes_per_query", "bytes sent for a search, without lookups, mean", |r| for_query(r, sent_bytes)),
     main("retrieval_bytes_mean", "bytes of a search's candidate retrieval, mean", |r| {
         average(bytes(r, |line| line.retrieval_bytes))
     }),

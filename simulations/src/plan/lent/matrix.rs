@@ -92,6 +92,7 @@ mod tests {
         assert_eq!(table(&round_trip), [[0, 15, 35], [16, 0, 35], [35, 40, 0]]);
         let one_way = read(text, Measured::OneWay).unwrap();
         assert_eq!(table(&one_way), [[0, 30, 71], [31, 0, 71], [71, 80, 0]]);
+        assert_eq!(table(&read("0\t30\r\n31\t0\r\n", Measured::OneWay).unwrap()), [[0, 30], [31, 0]]);
         assert_eq!(table(&read("1,350 us\n0.4 s,2", Measured::OneWay).unwrap()), [[1, 0], [400, 2]]);
     }
 

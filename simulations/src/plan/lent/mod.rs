@@ -215,9 +215,9 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }
 
-/// The cells of a line of comma-separated values; none of those that are read here needs quoting.
+/// The cells of a line, separated by commas or else by tabs; none of those that are read here needs quoting.
 fn cells(line: &str) -> impl Iterator<Item = &str> {
-    line.split(',').map(|cell| cell.trim().trim_matches('"').trim())
+    line.split(if line.contains(',') { ',' } else { '\t' }).map(|cell| cell.trim().trim_matches('"').trim())
 }
 
 /// A path below the scenario's folder, the same on every system.

@@ -69,7 +69,8 @@ fn what_is_wrong_with_people_is_said() {
             "{occupation skill} AND {occupation skill} AND {occupation skill}",
             "`nurse` has only 2 skills",
         ),
-        ("{skill 1}", "{occupation}", "{occupation skill} for one of an occupation"),
+        ("{skill 1}", "{profession}", "{occupation skill} for one of an occupation"),
+        ("{skill 1}", "{occupation}", "{occupation} needs `population.profiles = \"esco\"`"),
     ] {
         let refused = trades(from, to).unwrap_err().to_string();
         assert!(refused.contains(said), "{from} -> {to}: {refused}");
