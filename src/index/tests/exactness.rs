@@ -337,7 +337,7 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
                 (tier > Tier::Claimed).then(|| (issuer.parse().unwrap(), month.parse().unwrap())),
             )
         });
-        let area = (areas[usize::from(view % 3 == 0)].clone(), Level::MIN, Tier::Claimed, None);
+        let area = (areas[usize::from(view.is_multiple_of(3))].clone(), Level::MIN, Tier::Claimed, None);
         summary(view, stated.chain([area]).collect(), "patient care", Terms::default())
     };
     for (serial, view) in (1..).zip((0..150).chain(0..20)) {
