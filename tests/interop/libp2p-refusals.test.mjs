@@ -181,7 +181,7 @@ test('gossip: who goes on sending what is to be rejected is no longer heard', as
 
   // The penalty decays every second, so the exact message that crosses the threshold depends on the machine's speed.
   for(let heard = true; heard;) {
-    assert.ok(rejected < 3 * SILENCED_AFTER, `still heard after ${rejected}`);
+    assert.ok(rejected < 2 * SILENCED_AFTER, `still heard after ${rejected}`);
     // Several at once: on a slow machine a round lasts longer than the penalty of one.
     await Promise.all([misbehave(), misbehave(), misbehave()]);
     assert.deepEqual(await passedOn(), []);
