@@ -15,8 +15,10 @@ const LINES_MAX: usize = 700;
 
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
-const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 25] = [
+const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 32] = [
+    ("aes-gcm", &["aes", "alloc"]),
     ("base64", &["alloc"]),
+    ("bech32", &["alloc"]),
     ("blake3", &["pure"]),
     ("cbor4ii", &["serde1", "use_std"]),
     ("curve25519-dalek", &["alloc", "precomputed-tables"]),
@@ -29,21 +31,28 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 25] = [
     ("knackmesh-words", &[]),
     ("md-5", &[]),
     ("negentropy", &[]),
-    ("p256", &["alloc", "ecdsa"]),
+    ("p256", &["alloc", "ecdh", "ecdsa"]),
     ("p384", &["alloc", "ecdsa"]),
     ("rand_chacha", &[]),
     ("rand_core", &[]),
+    ("ripemd", &[]),
     ("roxmltree", &["std"]),
     ("rsa", &["encoding", "pkcs1v15"]),
+    ("rustls-pki-types", &["alloc"]),
+    ("rustls-webpki", &["alloc"]),
     ("serde", &["derive"]),
     ("serde_json", &["preserve_order"]),
     ("serde_json_canonicalizer", &[]),
     ("sha2", &["oid"]),
+    ("sha3", &[]),
     ("thiserror", &[]),
     ("x25519-dalek", &["static_secrets"]),
+    ("x509-cert", &[]),
 ];
-const WITHOUT_DEFAULTS: [&str; 14] = [
+const WITHOUT_DEFAULTS: [&str; 19] = [
+    "aes-gcm",
     "base64",
+    "bech32",
     "curve25519-dalek",
     "flate2",
     "hpke",
@@ -57,6 +66,9 @@ const WITHOUT_DEFAULTS: [&str; 14] = [
     "rand_core",
     "roxmltree",
     "rsa",
+    "rustls-pki-types",
+    "rustls-webpki",
+    "x509-cert",
 ];
 
 /// Crates that act. Neither the protocol nor the simulations name them.
