@@ -38,6 +38,11 @@ impl Secret {
         Secret(random)
     }
 
+    /// Its bytes, for a link.
+    pub const fn as_bytes(&self) -> &[u8; 16] {
+        &self.0
+    }
+
     /// A name for it that reveals nothing.
     pub fn id(&self) -> Id {
         Id(blake3::derive_key("knackmesh/1 pickup secret", &self.0))

@@ -67,35 +67,39 @@ pub fn answer(
     nonce: &str,
     now: Timestamp,
 ) -> Result<Vec<Answer>, AnswerError> {
+    let binding = KeyBinding { audience: domain, nonce, issued: now };
+    answer_as(query, credentials, (holder, &[]), &binding, Format::Jcs)
+}
+
+/// As [`answer`], for a holder with further DIDs: each credential is presented by its subject. `proof` is the form of Data
+/// Integrity proofs; a credential whose contexts are not known here is presented with [`Format::Jcs`].
+///
+/// # Errors
+/// As for [`answer`].
+pub fn answer_as(
+    query: &Query,
+    credentials: &[&Credential],
+    (holder, others): (&Signer, &[Signer]),
+    binding: &KeyBinding<'_>,
+    proof: Format,
+) -> Result<Vec<Answer>, AnswerError> {
+    let subject = |credential: &Credential| {
+        std::iter::once(holder).chain(others).find(|one| credential.subject() == Some(one.controller()))
+    };
     let types: Vec<Vec<String>> = credentials.iter().map(|credential| types(credential)).collect();
     let candidates: Vec<Candidate<'_>> = credentials
         .iter()
         .zip(&types)
-        .map(|(credential, types)| Candidate {
-            format: format(credential),
-            claims: credential.document(),
-            types,
-            bound: credential.subject() == Some(holder.controller()),
-        })
+        .map(|(credential, types)| candidate(credential, types, subject(credential).is_some()))
         .collect();
     let selection = query.evaluate(&candidates);
-    if !selection.is_satisfied() {
-        let misses = selection.misses.iter().map(|miss| format!("{}: {}", miss.id, miss.why));
-        return Err(AnswerError::Missing(misses.collect()));
-    }
+    check_satisfied(&selection)?;
     let answers = selection.answers.iter().map(|part| {
         let count = if part.query.multiple() { part.matches.len() } else { 1 };
         let presentations = part.matches.iter().take(count).map(|chosen| {
             let credential = credentials[chosen.candidate];
-            let text = present(
-                credential,
-                &chosen.disclose,
-                part.query.holder_binding(),
-                holder,
-                domain,
-                nonce,
-                now,
-            )?;
+            let holder = subject(credential).filter(|_| part.query.holder_binding());
+            let text = present(credential, &chosen.disclose, holder, binding, proof)?;
             Ok(Presented { text, credential: chosen.candidate, disclosed: chosen.disclose.clone() })
         });
         let presentations = presentations.collect::<Result<_, AnswerError>>()?;
@@ -104,29 +108,52 @@ pub fn answer(
     answers.collect()
 }
 
+/// Checks for a verifier that credentials meet its query. Each comes with the identifier of the part that it was presented for.
+/// The caller has verified them and their holder binding.
+///
+/// # Errors
+/// [`AnswerError::Missing`] says what is lacking.
+pub fn check(query: &Query, presented: &[(&str, &Credential)]) -> Result<(), AnswerError> {
+    let types: Vec<Vec<String>> = presented.iter().map(|(_, credential)| types(credential)).collect();
+    check_satisfied(&query.check(|id| {
+        let of_part = presented.iter().zip(&types).filter(|((part, _), _)| *part == id);
+        of_part.map(|((_, credential), types)| candidate(credential, types, true)).collect()
+    }))
+}
+
+fn check_satisfied(selection: &dcql::Selection<'_>) -> Result<(), AnswerError> {
+    let misses = selection.misses.iter().map(|miss| format!("{}: {}", miss.id, miss.why));
+    if selection.is_satisfied() { Ok(()) } else { Err(AnswerError::Missing(misses.collect())) }
+}
+
+fn candidate<'a>(credential: &'a Credential, types: &'a [String], bound: bool) -> Candidate<'a> {
+    Candidate { format: format(credential), claims: credential.document(), types, bound }
+}
+
+/// Without `holder`, the verifier wants the credential itself, and no word of its holder.
 fn present(
     credential: &Credential,
     disclose: &[ClaimPath],
-    bound: bool,
-    holder: &Signer,
-    domain: &str,
-    nonce: &str,
-    now: Timestamp,
+    holder: Option<&Signer>,
+    key_binding: &KeyBinding<'_>,
+    proof: Format,
 ) -> Result<String, AnswerError> {
-    let binding = Binding::presentation(nonce, domain);
-    match credential.securing() {
-        // The verifier wants the credential itself, and no word of its holder.
-        Securing::Jwt(_) | Securing::DataIntegrity if !bound => Ok(credential.text().to_owned()),
-        Securing::SdJwt(vc) => {
-            let shown = vc.sd_jwt().select_paths(disclose);
-            if !bound {
-                return Ok(shown.text().to_owned());
-            }
-            let key_binding = KeyBinding { audience: domain, nonce, issued: now };
-            Ok(shown.bind(&key_binding, holder.key())?)
+    let (binding, now) = (Binding::presentation(key_binding.nonce, key_binding.audience), key_binding.issued);
+    match (credential.securing(), holder) {
+        (Securing::Jwt(_) | Securing::DataIntegrity, None) => Ok(credential.text().to_owned()),
+        (Securing::SdJwt(vc), None) => Ok(vc.sd_jwt().select_paths(disclose).text().to_owned()),
+        (Securing::SdJwt(vc), Some(holder)) => {
+            let shown = vc.sd_jwt().select_paths(disclose).or_held_by(holder.key().public());
+            Ok(shown.bind(key_binding, holder.key())?)
         }
-        Securing::Jwt(_) => Ok(presentation::sign_as_vp(holder, credential, &binding, now)),
-        Securing::DataIntegrity => Ok(presentation::sign(holder, &[credential], &binding, Format::Jcs, now)?),
+        (Securing::Jwt(_), Some(holder)) => Ok(presentation::sign_as_vp(holder, credential, &binding, now)),
+        (Securing::DataIntegrity, Some(holder)) => {
+            let sign = |format| presentation::sign(holder, &[credential], &binding, format, now);
+            Ok(match sign(proof) {
+                Err(PresentationError::Proof(_)) if proof == Format::Rdfc => sign(Format::Jcs)?,
+                signed => signed?,
+            })
+        }
     }
 }
 
@@ -248,6 +275,22 @@ mod tests {
             let shown = presentation::verify(text, &binding, &Verifier::new(NOW, &trust)).unwrap();
             assert!(shown.credentials()[0].1.verdict(Shown::Presentation).verified, "{name}");
         }
+    }
+
+    #[test]
+    fn a_verifier_counts_a_credential_only_for_the_part_that_it_meets() {
+        let part = |id: &str, skill: &str| {
+            json!({
+                "id": id, "format": "dc+sd-jwt", "meta": {"vct_values": ["urn:knackmesh:vct:achievement:1"]},
+                "claims": [{"path": ["achievement", "alignment", null, "targetName"], "values": [skill]}],
+            })
+        };
+        let query = Query::from_value(&json!({"credentials": [part("a", "rust"), part("b", "java")]})).unwrap();
+        let whole = credential(Format::SdJwt);
+        let rust = whole.disclosing(&["urn:skill:rust".parse().unwrap()]);
+        assert_eq!(check(&query, &[("a", &rust), ("b", &whole)]), Ok(()));
+        assert!(check(&query, &[("a", &whole)]).is_err());
+        assert!(check(&query, &[("a", &rust), ("b", &rust)]).is_err());
     }
 
     #[test]

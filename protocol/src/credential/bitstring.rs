@@ -121,16 +121,7 @@ impl Bitstring {
     /// The text for `encodedList`: the letter `u` and base64url of the list in GZIP.
     pub fn encode(&self) -> String {
         let mut packed = GZIP_HEADER.to_vec();
-        let mut stream = Compress::new(Compression::best(), false);
-        loop {
-            let taken = usize::try_from(stream.total_in()).unwrap_or(usize::MAX).min(self.bytes.len());
-            packed.reserve(1024);
-            match stream.compress_vec(&self.bytes[taken..], &mut packed, FlushCompress::Finish) {
-                Ok(Status::StreamEnd) => break,
-                Ok(Status::Ok | Status::BufError) => {}
-                Err(e) => unreachable!("compressing fails only when its calls are out of order: {e}"),
-            }
-        }
+        packed.extend(compress(&self.bytes, false));
         packed.extend(trailer(&self.bytes));
         format!("u{}", URL_SAFE_NO_PAD.encode(packed))
     }
@@ -191,6 +182,20 @@ impl Bitstring {
             return Err(BitstringError::TooShort(list.entries()));
         }
         Ok(list)
+    }
+}
+
+/// DEFLATE blocks, alone or in the ZLIB format.
+pub(super) fn compress(bytes: &[u8], is_zlib: bool) -> Vec<u8> {
+    let (mut stream, mut packed) = (Compress::new(Compression::best(), is_zlib), Vec::new());
+    loop {
+        let taken = usize::try_from(stream.total_in()).unwrap_or(usize::MAX).min(bytes.len());
+        packed.reserve(1024);
+        match stream.compress_vec(&bytes[taken..], &mut packed, FlushCompress::Finish) {
+            Ok(Status::StreamEnd) => return packed,
+            Ok(Status::Ok | Status::BufError) => {}
+            Err(e) => unreachable!("compressing fails only when its calls are out of order: {e}"),
+        }
     }
 }
 

@@ -33,6 +33,7 @@ pub mod securing;
 pub mod signer;
 pub mod status;
 pub mod suggestion;
+pub mod token_status;
 pub mod trust;
 pub mod trust_document;
 pub mod vcdm;
@@ -63,6 +64,7 @@ pub use self::{
     issuing::{Format, IssuanceError},
     securing::{Securing, SignatureError},
     signer::Signer,
+    sd_jwt::VCT,
     skills::Achieved,
     trust::{Recognition, TrustEntry, TrustList, TrustListFull},
     verifier::{Known, Need, Verifier},

@@ -157,6 +157,21 @@ impl Issuance {
         format: Format,
         created: Timestamp,
     ) -> Result<Credential, IssuanceError> {
+        self.sign_listed(log, None, signer, format, created)
+    }
+
+    /// The same, where an SD-JWT VC also names its entry in a Token Status List. Other formats have no such claim.
+    ///
+    /// # Errors
+    /// As for [`Issuance::sign`].
+    pub fn sign_listed(
+        &self,
+        log: Option<&VerifierKey>,
+        status: Option<&super::token_status::Reference>,
+        signer: &Signer,
+        format: Format,
+        created: Timestamp,
+    ) -> Result<Credential, IssuanceError> {
         if self.skills.len() > ALIGNMENTS_MAX {
             return Err(IssuanceError::TooManySkills);
         }
@@ -164,7 +179,7 @@ impl Issuance {
             Format::SdJwt if *signer.controller() != self.issuer => {
                 Err(IssuanceError::NotTheIssuersKey(self.issuer.to_string()))
             }
-            Format::SdJwt => sd_jwt::issue(self, log, signer),
+            Format::SdJwt => sd_jwt::issue(self, log, status, signer),
             Format::Jcs | Format::Rdfc | Format::VcJwt => {
                 let mut document = self.document();
                 logged::name(&mut document, log);

@@ -126,6 +126,7 @@ pub(super) fn holder_key(token: &SdJwt, subject: Option<&Did>, known: &Documents
 pub(super) fn issue(
     issuance: &Issuance,
     log: Option<&VerifierKey>,
+    status: Option<&super::token_status::Reference>,
     signer: &Signer,
 ) -> Result<Credential, IssuanceError> {
     let mut claims = Map::new();
@@ -156,6 +157,7 @@ pub(super) fn issue(
         let entries = issuance.status.iter().map(|entry| entry.to_value()).collect();
         claims.insert("credentialStatus".into(), Value::Array(entries));
     }
+    claims.extend(status.map(|status| ("status".to_owned(), status.claim())));
 
     if let Some(log) = log {
         claims.insert(logged::CLAIM.into(), json!(log.to_string()));

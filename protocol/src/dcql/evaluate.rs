@@ -112,10 +112,19 @@ impl Selection<'_> {
 impl Query {
     /// What of `candidates` answers this query (sections 6.4.1 and 6.4.2).
     pub fn evaluate(&self, candidates: &[Candidate<'_>]) -> Selection<'_> {
+        self.select(|query| query.matches(candidates))
+    }
+
+    /// The verifier's half (section 8.6): as [`Query::evaluate`], where `presented` gives what came for the part of an identifier.
+    pub(crate) fn check<'c>(&self, presented: impl Fn(&str) -> Vec<Candidate<'c>>) -> Selection<'_> {
+        self.select(|query| query.matches(&presented(&query.id)))
+    }
+
+    fn select(&self, matching: impl Fn(&CredentialQuery) -> Result<Vec<Match>, Missing>) -> Selection<'_> {
         let mut matches = BTreeMap::new();
         let mut misses = Vec::new();
         for (index, query) in self.credentials.iter().enumerate() {
-            match query.matches(candidates) {
+            match matching(query) {
                 Ok(found) => drop(matches.insert(index, found)),
                 Err(why) => misses.push(Miss { id: &query.id, why }),
             }

@@ -10,6 +10,7 @@
 //! Sources: RFC 7515 (JWS), RFC 7519 (JWT), RFC 8725 (best practices), RFC 9901 (SD-JWT). Specification: `spec/jose.md`,
 //! `spec/sd_jwt.md`.
 
+pub mod jwe;
 pub mod jwt;
 pub mod sd_jwt;
 

@@ -15,6 +15,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     super::hiring::DECLARED,
     super::replies::DECLARED,
     super::pickups::DECLARED,
+    super::openid::DECLARED,
     super::hubs::DECLARED,
     super::retrieval::DECLARED,
 ];

@@ -23,8 +23,13 @@ impl Party {
     pub fn of(contact: &Contact) -> Self {
         match contact.group {
             Group::UNGROUPED => Party::node(&contact.node),
-            group => Party(group.number()),
+            group => Party::group(group),
         }
+    }
+
+    /// Whoever has the addresses of a group.
+    pub fn group(group: Group) -> Self {
+        Party(group.number())
     }
 
     /// The node alone, wherever it is.

@@ -17,6 +17,11 @@ impl Presentation {
     pub fn text(&self) -> &str {
         &self.text
     }
+
+    /// For a token that names its holder's key instead of stating it: the key that the name resolves to.
+    pub(crate) fn or_held_by(self, key: VerifyingKey) -> Self {
+        Presentation { holder: self.holder.or(Some(key)), ..self }
+    }
 }
 
 impl SdJwt {
