@@ -7,6 +7,7 @@
 pub mod batch;
 
 mod pem;
+mod rsa_scheme;
 mod verifying;
 
 use std::{fmt, str::FromStr};
@@ -14,6 +15,7 @@ use std::{fmt, str::FromStr};
 use ed25519_dalek::Signer;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
+pub(crate) use self::rsa_scheme::{Hash, RsaScheme};
 pub use self::verifying::{Algorithm, JwkError, SigningKey, VerifyingKey};
 use crate::{base58, limits::DID_BYTES_MAX, wire};
 

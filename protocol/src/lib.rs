@@ -23,6 +23,7 @@ pub mod signed;
 pub mod skill;
 pub mod terms;
 pub mod vocabulary;
+pub mod x509;
 
 pub mod claim_path;
 pub mod dcql;
