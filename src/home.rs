@@ -41,8 +41,11 @@ const LOG_KEY: &str = "log/key";
 pub(crate) const ACME_ACCOUNT: &str = "acme/account.der";
 /// The certificate that was ordered with it, and its key.
 pub(crate) const ACME_CERTIFICATE: &str = "acme/certificate.pem";
+/// The settings of the wallet server.
+pub(crate) const WALLET_SETTINGS: &str = "wallets.toml";
 /// What a backup holds besides the keys, where a home has it.
-const OPTIONAL_FILES: [&str; 5] = [CONFIG, LOG_KEY, "hub.toml", ACME_ACCOUNT, ACME_CERTIFICATE];
+const OPTIONAL_FILES: [&str; 6] =
+    [CONFIG, LOG_KEY, "hub.toml", WALLET_SETTINGS, ACME_ACCOUNT, ACME_CERTIFICATE];
 /// The name of the settings.
 const CONFIG: &str = "config.toml";
 /// The settings as they were read last, should that file be emptied by a full disk.

@@ -32,6 +32,7 @@ pub mod descriptors;
 pub mod files;
 pub mod home;
 pub mod mail;
+mod qr;
 
 mod certificates;
 pub mod taxonomies;
@@ -44,9 +45,12 @@ pub mod store;
 
 pub mod hub_settings;
 
+mod wallet_settings;
+
 pub mod api;
 
 pub mod batch;
+mod openid;
 mod socket;
 pub mod verify;
 

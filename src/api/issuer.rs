@@ -218,6 +218,18 @@ pub struct StatusListRow {
     pub outdated: bool,
 }
 
+/// The `purpose` of a Token Status List, which says both revocation and suspension of SD-JWT VCs.
+pub(crate) fn token_purpose() -> Purpose {
+    Purpose::Other("token".to_owned())
+}
+
+impl StatusListRow {
+    /// Whether it is a Token Status List. It repeats the bitstring lists of its page.
+    pub(crate) fn is_token(&self) -> bool {
+        self.purpose == token_purpose()
+    }
+}
+
 /// What is published under the URL of a status list.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PublishedList {

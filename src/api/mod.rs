@@ -11,6 +11,8 @@ pub(crate) mod inquiry;
 pub(crate) mod issuer;
 pub(crate) mod jobs;
 pub(crate) mod method;
+pub(crate) mod openid4vci;
+pub(crate) mod openid4vp;
 pub(crate) mod place;
 pub(crate) mod publication;
 pub(crate) mod request;

@@ -168,6 +168,7 @@ commands! {
             ],
         },
         "shortlist" (shortlist::Args, async home),
+        "ask" (ask::Args, async home),
         "verify" (verify::Args, async home),
         "trust" (trust::Args, async home),
     }

@@ -10,11 +10,11 @@ use self::claims::command;
 use super::{
     Outcome, Screen, client,
     screen::{BAD, GOOD, WEAK, print_checks, short},
-    source,
+    source, wallet_link,
 };
 use crate::{
     api::ImportedRow,
-    client::wallet::{Import, ImportOutcome, Imported, Progress},
+    client::wallet::{Import, ImportOutcome, ImportReport, Imported, Progress},
     home::Home,
 };
 
@@ -24,13 +24,17 @@ use crate::{
 /// nothing, and contacts no server without --fetch. A badge that is bound to an e-mail address (give it with
 /// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
 /// are taken, and only after you confirm them.
+///
+/// In place of files, give a collection code, or the link that an issuer sent for a wallet (OpenID4VCI). Either
+/// contacts the issuer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack import ~/Downloads/*.json
   knack import badge.png --fetch --email ada@example.org
   knack import badges.zip
-  knack import resume.pdf --claim-all")]
+  knack import resume.pdf --claim-all
+  knack import 'openid-credential-offer://?credential_offer_uri=https://school.example/offers/1' --pin 493536")]
 pub struct Args {
     /// Credentials and badges in any format: single, or in a list, wallet backup or zip; CVs as JSON Resume, Europass,
     /// LinkedIn export, PDF, .docx, .odt or text
@@ -52,6 +56,10 @@ pub struct Args {
     /// Show every skill found in a CV, not only the best 12
     #[arg(long)]
     all: bool,
+
+    /// The transaction code that came with a link for a wallet
+    #[arg(long, value_name = "PIN")]
+    pin: Option<String>,
 }
 
 fn address(text: &str) -> Result<String, String> {
@@ -64,6 +72,13 @@ impl Args {
         if let Some(code) = super::collect::code_in(&self.files) {
             return super::collect::run(&code, home, screen).await;
         }
+        if let Some(link) = wallet_link::link_in(&self.files) {
+            return Ok(conclude(
+                &wallet_link::collect(&link, self.pin, home, screen).await?,
+                self.all,
+                screen,
+            ));
+        }
         let options = Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all };
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {
@@ -75,14 +90,17 @@ impl Args {
         };
         let report = client(home).wallet().import_paths(self.files, options, &on_progress).await;
         bar.finish_and_clear();
-        let report = report?;
-        for passed_over in &report.passed_over {
-            screen.say(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
-        }
-        screen.show(&report.rows, || report.rows.iter().for_each(|row| print(row, self.all, screen)));
-        let worst = report.errors().map(|error| error.exit as u8).max();
-        Ok(worst.map_or(ExitCode::SUCCESS, ExitCode::from))
+        Ok(conclude(&report?, self.all, screen))
     }
+}
+
+fn conclude(report: &ImportReport, all: bool, screen: &Screen) -> ExitCode {
+    for passed_over in &report.passed_over {
+        screen.say(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
+    }
+    screen.show(&report.rows, || report.rows.iter().for_each(|row| print(row, all, screen)));
+    let worst = report.errors().map(|error| error.exit as u8).max();
+    worst.map_or(ExitCode::SUCCESS, ExitCode::from)
 }
 
 fn print(row: &ImportOutcome, all: bool, screen: &Screen) {

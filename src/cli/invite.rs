@@ -2,13 +2,12 @@
 
 use std::process::ExitCode;
 
-use qrcode::{QrCode, render::unicode::Dense1x2};
-
 use super::{Outcome, Screen, client};
 use crate::{
     api::{Error, Exit},
     home::Home,
     network::Audience,
+    qr,
 };
 
 /// Print an invitation to your network
@@ -25,10 +24,8 @@ pub struct Args {
 
 /// A QR code for a terminal.
 pub(super) fn qr_code(text: &str) -> Result<String, Error> {
-    let code = QrCode::new(text)
-        .map_err(|e| Error::new(Exit::Failed, format!("no QR code: {e}"), "send the line without --qr"))?;
-    // Terminals are dark more often than not: light modules are drawn.
-    Ok(code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build())
+    qr::terminal(text)
+        .ok_or_else(|| Error::new(Exit::Failed, "no QR code: data too long", "send the line without --qr"))
 }
 
 impl Args {

@@ -92,6 +92,10 @@ struct One {
     #[arg(long, conflicts_with = "to")]
     award_revoked: bool,
 
+    /// Require a PIN besides the link for wallets, which you hand over separately; needs `knack serve wallets`
+    #[arg(long, conflicts_with = "to")]
+    pin: bool,
+
     /// The language of the certificate and the e-mail [default: en]
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "to", value_parser = pickup::languages())]
     language: Option<PaperLanguage>,
@@ -274,6 +278,7 @@ impl One {
             format: self.format,
             algorithm: Some(self.alg),
             code_valid_for_ms: self.by,
+            pin: self.pin,
             ..Certificate::new(name, email, achievement)
         };
         let (client, out) = (client(home), self.out.unwrap_or_else(|| pickup::FOLDER.into()));

@@ -24,10 +24,15 @@ use crate::{
     },
     home::Home,
     network::Audience,
+    qr,
+    wallet_settings::Served,
 };
 
 /// The default folder for certificates and e-mails.
 pub(super) const FOLDER: &str = "certificates";
+
+/// What is said in place of [`PUBLISH`] of a list that nobody has to export.
+pub(super) const SERVED: &str = "the wallet server publishes this at once";
 
 /// See who has collected a certificate; resend or revoke a code
 ///
@@ -161,6 +166,7 @@ impl Args {
                         "it was collected without a status, so others cannot see this: the credential still verifies; \
                          ask its holder to delete it"
                     }
+                    Some(_) if row.in_wallet => SERVED,
                     Some(_) => PUBLISH,
                 });
             }
@@ -214,6 +220,11 @@ pub(super) async fn deliver(
     let [pickup] = &pickups;
     screen.show(&Delivered { pickup, out: out.display().to_string() }, || {
         pickup.code.iter().for_each(|code| data!("{code}"));
+        if let Some(wallet) = &pickup.wallet {
+            data!("{}", wallet.url);
+            qr::terminal(&wallet.url).iter().for_each(|code| screen.say(code));
+            wallet.pin.iter().for_each(|pin| data!("PIN {pin}"));
+        }
         let PickupRow { number, state, .. } = pickup.row;
         screen.say(&format!("pickup {number} is {}; its files are in {}", state.name(), out.display()));
     });
@@ -234,10 +245,17 @@ pub(super) fn name_those_without_email(pickups: &[Pickup], screen: &Screen) {
 /// Says which pickups lack a code or an address, and for whom the codes work.
 pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen) -> Result<(), Error> {
     name_those_without_email(pickups, screen);
-    for Pickup { row, .. } in pickups.iter().filter(|one| one.row.state.is_open() && one.code.is_none()) {
+    for Pickup { row, .. } in pickups.iter().filter(|one| one.row.state.is_open() && !one.is_collectable()) {
         let PickupRow { name, number, .. } = row;
         screen
             .say(&format!("{name} has no valid code: `knack issuer pickup resend {number}` makes a new one"));
+    }
+    let links = || pickups.iter().filter_map(|one| one.wallet.as_ref());
+    if links().next().is_some() && Served::running(client.home()?)?.is_none() {
+        screen.say("the links and QR codes work while `knack serve wallets` runs, which it does not now");
+    }
+    if links().any(|wallet| wallet.pin.is_some()) {
+        screen.say("hand over each PIN separately: it is on no certificate and in no e-mail");
     }
     if pickups.iter().any(|one| one.code.is_some()) {
         screen.say(match client.issuer().pickup_reach().await?.audience {

@@ -15,6 +15,7 @@ use knackmesh_protocol::{
 use super::{
     Outcome, Screen, client,
     source::read,
+    wallet_link::{self, Choice},
     writing::{folder, write_copy},
 };
 use crate::{
@@ -23,27 +24,46 @@ use crate::{
     home::Home,
 };
 
-/// Create a presentation of your credentials for a verifier
+/// Show your credentials to a verifier
 ///
-/// The presentation is bound to one verifier and its challenge, and signed with your DID. An SD-JWT discloses only
+/// With a verifier's link (OpenID4VP), this prints what would be shared, and sends it once you agree.
+///
+/// Without a link, the presentation is bound to one verifier and its challenge, and signed with your DID. An SD-JWT discloses only
 /// the claims requested by a DCQL query or by --skill. Nothing is sent: give the output to the verifier, with the
 /// status lists that --staple writes, so that it need not contact the issuer. `knack credential disclosures` lists
 /// past presentations.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
+  knack credential present 'https://employer.example/interactions/ID?iuv=1'
   knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --skill rust
   knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --dcql query.json --json
   knack credential present --challenge n-0S6_WzA2Mj --domain https://verifier.example --staple status
   knack credential present --challenge n-0S6_WzA2Mj --domain did:web:verifier.example --format vp-jwt")]
 pub struct Args {
+    /// The verifier's link, in single quotes: openid4vp://... or an interaction URL
+    #[arg(value_name = "LINK", conflicts_with_all = ["challenge", "domain", "dcql", "skill", "staple", "out", "format"])]
+    link: Option<String>,
+
+    /// Send the answer to the link without asking
+    #[arg(long, requires = "link")]
+    yes: bool,
+
+    /// Tell the link's verifier that you show nothing
+    #[arg(long, requires = "link", conflicts_with_all = ["yes", "credential"])]
+    decline: bool,
+
+    /// Answer the link only with this credential, by the beginning of its id; may be repeated
+    #[arg(long, value_name = "ID", requires = "link")]
+    credential: Vec<String>,
+
     /// The verifier's challenge, or nonce
-    #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
-    challenge: String,
+    #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new(), required_unless_present = "link")]
+    challenge: Option<String>,
 
     /// The audience that the verifier expects: a URL or a DID
-    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
-    domain: String,
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new(), required_unless_present = "link")]
+    domain: Option<String>,
 
     /// The verifier's request: a file with a DCQL query (OpenID4VP 1.0)
     #[arg(long, value_name = "FILE", conflicts_with_all = ["skill", "format"])]
@@ -84,6 +104,10 @@ enum Form {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if let Some(link) = &self.link {
+            let choice = Choice { yes: self.yes, decline: self.decline, only: self.credential };
+            return wallet_link::present(link, choice, home, screen).await;
+        }
         let format = match self.format {
             Form::EddsaJcs2022 => Format::Jcs,
             Form::EddsaRdfc2022 => Format::Rdfc,
@@ -94,8 +118,8 @@ impl Args {
         let order = ShowOrder {
             dcql,
             skills: self.skill,
-            challenge: self.challenge,
-            domain: self.domain,
+            challenge: self.challenge.unwrap_or_default(),
+            domain: self.domain.unwrap_or_default(),
             format,
             preview: false,
         };

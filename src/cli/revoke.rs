@@ -10,6 +10,7 @@ use crate::{
     api::{Error, Exit},
     client::issuer::{StatusChange, revocation::Selection},
     home::Home,
+    wallet_settings::WalletSettings,
 };
 
 /// Revoke credentials that this home issued, permanently
@@ -77,7 +78,7 @@ pub(super) async fn change(
     let client = client(home);
     let ids = client.issuer().select(&selection).await?;
     let is_one = names_one && ids.len() == 1;
-    let mut all = Vec::new();
+    let (mut all, wallets) = (Vec::new(), WalletSettings::load(home)?);
     for id in ids {
         match client.issuer().change_status(&id, (purpose.clone(), set), reason.as_deref()).await {
             Ok(change) => all.push(One::Changed(Box::new(change))),
@@ -87,14 +88,14 @@ pub(super) async fn change(
         }
     }
     match all.as_slice() {
-        [One::Changed(report)] if is_one => screen.show(report, || tell(&all, screen)),
-        _ => screen.show(&all, || tell(&all, screen)),
+        [One::Changed(report)] if is_one => screen.show(report, || tell(&all, wallets.as_ref(), screen)),
+        _ => screen.show(&all, || tell(&all, wallets.as_ref(), screen)),
     }
     let refused = all.iter().any(|one| matches!(one, One::Refused { .. }));
     Ok(if refused { ExitCode::from(Exit::Refused as u8) } else { ExitCode::SUCCESS })
 }
 
-fn tell(all: &[One], screen: &Screen) {
+fn tell(all: &[One], wallets: Option<&WalletSettings>, screen: &Screen) {
     let mut changed = 0;
     for one in all {
         match one {
@@ -125,6 +126,10 @@ fn tell(all: &[One], screen: &Screen) {
     lists.dedup();
     if all.len() > 1 {
         screen.say(&format!("{} changed", counted(changed, "credential")));
+    }
+    lists.retain(|list| !wallets.is_some_and(|server| server.serves_list(list)));
+    if lists.is_empty() {
+        return screen.say(super::pickup::SERVED);
     }
     let lists = lists.join(" and ");
     screen.say(&format!("publish the status list {lists} again, so that others learn of it"));

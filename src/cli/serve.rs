@@ -7,26 +7,29 @@ use std::{
 };
 
 use clap::Subcommand;
+use knackmesh_protocol::key::SigningKey;
 use serde::Serialize;
 
-use super::{Outcome, Screen, client, ending::Ending};
+use super::{Outcome, Screen, client, ending::Ending, https::WalletOptions};
 use crate::{
-    api::{Error, Exit},
+    api::{Error, Exit, method::encode},
     fetch::{FetchConfig, Fetcher},
     home::Home,
     http::{
         Keeper,
         vc_api::{self, ServeError},
+        wallets::{Scope, WalletServer},
     },
+    hub_settings::HttpsSettings,
     node::{Node, Running},
+    wallet_settings::{Served, WalletSettings},
 };
 
-/// Serve the VC-API to other programs
-///
-/// The server signs with this home's key for any client that reaches it: by default, only programs on this machine.
+/// Serve phone wallets, or the VC-API to other programs
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
+  knack node serve wallets --public-url https://wallets.school.example
   knack node serve vc-api
   knack node serve vc-api --listen 127.0.0.1:8443 --tls-self-signed")]
 pub struct Args {
@@ -36,10 +39,36 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum What {
+    Wallets(Wallets),
     VcApi(VcApi),
 }
 
+/// Let phone wallets collect your pickups and answer `knack ask`
+///
+/// Speaks OpenID4VCI 1.0, OpenID4VP 1.0 and VCALM, and publishes the status of what it issued. It issues only what
+/// waits for pickup. From its first start, certificates and e-mails carry a link and a QR code. Keep it running: others
+/// verify those credentials by its status lists. It runs with or without `knack up`.
+///
+/// The certificate comes from Let's Encrypt unless you choose otherwise, which accepts their terms. The options are
+/// saved in wallets.toml, so the next start needs none. If the URL is that of this home's hub, the hub serves it.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack node serve wallets --public-url https://wallets.school.example
+  knack node serve wallets --public-url https://wallets.school.example --behind-proxy
+  knack node serve wallets --public-url http://127.0.0.1:8080")]
+struct Wallets {
+    #[command(flatten)]
+    options: WalletOptions,
+
+    /// Serve nothing, and remove wallets.toml, so that new certificates carry no QR code
+    #[arg(long, conflicts_with_all = ["public_url", "contact", "certificate", "listen"])]
+    off: bool,
+}
+
 /// Issue and verify over HTTP: the VC-API
+///
+/// It signs with this home's key for any client that reaches it: by default, only programs on this machine.
 ///
 /// POST to /credentials/issue, /credentials/verify, /presentations/issue and /presentations/verify, each also below
 /// /jcs, /rdfc and /jwt, which choose the proof format, and /status, which adds a status that can be revoked. GET
@@ -85,9 +114,91 @@ struct Ready {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         match self.what {
+            What::Wallets(args) => args.run(home, screen).await,
             What::VcApi(args) => args.run(home, screen).await,
         }
     }
+}
+
+/// A wallet server that is set up.
+#[derive(Serialize)]
+struct WalletsReady {
+    url: String,
+    /// The issuer of Open Badges, and of SD-JWT VCs.
+    did: String,
+    sd_jwt_did: String,
+}
+
+impl Wallets {
+    async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if self.off {
+            if Served::running(home)?.is_some() {
+                return Err(Error::new(Exit::Failed, "the wallet server still runs", "stop it first"));
+            }
+            WalletSettings::remove(home)?;
+            screen.say("new certificates carry no QR code; what wallets collected cannot be verified without the server");
+            return Ok(ExitCode::SUCCESS);
+        }
+        let client = client(home);
+        let (settings, earlier) =
+            (client.issuer().plan_wallet_server(self.options.set_up())?, WalletSettings::load(home)?);
+        if let Some(earlier) = earlier.filter(|earlier| earlier.url != settings.url) {
+            screen.say(&format!(
+                "warning: earlier links, and the status of what wallets collected, stay at {}",
+                earlier.url
+            ));
+        }
+        if settings.https.is_none() && WalletSettings::trial_address(&settings.url).is_none() {
+            settings.save(home)?;
+            screen.say("this home's hub serves wallets from its next start: `knack down`, then `knack up`");
+            return tell_ready(home, &settings, screen).map(|()| ExitCode::SUCCESS);
+        }
+        announce(&settings, screen);
+        let mut ending = Ending::new()?;
+        let mut server = WalletServer::start(home, client, settings, Scope::All).await?;
+        server.settings.save(home)?;
+        tell_ready(home, &server.settings, screen)?;
+        screen.say(&format!("listening on {}, as {}", server.address(), server.settings.url));
+        tokio::select! {
+            () = ending.asked() => {}
+            () = server.maintain(|line| screen.say(line)) => {}
+        }
+        server.stop().await;
+        screen.say("stopped");
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Says what follows from the settings of a wallet server that is about to start.
+pub(super) fn announce(settings: &WalletSettings, screen: &Screen) {
+    screen.say(&match &settings.https {
+        None if settings.url.starts_with("http:") => {
+            "a trial: only programs on this machine reach it, and no phone".to_owned()
+        }
+        Some(https) if https.behind_proxy => {
+            format!(
+                "have your proxy pass {} to http://{} and add X-Forwarded-For",
+                settings.url, https.listen
+            )
+        }
+        Some(HttpsSettings { acme_directory: Some(directory), .. }) => {
+            format!("the certificate is ordered from {directory}, which accepts that authority's terms")
+        }
+        _ => return,
+    });
+}
+
+fn tell_ready(home: &Home, settings: &WalletSettings, screen: &Screen) -> Result<(), Error> {
+    let (root, named) = (home.keys()?.root, home.config()?.issuer.did.filter(|did| did.method() == "web"));
+    let [did, sd_jwt_did] = [root.did(), SigningKey::p256_beside(&root).did()]
+        .map(|own| named.clone().unwrap_or(own).to_string());
+    if did != sd_jwt_did {
+        screen.say(&format!("verifiers know you as {did} in Open Badges, and as {sd_jwt_did} in SD-JWT VCs"));
+    }
+    if screen.json {
+        data!("{}", encode(&WalletsReady { url: settings.url.clone(), did, sd_jwt_did })?);
+    }
+    Ok(())
 }
 
 impl VcApi {

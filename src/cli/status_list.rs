@@ -3,10 +3,13 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
-use knackmesh_protocol::{credential::Format, limits::STATUS_LIST_VALID_MS};
+use knackmesh_protocol::{
+    credential::{Format, token_status::MEDIA_TYPE},
+    limits::STATUS_LIST_VALID_MS,
+};
 
 use super::{Outcome, Screen, client, issue::formats, screen::table, source};
-use crate::{client::issuer::StatusExport, home::Home, verify::Question};
+use crate::{api::issuer::token_purpose, client::issuer::StatusExport, home::Home, verify::Question};
 
 /// How lists are signed.
 const LISTS: [Format; 3] = [Format::Jcs, Format::Rdfc, Format::VcJwt];
@@ -73,7 +76,10 @@ impl Args {
             }
             data!("{lines}");
             let kind = if format == Format::VcJwt { "application/vc+jwt" } else { "application/vc" };
-            screen.say(&format!("serve them as {kind}"));
+            let has_token = rows.iter().any(|row| row.purpose == token_purpose());
+            let tokens =
+                if has_token { format!(", and the token lists as {MEDIA_TYPE}") } else { String::new() };
+            screen.say(&format!("serve them as {kind}{tokens}"));
             let days = STATUS_LIST_VALID_MS / 86_400_000;
             screen.say(&format!("export them again within {days} days, and whenever a status changes"));
         });

@@ -8,6 +8,7 @@ pub(crate) mod did;
 pub(crate) mod evidence;
 mod folder;
 pub(crate) mod minting;
+pub(crate) mod openid4vci;
 pub(crate) mod papers;
 mod pickups;
 pub(crate) mod reissue;
@@ -42,6 +43,7 @@ pub use crate::{
         },
         report::{ExportedList, IssuedRow, Standing, StatusChange},
     },
+    api::openid4vci::WalletLinks,
     batch::{Fault, Template},
 };
 

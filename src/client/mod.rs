@@ -19,6 +19,7 @@ pub mod hub;
 pub mod inquiry;
 pub mod issuer;
 pub mod jobs;
+pub(crate) mod openid4vp;
 pub mod publication;
 pub mod search;
 pub mod team;
@@ -224,6 +225,13 @@ fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
         .with_code(Code::PEER_OUTDATED),
         other => Error::new(Exit::Refused, format!("the other node refused: {other:?}"), "ask its owner"),
     })
+}
+
+/// Secret random bytes.
+pub(crate) fn random<const N: usize>() -> Result<[u8; N], Error> {
+    let mut bytes = [0; N];
+    getrandom::fill(&mut bytes).map_err(crate::home::HomeError::Random)?;
+    Ok(bytes)
 }
 
 /// The node answered another kind of request.

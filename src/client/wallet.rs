@@ -4,6 +4,7 @@ mod circumstances;
 mod claims;
 pub(crate) mod draft;
 mod import;
+pub(crate) mod openid;
 pub(crate) mod profile;
 pub(crate) mod source;
 

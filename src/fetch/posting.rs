@@ -1,10 +1,13 @@
-//! One POST over the network, for those that the owner named: a log asks its cosigners, and a webhook is told what is new. Nothing is
-//! kept and no redirect followed.
+//! One request over the network, to those that the owner named: a log's cosigners, a webhook, and the issuer or verifier behind a
+//! link. Nothing is kept and no redirect followed.
 
-use std::{io::Read, time::Instant};
+use std::{
+    io::Read,
+    time::{Duration, Instant},
+};
 
 use knackmesh_protocol::limits::MESSAGE_BYTES_MAX;
-use ureq::http::Uri;
+use ureq::{RequestBuilder, http::Uri};
 
 use super::{FetchError, Fetcher, blocking, client::Client, error, url};
 
@@ -19,6 +22,16 @@ impl Fetcher {
         headers: Vec<(&'static str, String)>,
         body: Vec<u8>,
     ) -> Result<(u16, Vec<u8>), FetchError> {
+        self.exchange(url, headers, Some(body)).await
+    }
+
+    /// As [`Fetcher::post`]; without a body it is a GET.
+    pub(crate) async fn exchange(
+        &self,
+        url: &str,
+        headers: Vec<(&'static str, String)>,
+        body: Option<Vec<u8>>,
+    ) -> Result<(u16, Vec<u8>), FetchError> {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
         if self.shared.offline {
@@ -31,31 +44,44 @@ impl Fetcher {
         let shared = self.shared.clone();
         blocking(move || {
             let _permit = permit;
-            shared.client.post(&uri, &headers, &body)
+            shared.client.exchange(&uri, &headers, body.as_deref())
         })
         .await
     }
 }
 
 impl Client {
-    fn post(
+    fn exchange(
         &self,
         url: &Uri,
         headers: &[(&'static str, String)],
-        body: &[u8],
+        body: Option<&[u8]>,
     ) -> Result<(u16, Vec<u8>), FetchError> {
         let end = Instant::now() + self.timeout;
         let response = self.trying(|agent| {
             let left = end.saturating_duration_since(Instant::now());
-            let request = agent.post(url);
-            let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
-            request.config().timeout_global(Some(left)).build().send(body)
+            match body {
+                Some(body) => prepared(agent.post(url), headers, left).send(body),
+                None => prepared(agent.get(url), headers, left).call(),
+            }
         });
         let response = response.map_err(|e| self.failure(url, e))?;
         let status = response.status().as_u16();
         let mut bytes = Vec::new();
-        let mut answer = response.into_body().into_reader().take(MESSAGE_BYTES_MAX as u64);
+        let mut answer = response.into_body().into_reader().take(MESSAGE_BYTES_MAX as u64 + 1);
         answer.read_to_end(&mut bytes).map_err(|e| self.failure(url, e.into()))?;
+        if bytes.len() > MESSAGE_BYTES_MAX {
+            return Err(FetchError::TooLarge { url: url.to_string(), max: MESSAGE_BYTES_MAX });
+        }
         Ok((status, bytes))
     }
+}
+
+fn prepared<B>(
+    request: RequestBuilder<B>,
+    headers: &[(&'static str, String)],
+    time: Duration,
+) -> RequestBuilder<B> {
+    let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
+    request.config().timeout_global(Some(time)).build()
 }

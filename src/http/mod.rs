@@ -10,5 +10,6 @@ mod listener;
 pub mod page;
 mod public;
 pub mod vc_api;
+pub(crate) mod wallets;
 
 pub use self::keeper::Keeper;

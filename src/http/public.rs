@@ -1,5 +1,6 @@
 //! A server for the public internet: HTTPS with a certificate that stays current, or plain HTTP behind a proxy. It logs no addresses.
 
+pub(super) mod frame;
 mod renewal;
 
 use std::{
@@ -19,6 +20,7 @@ use axum::{
     middleware::map_response_with_state,
     response::Response,
 };
+use axum_server::tls_rustls::RustlsConfig;
 use knackmesh_protocol::limits::{
     HUB_HTTP_TIMEOUT_MS, PUBLIC_CONNECTIONS_MAX, PUBLIC_CONNECTIONS_PER_GROUP_MAX,
 };
@@ -47,7 +49,6 @@ const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 /// A public server that listens.
 pub(super) struct PublicServer {
     pub address: SocketAddr,
-    home: Home,
     serving: Serving,
     renewal: Renewal,
     turned_away: Arc<AtomicU64>,
@@ -64,11 +65,28 @@ impl PublicServer {
     ) -> Result<Self, Error> {
         let source = CertificateSource::of(https)?;
         let (renewal, tls) = Renewal::new(home, domain, contact, &source)?;
-        let listener = bind(https.listen).map_err(|e| cannot_listen(https.listen, &e))?;
-        let address = listener.local_addr().map_err(|e| cannot_listen(https.listen, &e))?;
+        Self::serve(https.listen, (renewal, tls), source == CertificateSource::Proxy, |_| Ok(router))
+    }
+
+    /// Serves plain HTTP, for a trial on loopback. `router` is told the address that was bound.
+    pub fn plain(
+        listen: SocketAddr,
+        router: impl FnOnce(SocketAddr) -> Result<Router, Error>,
+    ) -> Result<Self, Error> {
+        Self::serve(listen, (Renewal::Idle(None), None), false, router)
+    }
+
+    fn serve(
+        listen: SocketAddr,
+        (renewal, tls): (Renewal, Option<RustlsConfig>),
+        is_behind_proxy: bool,
+        router: impl FnOnce(SocketAddr) -> Result<Router, Error>,
+    ) -> Result<Self, Error> {
+        let listener = bind(listen).map_err(|e| cannot_listen(listen, &e))?;
+        let address = listener.local_addr().map_err(|e| cannot_listen(listen, &e))?;
         let turned_away = Arc::new(AtomicU64::new(0));
-        let router = router
-            .layer(Extension(BehindProxy(source == CertificateSource::Proxy)))
+        let router = router(address)?
+            .layer(Extension(BehindProxy(is_behind_proxy)))
             .layer(map_response_with_state(turned_away.clone(), finish));
         let capacity = Capacity {
             connections: PUBLIC_CONNECTIONS_MAX,
@@ -77,11 +95,11 @@ impl PublicServer {
             refused: turned_away.clone(),
         };
         let serving = Serving::with_capacity(listener, tls, router, capacity);
-        Ok(PublicServer { address, home: home.clone(), serving, renewal, turned_away })
+        Ok(PublicServer { address, serving, renewal, turned_away })
     }
 
-    /// Keeps the certificate current and [`SiteCondition`] up to date, and tells `say` what happens. Never ends.
-    pub async fn maintain(&mut self, say: impl Fn(&str)) {
+    /// Keeps the certificate current, and the [`SiteCondition`] of a hub's home up to date. Tells `say` what happens. Never ends.
+    pub async fn maintain(&mut self, hub: Option<&Home>, say: impl Fn(&str)) {
         let (mut condition, mut saved) = (SiteCondition::default(), None);
         let mut ticks = tokio::time::interval(REPORT_INTERVAL);
         loop {
@@ -92,14 +110,14 @@ impl PublicServer {
                         condition.certificate_error = None;
                     }
                     Err(reason) => {
-                        say(&format!("no new certificate: {reason}; see `knack doctor`"));
+                        say(&format!("no new certificate: {reason}{}", hub.map_or("", |_| "; see `knack doctor`")));
                         condition.certificate_error = Some(reason);
                     }
                 },
                 _ = ticks.tick() => condition.turned_away = self.turned_away.load(Ordering::Relaxed),
             }
-            if saved.as_ref() != Some(&condition) {
-                match condition.save(&self.home) {
+            if let Some(home) = hub.filter(|_| saved.as_ref() != Some(&condition)) {
+                match condition.save(home) {
                     Ok(()) => saved = Some(condition.clone()),
                     Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
                 }
@@ -132,12 +150,12 @@ fn bind(address: SocketAddr) -> io::Result<TcpListener> {
 fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
     let hint = match error.kind() {
         io::ErrorKind::PermissionDenied => {
-            "start it with the service file that `knack hub set-up` wrote, which may use ports below 1024"
+            "ports below 1024 need CAP_NET_BIND_SERVICE, which the service file of `knack hub set-up` grants"
         }
         io::ErrorKind::AddrInUse => {
-            "stop the server that has this port, or put the hub behind it: `knack hub set-up DOMAIN --behind-proxy`"
+            "stop the server that has this port, or add --behind-proxy to `knack hub set-up` or `knack serve wallets`"
         }
-        _ => "name another address: `knack hub set-up DOMAIN --listen ADDRESS:PORT`",
+        _ => "name another address with --listen in `knack hub set-up` or `knack serve wallets`",
     };
     Error::new(Exit::Failed, format!("the web server cannot listen on {address}: {error}"), hint)
 }

@@ -3,5 +3,6 @@
 pub(crate) mod collections;
 pub(crate) mod escrow;
 pub(crate) mod issuance;
+mod openid4vci;
 mod pickups;
 pub(crate) mod register;

@@ -12,6 +12,7 @@ pub(crate) mod knowledge;
 pub(crate) mod methods;
 pub(crate) mod names;
 pub(crate) mod open_home;
+mod openid4vp;
 pub(crate) mod place;
 pub(crate) mod publication;
 pub(crate) mod search;

@@ -3,5 +3,6 @@
 pub(crate) mod digests;
 pub(crate) mod export;
 pub(crate) mod import;
+mod openid;
 pub(crate) mod presentation;
 pub(crate) mod signing;

@@ -116,7 +116,8 @@ impl Store {
     /// Whether a retention period may have ended. Cheap enough to precede every command.
     pub(crate) fn is_sweep_due(&self, now: Timestamp) -> Result<bool, StoreError> {
         let sql = "select exists (select 1 from shortlist where until <= ?1),
-            exists (select 1 from inquiries) or exists (select 1 from settings where name = 'last_query')";
+            exists (select 1 from inquiries)
+            or exists (select 1 from settings where name in ('last_query', 'presentation_requests'))";
         let (has_expired, has_data): (bool, bool) = self.database.read(|c| {
             c.prepare_cached(sql)?.query_row([integer(now.unix_ms())], |row| Ok((row.get(0)?, row.get(1)?)))
         })?;

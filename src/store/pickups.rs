@@ -1,4 +1,4 @@
-//! Pickups: credentials that wait for their holder. A record names no transport, and holds no signed document.
+//! Pickups: credentials that wait for their holder. A record holds no signed document.
 
 use knackmesh_protocol::{
     credential::Format,
@@ -68,6 +68,24 @@ pub(crate) struct PickupRecord {
     pub expires: Timestamp,
     pub collected: Option<Collected>,
     pub revocation_reason: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pin: Option<Pin>,
+}
+
+/// A transaction code.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Pin {
+    pub digits: String,
+    /// How often a wrong one was given.
+    pub failures: u8,
+}
+
+/// How a wallet collected at the wallet server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Channel {
+    Openid4vci,
+    Exchange,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -76,6 +94,9 @@ pub(crate) struct Collected {
     pub holder: Did,
     /// The credential's `id`.
     pub credential: String,
+    /// `None` for a collection code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<Channel>,
 }
 
 /// Which pickups are listed. `None` matches all.

@@ -1,10 +1,14 @@
 //! Pickups: credentials that wait until somebody brings their collection code.
 
-use knackmesh_protocol::{credential::Format, key::Algorithm, skill::Level, time::Timestamp};
+use knackmesh_protocol::{
+    credential::Format, key::Algorithm, pickup::Handover, skill::Level, time::Timestamp,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, IssuedPage, Standing, method::methods, rfc3339, schemas};
+use crate::api::{
+    Code, Error, Exit, IssuedPage, Standing, method::methods, openid4vci::WalletLinks, rfc3339, schemas,
+};
 
 impl Code {
     /// The home has no pickup with that number.
@@ -94,6 +98,9 @@ pub struct Certificate {
     pub algorithm: Option<Algorithm>,
     /// How long the code is valid. Default: 30 days.
     pub code_valid_for_ms: Option<u64>,
+    /// Whether collecting needs a PIN besides the link. Needs a wallet server; such a pickup has no collection code.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pin: bool,
 }
 
 impl Certificate {
@@ -190,6 +197,9 @@ pub struct PickupRow {
     pub credential: Option<String>,
     /// How that credential stands. With `no_status`, others cannot learn of a revocation.
     pub standing: Option<Standing>,
+    /// Whether it was collected at the wallet server, which then publishes its status.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_wallet: bool,
 }
 
 /// A pickup with its code.
@@ -201,6 +211,9 @@ pub struct Pickup {
     pub row: PickupRow,
     /// The collection code, while it is valid. Whoever has it can collect.
     pub code: Option<String>,
+    /// The links for phone wallets, while they are valid, if the home has a wallet server.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub wallet: Option<WalletLinks>,
 }
 
 /// Which pickups are listed. The default lists the newest 256.
@@ -315,6 +328,31 @@ pub struct Collection {
 pub(crate) struct KeptCollection {
     pub collection: Collection,
     pub code: Option<String>,
+}
+
+/// Why an issuer hands nothing over.
+pub(crate) fn refusal_of(handover: &Handover) -> Error {
+    const ASK: &str = "ask the issuer for a new code";
+    let (code, message, hint) = match handover {
+        Handover::Unknown => (Code::COLLECTION_UNKNOWN, "the issuer does not know this code", ASK),
+        Handover::Expired => (Code::COLLECTION_EXPIRED, "this code has expired", ASK),
+        Handover::Replaced => (
+            Code::COLLECTION_REPLACED,
+            "this code was replaced",
+            "use the code in the issuer's latest e-mail",
+        ),
+        Handover::Revoked => (Code::COLLECTION_REVOKED, "this certificate was revoked", "ask the issuer why"),
+        Handover::Taken => (
+            Code::COLLECTION_TAKEN,
+            "this code was already used by another DID",
+            "if that was not you, tell the issuer",
+        ),
+        Handover::Restored => {
+            (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK)
+        }
+        _ => return Error::new(Exit::Network, "the issuer cannot sign right now", "try again later"),
+    };
+    Error::new(Exit::Refused, message, hint).with_code(code)
 }
 
 // `addresses` are those of the own node, for codes; without any, no code is returned.

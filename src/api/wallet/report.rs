@@ -53,6 +53,13 @@ pub struct SkillRow {
 }
 
 impl SkillRow {
+    /// The skills that a credential states.
+    pub(crate) fn of(credential: &Credential) -> Vec<SkillRow> {
+        let evidence = credential.tier() == Tier::Evidence;
+        let rows = credential.skills().into_iter();
+        rows.map(|one| SkillRow { skill: one.skill, label: one.name, level: one.level, evidence }).collect()
+    }
+
     /// The level to display: a licence has none.
     pub(crate) fn shown_level(&self) -> Option<Level> {
         self.level.filter(|_| !knackmesh_protocol::vocabulary::licence::is_exact(&self.skill))
@@ -79,15 +86,9 @@ impl CredentialRow {
 
     /// Reports a credential and its checks.
     pub fn new(credential: &Credential, checks: &Checks) -> Self {
-        let skill = |a: knackmesh_protocol::credential::Achieved| SkillRow {
-            skill: a.skill,
-            label: a.name,
-            level: a.level,
-            evidence: credential.tier() == Tier::Evidence,
-        };
         CredentialRow {
             checks: ChecksRow::new(credential, checks, Shown::File),
-            skills: credential.skills().into_iter().map(skill).collect(),
+            skills: SkillRow::of(credential),
             copy: None,
             valid_from: credential.valid_from(),
             valid_until: credential.valid_until(),

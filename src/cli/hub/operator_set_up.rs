@@ -1,11 +1,11 @@
 //! `knack hub set-up`.
 
-use std::{net::SocketAddr, path::PathBuf, process::ExitCode};
+use std::process::ExitCode;
 
 use super::operator::print_invitation;
 use crate::{
     api::hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
-    cli::{Outcome, Screen, client},
+    cli::{Outcome, Screen, client, https::HttpsOptions},
     home::Home,
     hub_settings::Audience,
     mail::MailSettings,
@@ -55,33 +55,8 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS", requires = "smtp")]
     mail_from: Option<String>,
 
-    /// Get the certificate from Let's Encrypt (the default; undoes the options below)
-    #[arg(long, group = "certificate")]
-    lets_encrypt: bool,
-
-    /// Get the certificate from another ACME authority, and accept its terms
-    #[arg(long, value_name = "URL", group = "certificate")]
-    acme_directory: Option<String>,
-
-    /// A PEM file with the authorities to trust for --acme-directory
-    #[arg(long, value_name = "FILE", requires = "acme_directory", conflicts_with_all = ["lets_encrypt", "cert", "behind_proxy"])]
-    acme_ca: Option<PathBuf>,
-
-    /// Use your own certificate chain (PEM); it is reloaded when it changes
-    #[arg(long, value_name = "FILE", group = "certificate", requires = "key")]
-    cert: Option<PathBuf>,
-
-    /// The private key of --cert (PEM)
-    #[arg(long, value_name = "FILE", requires = "cert", conflicts_with_all = ["lets_encrypt", "acme_directory", "behind_proxy"])]
-    key: Option<PathBuf>,
-
-    /// Serve plain HTTP on loopback for a reverse proxy, which must add X-Forwarded-For
-    #[arg(long, group = "certificate")]
-    behind_proxy: bool,
-
-    /// Where the web server listens [default: port 443 of every address; behind a proxy 127.0.0.1:8080]
-    #[arg(long, value_name = "ADDRESS:PORT")]
-    listen: Option<SocketAddr>,
+    #[command(flatten)]
+    https: HttpsOptions,
 
     /// The node's TCP and UDP port [default: 4001, or the port of an existing home]
     #[arg(long)]
@@ -103,12 +78,6 @@ impl Args {
     }
 
     fn options(self) -> SetUp {
-        let certificate = match (self.acme_directory, self.cert.zip(self.key)) {
-            (Some(directory), _) => Some(CertificateSource::Acme { directory, ca: self.acme_ca }),
-            (None, Some((cert, key))) => Some(CertificateSource::Files { cert, key }),
-            (None, None) if self.behind_proxy => Some(CertificateSource::Proxy),
-            (None, None) => self.lets_encrypt.then(CertificateSource::lets_encrypt),
-        };
         SetUp {
             domain: self.domain,
             contact: self.contact,
@@ -118,8 +87,8 @@ impl Args {
                 .then_some(Audience::Members)
                 .or(self.public.then_some(Audience::Network)),
             mail: self.smtp.zip(self.mail_from).map(|(url, from)| MailSettings::smtp(url, from)),
-            certificate,
-            listen: self.listen,
+            listen: self.https.listen,
+            certificate: self.https.certificate(),
             port: self.port,
             program: std::env::current_exe().ok(),
         }

@@ -93,6 +93,10 @@ pub struct Args {
     #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "pickup")]
     by: Option<u64>,
 
+    /// Require a PIN besides each link for wallets, and write them to pins.csv; needs `knack serve wallets`
+    #[arg(long, requires = "pickup")]
+    pin: bool,
+
     /// The language of the certificates and e-mails [default: en]
     #[arg(long, value_name = "LANGUAGE", value_parser = pickup::languages(), requires = "pickup")]
     language: Option<PaperLanguage>,
@@ -171,7 +175,10 @@ impl Args {
     async fn create_pickups(&self, roster: &Roster, home: &Home, screen: &Screen) -> Outcome {
         let (client, (rows, mut faults)) = (client(home), roster.certificates());
         let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
-        let rows = rows.into_iter().map(|one| Certificate { code_valid_for_ms: self.by, ..one }).collect();
+        let rows = rows
+            .into_iter()
+            .map(|one| Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one })
+            .collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {
             one.as_ref().err().map(|error| Fault::of_line(*line, format!("{error} ({})", error.hint)))

@@ -17,7 +17,7 @@ use crate::{
     certificates::{self, ServerCertificate},
     clock::now,
     home::{self, Home, HomeError, write_new},
-    hub_settings::{HubSettings, Members},
+    hub_settings::{HttpsSettings, HubSettings, Members},
     settings,
 };
 
@@ -135,14 +135,14 @@ impl Hubs<'_> {
 
 /// The domain and port by which the web site is reached.
 #[derive(Debug, PartialEq, Eq)]
-struct Origin {
-    domain: String,
+pub(in crate::client) struct Origin {
+    pub domain: String,
     port: u16,
 }
 
 impl Origin {
     /// Reads `DOMAIN[:PORT]`, also as a pasted `https://DOMAIN/`.
-    fn parse(text: &str) -> Result<Origin, Error> {
+    pub fn parse(text: &str) -> Result<Origin, Error> {
         let lower = text.trim().to_ascii_lowercase();
         let bare = lower.strip_prefix("https://").unwrap_or(&lower).trim_end_matches('/');
         let (domain, port) = match bare.split_once(':') {
@@ -169,7 +169,7 @@ impl Origin {
         }
     }
 
-    fn url(&self) -> String {
+    pub fn url(&self) -> String {
         match self.port {
             HTTPS_PORT => format!("https://{}", self.domain),
             port => format!("https://{}:{port}", self.domain),
@@ -219,26 +219,38 @@ fn plan(
         hub.mail = Some(mail.clone());
     }
 
-    let certificate = match (&options.certificate, &hub.https) {
+    let kept = hub.https.as_ref().map(|https| (https, hub.url == Some(origin.url())));
+    let (certificate, https) = plan_https(origin, options.certificate.as_ref(), options.listen, kept)?;
+    let listen = https.listen;
+    (hub.url, hub.https) = (Some(origin.url()), Some(https));
+    Ok((hub, certificate, listen))
+}
+
+/// The certificate source and the settings of a public server. `earlier` are its settings so far, and whether they were for this origin.
+pub(in crate::client) fn plan_https(
+    origin: &Origin,
+    certificate: Option<&CertificateSource>,
+    listen: Option<SocketAddr>,
+    earlier: Option<(&HttpsSettings, bool)>,
+) -> Result<(CertificateSource, HttpsSettings), Error> {
+    let certificate = match (certificate, earlier) {
         (Some(source), _) => source.clone(),
-        (None, Some(https)) => CertificateSource::of(https)?,
+        (None, Some((https, _))) => CertificateSource::of(https)?,
         (None, None) => CertificateSource::lets_encrypt(),
     };
     let certificate = check_files(certificate, &origin.domain)?;
     let is_proxy = certificate == CertificateSource::Proxy;
-    let is_same_origin = hub.url == Some(origin.url());
-    let kept =
-        hub.https.as_ref().filter(|https| https.behind_proxy == is_proxy && (is_proxy || is_same_origin));
+    let kept = earlier
+        .filter(|(https, is_same_origin)| https.behind_proxy == is_proxy && (is_proxy || *is_same_origin));
     let listen =
-        options.listen.or(kept.map(|https| https.listen)).unwrap_or(match (is_proxy, origin.is_local()) {
+        listen.or(kept.map(|(https, _)| https.listen)).unwrap_or(match (is_proxy, origin.is_local()) {
             (true, _) => BEHIND_PROXY,
             (false, true) => SocketAddr::from((Ipv4Addr::LOCALHOST, origin.port)),
             (false, false) => SocketAddr::from((Ipv6Addr::UNSPECIFIED, origin.port)),
         });
     let https = certificate.settings(listen);
     CertificateSource::of(&https).map_err(|e| usage(e.message, "correct --listen or --acme-directory"))?;
-    (hub.url, hub.https) = (Some(origin.url()), Some(https));
-    Ok((hub, certificate, listen))
+    Ok((certificate, https))
 }
 
 /// Reads the files of a source, and makes their paths absolute, since the service starts in another folder.
@@ -261,7 +273,7 @@ fn check_files(source: CertificateSource, domain: &str) -> Result<CertificateSou
     })
 }
 
-fn is_mail_address(text: &str) -> bool {
+pub(in crate::client) fn is_mail_address(text: &str) -> bool {
     let is_part = |part: &str| {
         !part.is_empty() && !part.contains(|c: char| !c.is_ascii_graphic() || "@,:<>?".contains(c))
     };

@@ -18,6 +18,7 @@ use crate::{
         Code, Error, Exit, ImportOrder, Request,
         issuer::pickup::{
             Collection, CollectionState, KeptCollection, ListCollections, SetCollection, SignClaim,
+            refusal_of,
         },
     },
     client::{Client, Connection, mismatch, wallet::Wallet},
@@ -169,7 +170,10 @@ impl Wallet<'_> {
         let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
         let claim: Collect =
             wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
-        let text = issued(self.client.extension(code.node(), code.addresses(), &claim).await?)?;
+        let text = match self.client.extension(code.node(), code.addresses(), &claim).await? {
+            Handover::Issued(text) => text,
+            refused => return Err(refusal_of(&refused)),
+        };
         let own = claim.0.body().holder.did();
         let credential =
             Credential::parse(&text).ok().filter(|credential| credential.subject() == Some(&own));
@@ -185,29 +189,4 @@ impl Wallet<'_> {
         let kept = Some(KeptCollection { collection: collection.clone(), code });
         self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
     }
-}
-
-fn issued(handover: Handover) -> Result<String, Error> {
-    const ASK: &str = "ask the issuer for a new code";
-    let (code, message, hint) = match handover {
-        Handover::Issued(text) => return Ok(text),
-        Handover::Unknown => (Code::COLLECTION_UNKNOWN, "the issuer does not know this code", ASK),
-        Handover::Expired => (Code::COLLECTION_EXPIRED, "this code has expired", ASK),
-        Handover::Replaced => (
-            Code::COLLECTION_REPLACED,
-            "this code was replaced",
-            "use the code in the issuer's latest e-mail",
-        ),
-        Handover::Revoked => (Code::COLLECTION_REVOKED, "this certificate was revoked", "ask the issuer why"),
-        Handover::Taken => (
-            Code::COLLECTION_TAKEN,
-            "this code was already used by another DID",
-            "if that was not you, tell the issuer",
-        ),
-        Handover::Restored => {
-            (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK)
-        }
-        _ => return Err(Error::new(Exit::Network, "the issuer cannot sign right now", "try again later")),
-    };
-    Err(Error::new(Exit::Refused, message, hint).with_code(code))
 }

@@ -12,6 +12,7 @@ use crate::{
         Error, Exit,
         inquiry::details::OrganisationProfile,
         issuer::pickup::{Pickup, PickupRow},
+        openid4vci::WalletLinks,
     },
     batch::people::is_email,
     client::{
@@ -19,10 +20,13 @@ use crate::{
         writing::write_copy,
     },
     home::private_dir,
+    qr,
 };
 
 /// The name of the table for mail merge.
 pub(crate) const MAIL_MERGE: &str = "mail-merge.csv";
+/// The name of the table of transaction codes.
+pub(crate) const PINS: &str = "pins.csv";
 
 /// The language of certificates and e-mails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -100,19 +104,29 @@ impl Papers {
                 .map(|end| line(&format!("{} {}", self.say("Valid until", "Gültig bis"), self.day(end)))),
         );
         html += "</div>\n";
+        if !pickup.is_collectable() {
+            return html + "</div>\n";
+        }
+        html += "<div class=\"certificate-code\">\n";
+        if let Some(wallet) = &pickup.wallet {
+            html.extend(qr::svg(&wallet.url));
+            html += &line(self.say(
+                "Scan this QR code to add the certificate to a wallet on your phone.",
+                "Scannen Sie diesen QR-Code, um das Zertifikat in eine Wallet auf Ihrem Handy zu übernehmen.",
+            ));
+            html += &format!("<p><code>{}</code></p>\n", escaped(&wallet.url));
+            html.extend(self.about_pin(wallet).map(line));
+        }
         if let Some(code) = &pickup.code {
             let digits: Vec<char> = code.trim_start_matches(PREFIX).chars().collect();
             let groups: Vec<String> = digits.chunks(6).map(|group| group.iter().collect()).collect();
-            html += "<div class=\"certificate-code\">\n";
             html += &line(self.say(
                 "To collect the digital certificate, enter this code in Knack.",
                 "Um das digitale Zertifikat abzuholen, geben Sie diesen Code in Knack ein.",
             ));
             html += &format!("<p><code>{PREFIX} {}</code></p>\n", escaped(&groups.join(" ")));
-            html += &line(&self.terms(row));
-            html += "</div>\n";
         }
-        html + "</div>\n"
+        html + &line(&self.terms(row)) + "</div>\n</div>\n"
     }
 
     /// An unsent e-mail (`.eml`) with the code, and the certificate attached.
@@ -121,28 +135,21 @@ impl Papers {
     /// When the pickup has no valid code, or no address.
     pub fn email(&self, pickup: &Pickup) -> Result<String, Error> {
         let PickupRow { number, name, email, achievement, issuer_name, .. } = &pickup.row;
-        let code = pickup.mailed_code().ok_or_else(|| {
-            Error::new(
-                Exit::Refused,
-                format!("pickup {number} has no valid code or no e-mail address"),
-                "see `knack issuer pickup list`",
-            )
-        })?;
-        let terms = self.terms(&pickup.row);
+        if !pickup.is_mailed() {
+            let message = format!("pickup {number} has no valid code or no e-mail address");
+            return Err(Error::new(Exit::Refused, message, "see `knack issuer pickup list`"));
+        }
+        let (ways, terms) = (self.ways(pickup), self.terms(&pickup.row));
         let text = match self.language {
             PaperLanguage::English => format!(
                 "Dear {name},\n\nCongratulations! Your certificate \"{achievement}\" is attached.\n\n\
                  You can also collect it as a digital certificate, which employers can verify:\n\n\
-                 1. Open Knack and choose \"Find work\".\n\
-                 2. Paste this code as your invitation, or under \"Collect a certificate\" in My profile.\n\n\
-                 {code}\n\n{terms}\n\nKind regards\n{issuer_name}\n"
+                 {ways}{terms}\n\nKind regards\n{issuer_name}\n"
             ),
             PaperLanguage::German => format!(
                 "Guten Tag {name},\n\nherzlichen Glückwunsch! Ihr Zertifikat „{achievement}“ finden Sie im Anhang.\n\n\
                  Sie können es auch als digitales Zertifikat abholen, das Arbeitgeber prüfen können:\n\n\
-                 1. Öffnen Sie Knack und wählen Sie „Arbeit finden“.\n\
-                 2. Fügen Sie diesen Code als Einladung ein, oder in Ihrem Profil unter „Zertifikat abholen“.\n\n\
-                 {code}\n\n{terms}\n\nMit freundlichen Grüßen\n{issuer_name}\n"
+                 {ways}{terms}\n\nMit freundlichen Grüßen\n{issuer_name}\n"
             ),
         };
         let subject = format!("{}: {achievement}", self.say("Your certificate", "Ihr Zertifikat"));
@@ -162,36 +169,85 @@ impl Papers {
         message.write_to_string().map_err(failed)
     }
 
-    /// A CSV table of the pickups that have a valid code and an address. No cell can become a formula.
+    /// The paragraphs of an e-mail that say how to collect.
+    fn ways(&self, pickup: &Pickup) -> String {
+        let mut paragraphs = Vec::new();
+        if let Some(code) = &pickup.code {
+            paragraphs.push(self.say(
+                "1. Open Knack and choose \"Find work\".\n\
+                 2. Paste this code as your invitation, or under \"Collect a certificate\" in My profile.",
+                "1. Öffnen Sie Knack und wählen Sie „Arbeit finden“.\n\
+                 2. Fügen Sie diesen Code als Einladung ein, oder in Ihrem Profil unter „Zertifikat abholen“.",
+            ));
+            paragraphs.push(code);
+        }
+        if let Some(wallet) = &pickup.wallet {
+            paragraphs.push(self.say(
+                "For a wallet on your phone, open this link there:",
+                "Für eine Wallet auf Ihrem Handy öffnen Sie dort diesen Link:",
+            ));
+            paragraphs.push(&wallet.url);
+            paragraphs.extend(self.about_pin(wallet));
+        }
+        paragraphs.into_iter().flat_map(|paragraph| [paragraph, "\n\n"]).collect()
+    }
+
+    fn about_pin(&self, wallet: &WalletLinks) -> Option<&'static str> {
+        wallet.pin.as_ref().map(|_| {
+            self.say(
+                "You also need the PIN that you get separately.",
+                "Sie brauchen außerdem die PIN, die Sie getrennt erhalten.",
+            )
+        })
+    }
+
+    /// A CSV table of the pickups that can be collected and have an address. No cell can become a formula.
     ///
     /// # Errors
     /// When it cannot be made.
     pub fn mail_merge(&self, pickups: &[Pickup]) -> Result<String, Error> {
-        // The byte order mark tells spreadsheets that this is UTF-8.
-        let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
-        writer
-            .write_record(["name", "email", "certificate", "issuer", "code", "code_expires"])
-            .map_err(failed)?;
-        for pickup in pickups {
-            let (row, Some(code)) = (&pickup.row, pickup.mailed_code()) else { continue };
-            let expires = self.day(row.code_expires);
-            let cells = [&row.name, &row.email, &row.achievement, &row.issuer_name, code, &expires];
-            writer.write_record(cells.map(|cell| plain(cell).into_owned())).map_err(failed)?;
+        let mut heads = vec!["name", "email", "certificate", "issuer", "code", "code_expires"];
+        heads.extend(pickups.iter().any(|pickup| pickup.wallet.is_some()).then_some("wallet_link"));
+        let rows = pickups.iter().filter(|pickup| pickup.is_mailed()).map(|Pickup { row, code, wallet }| {
+            let mut cells =
+                [&row.name, &row.email, &row.achievement, &row.issuer_name].map(String::clone).to_vec();
+            cells.extend([code.clone().unwrap_or_default(), self.day(row.code_expires)]);
+            cells.extend(wallet.as_ref().map(|wallet| wallet.url.clone()));
+            cells
+        });
+        table(&heads, rows)
+    }
+
+    /// The tables of a class by name: that for mail merge, and the PINs if there are any, which no e-mail holds.
+    pub(crate) fn tables(&self, pickups: &[Pickup]) -> Result<Vec<(String, String)>, Error> {
+        let mut tables = vec![(MAIL_MERGE.to_owned(), self.mail_merge(pickups)?)];
+        let row = |Pickup { row, wallet, .. }: &Pickup| {
+            Some(vec![
+                row.name.clone(),
+                row.email.clone(),
+                row.achievement.clone(),
+                wallet.as_ref()?.pin.clone()?,
+            ])
+        };
+        let pins: Vec<Vec<String>> = pickups.iter().filter_map(row).collect();
+        if !pins.is_empty() {
+            tables
+                .push((PINS.to_owned(), table(&["name", "email", "certificate", "pin"], pins.into_iter())?));
         }
-        String::from_utf8(writer.into_inner().map_err(failed)?).map_err(failed)
+        Ok(tables)
     }
 
     /// A recipient's files by name: the certificate, and the e-mail if there is a code to send.
     pub(crate) fn files(&self, pickup: &Pickup) -> Result<Vec<(String, String)>, Error> {
         let stem = stem(&pickup.row);
         let mut files = vec![(format!("{stem}.html"), self.certificate(pickup))];
-        if pickup.mailed_code().is_some() {
+        if pickup.is_mailed() {
             files.push((format!("{stem}.eml"), self.email(pickup)?));
         }
         Ok(files)
     }
 
-    /// Writes every recipient's files into a private folder, and the table if asked.
+    /// Writes every recipient's files into a private folder, and the tables if asked.
     pub(crate) fn write(&self, dir: &Path, pickups: &[Pickup], with_table: bool) -> Result<(), Error> {
         private_dir(dir)?;
         for pickup in pickups {
@@ -200,7 +256,9 @@ impl Papers {
             }
         }
         if with_table {
-            write_copy(&dir.join(MAIL_MERGE), self.mail_merge(pickups)?.as_bytes())?;
+            for (name, text) in self.tables(pickups)? {
+                write_copy(&dir.join(name), text.as_bytes())?;
+            }
         }
         Ok(())
     }
@@ -234,10 +292,25 @@ impl Papers {
 }
 
 impl Pickup {
-    /// The code, if it is valid and there is an address to send it to.
-    pub(crate) fn mailed_code(&self) -> Option<&String> {
-        self.code.as_ref().filter(|_| !self.row.email.is_empty())
+    /// Whether it has a valid code or link.
+    pub(crate) fn is_collectable(&self) -> bool {
+        self.code.is_some() || self.wallet.is_some()
     }
+
+    /// Whether there is an address to send that to.
+    pub(crate) fn is_mailed(&self) -> bool {
+        self.is_collectable() && !self.row.email.is_empty()
+    }
+}
+
+fn table(heads: &[&str], rows: impl Iterator<Item = Vec<String>>) -> Result<String, Error> {
+    // The byte order mark tells spreadsheets that this is UTF-8.
+    let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
+    writer.write_record(heads).map_err(failed)?;
+    for cells in rows {
+        writer.write_record(cells.iter().map(|cell| plain(cell).into_owned())).map_err(failed)?;
+    }
+    String::from_utf8(writer.into_inner().map_err(failed)?).map_err(failed)
 }
 
 /// `mail_builder` puts encoded words inside quotation marks, which RFC 2047 forbids, so names are encoded here.

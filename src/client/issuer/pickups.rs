@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX;
 
-use super::{Issuer, SkipReason, awards::register::Register, badge::awarded};
+use super::{Issuer, SkipReason, WalletLinks, awards::register::Register, badge::awarded};
 use crate::{
     api::{
         Code, Error, Exit, IssuedPage, Registered, Standing,
@@ -15,6 +15,7 @@ use crate::{
         },
     },
     client::{admin::InviteReport, mismatch},
+    wallet_settings::WalletSettings,
 };
 
 /// Certificates that were checked. Next: [`Issuer::create_pickups`].
@@ -88,10 +89,10 @@ impl Issuer<'_> {
     /// Creates the pickups of a plan, and returns a result for each certificate. Repeating it creates no second one.
     ///
     /// # Errors
-    /// The first fault of the plan, or [`Code::PICKUP_NO_ADDRESS`] unless the node runs; then nothing is created.
+    /// The first fault of the plan, or [`Code::PICKUP_NO_ADDRESS`] unless the node runs or the home has a wallet server; then nothing is created.
     pub async fn create_pickups(&self, plan: &PickupPlan) -> Result<Vec<Prepared>, Error> {
         let mut all = plan.checked.iter().cloned().collect::<Result<Vec<_>, _>>()?;
-        let addresses = self.pickup_reach().await?.addresses;
+        let addresses = self.code_addresses().await?;
         let is_due = |at: &usize| matches!(all[*at].verdict, Verdict::New | Verdict::Existing);
         let due: Vec<usize> = (0..all.len()).filter(is_due).collect();
         for some in due.chunks(ISSUE_AT_ONCE_MAX) {
@@ -143,7 +144,7 @@ impl Issuer<'_> {
         email: Option<String>,
         valid_for_ms: Option<u64>,
     ) -> Result<Pickup, Error> {
-        let addresses = self.pickup_reach().await?.addresses;
+        let addresses = self.code_addresses().await?;
         self.client.call(&ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await
     }
 
@@ -160,6 +161,13 @@ impl Issuer<'_> {
         let mut found =
             self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
         Ok(found.pop().ok_or_else(mismatch)?.row)
+    }
+
+    /// The links of a waiting pickup, if the home has a wallet server.
+    pub(crate) async fn wallet_links(&self, number: u64) -> Result<Option<WalletLinks>, Error> {
+        let mut found =
+            self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
+        Ok(found.pop().ok_or_else(mismatch)?.wallet)
     }
 
     /// Every pickup that matches, oldest first.
@@ -179,7 +187,7 @@ impl Issuer<'_> {
 
     pub(crate) async fn with_codes(&self, rows: &[PickupRow]) -> Result<Vec<Pickup>, Error> {
         let addresses = match rows.iter().any(|row| row.state == PickupState::Waiting) {
-            true => self.pickup_reach().await?.addresses,
+            true => self.code_addresses().await?,
             false => Vec::new(),
         };
         let mut pickups = Vec::new();
@@ -202,6 +210,20 @@ impl Issuer<'_> {
         most: usize,
     ) -> Result<IssuedPage, Error> {
         self.client.call(&ListIssuedDirectly { text: text.to_owned(), before, most }).await
+    }
+
+    /// The addresses that codes name. Without a node there are no codes, which a home with a wallet server can do without.
+    async fn code_addresses(&self) -> Result<Vec<String>, Error> {
+        match self.pickup_reach().await {
+            Ok(reach) => Ok(reach.addresses),
+            Err(e)
+                if e.code == Code::PICKUP_NO_ADDRESS
+                    && WalletSettings::load(self.client.home()?)?.is_some() =>
+            {
+                Ok(Vec::new())
+            }
+            Err(e) => Err(e),
+        }
     }
 
     /// The addresses that codes name, and for whom they work.

@@ -122,7 +122,8 @@ impl Issuer<'_> {
     pub(crate) async fn export_status_list(&self, name: &str) -> Result<String, Error> {
         let text = self.status_list(name.to_owned(), Format::Jcs).await?;
         let list = document(&text).unwrap_or_default();
-        self.record_export(list["id"].as_str().ok_or_else(mismatch)?, &text, None).await?;
+        let url = list["id"].as_str().or(list["sub"].as_str()).ok_or_else(mismatch)?;
+        self.record_export(url, &text, None).await?;
         Ok(text)
     }
 
@@ -167,7 +168,7 @@ impl Issuer<'_> {
         let mut lists = self.status_lists(format, Vec::new()).await?;
         let exported = self.client.call_if_known(&ExportedLists::default()).await?;
         let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
-        for list in &lists {
+        for list in lists.iter().filter(|list| !list.is_token()) {
             let mut copies = Vec::new();
             for place in from {
                 copies.extend(published_at(place, &list.name, self.client, ask).await?);
@@ -261,13 +262,18 @@ fn document(text: &str) -> Option<Value> {
 /// What a published text says, held against the list as it is here.
 fn judge(own: &str, published: &str, now: Timestamp) -> Health {
     let (Some(own), Some(there)) = (document(own), document(published)) else { return Health::Missing };
-    let bits = |list: &Value| list["credentialSubject"]["encodedList"].as_str().map(str::to_owned);
+    let bits = |list: &Value| {
+        list["credentialSubject"]["encodedList"]
+            .as_str()
+            .or(list["status_list"]["lst"].as_str())
+            .map(str::to_owned)
+    };
     let Some(found) = bits(&there) else { return Health::Missing };
     if Some(found) != bits(&own) {
         return Health::Behind;
     }
     let until = there["validUntil"].as_str().and_then(|until| until.parse::<Timestamp>().ok());
-    match until {
+    match until.or_else(|| Some(Timestamp::from_unix_ms(there["exp"].as_u64()?.checked_mul(1000)?))) {
         Some(until) if until.since_ms(now) < SOON_MS => Health::Ending(until),
         until => Health::Good(until),
     }

@@ -1,50 +1,11 @@
-//! What all public pages of a hub share: language, header, footer and style.
+//! The header and the footer of a hub's public pages.
 
-use std::convert::Infallible;
-
-use axum::{
-    extract::FromRequestParts,
-    http::{header, request::Parts},
-    response::{Html, IntoResponse, Response},
-};
-use maud::{DOCTYPE, Markup, html};
+use axum::response::Response;
+use maud::{Markup, html};
 
 use super::State;
-use crate::hub_settings::HubSettings;
-
-/// The reader's language, by `Accept-Language`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Language {
-    English,
-    German,
-}
-
-impl Language {
-    pub(super) fn pick<T>(self, english: T, german: T) -> T {
-        match self {
-            Language::English => english,
-            Language::German => german,
-        }
-    }
-
-    fn of_range(range: &str) -> Option<Language> {
-        match range.trim().split(['-', ';']).next()?.to_ascii_lowercase().as_str() {
-            "en" => Some(Language::English),
-            "de" => Some(Language::German),
-            _ => None,
-        }
-    }
-}
-
-impl<S: Sync> FromRequestParts<S> for Language {
-    type Rejection = Infallible;
-
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        let accepted = parts.headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-        // Browsers name the preferred language first.
-        Ok(accepted.unwrap_or_default().split(',').find_map(Language::of_range).unwrap_or(Language::English))
-    }
-}
+pub(super) use crate::http::public::frame::{Language, stylesheet};
+use crate::{http::public::frame::document, hub_settings::HubSettings};
 
 /// What the hub is called.
 pub(super) fn name(settings: &HubSettings) -> &str {
@@ -54,35 +15,11 @@ pub(super) fn name(settings: &HubSettings) -> &str {
 /// A whole page, with `title` as its heading.
 pub(super) fn page(state: &State, language: Language, title: &str, body: Markup) -> Response {
     let settings = &*state.settings;
-    let document = html! {
-        (DOCTYPE)
-        html lang=(language.pick("en", "de")) {
-            head {
-                meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1";
-                title { (title) " – " (name(settings)) }
-                link rel="stylesheet" href="/style.css";
-            }
-            body {
-                header { a href="/" { (name(settings)) } }
-                main {
-                    h1 { (title) }
-                    (body)
-                }
-                footer {
-                    a href="/privacy" { (language.pick("Privacy notice", "Datenschutzhinweise")) }
-                    @if !settings.contact.is_empty() {
-                        span { (language.pick("Contact: ", "Kontakt: ")) (settings.contact) }
-                    }
-                }
-            }
+    let footer = html! {
+        a href="/privacy" { (language.pick("Privacy notice", "Datenschutzhinweise")) }
+        @if !settings.contact.is_empty() {
+            span { (language.pick("Contact: ", "Kontakt: ")) (settings.contact) }
         }
     };
-    ([(header::VARY, "Accept-Language")], Html(document.into_string())).into_response()
-}
-
-pub(super) async fn stylesheet() -> Response {
-    let headers =
-        [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=3600")];
-    (headers, include_str!("style.css")).into_response()
+    document(language, name(settings), title, [html! { a href="/" { (name(settings)) } }, body, footer])
 }

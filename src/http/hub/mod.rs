@@ -14,7 +14,7 @@ use axum::{
 use knackmesh_protocol::limits::HUB_HTTP_BUFFERED_BYTES_MAX;
 use tokio::sync::Semaphore;
 
-use super::public::PublicServer;
+use super::{public::PublicServer, wallets};
 use crate::{
     api::{
         Error, Exit,
@@ -23,6 +23,7 @@ use crate::{
     client::Client,
     home::Home,
     hub_settings::HubSettings,
+    wallet_settings::Served,
 };
 
 /// What every route has.
@@ -36,7 +37,14 @@ struct State {
 }
 
 /// The web site of a home, which has one if its `hub.toml` has `[https]`.
-pub(crate) struct HubSite(Option<PublicServer>);
+pub(crate) struct HubSite(Option<Running>);
+
+struct Running {
+    server: PublicServer,
+    home: Home,
+    /// Held if the site is the home's wallet server too.
+    _wallets: Option<Served>,
+}
 
 impl HubSite {
     /// Starts to serve. `client` asks the running node.
@@ -47,21 +55,23 @@ impl HubSite {
             Error::new(Exit::Usage, "hub.toml has [https] but no `url`", "run `knack hub set-up DOMAIN`")
         })?;
         let buffer = Arc::new(Semaphore::new(HUB_HTTP_BUFFERED_BYTES_MAX));
-        let state = State { client, settings: settings.clone(), buffer };
-        PublicServer::start(home, domain, &settings.contact, https, router(state)).map(Some).map(HubSite)
+        let (wallets, served) = wallets::of_hub(home, &client, settings.url.as_deref())?.unwrap_or_default();
+        let router = router(State { client, settings: settings.clone(), buffer }).merge(wallets);
+        let server = PublicServer::start(home, domain, &settings.contact, https, router)?;
+        Ok(HubSite(Some(Running { server, home: home.clone(), _wallets: served })))
     }
 
     /// Keeps the certificate current, and tells `say` what happens. Never ends.
     pub async fn maintain(&mut self, say: impl Fn(&str)) {
-        let Some(server) = &mut self.0 else { return pending().await };
+        let Some(Running { server, home, .. }) = &mut self.0 else { return pending().await };
         say(&format!("the hub's web server listens on {}", server.address));
-        server.maintain(say).await;
+        server.maintain(Some(home), say).await;
     }
 
     /// Lets the requests that are being answered end.
     pub async fn stop(&mut self) {
-        if let Some(server) = self.0.take() {
-            server.stop().await;
+        if let Some(running) = self.0.take() {
+            running.server.stop().await;
         }
     }
 }

@@ -33,11 +33,18 @@ pub(super) fn is_from_here(method: &Method, headers: &HeaderMap) -> bool {
 
 /// Whether the browser was let in.
 pub(super) fn is_known(headers: &HeaderMap, door: &Door) -> bool {
+    session(headers, door).is_some()
+}
+
+/// The secret by which it was.
+pub(super) fn session<'h>(headers: &'h HeaderMap, door: &Door) -> Option<&'h str> {
     let name = door.cookie();
     let cookies = headers.get_all(header::COOKIE).iter().filter_map(|cookies| cookies.to_str().ok());
     let mut pairs =
         cookies.flat_map(|cookies| cookies.split(';')).filter_map(|pair| pair.trim().split_once('='));
-    pairs.any(|(found, secret)| found == name && door.until(For::Session, secret, now()).is_some())
+    pairs
+        .find(|(found, secret)| *found == name && door.until(For::Session, secret, now()).is_some())
+        .map(|(_, secret)| secret)
 }
 
 /// Says what browsers may do with an answer.

@@ -33,6 +33,7 @@ mod site;
 mod suggesting;
 pub mod tokens;
 mod tools;
+mod wallets;
 #[cfg(test)]
 mod wording;
 mod words;

@@ -35,10 +35,11 @@ use crate::{
     api::{Code, Error, Exit},
     clock::now,
     http::guard::{Hosts, seal},
+    openid::link::digest,
 };
 
 /// Screens on which somebody is about to type the name of a skill.
-const NAMING: [&str; 6] = ["/find", "/hire", "/start", "/award", "/grow", "/announce"];
+const NAMING: [&str; 7] = ["/find", "/hire", "/start", "/award", "/grow", "/announce", "/wallet-check"];
 
 /// A request of the owner.
 pub(super) struct Visit {
@@ -46,6 +47,8 @@ pub(super) struct Visit {
     pub language: Language,
     /// The query of a GET, or the form of a POST.
     pub sent: Sent,
+    /// Tells one signed-in browser from another.
+    pub session: String,
     path: String,
 }
 
@@ -90,6 +93,7 @@ pub(super) fn router(site: Site) -> Router {
         .merge(super::jobs::screens())
         .merge(super::hiring::screens())
         .merge(super::issuer::screens())
+        .merge(super::wallets::screens())
         .merge(super::tools::screens())
         .merge(super::admin::screens())
         .merge(super::sample::screens())
@@ -174,15 +178,22 @@ pub(super) async fn respond(
 
 async fn visit(site: Site, language: Language, request: Request) -> Result<Visit, Error> {
     let path = request.uri().path().to_owned();
+    let session = guard::session(request.headers(), &site.0.door).map(digest).unwrap_or_default();
     if request.method() == Method::POST {
-        return Ok(Visit { site, language, sent: Sent::read(request).await?, path });
+        return Ok(Visit { site, language, sent: Sent::read(request).await?, session, path });
     }
     if NAMING.contains(&path.as_str()) {
         // Reading all names takes a while.
         let site = site.clone();
         tokio::task::spawn_blocking(move || site.vocabulary().skills().len());
     }
-    Ok(Visit { site, language, sent: Sent::of(request.uri().query().unwrap_or_default().as_bytes())?, path })
+    Ok(Visit {
+        site,
+        language,
+        sent: Sent::of(request.uri().query().unwrap_or_default().as_bytes())?,
+        session,
+        path,
+    })
 }
 
 async fn framed(site: &Site, language: Language, here: Option<String>, outcome: Outcome) -> Response {

@@ -95,6 +95,7 @@ impl OpenHome {
         self.store.schedule_sweep(Timestamp::EPOCH)?;
         let mut erasure = Erasure { at, ..Erasure::default() };
         let mut next = kept_until(at, 1);
+        next = self.erase_ended_asks(at)?.map_or(next, |end| end.min(next));
         for (number, thread) in self.store.inquiries.all(true)? {
             match self.store.inquiries.retention_end(number, &thread)? {
                 Some(end) if end <= at => {

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
         Credential, Format, IssuanceError, Signer, issuing, logged,
         open_badge::{AlignedSkill, Issuance, nonce_once},
         status::{Purpose, StatusEntry},
+        token_status::Reference,
     },
     key::{Algorithm, Did, SecretKey, SigningKey},
     limits::{ISSUE_AT_ONCE_MAX, ISSUED_ID_BYTES_MAX, STATUS_URL_BYTES_MAX},
@@ -22,7 +23,7 @@ use serde_json::{Map, Value, json};
 
 use super::register::{PURPOSES, name_of};
 use crate::{
-    api::{Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder},
+    api::{Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder, issuer::token_purpose},
     clock::now,
     home::{HomeError, IssuerSettings},
     service::{Answer, OpenHome, random_id},
@@ -61,7 +62,18 @@ impl OpenHome {
 
     /// Signs an achievement credential and keeps its record, which the caller makes durable.
     pub(super) fn issue_one(&mut self, order: &IssueOrder, dry: bool) -> Result<Issued, Error> {
-        let settings = self.home.config()?.issuer;
+        self.issue_listed_at(order, dry, None)
+    }
+
+    /// The same, with its status lists below `status_url` instead of the configured URL.
+    pub(super) fn issue_listed_at(
+        &mut self,
+        order: &IssueOrder,
+        dry: bool,
+        status_url: Option<String>,
+    ) -> Result<Issued, Error> {
+        let mut settings = self.home.config()?.issuer;
+        settings.status_url = status_url.or(settings.status_url);
         let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
         let terms = self.terms(&settings, algorithm, order.format, order.status)?;
         let mut issuance = self.issuance(order, &settings, &terms)?;
@@ -78,7 +90,15 @@ impl OpenHome {
                 logged::name(&mut document, log.as_ref());
                 issuing::sign(document, terms.format, &terms.signer, terms.at)
             }
-            None => issuance.sign_naming(log.as_ref(), &terms.signer, terms.format, terms.at),
+            None => {
+                let status = terms.place.as_ref().map(|(place, page)| {
+                    Reference::new(
+                        format!("{}/{}", page.base, name_of(&token_purpose(), place.page, page)),
+                        place.index,
+                    )
+                });
+                issuance.sign_listed(log.as_ref(), status.as_ref(), &terms.signer, terms.format, terms.at)
+            }
         };
         let credential = credential.map_err(refusal)?;
         let id = id_of(&credential);
@@ -252,7 +272,10 @@ impl OpenHome {
             registered: registered.clone(),
         };
         self.store.issued.put(&record, terms.place.as_ref().map(|(_, page)| page))?;
-        Ok(())
+        match record.place {
+            Some(place) if terms.format == Format::SdJwt => self.note_token_list(place.page),
+            _ => Ok(()),
+        }
     }
 
     /// An `id` is that of one credential, as far as it can be revoked: otherwise it could not be said which.

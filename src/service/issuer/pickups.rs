@@ -24,7 +24,7 @@ use crate::{
     batch::{flaw, is_same_achievement, people::is_email},
     clock::now,
     service::{OpenHome, random_id},
-    store::pickups::{Collected, PickupQuery, PickupRecord, Stage},
+    store::pickups::{Channel, Collected, PickupQuery, PickupRecord, Stage},
 };
 
 const ROWS_MAX: u64 = 256;
@@ -38,7 +38,13 @@ impl OpenHome {
         check_count(&params.certificates)?;
         let check = |certificate| {
             let (verdict, record, is_known) = self.judge_pickup(certificate, params.award_revoked)?;
-            Ok((Prepared { verdict, pickup: self.pickup_of(record, &[])? }, is_known))
+            Ok((
+                Prepared {
+                    verdict,
+                    pickup: Pickup { row: self.pickup_row(record)?, code: None, wallet: None },
+                },
+                is_known,
+            ))
         };
         Ok(params.certificates.into_iter().map(check).collect())
     }
@@ -133,6 +139,7 @@ impl OpenHome {
             expires: code_expiry(certificate.code_valid_for_ms, certificate.valid_until)?,
             collected: None,
             revocation_reason: None,
+            pin: certificate.pin.then(|| self.new_pin()).transpose()?,
         };
         self.issue_one(&order(&record, self.identity.root.did()), true)?;
         Ok(record)
@@ -205,6 +212,7 @@ impl OpenHome {
         }
         record.expires = code_expiry(params.code_valid_for_ms, record.valid_until)?;
         (record.stage, record.secret) = (Stage::Waiting, Secret::new(random_id()?));
+        record.pin = record.pin.map(|_| self.new_pin()).transpose()?;
         self.store.pickups().put(&mut record)?;
         self.pickup_of(record, &params.addresses)
     }
@@ -230,25 +238,47 @@ impl OpenHome {
 
     /// Issues the credential behind a secret to a DID whose control the transport has checked. The caller commits.
     pub(crate) fn hand_over(&mut self, secret: &Secret, holder: Did) -> Result<Handover, Error> {
-        let Some(mut record) = self.store.pickups().of_secret(secret)? else { return Ok(Handover::Unknown) };
-        let is_anothers = record.collected.as_ref().is_some_and(|collected| collected.holder != holder);
-        match self.pickup_row(record.clone())?.state {
-            PickupState::Revoked => return Ok(Handover::Revoked),
-            _ if record.secret.id() != secret.id() => return Ok(Handover::Replaced),
-            PickupState::Expired => return Ok(Handover::Expired),
-            PickupState::Restored => return Ok(Handover::Restored),
-            PickupState::Collected if is_anothers => return Ok(Handover::Taken),
-            PickupState::Collected | PickupState::Waiting => {}
+        let record = match self.pickup_behind(secret)? {
+            // Its link holds the same secret, and a collection code would get around the PIN.
+            Ok(record) if record.pin.is_some() => return Ok(Handover::Unknown),
+            Ok(record) => record,
+            Err(refusal) => return Ok(refusal),
+        };
+        match &record.collected {
+            Some(collected) if collected.holder != holder => Ok(Handover::Taken),
+            Some(collected) => {
+                let text = self.store.issued.get(&collected.credential)?.and_then(|issued| issued.text);
+                Ok(text.map_or(Handover::Unknown, Handover::Issued))
+            }
+            None => self.issue_pickup(record, holder, None).map(Handover::Issued),
         }
-        if let Some(collected) = &record.collected {
-            let text = self.store.issued.get(&collected.credential)?.and_then(|issued| issued.text);
-            return Ok(text.map_or(Handover::Unknown, Handover::Issued));
-        }
-        let issued = self.issue_one(&order(&record, holder.clone()), false)?;
+    }
+
+    /// The waiting or collected pickup of a secret, or why the secret is void.
+    pub(super) fn pickup_behind(&self, secret: &Secret) -> Result<Result<PickupRecord, Handover>, Error> {
+        let Some(record) = self.store.pickups().of_secret(secret)? else { return Ok(Err(Handover::Unknown)) };
+        Ok(match self.pickup_row(record.clone())?.state {
+            PickupState::Revoked => Err(Handover::Revoked),
+            _ if record.secret.id() != secret.id() => Err(Handover::Replaced),
+            PickupState::Expired => Err(Handover::Expired),
+            PickupState::Restored => Err(Handover::Restored),
+            PickupState::Collected | PickupState::Waiting => Ok(record),
+        })
+    }
+
+    /// Issues a waiting pickup. `wallet` says how it goes to a wallet, and below which URL its status is published then.
+    pub(super) fn issue_pickup(
+        &mut self,
+        mut record: PickupRecord,
+        holder: Did,
+        wallet: Option<(Channel, String)>,
+    ) -> Result<String, Error> {
+        let (channel, status_url) = wallet.unzip();
+        let issued = self.issue_listed_at(&order(&record, holder.clone()), false, status_url)?;
         record.stage = Stage::Collected;
-        record.collected = Some(Collected { at: now(), holder, credential: issued.id });
+        record.collected = Some(Collected { at: now(), holder, credential: issued.id, channel });
         self.store.pickups().put(&mut record)?;
-        Ok(Handover::Issued(issued.text))
+        Ok(issued.text)
     }
 
     /// Whether a pickup that can still be collected is to get a status.
@@ -274,15 +304,17 @@ impl OpenHome {
     }
 
     fn pickup_of(&self, record: PickupRecord, addresses: &[String]) -> Result<Pickup, Error> {
-        let (secret, row) = (record.secret, self.pickup_row(record)?);
-        if row.state != PickupState::Waiting || addresses.is_empty() {
-            return Ok(Pickup { row, code: None });
+        let (secret, has_pin, wallet) = (record.secret, record.pin.is_some(), self.wallet_links(&record)?);
+        let row = self.pickup_row(record)?;
+        let wallet = wallet.filter(|_| row.state == PickupState::Waiting);
+        if row.state != PickupState::Waiting || addresses.is_empty() || has_pin {
+            return Ok(Pickup { row, code: None, wallet });
         }
         let code = CollectionCode::new(self.identity.node.public(), addresses, secret).ok_or_else(|| {
             Error::new(Exit::Failed, "the node's addresses do not fit into a code", "see `knack doctor`")
                 .with_code(Code::PICKUP_NO_ADDRESS)
         })?;
-        Ok(Pickup { row, code: Some(code.to_string()) })
+        Ok(Pickup { row, code: Some(code.to_string()), wallet })
     }
 
     fn pickup_row(&self, record: PickupRecord) -> Result<PickupRow, Error> {
@@ -313,6 +345,7 @@ impl OpenHome {
             code_expires: record.expires,
             collected: collected.as_ref().map(|one| one.at),
             holder: collected.as_ref().map(|one| one.holder.to_string()),
+            in_wallet: collected.as_ref().is_some_and(|one| one.channel.is_some()),
             credential: collected.map(|one| one.credential),
             standing,
         })

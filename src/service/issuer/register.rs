@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         bitstring::Bitstring,
         issuing, logged,
         status::{Publication, Purpose, StatusList},
+        token_status,
     },
     did::{Document, Documents, method_of, web},
     key::{Algorithm, Did},
@@ -26,7 +27,8 @@ use super::issuance::{is_p256_key, random_number, refusal};
 use crate::{
     api::{
         Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
-        StatusRow, issuer::pickup::ListIssuedDirectly,
+        StatusRow,
+        issuer::{pickup::ListIssuedDirectly, token_purpose},
     },
     clock::now,
     service::{Answer, OpenHome},
@@ -35,6 +37,9 @@ use crate::{
 
 /// What a credential with a status can be: each has a list of its own.
 pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspension];
+
+/// The setting that names the pages with an SD-JWT VC, whose Token Status Lists are exported.
+const TOKEN_PAGES: &str = "status_token_pages";
 
 impl OpenHome {
     pub(crate) fn issued(&self, from: u64) -> Answer {
@@ -120,7 +125,7 @@ impl OpenHome {
     }
 
     pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Answer {
-        for (number, page, purpose) in self.status_lists()? {
+        for (number, page, purpose) in self.lists_of_every_kind(|_| true)? {
             if name_of(&purpose, number, &page) == name {
                 let list = self.sign_list(number, &page, &purpose, format)?;
                 return match list.outdated {
@@ -146,7 +151,8 @@ impl OpenHome {
     /// Every status list. What is published now is read before.
     pub(crate) fn all_status_lists(&mut self, format: Format, published: &[PublishedList]) -> Answer {
         self.catch_up(published)?;
-        let lists = self.status_lists()?.into_iter();
+        let token_pages: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
+        let lists = self.lists_of_every_kind(|number| token_pages.contains(&number))?.into_iter();
         let rows = lists.map(|(number, page, purpose)| self.sign_list(number, &page, &purpose, format));
         Ok(Reply::StatusLists(rows.collect::<Result<_, _>>()?))
     }
@@ -161,9 +167,29 @@ impl OpenHome {
         Ok(urls)
     }
 
+    pub(super) fn note_token_list(&self, page: u32) -> Result<(), Error> {
+        let mut pages: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
+        if pages.insert(page) {
+            self.store.set(TOKEN_PAGES, &pages)?;
+        }
+        Ok(())
+    }
+
+    /// The bitstring lists.
     fn status_lists(&self) -> Result<Vec<(u32, Page, Purpose)>, Error> {
-        let pages = self.store.issued.pages()?.into_iter();
-        Ok(pages.flat_map(|(number, page)| PURPOSES.map(|purpose| (number, page.clone(), purpose))).collect())
+        self.lists_of_every_kind(|_| false)
+    }
+
+    /// The bitstring lists, and the Token Status List of each page whose number is chosen.
+    fn lists_of_every_kind(
+        &self,
+        has_token: impl Fn(u32) -> bool,
+    ) -> Result<Vec<(u32, Page, Purpose)>, Error> {
+        let of_page = |(number, page): (u32, Page)| {
+            let purposes = PURPOSES.into_iter().chain(has_token(number).then(token_purpose));
+            purposes.map(move |purpose| (number, page.clone(), purpose))
+        };
+        Ok(self.store.issued.pages()?.into_iter().flat_map(of_page).collect())
     }
 
     /// The list as it is now, signed by the issuer of the credentials in it. An outdated one is not signed.
@@ -176,12 +202,23 @@ impl OpenHome {
     ) -> Result<StatusListRow, Error> {
         let settings = self.home.config()?.issuer;
         let issued = &mut self.store.issued;
-        let (marked, credentials) = (issued.marked(purpose, number)?, issued.given(number)?);
+        let is_token = *purpose == token_purpose();
+        let (marked, suspended) = match is_token {
+            true => {
+                (issued.marked(&Purpose::Revocation, number)?, issued.marked(&Purpose::Suspension, number)?)
+            }
+            false => (issued.marked(purpose, number)?, Vec::new()),
+        };
+        let credentials = issued.given(number)?;
         let outdated = issued.outdated()?.contains(&number);
         let (name, at) = (name_of(purpose, number, page), now());
         let url = format!("{}/{name}", page.base);
         let text = if outdated {
             String::new()
+        } else if is_token {
+            let signer = self.signer(&settings, Some(&page.issuer), page.algorithm)?;
+            token_status::sign(&url, &marked, &suspended, &signer, at)
+                .ok_or_else(|| damaged("a status is outside its list"))?
         } else {
             let mut bits = Bitstring::new(STATUS_ENTRIES_MIN, 1).map_err(damaged)?;
             for index in &marked {
@@ -201,7 +238,7 @@ impl OpenHome {
             logged::name(&mut document, self.named_log()?.as_ref());
             issuing::sign(document, format, &signer, at).map_err(refusal)?.text().to_owned()
         };
-        let set = marked.len() as u64;
+        let set = marked.iter().chain(&suspended).collect::<BTreeSet<_>>().len() as u64;
         Ok(StatusListRow { name, url, purpose: purpose.clone(), credentials, set, text, outdated })
     }
 

@@ -75,7 +75,7 @@ impl OpenHome {
         check_authentic(&checks, can_be_asked, &order.name)?;
         let mut copy = None;
         match credential.subject() {
-            Some(subject) if *subject == self.identity.root.did() => {}
+            Some(subject) if *subject == self.identity.root.did() || self.is_alias(subject) => {}
             Some(subject) => match self.single_use_index(subject)? {
                 Some(index) => copy = Some(KeptCopy { index, used: None }),
                 None => return Err(self.of_another(&order.name, subject.as_str())),

@@ -32,20 +32,11 @@ impl OpenHome {
     pub(crate) async fn show(&mut self, order: &ShowOrder) -> Answer {
         // What is about another could not be shown as one's own.
         let own: Vec<Credential> = self.own()?.into_iter().map(|(_, credential)| credential).collect();
-        self.recall(&own).await?;
-        let (mut held, mut ended) = (Vec::<&Credential>::new(), Vec::new());
-        for credential in &own {
-            match ended_by(&credential.verify(&self.verifier())) {
-                Some(why) => ended.push((credential, why)),
-                None => held.push(credential),
-            }
-        }
+        let (held, left_out) = self.presentable(&own).await?;
         let showing = match &order.dcql {
             Some(query) => self.answer_query(query, &held, order),
             None => self.show_skills(&held, order),
         };
-        let left_out = |(credential, why): &(&Credential, String)| format!("{}: {why}", credential.title());
-        let left_out: Vec<String> = ended.iter().map(left_out).collect();
         let showing = showing.map_err(|refusal| match left_out.is_empty() {
             true => refusal,
             false => {
@@ -69,6 +60,22 @@ impl OpenHome {
         let rows = rows.collect::<Result<_, StoreError>>()?;
         self.record_shown(Some(order.domain.clone()), shown.into_iter().collect())?;
         Ok(Reply::Shown { rows, left_out })
+    }
+
+    /// Those that a verifier could accept, and the others with the reason.
+    pub(super) async fn presentable<'c>(
+        &mut self,
+        own: &'c [Credential],
+    ) -> Result<(Vec<&'c Credential>, Vec<String>), Error> {
+        self.recall(own).await?;
+        let (mut held, mut left_out) = (Vec::new(), Vec::new());
+        for credential in own {
+            match ended_by(&credential.verify(&self.verifier())) {
+                Some(why) => left_out.push(format!("{}: {why}", credential.title())),
+                None => held.push(credential),
+            }
+        }
+        Ok((held, left_out))
     }
 
     /// Makes durable that the holder has credentials shown to a verifier.

@@ -120,6 +120,7 @@ pub(super) fn show(form: &Form, found: Option<(Markup, bool)>) -> Outcome {
             p.actions { button.main-action[!has_main_action] { (language.say("find-search")) } }
         }
         (found)
+        p.small { a href="/wallet-check" { (language.say("wallet-check")) } }
     };
     Screen::with_form(title, "/find", form, body)
 }

@@ -17,6 +17,7 @@ use super::{
 use crate::{
     api::{Error, Exit, IssuedRow, Standing},
     client::issuer::status_lists::Health,
+    wallet_settings::WalletSettings,
 };
 
 const ROWS_A_PAGE: usize = 50;
@@ -62,16 +63,20 @@ pub(super) async fn lists(
     check: &Markup,
 ) -> Result<Markup, Error> {
     let lists = site.client().issuer().status_lists(Format::Jcs, Vec::new()).await?;
+    let wallets = WalletSettings::load(site.home())?;
+    let is_exported = |url: &str| !wallets.as_ref().is_some_and(|server| server.serves_list(url));
+    let lists: Vec<_> =
+        lists.iter().enumerate().filter(|(_, list)| list.outdated || is_exported(&list.url)).collect();
     Ok(html! {
         @if !lists.is_empty() {
             section.status-lists {
                 h2 { (language.say("lists")) }
                 p { (language.say("lists-why")) }
                 ul.panel.ruled-list {
-                    @for (at, list) in lists.iter().enumerate() {
+                    @for &(at, list) in &lists {
                         li {
                             div.row-head {
-                                h3 { (language.say(if list.purpose == Purpose::Suspension { "lists-hold" } else { "lists-cancelled" })) }
+                                h3 { (language.say(match list.purpose { Purpose::Revocation => "lists-cancelled", Purpose::Suspension => "lists-hold", Purpose::Other(_) => "lists-token" })) }
                                 span.small.soft { (language.with("lists-set", [("set", list.set.into()), ("all", list.credentials.into())])) }
                             }
                             p { (language.say("lists-where")) " " code { (list.url) } }

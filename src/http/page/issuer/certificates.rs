@@ -24,6 +24,7 @@ use crate::{
     },
     client::issuer::{Certificate, PickupRow},
     clock::now,
+    wallet_settings::WalletSettings,
 };
 
 pub(super) const PLACE: &str = "/certificates";
@@ -114,6 +115,7 @@ pub(super) fn iso_day(at: Timestamp) -> String {
 
 async fn draw(site: &Site, form: &Form) -> Outcome {
     let language = form.language;
+    let has_wallet_server = WalletSettings::load(site.home())?.is_some();
     let is_unnamed = site.client().inquiry().organisation().await?.is_none();
     let levels = (1..=5_u8).filter_map(|number| Level::try_from(number).ok());
     let levels = levels.map(|level| (level.get().to_string(), parts::level(language, level)));
@@ -147,6 +149,12 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                         (form.field("valid", "award-valid").options(validity))
                     }
                     (form.field("class", "certs-class").hint("certs-class-hint"))
+                    @if has_wallet_server {
+                        (form.field("pin", "wallet-issue-pins").options([
+                            (String::new(), language.say("wallet-issue-link")),
+                            ("yes".to_owned(), language.say("wallet-issue-link-and-pin")),
+                        ]))
+                    }
                 }
             }
             fieldset {
@@ -241,6 +249,7 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
         level: if skills.is_empty() { Some(Level::MIN) } else { level },
         skills: skills.into_iter().map(|picked| picked.id.to_string()).collect(),
         awarded,
+        pin: !form.sent.get("pin").is_empty(),
         ..Certificate::default()
     }
 }

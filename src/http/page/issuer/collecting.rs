@@ -2,10 +2,11 @@
 
 use std::sync::{Mutex, PoisonError};
 
+use knackmesh_protocol::pickup::has_code;
 use maud::{Markup, html};
 
 use super::{
-    super::frame,
+    super::{frame, wallets::links},
     form::Form,
     parts::Names,
     site::{Answer, Outcome, Screen, Site},
@@ -14,11 +15,12 @@ use super::{
 use crate::{
     api::Error,
     client::{issuer::CollectionState, wallet::source::Fetching},
+    openid::link::Link,
 };
 
 const PLACE: &str = "/profile";
 
-pub(super) async fn show(site: &Site, form: Form) -> Outcome {
+pub(crate) async fn show(site: &Site, form: Form) -> Outcome {
     let language = form.language;
     let title = language.say("collect-title");
     let body = html! {
@@ -34,8 +36,16 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     Screen::with_form(title, PLACE, &form, body)
 }
 
+/// Whether a text holds a link for a wallet and no collection code, which joins the school's network too.
+pub(crate) fn is_for_wallets(text: &str) -> bool {
+    Link::is_in(text) && !has_code(text)
+}
+
 /// Collects with the code in a text. A refusal returns the form with that text.
 pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outcome {
+    if is_for_wallets(text) {
+        return links::open(site, language, text).await;
+    }
     match site.client().wallet().collect(text).await {
         Ok(collection) => Ok(Answer::Go(format!("/collect/{}", collection.id))),
         Err(error) => {

@@ -67,7 +67,7 @@ pub(super) async fn certificate(site: &Site, language: Language, number: u64) ->
 }
 
 pub(super) async fn email(site: &Site, language: Language, number: u64) -> Outcome {
-    let pickup = one(site, language, number).await?.filter(|pickup| pickup.mailed_code().is_some());
+    let pickup = one(site, language, number).await?.filter(Pickup::is_mailed);
     let Some(pickup) = pickup else { return Ok(Answer::Nothing) };
     let text = papers(site, language).await?.email(&pickup)?;
     Ok(Answer::File("message/rfc822", format!("{}.eml", stem(&pickup.row)), text.into_bytes()))
@@ -91,7 +91,7 @@ pub(super) async fn archive(site: &Site, language: Language, asked: &Sent) -> Ou
     let packed = site.work(move |site| {
         let pickups: Vec<Pickup> =
             pickups.into_iter().rev().map(|one| translated(site, language, one)).collect();
-        let mut files = vec![(MAIL_MERGE.to_owned(), papers.mail_merge(&pickups)?)];
+        let mut files = papers.tables(&pickups)?;
         for pickup in &pickups {
             files.extend(papers.files(pickup)?);
         }

@@ -16,7 +16,9 @@ use super::{
 use crate::{
     api::{Code, Error, Standing},
     client::issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
+    http::page::wallets::scannable,
     network::Audience,
+    wallet_settings::{Served, WalletSettings},
 };
 
 pub(super) const PLACE: &str = "/recipients";
@@ -143,7 +145,7 @@ async fn class(
                 @if has_emails { a href={ "/recipients/mail-merge.csv?class=" (number) } download { (language.say("certs-csv")) } }
                 a href={ "/certificates/new?class=" (number) } { (language.say("certs-add-people")) }
             }
-            @if let Some(reach) = reach { (reach) }
+            @if let Some(reach) = reach { (reach) (wallet_server(site, language)?) }
         }
         @if print_only.total > 0 {
             div.note.care {
@@ -163,6 +165,12 @@ async fn class(
             }
         }
     })
+}
+
+/// Warns if there are links for wallets, and nothing answers them.
+fn wallet_server(site: &Site, language: Language) -> Result<Markup, Error> {
+    let is_stopped = WalletSettings::load(site.home())?.is_some() && Served::running(site.home())?.is_none();
+    Ok(html! { @if is_stopped { p.note.care { (language.say("wallet-issue-stopped")) } } })
 }
 
 /// For whom codes work.
@@ -255,7 +263,9 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
     }
     let (is_waiting, is_revoked) = (row.state == PickupState::Waiting, row.state == PickupState::Revoked);
     let has_email = !row.email.is_empty();
+    let wallet = if is_waiting { site.client().issuer().wallet_links(number).await? } else { None };
     let consequence = match (is_revoked, row.standing) {
+        _ if row.in_wallet => "wallet-revoke",
         (false, None) => "certs-revoke-code",
         (false, Some(Standing::NoStatus)) => "certs-revoke-unseen",
         (false, Some(_)) => "certs-revoke-listed",
@@ -276,7 +286,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
             @if row.state == PickupState::Restored { p.note.care { (language.say("certs-restored-why")) } }
             @if is_revoked {
                 p.note.care { (language.say(consequence)) }
-                @if row.standing == Some(Standing::Revoked) {
+                @if row.standing == Some(Standing::Revoked) && !row.in_wallet {
                     p.actions { a.button.main-action href={ "/revocation?back=" (here) } { (language.say("revocation-publish")) } }
                 }
             } @else {
@@ -285,6 +295,15 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
                     a.button.main-action[is_waiting && !has_email] href={ (here) "/print" } { (language.say("certs-print")) }
                     a href={ (here) "/certificate.html" } download { (language.say("certs-download")) }
                 }
+            }
+        }
+        @if let Some(wallet) = &wallet {
+            section.panel {
+                h2 { (language.say("wallet-issue")) }
+                p { (language.say("wallet-issue-how")) }
+                (scannable(language, &wallet.url, &wallet.url))
+                @if let Some(pin) = &wallet.pin { p { b { (language.with("wallet-issue-pin", [("pin", pin.as_str().into())])) } } }
+                (wallet_server(site, language)?)
             }
         }
         @if row.state.is_open() {

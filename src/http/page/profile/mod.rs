@@ -5,11 +5,11 @@ pub(super) mod changes;
 mod editor;
 mod levels;
 pub(super) mod memory;
-mod overview;
+pub(super) mod overview;
 mod review;
 mod seen_by;
 mod steps;
-mod upload;
+pub(super) mod upload;
 pub(super) mod visibility;
 
 use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};

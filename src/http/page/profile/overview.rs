@@ -154,7 +154,7 @@ fn certificate(
 }
 
 /// A certificate's skills with their levels.
-pub(super) fn skills(site: &Site, language: Language, rows: &[SkillRow]) -> Markup {
+pub(crate) fn skills(site: &Site, language: Language, rows: &[SkillRow]) -> Markup {
     html! {
         @if !rows.is_empty() {
             ul.skills {

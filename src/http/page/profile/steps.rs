@@ -60,6 +60,9 @@ pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() {
         return invitation(site, &form).await;
     }
+    if collecting::is_for_wallets(&text) {
+        return collecting::collect(site, form.language, &text).await;
+    }
     let failure = if pickup::has_code(&text) {
         match site.client().wallet().collect(&text).await {
             Ok(collection) => collection.error.filter(|_| collection.state == CollectionState::Refused),

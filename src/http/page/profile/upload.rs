@@ -163,7 +163,7 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
     draw(form, &results, !received.needs_email() && draft.is_none() && !has_new)
 }
 
-fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {
+pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {
     let labels = Labels::new(site, language);
     match outcome {
         ImportOutcome::Imported(imported) => {

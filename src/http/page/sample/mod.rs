@@ -104,7 +104,7 @@ pub(super) async fn confined(State(site): State<Site>, request: Request, next: N
         return next.run(request).await;
     }
     match request.uri().path() {
-        "/join" | "/start" | "/restore" | "/settings/hubs" => {
+        "/join" | "/start" | "/restore" | "/settings/hubs" | "/wallet/collect" | "/wallet/answer" => {
             routes::respond(site, request, |visit| Box::pin(async move { unavailable(visit.language) })).await
         }
         "/collect" => routes::respond(site, request, |visit| Box::pin(collect(visit))).await,
@@ -115,6 +115,9 @@ pub(super) async fn confined(State(site): State<Site>, request: Request, next: N
 /// A real school's code would join its network, and be used up for a key that is about to be deleted.
 async fn collect(Visit { site, language, sent, .. }: Visit) -> Outcome {
     let text = sent.get("code");
+    if collecting::is_for_wallets(text) {
+        return unavailable(language);
+    }
     if let (Sample::Inside(_, entrances), Ok(code)) = (&site.0.sample, CollectionCode::find(text))
         && !entrances.has_node(code.node())?
     {

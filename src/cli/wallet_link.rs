@@ -1,0 +1,148 @@
+//! `knack import LINK` and `knack present LINK`.
+
+use std::{
+    io::{self, IsTerminal, Write},
+    path::PathBuf,
+    process::ExitCode,
+};
+
+use serde::Serialize;
+
+use super::{
+    Outcome, Screen, client,
+    screen::{GOOD, STRONG, WEAK, short},
+};
+use crate::{
+    api::{Code, Error, Exit, openid4vp::SharedRow},
+    client::wallet::{ImportReport, openid::Opened},
+    home::Home,
+    openid::link::Link,
+};
+
+/// The arguments as one text, if they hold a link for a wallet and name no file.
+pub(super) fn link_in(arguments: &[PathBuf]) -> Option<String> {
+    let text = arguments.iter().map(|one| one.to_string_lossy()).collect::<Vec<_>>().join(" ");
+    (Link::is_in(&text) && !arguments.iter().any(|one| one.is_file())).then_some(text)
+}
+
+pub(super) async fn collect(
+    link: &str,
+    pin: Option<String>,
+    home: &Home,
+    screen: &Screen,
+) -> Result<ImportReport, Error> {
+    super::hub::member::warn_of_direct(home, screen, "the issuer").await;
+    let client = client(home);
+    let Opened::Offer(offering) = client.wallet().open_link(link).await? else {
+        return Err(mixed_up(
+            "this link asks for credentials, and offers none",
+            "answer it with `knack present 'LINK'`",
+        ));
+    };
+    let (offer, issuer) = (&offering.offer, &offering.issuer);
+    screen.say(&format!("collecting from {}", party(&offer.host, issuer.name.as_deref())));
+    issuer.skipped.iter().for_each(|why| screen.say(&format!("skipped {why}")));
+    let pin = match (pin, &offer.pin) {
+        (None, Some(about)) => typed(&format!("{about}\nPIN: ")),
+        (pin, _) => pin,
+    };
+    client.wallet().accept_offer(&offering, pin.as_deref()).await
+}
+
+/// What the holder does with a request.
+pub(super) struct Choice {
+    pub yes: bool,
+    pub decline: bool,
+    pub only: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Report<'a> {
+    /// Where the answer goes.
+    host: &'a str,
+    name: Option<&'a str>,
+    client_id: &'a str,
+    credentials: &'a [SharedRow],
+    sent: bool,
+    declined: bool,
+    /// The page at which the verifier goes on.
+    redirect_uri: Option<String>,
+}
+
+pub(super) async fn present(link: &str, choice: Choice, home: &Home, screen: &Screen) -> Outcome {
+    super::hub::member::warn_of_direct(home, screen, "the verifier").await;
+    let client = client(home);
+    let wallet = client.wallet();
+    let Opened::Request(request) = wallet.open_link(link).await? else {
+        return Err(mixed_up(
+            "this link offers a credential, and asks for none",
+            "collect it with `knack import 'LINK'`",
+        ));
+    };
+    let verifier = party(&request.host, request.name.as_deref());
+    let mut rows = Vec::new();
+    if !choice.decline {
+        let preview = wallet.preview_answer(&request, choice.only).await?;
+        client.release().await;
+        preview.left_out.iter().for_each(|why| screen.say(&format!("left out {why}")));
+        screen.say(&format!("{STRONG}{verifier}{STRONG:#} would see:"));
+        preview.rows.iter().for_each(|row| print(row, screen));
+        rows = preview.rows;
+    }
+    let agrees = || {
+        typed("send it? [y/N] ").is_some_and(|answer| ["y", "yes"].contains(&answer.to_lowercase().as_str()))
+    };
+    let sent = !choice.decline && (choice.yes || agrees());
+    let redirect_uri = match sent {
+        true => wallet.answer(&request, rows.iter().map(|row| row.consent.clone()).collect()).await?,
+        false if choice.decline => wallet.decline(&request).await?,
+        false => None,
+    };
+    let (host, name, client_id) = (&request.host, request.name.as_deref(), &request.client_id);
+    let report =
+        Report { host, name, client_id, credentials: &rows, sent, declined: choice.decline, redirect_uri };
+    screen.show(&report, || {
+        match (sent, choice.decline) {
+            (true, _) => data!("{GOOD}sent{GOOD:#} to {host}"),
+            (_, true) => data!("told {host} that you decline"),
+            _ => screen.say("nothing was sent: add --yes to send this, or --decline to tell the verifier"),
+        }
+        report.redirect_uri.iter().for_each(|page| data!("continue at {page}"));
+    });
+    Ok(if sent || choice.decline { ExitCode::SUCCESS } else { ExitCode::from(Exit::NoConsent as u8) })
+}
+
+fn print(row: &SharedRow, screen: &Screen) {
+    let issuer = row.issuer_name.clone().unwrap_or_else(|| short(&row.issuer));
+    let extent = if row.whole { "all of it" } else { "its issuer, dates and status, and only" };
+    screen.say(&format!(
+        "  {} by {issuer} {WEAK}({}){WEAK:#}: {extent}",
+        row.credential,
+        row.id.get(..8).unwrap_or_default()
+    ));
+    for line in row.skills.iter().map(ToString::to_string).chain(row.claims.iter().cloned()) {
+        screen.say(&format!("    {line}"));
+    }
+}
+
+/// The host is authenticated, and the name is not.
+fn party(host: &str, name: Option<&str>) -> String {
+    name.map_or_else(|| host.to_owned(), |name| format!("{host} (which calls itself {name})"))
+}
+
+/// A line from the person at the terminal; `None` in a script.
+fn typed(prompt: &str) -> Option<String> {
+    if !io::stdin().is_terminal() {
+        return None;
+    }
+    let mut line = String::new();
+    io::stderr()
+        .write_all(prompt.trim_start().as_bytes())
+        .and_then(|()| io::stdin().read_line(&mut line))
+        .ok()?;
+    Some(line.trim().to_owned())
+}
+
+fn mixed_up(message: &str, hint: &str) -> Error {
+    Error::new(Exit::Usage, message, hint).with_code(Code::WALLET_LINK_INVALID)
+}

@@ -1,0 +1,23 @@
+//! Other wallets and their servers: a pasted link, and asking a candidate's phone.
+
+mod asking;
+pub(super) mod links;
+
+use super::{admin::recognising, dates, form, labels, parts, profile, site, words};
+
+screens! { v:
+    post "/wallet/collect" => links::collect(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/wallet/answer" => links::answer(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/wallet-check" => asking::show(&v.site, &form::Form::new(v.language)),
+    post "/wallet-check" => asking::begin(&v.site, form::Form::of(v.language, v.sent), v.session).await,
+    get "/wallet-check/{id}" => asking::result(&v.site, v.language, v.segment(1), &v.session).await,
+    post "/wallet-check/{id}" => asking::forget(&v.site, v.segment(1), &v.session).await,
+}
+
+/// A link as text to copy, below its QR code.
+pub(super) fn scannable(language: words::Language, scanned: &str, link: &str) -> maud::Markup {
+    maud::html! {
+        (maud::PreEscaped(crate::qr::svg(scanned).unwrap_or_default()))
+        (parts::copyable(language, "wallet-link", link, "wallet-copy"))
+    }
+}

@@ -1,0 +1,117 @@
+//! The one URL of a pickup or a presentation request, and the VCALM exchange behind it.
+
+use axum::{
+    Json,
+    body::Bytes,
+    extract::{self, Path},
+    http::{HeaderMap, header},
+    response::{IntoResponse, Response},
+};
+use knackmesh_protocol::credential::Format;
+use serde_json::{Value, json};
+
+use super::{Refusal, Scope, State, openid4vci, openid4vp, pages};
+use crate::{
+    api::{
+        Error,
+        openid4vci::{Offered, WalletClaim},
+        openid4vp::{Ask, closed},
+    },
+    clock::now,
+    http::public::frame::Language,
+    openid::{
+        Denial, asking, issuing,
+        tickets::Kind,
+        vcalm::{self, OFFER_PROTOCOLS, REQUEST_PROTOCOLS},
+    },
+};
+
+enum Interaction {
+    Pickup(Offered),
+    Request(Box<Ask>),
+}
+
+async fn find(state: &State, id: &str) -> Result<Interaction, Error> {
+    match state.client().asks().get(id).await? {
+        Some(ask) => ask.check_open(now()).map(|()| Interaction::Request(Box::new(ask))),
+        None if state.0.scope == Scope::Asking => Err(closed("is unknown")),
+        None => state.client().issuer().offered(id).await.map(Interaction::Pickup),
+    }
+}
+
+/// The protocols for a wallet, or a page for a person.
+pub(super) async fn show(
+    extract::State(state): extract::State<State>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    language: Language,
+) -> Result<Response, Refusal> {
+    let accept = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let (found, url) = (find(&state, &id).await, state.url());
+    if !accept.contains("application/json") || accept.contains("text/html") {
+        let page = match found {
+            Ok(Interaction::Pickup(offered)) => Ok(pages::offer(language, url, &id, &offered)),
+            Ok(Interaction::Request(ask)) => openid4vp::begin(&ask, &headers, language),
+            Err(error) => Err(error),
+        };
+        return Ok(page.unwrap_or_else(|error| pages::closed(language, error)));
+    }
+    let exchange = vcalm::exchange_url(url, &id);
+    let protocols = match found.map_err(Refusal::not_found)? {
+        Interaction::Pickup(Offered { redelivery: Some(_), .. }) => vcalm::protocols(Some(exchange), None),
+        Interaction::Pickup(Offered { has_pin, .. }) => vcalm::protocols(
+            (!has_pin).then_some(exchange),
+            Some((OFFER_PROTOCOLS, issuing::offer_link(url, &id, None))),
+        ),
+        Interaction::Request(ask) => {
+            let exchange = asking::allows_exchange(&ask).then_some(exchange);
+            vcalm::protocols(exchange, Some((REQUEST_PROTOCOLS, asking::request_link(&ask, None))))
+        }
+    };
+    Ok(Json(protocols).into_response())
+}
+
+pub(super) async fn exchange(
+    extract::State(state): extract::State<State>,
+    Path(id): Path<String>,
+    body: Bytes,
+) -> Result<Json<Value>, Refusal> {
+    let found = find(&state, &id).await.map_err(Refusal::not_found)?;
+    let url = state.url();
+    Ok(Json(match (found, vcalm::presented(&body)?) {
+        // Some versions of the Learner Credential Wallet take a credential only at the start of an exchange.
+        (Interaction::Pickup(Offered { redelivery: Some(credential), .. }), None) => {
+            vcalm::delivery(&credential)
+        }
+        (Interaction::Pickup(Offered { has_pin: true, .. }), _) => {
+            return Err(Denial::invalid_request("this certificate has a PIN, which needs OpenID4VCI").into());
+        }
+        (Interaction::Pickup(_), None) => {
+            vcalm::presentation_request(&state.tickets().mint(Kind::Nonce, "", now()), url, None)
+        }
+        (Interaction::Pickup(_), Some(presentation)) => {
+            let (holder, challenge) = vcalm::authenticate(&presentation, url, now())?;
+            let challenge = state.tickets().read(Kind::Nonce, &challenge, now())?;
+            let claim =
+                WalletClaim { id, holder, format: Format::Rdfc, url: url.to_owned(), by_exchange: true };
+            vcalm::delivery(&openid4vci::hand_over(&state, claim, &[&challenge]).await?)
+        }
+        (Interaction::Request(ask), _) if !asking::allows_exchange(&ask) => {
+            return Err(Denial::invalid_request("this request needs OpenID4VP").into());
+        }
+        (Interaction::Request(ask), None) => {
+            vcalm::presentation_request(&ask.nonce, url, Some(&ask.description))
+        }
+        (Interaction::Request(ask), Some(presentation)) => {
+            let presentations = vec![(String::new(), presentation.to_string())];
+            openid4vp::settle(
+                &state,
+                &ask,
+                url,
+                Ok(asking::Response { presentations, ..Default::default() }),
+            )
+            .await?;
+            json!({})
+        }
+    }))
+}
