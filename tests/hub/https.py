@@ -16,7 +16,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from harness import PATIENCE_S, Case, Home, Process, free_port, until
+from harness import KNACK, PATIENCE_S, Case, Home, Process, free_port, until
 
 CONTACT = "office@guild.example"
 INFO = b"\x64info"  # CBOR
@@ -235,6 +235,38 @@ class Hub(Case):
         link = self.hub.json("hub", "invite", "--employer", "--uses", "1", "--for", "1d")["link"]
         Home(self, "employer").init(self.ca).run("hub", "join", link)
         self.assertEqual(self.hub.json("hub", "status")["employers"], 1)
+
+    def collect_by_link(self, school: Home, ca: Path) -> None:
+        """A student imports a pickup's link, and the school revokes what she collected."""
+        person = ["--name", "Sample Student", "--issuer-name", "Sample School", "--out", str(self.folder / "certificates")]
+        link = school.json("issue", "--pickup", "--skill", "welding", "--level", "3", *person)["wallet"]["url"]
+        self.assertTrue(link.startswith(f"https://{self.domain}/interactions/"), link)
+        student = Home(self, "student").init(ca)
+        self.assertIn("unrevoked       PASS", student.run("import", link).stdout)
+        school.run("issuer", "pickup", "revoke", "1")
+        self.assertIn("revoked it", student.run("credential", "list", "--fetch", "--json").stdout)
+
+    def test_a_wallet_server_orders_its_certificate_and_keeps_its_options(self) -> None:
+        _, directory, root = self.pebble()
+        school = Home(self, "school").init()
+        serve = [KNACK, "--home", str(school.path), "serve", "wallets"]
+        options = ["--public-url", f"https://{self.domain}", "--acme-directory", directory, "--acme-ca", str(self.ca)]
+        first = self.start("first", [*serve, *options])
+        first.wait_for("obtained a new certificate")
+        first.stop()
+        self.start("second", serve).wait_for("using the saved certificate")
+        self.collect_by_link(school, root)
+
+    def test_a_hub_serves_wallets_at_its_own_url(self) -> None:
+        cert, key = self.certify("own")
+        self.set_up("--cert", str(cert), "--key", str(key))
+        node, site = self.hub.up(), Site(self.port, self.ca)
+        self.assertEqual(site.ask("/.well-known/openid-credential-issuer").status, 404)
+        self.hub.run("serve", "wallets", "--public-url", f"https://{self.domain}")
+        node.stop()
+        self.hub.up()
+        self.collect_by_link(self.hub, self.ca)
+        self.assertEqual(site.ask("/join").status, 200)
 
     def test_behind_a_proxy(self) -> None:
         inner = Site(free_port())

@@ -119,6 +119,31 @@ export class Home {
     return JSON.parse(stdout);
   }
 
+  /**
+   * Starts a command beside this process: `ended` gives its exit code, the last JSON value that it printed, and its talk on
+   * stderr. `first` gives the line that a server or `knack ask` prints once it is ready.
+   */
+  start(...args) {
+    const child = spawn(PROGRAM, this.#arguments(args), {stdio: ['ignore', 'pipe', 'pipe']});
+    const end = () => child.kill();
+    process.once('exit', end);
+    let stdout = '';
+    let stderr = '';
+    child.stdout.on('data', data => stdout += data);
+    child.stderr.on('data', data => stderr += data);
+    const ended = once(child, 'close').then(([status]) => {
+      process.off('exit', end);
+      return {status, output: JSON.parse(stdout.replace(/^\{.+\n/, '') || 'null'), stderr};
+    });
+    const first = async() => {
+      while(!stdout.includes('\n')) {
+        await Promise.race([once(child.stdout, 'data'), ended.then(() => assert.fail(`knack ${args[0]} ended: ${stderr}`))]);
+      }
+      return JSON.parse(stdout.split('\n')[0]);
+    };
+    return {first, ended, stop: () => (end(), ended)};
+  }
+
   /** The version of the program. */
   version() {
     return spawnSync(PROGRAM, ['--version'], {encoding: 'utf8'}).stdout.split(/\s/)[1];

@@ -285,7 +285,8 @@ mod tests {
                 "claims": [{"path": ["achievement", "alignment", null, "targetName"], "values": [skill]}],
             })
         };
-        let query = Query::from_value(&json!({"credentials": [part("a", "rust"), part("b", "java")]})).unwrap();
+        let query =
+            Query::from_value(&json!({"credentials": [part("a", "rust"), part("b", "java")]})).unwrap();
         let whole = credential(Format::SdJwt);
         let rust = whole.disclosing(&["urn:skill:rust".parse().unwrap()]);
         assert_eq!(check(&query, &[("a", &rust), ("b", &whole)]), Ok(()));

@@ -62,9 +62,9 @@ use self::vcdm::{Version, has_type};
 pub use self::{
     checks::{Check, CheckName, Checks, Reason, Shown, Verdict},
     issuing::{Format, IssuanceError},
+    sd_jwt::VCT,
     securing::{Securing, SignatureError},
     signer::Signer,
-    sd_jwt::VCT,
     skills::Achieved,
     trust::{Recognition, TrustEntry, TrustList, TrustListFull},
     verifier::{Known, Need, Verifier},

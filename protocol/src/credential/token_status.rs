@@ -41,7 +41,13 @@ impl Reference {
 
 /// The signed list of [`STATUS_ENTRIES_MIN`] entries that is published at `uri`. An entry that is both revoked and
 /// suspended is revoked. `None` if an index is outside the list.
-pub fn sign(uri: &str, revoked: &[u64], suspended: &[u64], signer: &Signer, now: Timestamp) -> Option<String> {
+pub fn sign(
+    uri: &str,
+    revoked: &[u64],
+    suspended: &[u64],
+    signer: &Signer,
+    now: Timestamp,
+) -> Option<String> {
     let statuses = suspended.iter().map(|index| (*index, 2)).chain(revoked.iter().map(|index| (*index, 1)));
     let list = URL_SAFE_NO_PAD.encode(compress(&pack(STATUS_ENTRIES_MIN, statuses)?, true));
     let claims = json!({
@@ -61,7 +67,8 @@ pub fn sign(uri: &str, revoked: &[u64], suspended: &[u64], signer: &Signer, now:
 fn pack(entries: u64, statuses: impl Iterator<Item = (u64, u8)>) -> Option<Vec<u8>> {
     let mut bytes = vec![0_u8; usize::try_from(entries.div_ceil(PER_BYTE)).ok()?];
     for (index, status) in statuses {
-        let (byte, shift) = (bytes.get_mut(usize::try_from(index / PER_BYTE).ok()?)?, index % PER_BYTE * BITS);
+        let (byte, shift) =
+            (bytes.get_mut(usize::try_from(index / PER_BYTE).ok()?)?, index % PER_BYTE * BITS);
         *byte = *byte & !(0b11 << shift) | status << shift;
     }
     Some(bytes)

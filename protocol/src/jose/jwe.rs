@@ -76,7 +76,8 @@ impl AgreementKey {
             return Err(JweError::Malformed("form"));
         };
         let header = decode(protected).and_then(|bytes| String::from_utf8(bytes).ok());
-        let Some(Value::Object(header)) = header.and_then(|text| json::parse(&text, JWT_HEADER_BYTES_MAX).ok())
+        let Some(Value::Object(header)) =
+            header.and_then(|text| json::parse(&text, JWT_HEADER_BYTES_MAX).ok())
         else {
             return Err(JweError::Malformed("header"));
         };
@@ -128,7 +129,8 @@ impl AgreementKey {
         let protected = encode(Value::Object(header).to_string());
         // The content key encrypts one message, so its IV may derive from the same secret.
         let iv = &blake3::derive_key("knackmesh/1 jwe iv", &self.0.to_bytes())[..IV_BYTES];
-        let sealed = gcm(Direction::Encrypt, &key, iv, Payload { msg: plaintext, aad: protected.as_bytes() })?;
+        let sealed =
+            gcm(Direction::Encrypt, &key, iv, Payload { msg: plaintext, aad: protected.as_bytes() })?;
         let (ciphertext, tag) = sealed.split_at(sealed.len() - TAG_BYTES);
         Ok(format!("{protected}..{}.{}.{}", encode(iv), encode(ciphertext), encode(tag)))
     }
@@ -149,7 +151,8 @@ impl AgreementKey {
             other => return Err(JweError::Unsupported(shown(other))),
         };
         let shared = p256::ecdh::diffie_hellman(self.0.to_nonzero_scalar(), other.as_affine());
-        let mut hash = Sha256::new().chain_update(1_u32.to_be_bytes()).chain_update(shared.raw_secret_bytes());
+        let mut hash =
+            Sha256::new().chain_update(1_u32.to_be_bytes()).chain_update(shared.raw_secret_bytes());
         for field in [encryption.as_bytes(), apu, apv] {
             let length = u32::try_from(field.len()).map_err(|_| JweError::Malformed("header"))?;
             hash = hash.chain_update(length.to_be_bytes()).chain_update(field);

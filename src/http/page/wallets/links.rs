@@ -83,6 +83,7 @@ pub(super) async fn collect(site: &Site, mut form: Form) -> Outcome {
     let names = Names::read(site).await?;
     let body = html! {
         div.head { h1 { (title) } }
+        h2 { (language.say("upload-results")) }
         ul.panel.ruled-list { @for outcome in &report.rows { li { (upload::row(site, language, outcome, &names)) } } }
         p.actions { a.button.main-action href=(PLACE) { (language.say("collect-to-profile")) } }
     };

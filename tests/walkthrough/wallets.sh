@@ -1,0 +1,2 @@
+knack --home school init
+knack --home ada init
