@@ -156,6 +156,7 @@ export class Home {
 
 /** A node that runs: its `address`, with its peer id. */
 class Node {
+  address = '';
   #process;
   #said = '';
 

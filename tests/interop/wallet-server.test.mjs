@@ -45,7 +45,7 @@ test("an SD-JWT VC is collected once, is in the register, and is refused by @sd-
   const [token, proof] = [await wallet.token(offer), await wallet.proof(offer)];
   const credential = await wallet.credential(offer, token, proof);
   const { claims } = await sdJwt.verify(credential);
-  assert.deepEqual([claims.iss, claims.cnf.jwk.x], [site.sd_jwt_did, wallet.key.publicJwk.x]);
+  assert.deepEqual([claims.iss, Object(claims.cnf).jwk.x], [site.sd_jwt_did, wallet.key.publicJwk.x]);
 
   await refused(wallet.token(offer), /invalid_grant.*pre-authorized code was already used/);
   await refused(wallet.credential(offer, token, await wallet.proof(offer)), /access token was already used/);

@@ -91,7 +91,7 @@ for (const [alg, encrypted] of /** @type {const} */ ([["EdDSA", false], ["ES256"
     const { status, output } = await ada.start("present", link, "--yes").ended;
     assert.deepEqual([status, new URL(output.redirect_uri).pathname], [0, "/done"]);
     const shown = await sdJwt.verify(responses[0].diploma[0], { challenge: binding.challenge });
-    assert.deepEqual([shown.claims.degree, shown.claims.family_name, shown.binding.aud], ["Nursing", undefined, binding.domain]);
+    assert.deepEqual([shown.claims.degree, shown.claims.family_name, shown.binding?.aud], ["Nursing", undefined, binding.domain]);
     assert.match(JSON.stringify(ada.succeed("consent", "recipients")), /127\.0\.0\.1:\d+ \(Sample Clinic\)/);
   });
 }

@@ -10,7 +10,7 @@ import * as jose from "jose";
 
 import { keyOf } from "./jose.mjs";
 
-/** @typedef {{alg: string, did: string, kid: string, publicJwk: object, privateJwk: object}} Key */
+/** @typedef {{alg: string, did: string, kid: string, publicJwk: Message, privateJwk: Message}} Key */
 /** @typedef {any} Message A message of the protocols, which the libraries validate. */
 
 oauth2.setGlobalConfig({ allowInsecureUrls: true });
@@ -19,7 +19,8 @@ const PRE_AUTHORIZED = oauth2.preAuthorizedCodeGrantIdentifier;
 /**
  * The cryptography that the libraries leave to their user.
  * @param {Key} key
- * @param {object} [decryptionJwk]
+ * @param {Message} [decryptionJwk]
+ * @returns {Message}
  */
 function callbacks(key, decryptionJwk) {
   return {
@@ -61,7 +62,9 @@ export class Wallet {
   /** @param {Key} key */
   constructor(key) {
     this.key = key;
+    /** @type {Message} */
     this.vci = new Openid4vciClient({ callbacks: callbacks(key) });
+    /** @type {Message} */
     this.vp = new Openid4vpClient({ callbacks: callbacks(key) });
   }
 
@@ -172,6 +175,7 @@ async function serve(answer) {
  * @param {string} [txCode]
  */
 export async function offerCredential(key, configuration, sign, txCode) {
+  /** @type {Message[]} */
   const [issuer, server] = [new Openid4vciIssuer({ callbacks: callbacks(key) }), new oauth2.Oauth2AuthorizationServer({ callbacks: callbacks(key) })];
   const [code, nonce] = [randomBytes(16).toString("hex"), randomBytes(16).toString("hex")];
   let bearer = "";
@@ -233,6 +237,7 @@ export async function offerCredential(key, configuration, sign, txCode) {
 export async function requestPresentation(key, query, { signed = true, encrypted = false, x5c } = {}) {
   const { privateKey, publicKey } = await jose.generateKeyPair("ECDH-ES", { extractable: true });
   const verifierCallbacks = callbacks(key, await jose.exportJWK(privateKey));
+  /** @type {Message} */
   const verifier = new Openid4vpVerifier({ callbacks: verifierCallbacks });
   /** @type {Message[]} */
   const responses = [];
