@@ -20,6 +20,7 @@ pub mod id;
 pub mod key;
 pub mod signed;
 
+pub mod ledger;
 pub mod skill;
 pub mod terms;
 pub mod vocabulary;

@@ -244,7 +244,7 @@ fn is_read_everywhere(credential: &Credential) -> bool {
     let known = [Algorithm::EdDsa, Algorithm::Es256, Algorithm::Rs256];
     let token = credential.securing().token();
     let last = Timestamp::from_unix_ms(u64::MAX);
-    token.is_some_and(|token| known.contains(&token.algorithm()))
+    token.is_some_and(|token| known.contains(&token.algorithm()) && !token.is_rsa_variant())
         && !credential.document().contains_key("@context")
         && credential.document().values().all(json::is_exact)
         && credential.valid_from().is_none_or(|from| from > Timestamp::EPOCH)
@@ -351,6 +351,9 @@ fn signings(summary: &Summary) -> Result<Vec<Signing<'_>>, ProofRejection> {
         sd_jwt.check_key_binding(&expected).map_err(|e| rejection(&e))?;
         let issuer = proof.credential.token_key().map_err(|()| ProofRejection::IssuerKey)?;
         signings.extend(issuer.map(|key| Signing::of(By::Issuer, sd_jwt.token(), key, text)));
+        if sd_jwt.key_binding().is_some_and(Jws::is_rsa_variant) {
+            return Err(ProofRejection::Malformed);
+        }
         let binding = sd_jwt.key_binding().zip(text.rsplit_once('~'));
         signings.extend(binding.map(|(token, (_, text))| Signing::of(By::Holder, token, holder, text)));
     }

@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value};
 
-use super::{Check, Credential, data_integrity::Binding, skills};
+use super::{Check, Credential, data_integrity::Binding, european, skills};
 use crate::{
     did::Documents,
     json::{flattened, items},
@@ -35,6 +35,7 @@ fn custom_terms(credential: &Credential) -> Option<Aside> {
 
 fn unread_alignments(credential: &Credential) -> Option<Aside> {
     let count = skills::alignments(credential.subject_object()?).count();
+    let count = count.max(european::skills(credential.statements()).count());
     (count > ALIGNMENTS_MAX)
         .then(|| ("alignments-unread", format!("only {ALIGNMENTS_MAX} of its {count} alignments are read")))
 }

@@ -18,7 +18,7 @@ use super::{
     vcdm::has_type,
 };
 use crate::{
-    jose::{JoseError, Jws},
+    jose::{JoseError, Jws, jades::Seal},
     json::{self, JsonError},
     limits::IMPORT_BYTES_MAX,
 };
@@ -37,7 +37,7 @@ pub struct Opened {
 /// A kind of document.
 #[derive(Clone, Debug)]
 pub enum Form {
-    /// A verifiable credential: JSON with proofs, a token, or an SD-JWT VC.
+    /// A verifiable credential: JSON with proofs or a seal, a token, or an SD-JWT VC.
     Credential(Box<Credential>),
     /// A presentation, in any of its forms.
     Presentation,
@@ -221,6 +221,9 @@ fn token(text: &str) -> Result<Form, ImportError> {
 }
 
 fn object(text: &str, document: &Map<String, Value>) -> Result<Form, ImportError> {
+    if Seal::is_meant(document) {
+        return Ok(Form::Credential(Box::new(Credential::parse(text)?)));
+    }
     let is_presentation = ["VerifiablePresentation", "EnvelopedVerifiablePresentation"];
     if is_presentation.iter().any(|name| has_type(document, name)) {
         return Ok(Form::Presentation);

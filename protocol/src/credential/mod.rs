@@ -40,6 +40,9 @@ pub mod verifier;
 pub mod xml;
 
 mod aside;
+mod blockcerts;
+mod certified;
+mod european;
 pub(crate) mod inflate;
 mod jwt;
 mod related_resource;
@@ -57,8 +60,8 @@ mod vectors;
 use serde_json::{Map, Value};
 
 pub(crate) use self::vcdm::CONTEXT_V2;
-use self::vcdm::{Version, has_type};
 pub use self::{
+    certified::CERTIFIED_ISSUER_PREFIX,
     checks::{Check, CheckName, Checks, Reason, Shown, Verdict},
     issuing::{Format, IssuanceError},
     securing::{Securing, SignatureError},
@@ -68,13 +71,17 @@ pub use self::{
     verifier::{Known, Need, Verifier},
     verify::{EVIDENCE_TYPE, VerifiedCredential},
 };
+use self::{
+    certified::Certified,
+    vcdm::{Version, has_type},
+};
 use crate::{
     evidence,
     id::Id,
-    jose::{JoseError, sd_jwt::SdJwtError},
+    jose::{JoseError, jades::Seal, sd_jwt::SdJwtError},
     json::{self, JsonError, items},
     key::Did,
-    limits::CREDENTIAL_BYTES_MAX,
+    limits::{ALIGNMENTS_MAX, CREDENTIAL_BYTES_MAX},
     rdf::Frame,
     skill::{Level, SkillId},
     text::shown,
@@ -91,6 +98,8 @@ pub struct Credential {
     /// The signed statements, if the issuer's proof is over RDF.
     frame: Option<Box<Frame>>,
     securing: Securing,
+    /// The certificates that name its issuer, if it is signed under them.
+    certified: Option<Box<Certified>>,
     id: Id,
     kind: Kind,
     version: Version,
@@ -197,7 +206,8 @@ impl CredentialError {
 }
 
 impl Credential {
-    /// Reads a credential of at most [`CREDENTIAL_BYTES_MAX`] bytes: JSON with proofs in it, a token, or JSON around a token.
+    /// Reads a credential of at most [`CREDENTIAL_BYTES_MAX`] bytes: JSON with proofs in it or a seal around it, a token,
+    /// or JSON around a token.
     ///
     /// # Errors
     /// [`CredentialError`] names the first structural rule that the text breaks (data model, section 4).
@@ -224,7 +234,7 @@ impl Credential {
         let mut credential = Self::from_parts(text.to_owned(), Value::Object(opened.document), id, securing)?;
         credential.valid_from = credential.valid_from.max(opened.not_before);
         credential.valid_until = credential.valid_until.into_iter().chain(opened.expires).min();
-        Ok(credential)
+        Ok(credential.with_token_certificates())
     }
 
     /// Takes a credential out of a document that was parsed already; its text is its canonical form, or the token in it.
@@ -245,11 +255,15 @@ impl Credential {
 
     fn from_parts(text: String, value: Value, id: Id, securing: Securing) -> Result<Self, CredentialError> {
         let Value::Object(document) = value else { return Err(CredentialError::NotAnObject) };
+        if matches!(securing, Securing::DataIntegrity) && Seal::is_meant(&document) {
+            return european::parse(text, &document);
+        }
         let structure = vcdm::check_credential(&document)?;
         let issuer = document.get("issuer").and_then(url_of).ok_or(CredentialError::Issuer)?.to_owned();
         let subject = subject_of(&document);
         Credential {
             frame: None,
+            certified: None,
             kind: Kind::of(&document),
             version: structure.version,
             issuer_did: issuer.parse().ok(),
@@ -299,18 +313,21 @@ impl Credential {
         self.version
     }
 
-    /// Who is said to have signed it: a URL.
+    /// Who is said to have signed it: a URL, or [`CERTIFIED_ISSUER_PREFIX`] and the subject of its certificate.
     pub fn issuer(&self) -> &str {
         &self.issuer
     }
 
-    /// Who is said to have signed it, when that is a DID; no other issuer can be recognised.
+    /// Who is said to have signed it, when that is a DID; no other issuer can back a published claim.
     pub fn issuer_did(&self) -> Option<&Did> {
         self.issuer_did.as_ref()
     }
 
     /// What the issuer calls itself, fit to be shown. Anyone may call itself anything.
     pub fn issuer_name(&self) -> Option<String> {
+        if let Some(certified) = &self.certified {
+            return certified.issuer_name();
+        }
         let of_issuer = self.statements().get("issuer").and_then(|issuer| issuer.get("name"));
         of_issuer.or_else(|| self.statements().get("issuer_name")).and_then(name_of)
     }
@@ -324,7 +341,10 @@ impl Credential {
     pub fn name(&self) -> Option<String> {
         let achievement = self.subject_object().and_then(|subject| subject.get("achievement"));
         let named = [self.statements().get("name"), achievement.and_then(|a| a.get("name"))];
-        named.into_iter().flatten().find_map(name_of)
+        let claim =
+            self.subject_object().and_then(|subject| subject.get("claim")).filter(|_| self.is_anchored());
+        let named = named.into_iter().chain([claim.and_then(|claim| claim.get("name"))]);
+        named.flatten().find_map(name_of).or_else(|| european::title(self.statements()))
     }
 
     /// What to call it where its name is withheld or missing as well: by the skills it states, or by its id.
@@ -360,10 +380,13 @@ impl Credential {
         sd_jwt::disclosing(self, skills).unwrap_or_else(|| self.clone())
     }
 
-    /// The skills it states, at most [`crate::limits::ALIGNMENTS_MAX`], each once. Recorded work proves no level above
+    /// The skills it states, at most [`ALIGNMENTS_MAX`], each once. Recorded work proves no level above
     /// [`evidence::LEVEL_MAX`], whatever its attestor wrote.
     pub fn skills(&self) -> Vec<Achieved> {
         let mut skills = self.subject_object().map(skills::achieved).unwrap_or_default();
+        if skills.is_empty() {
+            skills.extend(european::skills(self.statements()).take(ALIGNMENTS_MAX));
+        }
         if vcdm::has_type(self.statements(), EVIDENCE_TYPE) {
             let most = Level::try_from(evidence::LEVEL_MAX).ok();
             skills.iter_mut().for_each(|skill| skill.level = skill.level.min(most));

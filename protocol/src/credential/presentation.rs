@@ -266,7 +266,7 @@ pub fn credentials(text: &str) -> Result<Vec<Credential>, PresentationError> {
 pub fn needs(text: &str, verifier: &Verifier<'_>) -> Vec<Need> {
     let mut needs: BTreeSet<Need> = signers(text)
         .into_iter()
-        .filter(|did| did.method() == "web" && verifier.known.documents.get(did).is_none())
+        .filter(|did| did::is_fetched(did) && verifier.known.documents.get(did).is_none())
         .map(Need::Document)
         .collect();
     let credentials = credentials(text).unwrap_or_default();
@@ -332,7 +332,7 @@ fn shown(document: &Map<String, Value>) -> Result<Vec<Credential>, PresentationE
 /// A credential as a member of `verifiableCredential`: the document, or an envelope around the token.
 pub fn embed(credential: &Credential) -> Value {
     match credential.securing() {
-        Securing::DataIntegrity => Value::Object(credential.document().clone()),
+        Securing::DataIntegrity => Value::Object(credential.secured_document()),
         token @ (Securing::Jwt(_) | Securing::SdJwt(_)) => {
             enveloped::credential(&format!("application/{}", token.name()), credential.text())
         }

@@ -44,7 +44,7 @@ pub(super) fn parse(text: &str) -> Result<Credential, CredentialError> {
     }
     let vc = SdJwtVc::parse(text)?;
     if vc.is_of_data_model() {
-        return parse_document(text, vc);
+        return parse_document(text, vc).map(Credential::with_token_certificates);
     }
     // Where no issuer is stated, the certificate of its key says who it is.
     let issuer = match vc.issuer() {
@@ -73,8 +73,10 @@ pub(super) fn parse(text: &str) -> Result<Credential, CredentialError> {
         valid_until: vc.valid_until(),
         document: Map::new(),
         frame: None,
+        certified: None,
         securing: Securing::SdJwt(Box::new(vc)),
-    })
+    }
+    .with_token_certificates())
 }
 
 /// Reads a credential of the data model whose issuer lets parts of it be withheld (VC-JOSE-COSE, "With SD-JWT").

@@ -16,7 +16,7 @@ use super::{
 /// How a credential is secured.
 #[derive(Clone, Debug)]
 pub enum Securing {
-    /// By Data Integrity proofs inside the document.
+    /// As JSON: by Data Integrity proofs inside the document, or by a seal around it ([`super::Credential::is_sealed`]).
     DataIntegrity,
     /// As the payload of a JSON Web Token.
     Jwt(Box<Jws>),
@@ -64,8 +64,8 @@ pub enum SignatureError {
         "its signature holds under the key that it carries itself, and nothing shows that the key is its issuer's"
     )]
     KeyUnbound,
-    /// It is signed with the key of a certificate, and whose certificates are believed is not known here.
-    #[error("it is signed with the key of a certificate (x5c), and certificates are not checked here")]
+    /// It is signed with the key of a certificate, which cannot be used.
+    #[error("it is signed with the key of a certificate (x5c), which cannot be used here")]
     KeyCertified,
     /// It names no key.
     #[error("it does not say which key signed it")]

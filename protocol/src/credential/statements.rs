@@ -30,7 +30,7 @@ impl Credential {
                 proof["verificationMethod"].as_str().and_then(|method| did::controller_of(method).ok());
             signs_rdf(proof) && signer.is_none_or(|signer| self.issuer_did() == Some(&signer))
         };
-        if !self.embedded_proofs().iter().any(may_be_the_issuers) {
+        if !self.is_anchored() && !self.embedded_proofs().iter().any(may_be_the_issuers) {
             return Ok(self);
         }
         // Without a frame no proof over RDF counts, and verification says why.

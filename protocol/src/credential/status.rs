@@ -20,6 +20,8 @@ use self::content::{Content, Entry, REVOCATIONS_BYTES_MAX, Standing, malformed};
 use super::{
     CONTEXT_V2, Check, CheckName, Checks, Credential, CredentialError,
     bitstring::{Bitstring, BitstringError},
+    blockcerts,
+    certified::Certified,
     is_token,
     securing::{token_method, verify_token},
     vcdm::has_type,
@@ -157,6 +159,8 @@ pub struct StatusList {
     /// Its URL: its `id`, or where it was fetched.
     url: String,
     issuer: Option<Did>,
+    /// Who signed it, where a certificate names the signer.
+    certified: Option<String>,
     content: Content,
     /// When its issuer signed it, as far as it says.
     signed: Option<Timestamp>,
@@ -250,6 +254,7 @@ impl StatusList {
         Ok(StatusList {
             url,
             issuer: credential.issuer_did().cloned(),
+            certified: credential.certified.as_deref().map(Certified::issuer),
             content,
             signed: signed.or(credential.valid_from()),
             valid_from: credential.valid_from(),
@@ -270,6 +275,7 @@ impl StatusList {
         let list = |content| StatusList {
             url: url.to_owned(),
             issuer: None,
+            certified: None,
             content,
             signed: None,
             valid_from: None,
@@ -293,16 +299,22 @@ impl StatusList {
             return Err(StatusListError::WrongUrl);
         }
         let issuer = issuer_of(&jws, &claims);
-        let proofs =
-            verify_token(&jws, &issuer, documents).map_err(|e| StatusListError::Unverified(e.to_string()))?;
-        let signer = proofs.verified.iter().find_map(|proof| proof.controller.did());
-        if signer.is_some_and(|signer| signer.as_str() != issuer) {
-            return Err(StatusListError::Unverified("its key is another's".to_owned()));
+        let certified = Certified::of_token(&jws, &issuer);
+        if let Some(certified) = &certified {
+            certified.verify(Some(&jws)).map_err(|(_, _, text)| StatusListError::Unverified(text))?;
+        } else {
+            let proofs = verify_token(&jws, &issuer, documents)
+                .map_err(|e| StatusListError::Unverified(e.to_string()))?;
+            let signer = proofs.verified.iter().find_map(|proof| proof.controller.did());
+            if signer.is_some_and(|signer| signer.as_str() != issuer) {
+                return Err(StatusListError::Unverified("its key is another's".to_owned()));
+            }
         }
         let [signed, ends] = ["iat", "exp"].map(|claim| date(&claims, claim).map_err(CredentialError::from));
         let ttl_ms = claims.get("ttl").and_then(Value::as_u64).map(|seconds| seconds.saturating_mul(1000));
         Ok(Some(StatusList {
-            issuer: issuer.parse().ok(),
+            issuer: issuer.parse().ok().filter(|_| certified.is_none()),
+            certified: certified.as_ref().map(Certified::issuer),
             signed: signed?,
             valid_until: ends?,
             ttl_ms,
@@ -315,6 +327,9 @@ impl StatusList {
         let token = Jws::parse(text.trim()).ok().filter(|jws| jws.typ() == Some(TOKEN_TYPE));
         if let Some((jws, claims)) = token.and_then(|jws| jws.claims().ok().map(|claims| (jws, claims))) {
             let issuer = issuer_of(&jws, &claims);
+            if Certified::of_token(&jws, &issuer).is_some() {
+                return Vec::new();
+            }
             let method: Vec<String> = token_method(&jws, &issuer).into_iter().collect();
             return keys_lacking(&method, &issuer, &verifier.known.documents);
         }
@@ -494,14 +509,23 @@ impl Credential {
 
 /// The URLs of the lists that `credential` names, at most [`STATUS_ENTRIES_MAX`].
 pub(super) fn list_urls(credential: &Credential) -> impl Iterator<Item = String> {
-    let entries = items(credential.status()).iter().take(STATUS_ENTRIES_MAX);
+    urls_in(credential.status())
+}
+
+/// The same of the entries in `status`.
+pub(super) fn urls_in(status: Option<&Value>) -> impl Iterator<Item = String> {
+    let entries = items(status).iter().take(STATUS_ENTRIES_MAX);
     let entries = entries.filter_map(|entry| Entry::parse(entry).ok());
     entries.filter(|entry| !entry.takes_nothing()).map(|entry| entry.list().to_owned())
 }
 
 /// Makes the checks `unrevoked` and `fresh`.
 pub(super) fn check(credential: &Credential, verifier: &Verifier<'_>, checks: &mut Checks) {
-    let entries = items(credential.status());
+    let of_profile = match blockcerts::status_entry(credential, &verifier.known.documents) {
+        Ok(entry) => entry,
+        Err(text) => return not_checked(checks, "status-not-checked", text),
+    };
+    let entries = items(credential.status().or(of_profile.as_ref()));
     if entries.is_empty() {
         for name in [CheckName::Unrevoked, CheckName::Fresh] {
             checks.state(name, Check::NotApplicable, "no-status", "the issuer offers no status".into());
@@ -547,6 +571,8 @@ fn check_entry(entry: &Value, credential: &Credential, verifier: &Verifier<'_>, 
     let age = verifier.now.since_ms(list.as_of());
     // Where the issuer says that its list is, another may sign it; whose word it is must be told.
     let another = list.issuer.as_ref().filter(|signer| credential.issuer_did() != Some(*signer));
+    let another =
+        another.map(Did::as_str).or(list.certified.as_deref().filter(|name| *name != credential.issuer()));
     let who =
         another.map_or_else(|| "its issuer".to_owned(), |did| format!("{did}, who signed the status list,"));
     match standing {

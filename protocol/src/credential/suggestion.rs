@@ -4,7 +4,7 @@
 //!
 //! Specification: `spec/import.md`, "Suggestions".
 
-use super::Credential;
+use super::{Credential, european};
 use crate::{
     extraction::{self, Genre, Proposal},
     json::items,
@@ -33,7 +33,11 @@ pub fn texts(credential: &Credential) -> Vec<(&'static str, &str)> {
     // An SD-JWT VC has its subject's claims at the top.
     let achievement = subject.and_then(|subject| subject.get("achievement")).or(document.get("achievement"));
     let of_achievement = |name: &str| achievement.and_then(|achievement| achievement.get(name));
+    // Blockcerts describe the award under `claim`.
+    let of_claim = |name: &str| subject.filter(|_| credential.is_anchored())?.get("claim")?.get(name);
     let named = [
+        ("name", of_claim("name")),
+        ("description", of_claim("description")),
         ("name", document.get("name")),
         ("name", of_achievement("name")),
         ("description", document.get("description")),
@@ -43,7 +47,10 @@ pub fn texts(credential: &Credential) -> Vec<(&'static str, &str)> {
     let tags = items(of_achievement("tag")).iter().take(ALIGNMENTS_MAX);
     let tags = tags.map(|tag| ("tags", Some(tag)));
     let places = named.into_iter().chain(tags);
-    places.filter_map(|(place, value)| Some((place, value?.as_str()?))).collect()
+    places
+        .filter_map(|(place, value)| Some((place, value?.as_str()?)))
+        .chain(european::texts(document))
+        .collect()
 }
 
 /// The skills that `texts`, each with the name of its place, mention: the heaviest [`SUGGESTIONS_MAX`], by order of lines.

@@ -8,6 +8,7 @@ use crate::{
     key::Did,
     limits::{TRUST_ENTRIES_MAX, TRUST_SCOPE_MAX},
     skill::SkillId,
+    x509::TrustAnchor,
 };
 
 /// The issuers that a verifier has an opinion of, at most [`TRUST_ENTRIES_MAX`].
@@ -15,6 +16,8 @@ use crate::{
 #[serde(try_from = "BTreeMap<Did, TrustEntry>", into = "BTreeMap<Did, TrustEntry>")]
 pub struct TrustList {
     entries: BTreeMap<Did, TrustEntry>,
+    /// Not serialised: they are the verifier's own, and in no list that it shares.
+    anchors: Vec<TrustAnchor>,
 }
 
 /// What a verifier thinks of one issuer.
@@ -84,6 +87,17 @@ impl TrustList {
         }
     }
 
+    /// The same list, which recognises issuers with certificates by these trust anchors.
+    #[must_use]
+    pub fn with_anchors(self, anchors: Vec<TrustAnchor>) -> Self {
+        TrustList { anchors, ..self }
+    }
+
+    /// Its trust anchors.
+    pub fn anchors(&self) -> &[TrustAnchor] {
+        &self.anchors
+    }
+
     /// Every opinion, by DID.
     pub fn iter(&self) -> impl Iterator<Item = (&Did, &TrustEntry)> {
         self.entries.iter()
@@ -96,7 +110,7 @@ impl TryFrom<BTreeMap<Did, TrustEntry>> for TrustList {
     fn try_from(entries: BTreeMap<Did, TrustEntry>) -> Result<Self, TrustListFull> {
         let over = entries.len() > TRUST_ENTRIES_MAX
             || entries.values().any(|entry| entry.skills.len() > TRUST_SCOPE_MAX);
-        if over { Err(TrustListFull) } else { Ok(TrustList { entries }) }
+        if over { Err(TrustListFull) } else { Ok(TrustList { entries, anchors: Vec::new() }) }
     }
 }
 

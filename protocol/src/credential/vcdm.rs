@@ -219,7 +219,10 @@ fn date_time_stamp(text: &str) -> Option<Timestamp> {
     Timestamp::nearest(&format!("{day}{time}{fraction}{offset}"))
 }
 
-fn date(document: &Map<String, Value>, property: &'static str) -> Result<Option<Timestamp>, CredentialError> {
+pub(super) fn date(
+    document: &Map<String, Value>,
+    property: &'static str,
+) -> Result<Option<Timestamp>, CredentialError> {
     match stated(document, property) {
         None => Ok(None),
         Some(value) => value.as_str().and_then(date_time).map(Some).ok_or(CredentialError::Date(property)),

@@ -45,9 +45,10 @@ static NOTHING: Known = Known::new();
 /// Something that a verification lacks and that can be fetched.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Need {
-    /// The document of a `did:web`.
+    /// The document of a `did:web` or a `did:ebsi`.
     Document(Did),
-    /// What is published about keys at an `https:` URL: a key's, or that of an issuer who is no DID.
+    /// What is published about keys at an `https:` URL: a key's, or that of an issuer who is no DID. Or, as a `blink:`
+    /// URI ([`crate::ledger::Anchor`]), the ledger transaction that stands in for a signature.
     KeyPage(String),
     /// The status list at a URL.
     StatusList(String),
@@ -65,7 +66,10 @@ impl Need {
     pub fn is_met(&self, verifier: &Verifier<'_>) -> bool {
         match self {
             Need::Document(did) => verifier.known.documents.get(did).is_some(),
-            Need::KeyPage(url) => verifier.known.documents.page(url).is_some(),
+            Need::KeyPage(url) => match url.parse() {
+                Ok(anchor) => verifier.known.documents.transaction(&anchor).is_some(),
+                Err(_) => verifier.known.documents.page(url).is_some(),
+            },
             Need::StatusList(url) => {
                 verifier.known.status_lists.get(url, None).is_some_and(|list| !list.is_due(verifier))
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Check, CheckName, Checks, Credential, Kind, Need, Shown, TrustList, Verifier, aside,
+    Check, CheckName, Checks, Credential, Kind, Need, Shown, TrustList, Verifier, aside, blockcerts,
     data_integrity::{self, Binding, ProofError, Proofs, VerifiedProof},
     securing::{Securing, SignatureError, token_method, verify_token},
     status,
@@ -67,11 +67,19 @@ impl Credential {
                 }
             }
         }
-        self.check_issuer(verifier.trust, &mut checks);
+        let certified = self.certified.as_deref();
+        if !certified
+            .is_some_and(|certified| certified.check_issuer(verifier.trust, verifier.now, &mut checks))
+        {
+            self.check_issuer(verifier.trust, &mut checks);
+        }
         let bare = "a bare file does not show who holds it".into();
         checks.state(CheckName::TrustedHolder, Check::NotApplicable, "bare-file", bare);
         status::check(self, verifier, &mut checks);
         self.check_period(verifier.now, &signatures, &mut checks);
+        if let Some(certified) = certified {
+            certified.check_period(verifier.now, &mut checks);
+        }
         checks
     }
 
@@ -91,14 +99,18 @@ impl Credential {
         let documents = &verifier.known.documents;
         // A key that a token carries itself counts where its issuer's document lists it.
         if let (Some(jws), Some(issuer)) = (self.securing().token(), self.issuer_did())
-            && issuer.method() == "web"
+            && did::is_fetched(issuer)
             && token_method(jws, self.issuer()) == Err(SignatureError::KeyUnbound)
             && documents.get(issuer).is_none()
         {
             needs.insert(Need::Document(issuer.clone()));
         }
-        needs.extend(keys_lacking(&self.methods(), self.issuer(), documents));
-        for url in status::list_urls(self) {
+        if !self.is_anchored() {
+            needs.extend(keys_lacking(&self.methods(), self.issuer(), documents));
+        }
+        needs.extend(blockcerts::needs(self, documents));
+        let of_profile = blockcerts::status_entry(self, documents).ok().flatten();
+        for url in status::list_urls(self).chain(status::urls_in(of_profile.as_ref())) {
             let list = verifier.known.status_lists.get(&url, self.issuer_did());
             if list.is_none_or(|list| list.is_due(verifier)) {
                 needs.insert(Need::StatusList(url));
@@ -131,6 +143,7 @@ impl Credential {
     /// The verification methods that the proofs name.
     pub fn methods(&self) -> Vec<String> {
         match self.securing() {
+            _ if self.certified.is_some() => Vec::new(),
             Securing::DataIntegrity => {
                 data_integrity::verification_methods(self.document()).map(str::to_owned).collect()
             }
@@ -186,6 +199,17 @@ impl Credential {
         checks: &mut Checks,
     ) -> Vec<VerifiedProof> {
         const NAME: CheckName = CheckName::Untampered;
+        // Neither a certificate's signature nor an anchor answers a challenge.
+        if binding.challenge.is_none() && binding.domain.is_none() {
+            if let Some(certified) = &self.certified {
+                certified.check_signature(self.securing().token(), checks);
+                return Vec::new();
+            }
+            if self.is_anchored() {
+                blockcerts::check(self, documents, checks);
+                return Vec::new();
+            }
+        }
         let Proofs { verified, not_checked } = match self.proofs(binding, documents) {
             Ok(proofs) => proofs,
             Err(e) => {
@@ -223,9 +247,12 @@ impl Credential {
     /// The proofs of the credential, of which none is invalid.
     fn proofs(&self, binding: &Binding<'_>, documents: &Documents) -> Result<Proofs, SignatureError> {
         match self.securing() {
-            Securing::DataIntegrity => Ok(data_integrity::verify(self.document(), binding, documents)?),
+            Securing::DataIntegrity if !self.is_sealed() => {
+                Ok(data_integrity::verify(self.document(), binding, documents)?)
+            }
             _ if binding.challenge.is_some() => Err(ProofError::WrongChallenge.into()),
             _ if binding.domain.is_some() => Err(ProofError::WrongDomain.into()),
+            Securing::DataIntegrity => Err(ProofError::Missing.into()),
             Securing::Jwt(jws) => verify_token(jws, self.issuer(), documents),
             Securing::SdJwt(vc) => verify_token(vc.sd_jwt().token(), self.issuer(), documents),
         }
@@ -284,7 +311,7 @@ impl Credential {
 /// What must be fetched before the keys that `methods` name can be had, of a thing by `issuer`.
 pub(super) fn keys_lacking(methods: &[String], issuer: &str, documents: &Documents) -> Vec<Need> {
     let lacking = |method: &String| match did::controller_of(method) {
-        Ok(did) if did.method() == "web" && documents.get(&did).is_none() => Some(Need::Document(did)),
+        Ok(did) if did::is_fetched(&did) && documents.get(&did).is_none() => Some(Need::Document(did)),
         Ok(_) => None,
         Err(_) => page::needed(method, issuer, documents).map(Need::KeyPage),
     };

@@ -13,7 +13,7 @@ use super::Origin;
 use crate::{
     base58,
     json::{self, JsonError, items},
-    key::{Algorithm, Did, PublicKey, VerifyingKey},
+    key::{Algorithm, Did, PublicKey, RsaScheme, VerifyingKey},
     limits::{DID_DOCUMENT_BYTES_MAX, MULTIKEY_BYTES_MAX, SERVICES_MAX, VERIFICATION_METHODS_MAX},
     time::Timestamp,
 };
@@ -268,7 +268,9 @@ impl Document {
 pub(super) fn key_of_jwk(jwk: &Map<String, Value>) -> Option<VerifyingKey> {
     let key = VerifyingKey::from_jwk(jwk).ok()?;
     let for_signatures = jwk.get("use").is_none_or(|usage| usage == "sig");
-    let names = |alg: &Value| alg.as_str().and_then(Algorithm::from_name) == Some(key.algorithm());
+    let kind =
+        |name: &str| Algorithm::from_name(name).or(RsaScheme::from_name(name).map(|_| Algorithm::Rs256));
+    let names = |alg: &Value| alg.as_str().and_then(kind) == Some(key.algorithm());
     (for_signatures && jwk.get("alg").is_none_or(names)).then_some(key)
 }
 

@@ -6,8 +6,9 @@ use serde_json::{Map, Value, json};
 
 use super::{DidMethod, Document, KeylessDid, Options, ResolutionError, ResolveError, Source, jwk::okp};
 use crate::{
-    base58,
-    key::{Algorithm, Did, VerifyingKey},
+    base58, json,
+    key::{Algorithm, Did, JwkError, VerifyingKey},
+    limits::DID_BYTES_MAX,
 };
 
 /// The method, for the list of methods.
@@ -26,12 +27,15 @@ const KINDS: &[(u64, usize)] = &[
 
 /// Kinds of keys that are not decoded here and that a DID may state all the same, with the fewest and the most bytes of one.
 const OTHER_KINDS: &[(u64, usize, usize)] = &[
-    (0x1205, 200, 1100), // RSA, in DER
-    (0xea, 48, 48),      // BLS12-381, in G1
-    (0xeb, 96, 96),      // BLS12-381, in G2
-    (0xee, 144, 144),    // BLS12-381, in both
-    (0xeb51, 60, 1200),  // a JWK in canonical JSON, as in the wallets of EBSI
+    (0x1205, 200, 1100),     // RSA, in DER
+    (0xea, 48, 48),          // BLS12-381, in G1
+    (0xeb, 96, 96),          // BLS12-381, in G2
+    (0xee, 144, 144),        // BLS12-381, in both
+    (JWK_JCS_PUB, 60, 1200), // a JWK of another kind
 ];
+
+/// The multicodec of a JWK's required members in canonical JSON, which EBSI uses for natural persons.
+const JWK_JCS_PUB: u64 = 0xeb51;
 
 /// The multicodec prefix of an X25519 public key (0xec), as an unsigned varint.
 const X25519_PUB: [u8; 2] = [0xec, 0x01];
@@ -143,7 +147,12 @@ fn expand(did: &Did, options: &Options<'_>) -> Result<Value, ResolutionError> {
     }
     let format = format(options, key.algorithm())?;
     let id = format!("{did}#{text}");
-    let mut methods = vec![method(format, format.name, did, &id, text, key.to_jwk())];
+    let multikey = key.multikey().filter(|_| !format.is_jwk);
+    if multikey.is_none() && !format.is_jwk {
+        return Err(ResolutionError::InvalidPublicKeyType);
+    }
+    let mut methods =
+        vec![method(format, format.name, did, &id, &multikey.unwrap_or_default(), key.to_jwk())];
     let mut document = Map::new();
     let contexts: Vec<_> = ["https://www.w3.org/ns/did/v1"].iter().chain(format.contexts).collect();
     document.insert("@context".into(), json!(contexts));
@@ -178,6 +187,9 @@ fn decode(did: &Did) -> Result<(&str, VerifyingKey), ResolutionError> {
     let digits = text.strip_prefix('z').ok_or(ResolutionError::InvalidDid)?;
     let bytes = base58::decode(digits).ok_or(ResolutionError::InvalidDid)?;
     let (codec, raw) = varint(&bytes).ok_or(ResolutionError::InvalidDid)?;
+    if codec == JWK_JCS_PUB {
+        return canonical_jwk(raw).map(|key| (text, key));
+    }
     let kind = KINDS.iter().find(|(known, _)| *known == codec);
     let (_, length) = kind.ok_or(ResolutionError::UnsupportedPublicKeyType)?;
     if raw.len() != *length {
@@ -189,6 +201,17 @@ fn decode(did: &Did) -> Result<(&str, VerifyingKey), ResolutionError> {
         Some(_) => Err(ResolutionError::InvalidPublicKey),
         None if [0x1200, 0x1201, 0xe7].contains(&codec) => Err(ResolutionError::InvalidPublicKey),
         None => Err(ResolutionError::UnsupportedPublicKeyType),
+    }
+}
+
+/// The key of a JWK that is written in the one way that `jwk_jcs-pub` allows.
+fn canonical_jwk(raw: &[u8]) -> Result<VerifyingKey, ResolutionError> {
+    let parsed = str::from_utf8(raw).ok().and_then(|text| json::parse(text, DID_BYTES_MAX).ok());
+    let Some(Value::Object(jwk)) = parsed else { return Err(ResolutionError::UnsupportedPublicKeyType) };
+    match VerifyingKey::from_jwk(&jwk) {
+        Ok(key) if json::canonical(&Value::Object(key.to_jwk())).as_bytes() == raw => Ok(key),
+        Ok(_) | Err(JwkError::Unsupported) => Err(ResolutionError::UnsupportedPublicKeyType),
+        Err(_) => Err(ResolutionError::InvalidPublicKey),
     }
 }
 

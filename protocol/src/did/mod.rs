@@ -21,6 +21,9 @@ pub mod page;
 pub mod resolution;
 pub mod web;
 
+mod ebsi;
+mod profile;
+
 #[cfg(test)]
 mod properties;
 #[cfg(test)]
@@ -28,6 +31,7 @@ mod vectors;
 
 use std::{collections::BTreeMap, fmt};
 
+pub(crate) use self::profile::IssuerProfile;
 pub use self::{
     document::{Document, DocumentError, Method, Relationship, Service},
     jwk::did_jwk,
@@ -37,13 +41,14 @@ pub use self::{
 };
 use crate::{
     key::{Did, VerifyingKey},
+    ledger::{Anchor, Transaction},
     limits::{DID_URL_BYTES_MAX, DOCUMENTS_MAX},
     text::shown,
     time::Timestamp,
 };
 
 /// The DID methods that are resolved.
-const METHODS: &[DidMethod] = &[key::METHOD, jwk::METHOD, web::METHOD];
+const METHODS: &[DidMethod] = &[key::METHOD, jwk::METHOD, web::METHOD, ebsi::METHOD];
 
 /// A DID method: its name, and where its documents come from.
 struct DidMethod {
@@ -62,15 +67,18 @@ enum Source {
     },
     /// From the URL that the DID stands for.
     Fetched(fn(&Did) -> Result<String, web::WebError>),
+    /// From a registry that the verifier chooses, if the DID is well-formed.
+    Registered(fn(&Did) -> bool),
 }
 
-/// The DID documents that a verifier knows, and what else is published about keys, each with when it was fetched.
+/// The DID documents that a verifier knows, what else is published about keys, and ledger transactions, each with when it was fetched.
 ///
 /// At most [`DOCUMENTS_MAX`] in all. DIDs that state their own key need none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Documents {
     of_dids: BTreeMap<Did, Known>,
     pages: BTreeMap<String, (KeyPage, Timestamp)>,
+    transactions: BTreeMap<Anchor, (Transaction, Timestamp)>,
 }
 
 /// A document, as it was at some instant.
@@ -90,7 +98,7 @@ pub struct DocumentsFull;
 impl Documents {
     /// None.
     pub const fn new() -> Self {
-        Documents { of_dids: BTreeMap::new(), pages: BTreeMap::new() }
+        Documents { of_dids: BTreeMap::new(), pages: BTreeMap::new(), transactions: BTreeMap::new() }
     }
 
     /// Adds a document under its own DID, in the place of what was known of that DID before.
@@ -113,8 +121,27 @@ impl Documents {
         Ok(())
     }
 
+    /// Adds a transaction, in the place of what was known of it before.
+    ///
+    /// # Errors
+    /// [`DocumentsFull`] when it was not known before and there is no room.
+    pub fn insert_transaction(
+        &mut self,
+        transaction: Transaction,
+        fetched: Timestamp,
+    ) -> Result<(), DocumentsFull> {
+        self.have_room(self.transactions.contains_key(&transaction.anchor))?;
+        self.transactions.insert(transaction.anchor, (transaction, fetched));
+        Ok(())
+    }
+
+    /// The transaction that `anchor` names.
+    pub fn transaction(&self, anchor: &Anchor) -> Option<&Transaction> {
+        self.transactions.get(anchor).map(|(transaction, _)| transaction)
+    }
+
     fn have_room(&self, replaces: bool) -> Result<(), DocumentsFull> {
-        let full = self.of_dids.len() + self.pages.len() >= DOCUMENTS_MAX;
+        let full = self.of_dids.len() + self.pages.len() + self.transactions.len() >= DOCUMENTS_MAX;
         if full && !replaces { Err(DocumentsFull) } else { Ok(()) }
     }
 
@@ -131,6 +158,11 @@ impl Documents {
                 let _ = self.insert_page(page, fetched);
             }
         }
+        for (anchor, (transaction, fetched)) in others.transactions {
+            if self.transactions.get(&anchor).is_none_or(|(_, before)| *before <= fetched) {
+                let _ = self.insert_transaction(transaction, fetched);
+            }
+        }
     }
 
     /// Those that were fetched at `at` or later.
@@ -139,6 +171,7 @@ impl Documents {
         let mut since = self.clone();
         since.of_dids.retain(|_, known| at <= known.fetched);
         since.pages.retain(|_, (_, fetched)| at <= *fetched);
+        since.transactions.retain(|_, (_, fetched)| at <= *fetched);
         since
     }
 
@@ -216,7 +249,7 @@ pub enum ResolveError {
     #[error("the document of {0} is not known; fetch it first")]
     NotKnown(Controller),
     /// A DID method that is not resolved here.
-    #[error("the DID method \"{0}\" is not supported (key, jwk and web are)")]
+    #[error("the DID method \"{0}\" is not supported (key, jwk, web and ebsi are)")]
     UnsupportedMethod(String),
     /// The key is of a kind that we do not verify with, or stated in a form that is not read.
     #[error(
@@ -281,7 +314,43 @@ pub fn verification_key(
             None if url(&did).is_err() => Err(ResolveError::Malformed("its DID names no place on the web")),
             None => Err(ResolveError::NotKnown(did.into())),
         },
+        Source::Registered(is_well_formed) => match known.get(&did) {
+            Some(known) => key_of(&known.document, method, relationship, Some(known.fetched)),
+            None if !is_well_formed(&did) => Err(ResolveError::UnsupportedKey),
+            None => Err(ResolveError::NotKnown(did.into())),
+        },
     }
+}
+
+/// Whether DIDs of this method are resolved here.
+pub(crate) fn is_supported(did: &Did) -> bool {
+    did_method(did).is_ok()
+}
+
+/// Whether the document of `did` can be fetched, and must be before its keys are known.
+pub(crate) fn is_fetched(did: &Did) -> bool {
+    did_method(did).is_ok_and(|method| match method.source {
+        Source::Computed { .. } => false,
+        Source::Fetched(_) => true,
+        Source::Registered(is_well_formed) => is_well_formed(did),
+    })
+}
+
+/// The known keys by which `issuer`, a DID or an `https:` URL, makes assertions, each with its end.
+pub(crate) fn assertion_keys(issuer: &str, known: &Documents) -> Vec<(VerifyingKey, Option<Timestamp>)> {
+    let Ok(did) = issuer.parse::<Did>() else {
+        let page = page::url_of(issuer).and_then(|url| known.page(url));
+        return page.map(|(page, _)| page.own_keys()).unwrap_or_default();
+    };
+    let document = match did_method(&did).map(|method| &method.source) {
+        Ok(Source::Computed { document, .. }) => document(&did).ok(),
+        _ => known.get(&did).map(|known| known.document.clone()),
+    };
+    let Some(document) = document else { return Vec::new() };
+    let is_own = |method: &&Method| {
+        method.controller == did && document.authorises(&method.id, Relationship::AssertionMethod)
+    };
+    document.methods().filter(is_own).map(|method| (method.key.clone(), method.ends())).collect()
 }
 
 /// Whether a DID that states its own key states one, of whatever kind. What other methods' DIDs lead to only their documents
@@ -292,7 +361,7 @@ pub fn verification_key(
 pub fn check(did: &Did) -> Result<(), KeylessDid> {
     match did_method(did).map(|method| &method.source) {
         Ok(Source::Computed { check, .. }) => check(did),
-        Ok(Source::Fetched(_)) | Err(_) => Ok(()),
+        Ok(Source::Fetched(_) | Source::Registered(_)) | Err(_) => Ok(()),
     }
 }
 

@@ -15,13 +15,13 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value};
 
 use super::{
-    Controller, Documents, Origin, Relationship, ResolveError, Resolved,
+    Controller, Documents, IssuerProfile, Origin, Relationship, ResolveError, Resolved,
     document::{KeyStatement, key_of_jwk},
 };
 use crate::{
     json::{self, JsonError, items},
     key::VerifyingKey,
-    limits::{DID_DOCUMENT_BYTES_MAX, DID_URL_BYTES_MAX, VERIFICATION_METHODS_MAX},
+    limits::{DID_DOCUMENT_BYTES_MAX, DID_URL_BYTES_MAX, ISSUER_PROFILE_BYTES_MAX, VERIFICATION_METHODS_MAX},
     time::Timestamp,
 };
 
@@ -36,6 +36,7 @@ pub struct KeyPage {
     key_set: Option<String>,
     /// Whether it holds JWKs and nothing else, and so is nobody's profile.
     is_bare: bool,
+    profile: IssuerProfile,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,12 +91,22 @@ impl KeyPage {
     /// [`KeyPageError`] says why it is of no use.
     pub fn read(text: &str, url: &str) -> Result<Self, KeyPageError> {
         let url = url_of(url).ok_or(KeyPageError::Url)?;
-        let Value::Object(value) = json::parse(text, DID_DOCUMENT_BYTES_MAX)? else {
-            return Err(KeyPageError::NoKey);
-        };
+        let parsed = json::parse(text, ISSUER_PROFILE_BYTES_MAX);
+        let profile = parsed.as_ref().ok().and_then(Value::as_object).map(IssuerProfile::read);
+        let profile = profile.transpose()?.unwrap_or_default();
+        if profile.is_empty() && text.len() > DID_DOCUMENT_BYTES_MAX {
+            return Err(JsonError::TooLong { actual: text.len(), max: DID_DOCUMENT_BYTES_MAX }.into());
+        }
+        let Value::Object(value) = parsed? else { return Err(KeyPageError::NoKey) };
         let is_bare = ["id", "@id", "@context", "controller"].iter().all(|name| !value.contains_key(*name));
-        let mut page =
-            KeyPage { url: url.to_owned(), keys: Vec::new(), named: BTreeSet::new(), key_set: None, is_bare };
+        let mut page = KeyPage {
+            url: url.to_owned(),
+            keys: Vec::new(),
+            named: BTreeSet::new(),
+            key_set: None,
+            is_bare,
+            profile,
+        };
         let states_key = value.keys().any(|name| name.starts_with("publicKey") && name != "publicKey");
         match value.get("keys") {
             Some(Value::Array(keys)) => page.read_set(keys)?,
@@ -108,9 +119,13 @@ impl KeyPage {
                 page.keys.push(page.method(&value, true));
                 page.means(0);
             }
-            _ => page.read_document(&value)?,
+            _ => match page.read_document(&value) {
+                // Issuer profiles are often served under another URL than their `id`. Their keys then count for nothing.
+                Err(KeyPageError::OtherUrl) if !page.profile.is_empty() => {}
+                read => read?,
+            },
         }
-        match page.keys.is_empty() && page.named.is_empty() {
+        match page.keys.is_empty() && page.named.is_empty() && page.profile.is_empty() {
             true => Err(KeyPageError::NoKey),
             false => Ok(page),
         }
@@ -119,6 +134,20 @@ impl KeyPage {
     /// Where it was published, without a fragment.
     pub fn url(&self) -> &str {
         &self.url
+    }
+
+    /// What it says as a Blockcerts issuer profile.
+    pub(crate) fn profile(&self) -> &IssuerProfile {
+        &self.profile
+    }
+
+    /// The keys that it states for assertions as its own, each with its end.
+    pub(super) fn own_keys(&self) -> Vec<(VerifyingKey, Option<Timestamp>)> {
+        let is_own = |key: &&PageKey| {
+            key.asserts && key.controller.as_ref().is_none_or(|of| url_of(of) == Some(&self.url))
+        };
+        let statements = self.keys.iter().filter(is_own).filter_map(|key| key.statement.as_ref());
+        statements.map(|statement| (statement.key.clone(), statement.ends())).collect()
     }
 
     /// RFC 7517 section 5. A single key needs no name.
@@ -314,7 +343,7 @@ fn is_above(url: &str, issuer: &str) -> bool {
 }
 
 /// An `https:` URL that can be fetched, without its fragment.
-fn url_of(text: &str) -> Option<&str> {
+pub(crate) fn url_of(text: &str) -> Option<&str> {
     let url = text.split_once('#').map_or(text, |(url, _)| url);
     (text.len() <= DID_URL_BYTES_MAX && place(url).is_some()).then_some(url)
 }

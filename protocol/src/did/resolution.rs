@@ -193,7 +193,7 @@ pub fn resolve(text: &str, options: &Options<'_>) -> Resolution {
 fn expand(did: &Did, options: &Options<'_>) -> Result<Value, ResolutionError> {
     match did_method(did).map(|method| &method.source) {
         Ok(Source::Computed { expand, .. }) => expand(did, options),
-        Ok(Source::Fetched(_)) | Err(_) => Err(ResolutionError::MethodNotSupported),
+        Ok(Source::Fetched(_) | Source::Registered(_)) | Err(_) => Err(ResolutionError::MethodNotSupported),
     }
 }
 

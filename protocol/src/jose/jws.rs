@@ -2,14 +2,16 @@
 //!
 //! Specification: `spec/jose.md`.
 
+mod scheme;
+
 use serde_json::{Map, Value, json};
 
+pub(super) use self::scheme::Scheme;
 use super::{decode, encode};
 use crate::{
     json::{self, JsonError},
     key::{Algorithm, JwkError, SigningKey, VerifyingKey},
     limits::{JWT_BYTES_MAX, JWT_HEADER_BYTES_MAX},
-    text::shown,
 };
 
 /// A signed token that is structurally sound. Whether the signature holds, [`Jws::verify`] says.
@@ -19,7 +21,7 @@ pub struct Jws {
     /// Bytes of `text` that are signed: header, dot, payload.
     signed_bytes: usize,
     header: Map<String, Value>,
-    algorithm: Algorithm,
+    scheme: Scheme,
     typ: Option<String>,
     jwk: Option<VerifyingKey>,
     payload: Vec<u8>,
@@ -61,7 +63,9 @@ pub enum JoseError {
     #[error("the token is unsigned (`alg` is none); ask for a signed one")]
     Unsigned,
     /// An algorithm that is not supported.
-    #[error("the algorithm {0} is not supported (EdDSA, ES256, ES384, ES256K and RS256 are)")]
+    #[error(
+        "the algorithm {0} is not supported (EdDSA, ES256, ES384, ES256K, RS256 to RS512 and PS256 to PS512 are)"
+    )]
     Algorithm(String),
     /// The payload is signed as it is, outside the token (RFC 7797).
     #[error("tokens with an unencoded payload (`b64` is false) are not supported")]
@@ -139,7 +143,7 @@ impl Jws {
         let header = decode(header).ok_or(JoseError::Base64("header"))?;
         bounded(header.len(), JWT_HEADER_BYTES_MAX)?;
         let header = object(&header, "header")?;
-        let algorithm = algorithm(&header)?;
+        let scheme = Scheme::of(&header)?;
         check_extensions(&header)?;
         let jwk = match header.get("jwk") {
             None => None,
@@ -150,7 +154,7 @@ impl Jws {
         text_of(&header, "kid")?;
         let payload = decode(payload).ok_or(JoseError::Base64("payload"))?;
         let signature = decode(signature).ok_or(JoseError::Base64("signature"))?;
-        Ok(Jws { text: text.to_owned(), signed_bytes, header, algorithm, typ, jwk, payload, signature })
+        Ok(Jws { text: text.to_owned(), signed_bytes, header, scheme, typ, jwk, payload, signature })
     }
 
     /// Signs `payload`. No bound is checked: a payload that is too long is refused by whoever reads it.
@@ -180,11 +184,7 @@ impl Jws {
     /// [`JoseError::AlgorithmOfAnotherKey`] when the header names an algorithm that is not the key's (RFC 8725 section
     /// 3.1), [`JoseError::Signature`] otherwise.
     pub fn verify(&self, key: &VerifyingKey) -> Result<(), JoseError> {
-        if key.algorithm() != self.algorithm {
-            let (header, key) = (self.algorithm.name(), key.algorithm().name());
-            return Err(JoseError::AlgorithmOfAnotherKey { header, key });
-        }
-        key.verify(self.signing_input().as_bytes(), &self.signature).map_err(|_| JoseError::Signature)
+        self.scheme.verify(key, self.signing_input().as_bytes(), &self.signature)
     }
 
     /// The token as it came.
@@ -202,9 +202,14 @@ impl Jws {
         &self.header
     }
 
-    /// The algorithm of the signature.
+    /// The algorithm of the signature. [`Algorithm::Rs256`] stands for every RSA algorithm, such as PS256; the header has its name.
     pub fn algorithm(&self) -> Algorithm {
-        self.algorithm
+        self.scheme.algorithm
+    }
+
+    /// Whether it is signed by RSA with another padding or hash than RS256 has, which [`VerifyingKey::verify`] does not check.
+    pub(crate) fn is_rsa_variant(&self) -> bool {
+        self.scheme.rsa.is_some()
     }
 
     /// What the token is said to be: its media type in lower case, without `application/`.
@@ -241,11 +246,11 @@ impl Jws {
     }
 }
 
-fn bounded(actual: usize, max: usize) -> Result<(), JoseError> {
+pub(super) fn bounded(actual: usize, max: usize) -> Result<(), JoseError> {
     if actual > max { Err(JoseError::TooLong { actual, max }) } else { Ok(()) }
 }
 
-fn object(bytes: &[u8], part: &'static str) -> Result<Map<String, Value>, JoseError> {
+pub(super) fn object(bytes: &[u8], part: &'static str) -> Result<Map<String, Value>, JoseError> {
     let refuse = |source| JoseError::Json { part, source };
     let text = str::from_utf8(bytes).map_err(|_| refuse(JsonError::Syntax("not UTF-8".into())))?;
     match json::parse_signed(text, JWT_BYTES_MAX).map_err(refuse)? {
@@ -259,14 +264,6 @@ fn text_of<'h>(header: &'h Map<String, Value>, member: &'static str) -> Result<O
     match header.get(member) {
         None => Ok(None),
         Some(value) => value.as_str().map(Some).ok_or(JoseError::Member(member)),
-    }
-}
-
-fn algorithm(header: &Map<String, Value>) -> Result<Algorithm, JoseError> {
-    match text_of(header, "alg")?.ok_or(JoseError::Member("alg"))? {
-        // RFC 7518 section 3.6. Names are case-sensitive, yet verifiers were fooled by `nOnE`.
-        name if name.eq_ignore_ascii_case("none") => Err(JoseError::Unsigned),
-        name => Algorithm::from_name(name).ok_or_else(|| JoseError::Algorithm(shown(name))),
     }
 }
 

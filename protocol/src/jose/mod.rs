@@ -3,13 +3,14 @@
 //! A [`Jws`] is some bytes and who signed them. A [`jwt`] is one whose bytes are claims. An [`sd_jwt`] is a JWT whose
 //! holder decides, claim by claim, what a verifier sees.
 //!
-//! Invariants: a key determines its algorithm, and a header that names another is refused; what no algorithm protects
+//! Invariants: a key determines its algorithm, but for the padding and hash of RSA, and a header that names another is refused; what no algorithm protects
 //! (`none`), what is not understood (`crit`) and what could be read in two ways (repeated keys, base64url with spare bits)
 //! is refused by name; nothing is fetched, and a key that a header carries proves nothing by itself.
 //!
 //! Sources: RFC 7515 (JWS), RFC 7519 (JWT), RFC 8725 (best practices), RFC 9901 (SD-JWT). Specification: `spec/jose.md`,
 //! `spec/sd_jwt.md`.
 
+pub(crate) mod jades;
 pub mod jwt;
 pub mod sd_jwt;
 

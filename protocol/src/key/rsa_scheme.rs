@@ -37,15 +37,21 @@ impl Hash {
 impl RsaScheme {
     /// The scheme that a JOSE `alg` names.
     pub(crate) fn from_name(name: &str) -> Option<Self> {
-        Some(match name {
-            "RS256" => RsaScheme::Pkcs1(Hash::Sha256),
-            "RS384" => RsaScheme::Pkcs1(Hash::Sha384),
-            "RS512" => RsaScheme::Pkcs1(Hash::Sha512),
-            "PS256" => RsaScheme::Pss(Hash::Sha256),
-            "PS384" => RsaScheme::Pss(Hash::Sha384),
-            "PS512" => RsaScheme::Pss(Hash::Sha512),
-            _ => return None,
-        })
+        let hashes = [Hash::Sha256, Hash::Sha384, Hash::Sha512].into_iter();
+        hashes
+            .flat_map(|hash| [RsaScheme::Pkcs1(hash), RsaScheme::Pss(hash)])
+            .find(|scheme| scheme.name() == name)
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            RsaScheme::Pkcs1(Hash::Sha256) => "RS256",
+            RsaScheme::Pkcs1(Hash::Sha384) => "RS384",
+            RsaScheme::Pkcs1(Hash::Sha512) => "RS512",
+            RsaScheme::Pss(Hash::Sha256) => "PS256",
+            RsaScheme::Pss(Hash::Sha384) => "PS384",
+            RsaScheme::Pss(Hash::Sha512) => "PS512",
+        }
     }
 
     pub(crate) fn verify(

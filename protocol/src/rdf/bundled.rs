@@ -99,7 +99,41 @@ bundled! {
         "clr-v2p0-2.0.1.json" "880f1902d4158f2f33ce06af41b90719977cd1ea337a9de2e41edb3ff5e543d6" true
     "https://w3id.org/openbadges/v2"
         "ob-v2p0.json" "393a890d7d95eb3a86f5f12309648a64c2d0676e5270e2967b5341a2dcea13d2" false
+    "https://w3id.org/blockcerts/v3"
+        "blockcerts-v3.json" "7b5a4f9771640918b6e3169af29374b38a9f914dcfed77675db7944c8f1a1152" true
+    "https://w3id.org/blockcerts/schema/3.0/context.json"
+        "blockcerts-v3.json" "7b5a4f9771640918b6e3169af29374b38a9f914dcfed77675db7944c8f1a1152" true
+    "https://www.blockcerts.org/schema/3.0/context.json"
+        "blockcerts-v3.json" "7b5a4f9771640918b6e3169af29374b38a9f914dcfed77675db7944c8f1a1152" true
+    "https://w3id.org/blockcerts/v3.1"
+        "blockcerts-v3.1.json" "2fc073679f0e05bba5984a3110c0bfcfbc9401c2a5874115e9a9bb12204001f3" true
+    "https://w3id.org/blockcerts/schema/3.1/context.json"
+        "blockcerts-v3.1.json" "2fc073679f0e05bba5984a3110c0bfcfbc9401c2a5874115e9a9bb12204001f3" true
+    "https://www.blockcerts.org/schema/3.1/context.json"
+        "blockcerts-v3.1.json" "2fc073679f0e05bba5984a3110c0bfcfbc9401c2a5874115e9a9bb12204001f3" true
+    "https://w3id.org/blockcerts/v3.2"
+        "blockcerts-v3.2.json" "fa5afe993720de6d030dc78cb8d33085e4e8a58704e26c8eefa536f4ab7b9731" true
+    "https://w3id.org/blockcerts/schema/3.2/context.json"
+        "blockcerts-v3.2.json" "fa5afe993720de6d030dc78cb8d33085e4e8a58704e26c8eefa536f4ab7b9731" true
+    "https://www.blockcerts.org/schema/3.2/context.json"
+        "blockcerts-v3.2.json" "fa5afe993720de6d030dc78cb8d33085e4e8a58704e26c8eefa536f4ab7b9731" true
+    "https://w3id.org/security/suites/merkle-2019/v1"
+        "merkle-2019-v1.json" "953b934ec954fab06c3d48e524ac66f0f66531b86fa91330f66e8fc4ba536ff4" true
+    "https://w3id.org/security/suites/chained-2021/v1"
+        "chained-2021-v1.json" "d92de480e9478a76ba64a67209e15b4746758e0f28f074a4b5dc5ac8a684073d" true
 }
+
+/// Whether a context is one of Blockcerts'. They define everyday words (`content`, `display`, `claim`) that other issuers
+/// define for themselves, so their words are not reserved: they are treated like a context in the document.
+fn is_of_blockcerts(url: &str) -> bool {
+    ["blockcerts", "/merkle-2019/", "/chained-2021/"].iter().any(|part| url.contains(part))
+}
+
+/// The IRIs that Blockcerts' contexts give to a credential's terms, and no other context does.
+const BLOCKCERTS_NAMESPACE: &str = "https://w3id.org/blockcerts#";
+const BLOCKCERTS_CLAIM: &str = "https://schema.org/claim";
+const BLOCKCERTS_KEY: &str = "https://w3id.org/security#publicKey";
+const BLOCKCERTS_CRITERIA: &str = "https://schema.org/criteria";
 
 /// The bundled contexts, parsed, and what was derived from them.
 pub(super) struct Contexts {
@@ -246,6 +280,10 @@ impl Contexts {
     /// Whether `text`, which stands for `iri`, does so for every reader of plain JSON as well: both are of a plain
     /// context and belong together, or neither is of any.
     pub(super) fn belong_together(&self, text: &str, iri: &Arc<str>) -> bool {
+        // Open Badges has the same word for another IRI. Neither decides anything.
+        if text == "criteria" && &**iri == BLOCKCERTS_CRITERIA {
+            return true;
+        }
         let (words, is_spelled_out) = (self.words(), text == &**iri);
         // Both names of schema.org are its own, and the one without encryption is the older.
         let secure =
@@ -264,7 +302,9 @@ impl Contexts {
 
     /// Whether the name of `iri` is fixed, so that no document can choose another.
     pub(super) fn is_named(&self, iri: &str) -> bool {
-        self.terms_for(iri).is_some() || vocabulary_term(iri).is_some()
+        let is_blockcerts = iri.starts_with(BLOCKCERTS_NAMESPACE)
+            || [BLOCKCERTS_CLAIM, BLOCKCERTS_CRITERIA, BLOCKCERTS_KEY].contains(&iri);
+        self.terms_for(iri).is_some() || vocabulary_term(iri).is_some() || is_blockcerts
     }
 
     /// The name under which readers find `iri`, whatever a document calls it.
@@ -290,7 +330,10 @@ impl Contexts {
     fn words(&self) -> &Words {
         self.words.get_or_init(|| {
             let mut words = Words::default();
-            let plain = self.by_url.values().filter(|(bundled, _)| bundled.is_plain);
+            let plain = self
+                .by_url
+                .values()
+                .filter(|(bundled, _)| bundled.is_plain && !is_of_blockcerts(bundled.url));
             let mut seen = BTreeSet::new();
             for (_, local) in plain {
                 self.collect(&self.initial, local, Scope::Document, &mut words, &mut seen);

@@ -119,9 +119,10 @@ impl Content {
         Ok(Content::Bits { encoded: encoded.into(), is_legacy, purposes })
     }
 
-    /// Reads a revocation list of 1EdTech: `None` when `document` is none.
+    /// Reads a revocation list of 1EdTech or Blockcerts: `None` when `document` is none.
     pub(super) fn of_revocations(document: &Map<String, Value>) -> Option<Result<Self, StatusListError>> {
-        let revoked = document.get("revokedCredentials")?;
+        let empty = items(document.get("type")).iter().any(|t| t == "RevocationList").then_some(&Value::Null);
+        let revoked = document.get("revokedCredentials").or(document.get("revokedAssertions")).or(empty)?;
         let is_revoked = |entry: &Value| {
             !matches!(entry.get("revoked"), Some(Value::Bool(false)))
                 && entry.get("revoked").is_none_or(|revoked| revoked != "false")

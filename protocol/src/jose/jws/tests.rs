@@ -127,7 +127,7 @@ fn each_departure_is_refused_by_name() {
         (format!("{}.QR.{}", parts[0], parts[2]), "jws-base64"),
         ("é".repeat(JWT_BYTES_MAX), "too-long"),
     ] {
-        assert_eq!(Jws::parse(&text).unwrap_err().code(), code, "{}", shown(&text));
+        assert_eq!(Jws::parse(&text).unwrap_err().code(), code, "{}", crate::text::shown(&text));
     }
 }
 

@@ -12,7 +12,7 @@ mod eddsa_jcs_2022;
 mod eddsa_rdfc_2022;
 pub(super) mod jcs;
 mod one_place;
-pub(super) mod rdfc;
+pub(crate) mod rdfc;
 
 use serde_json::{Map, Value, json};
 

@@ -30,23 +30,30 @@ pub(in super::super) fn texts(
     let mut config = proof.clone();
     config.shift_remove("proofValue");
     config.insert("@context".into(), context.clone());
+    let canonical = match algorithm {
+        Algorithm::Es384 => rdf::canonical_nquads_by::<Sha384>,
+        _ => rdf::canonical_nquads,
+    };
+    let document = document_text(document, previous, canonical)?;
+    Ok(Texts { document, proof_config: canonical(&config, Form::Plain)? })
+}
+
+/// The canonical statements of `document` with the `previous` proofs in place of its own.
+pub(crate) fn document_text(
+    document: &Map<String, Value>,
+    previous: &[&Value],
+    canonical: impl Fn(&Map<String, Value>, Form) -> Result<String, RdfError>,
+) -> Result<String, ProofError> {
     let mut unsecured = document.clone();
     unsecured.shift_remove("proof");
     if !previous.is_empty() {
         let proofs = previous.iter().map(|proof| (*proof).clone()).collect();
         unsecured.insert("proof".into(), Value::Array(proofs));
     }
-    let canonical = match algorithm {
-        Algorithm::Es384 => rdf::canonical_nquads_by::<Sha384>,
-        _ => rdf::canonical_nquads,
-    };
-    let texts = Texts {
-        document: canonical(&unsecured, Form::Plain)?,
-        proof_config: canonical(&config, Form::Plain)?,
-    };
+    let text = canonical(&unsecured, Form::Plain)?;
     match one_place::scattered(&unsecured) {
         Some(id) => Err(RdfError::NotPlain(shown(id)).into()),
-        None => Ok(texts),
+        None => Ok(text),
     }
 }
 
