@@ -21,11 +21,12 @@ use std::{
 
 use knackmesh_protocol::key::SecretKey;
 
-use self::config::first_settings;
+pub(crate) use self::config::LedgerSettings;
 pub use self::config::{
     Config, FetchSettings, IssuerSettings, KeepingSettings, NetworkSettings, PageSettings, Reachable,
     ReplicaSetting, free_port, listen_at,
 };
+use self::config::{ConfigFile, first_settings};
 
 /// The variable that names the home.
 pub const VARIABLE: &str = "KNACK_HOME";
@@ -389,11 +390,20 @@ impl Home {
     /// # Errors
     /// When `config.toml` is damaged; a missing one means the defaults.
     pub fn config(&self) -> Result<Config, HomeError> {
+        self.config_file().map(Config::from)
+    }
+
+    /// What `config.toml` says under `[ledgers]`.
+    pub(crate) fn ledgers(&self) -> Result<LedgerSettings, HomeError> {
+        Ok(self.config_file()?.ledgers)
+    }
+
+    fn config_file(&self) -> Result<ConfigFile, HomeError> {
         let path = self.settings();
         match fs::read_to_string(&path) {
             Ok(text) if text.trim().is_empty() && self.had_settings() => Err(HomeError::ConfigEmptied(path)),
             Ok(text) => toml::from_str(&text).map_err(|e| HomeError::Config(path, e)),
-            Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(Config::default()),
+            Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(ConfigFile::default()),
             Err(e) => Err(HomeError::Io(path, e)),
         }
     }

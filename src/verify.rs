@@ -5,6 +5,7 @@
 
 mod gathering;
 mod hosted;
+mod ledgers;
 mod logged;
 mod organisation;
 mod original;

@@ -185,7 +185,9 @@ fn a_command_that_does_not_exist_is_noticed() {
 
 /// Every key that `config.toml` may have, with its default as TOML, or nothing where it has none.
 fn keys() -> BTreeMap<String, Option<String>> {
-    let defaults = toml::Table::try_from(Config::default()).expect("TOML");
+    let mut defaults = toml::Table::try_from(Config::default()).expect("TOML");
+    // A section without defaults, which is no field of `Config`.
+    defaults.insert("ledgers".into(), toml::Table::new().into());
     let mut keys = BTreeMap::new();
     for name in accepted("") {
         match defaults.get(&name) {

@@ -47,6 +47,7 @@ impl Label {
 /// The form in which a credential is secured: the suites of its proofs, or the kind of token.
 pub fn format_of(credential: &Credential) -> String {
     match credential.securing() {
+        _ if credential.is_sealed() => "jades".to_owned(),
         Securing::DataIntegrity => suites_of(credential.document().get("proof")),
         token => token.name().to_owned(),
     }
@@ -83,7 +84,8 @@ pub fn format_of_presentation(text: &str) -> String {
 /// What must be said of a credential, whatever its checks.
 pub fn labels_of(credential: &Credential) -> Vec<Label> {
     let own_word = credential.subject().is_some() && credential.subject() == credential.issuer_did();
-    let unbound = credential.subject().is_none() && credential.kind() != Kind::Other;
+    let unbound =
+        credential.subject().is_none() && (credential.kind() != Kind::Other || credential.is_anchored());
     [(own_word, Label::ClaimedOnly), (unbound, Label::HolderNotProven)]
         .into_iter()
         .filter_map(|(applies, label)| applies.then_some(label))

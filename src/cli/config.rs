@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::{Outcome, Screen};
 use crate::{
-    home::{Config, Home},
+    home::{Config, Home, LedgerSettings},
     hub_settings::HubSettings,
     settings::SettingsFile,
 };
@@ -50,6 +50,8 @@ enum Order {
 struct Shown {
     #[serde(flatten)]
     config: Config,
+    #[serde(skip_serializing_if = "LedgerSettings::is_empty")]
+    ledgers: LedgerSettings,
     #[serde(skip_serializing_if = "Option::is_none")]
     hub: Option<HubSettings>,
 }
@@ -72,8 +74,11 @@ impl Args {
                 Some(file.path)
             }
         };
-        let shown =
-            Shown { config: home.config()?, hub: HubSettings::load(home)?.map(HubSettings::redacted) };
+        let shown = Shown {
+            config: home.config()?,
+            ledgers: home.ledgers()?,
+            hub: HubSettings::load(home)?.map(HubSettings::redacted),
+        };
         if !was_hub && shown.hub.is_some() {
             screen.say("this home is now a hub; delete hub.toml to undo that");
         }

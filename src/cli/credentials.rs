@@ -53,7 +53,7 @@ impl Args {
                     c.checks.id.chars().take(8).collect(),
                     c.checks.credential.clone(),
                     skills.join(", "),
-                    names.of(&c.checks.issuer),
+                    c.checks.confirmed_name().unwrap_or_else(|| names.of(&c.checks.issuer)),
                     yes(c.checks.verified).to_owned(),
                     c.valid_until.map_or("-".to_owned(), instant),
                 ]);

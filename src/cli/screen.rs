@@ -5,7 +5,13 @@ use std::{fmt, io, io::Write, time::Duration};
 use anstyle::{AnsiColor, Style};
 use comfy_table::{ContentArrangement, Table, presets};
 use indicatif::{ProgressBar, ProgressStyle};
-use knackmesh_protocol::{credential::Check, skill::Tier, text::shown, time::Timestamp, vocabulary::licence};
+use knackmesh_protocol::{
+    credential::{CERTIFIED_ISSUER_PREFIX, Check},
+    skill::Tier,
+    text::shown,
+    time::Timestamp,
+    vocabulary::licence,
+};
 use serde::Serialize;
 
 use crate::api::{
@@ -119,7 +125,9 @@ pub fn table<const N: usize>(columns: [&str; N]) -> Table {
 /// A DID or peer id short enough for a table, still to be told apart.
 pub fn short(name: &str) -> String {
     // What names a place on the web says who it is only as a whole.
-    if name.starts_with("did:web:") || name.starts_with("https:") || name.starts_with("http:") {
+    // So does a certificate's subject.
+    if ["did:web:", "https:", "http:", CERTIFIED_ISSUER_PREFIX].iter().any(|prefix| name.starts_with(prefix))
+    {
         return knackmesh_protocol::text::shown(name);
     }
     let body = name.strip_prefix("did:key:").unwrap_or(name);
@@ -182,7 +190,13 @@ pub fn print_checks(row: &ChecksRow) {
             "verified; its issuer is on your trust list, but not for all that it states"
         }
         (true, false) if because("issuer-distrusted") => "verified; its issuer is distrusted",
+        (true, false) if because("certificate-unconfirmed") => {
+            "verified as unchanged; its issuer is not recognised, and could be anyone: see `knack trust anchor --help`"
+        }
         (true, false) => "verified; its issuer is not on your trust list",
+        (false, _) if because("anchor-unchecked") && !row.has_failed() => {
+            "not verified: that needs --fetch, and a server under [ledgers] in config.toml"
+        }
         (false, _) => "not verified",
     };
     data!("  {style}{verdict}{style:#}{}", stale.map(|caveat| format!(": {caveat}")).unwrap_or_default());

@@ -98,9 +98,11 @@ impl VcApi {
             true => Some(Fetcher::new(&FetchConfig::from(&settings.fetch), Some(home.cache()))),
             false => None,
         };
-        let fetcher = fetcher.transpose().map_err(|e| {
-            Error::new(Exit::Failed, e.to_string(), "fix `ca` under [fetch] in the home's config.toml")
-        })?;
+        let ledgers = home.ledgers()?;
+        let fetcher =
+            fetcher.transpose().map(|one| one.map(|one| one.with_ledgers(ledgers))).map_err(|e| {
+                Error::new(Exit::Failed, e.to_string(), "fix `ca` under [fetch] in the home's config.toml")
+            })?;
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
         let config = vc_api::Config {

@@ -21,6 +21,7 @@ pub(super) fn announce(question: &Question<'_>, screen: &Screen) {
     let what = match question.kind {
         Kind::Credential => "a credential",
         Kind::DidDocument => "its DID document",
+        Kind::Keys if question.is_of_transaction() => "a ledger transaction",
         Kind::Keys => "its key metadata",
         Kind::DidConfiguration => "the list of its DIDs",
         Kind::StatusList => "a status list",

@@ -1,5 +1,6 @@
 //! `knack trust`.
 
+mod anchors;
 mod witnesses;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -140,6 +141,7 @@ Examples:
         #[arg(long)]
         offline: bool,
     },
+    Anchor(anchors::Args),
     Witnesses(witnesses::Args),
 }
 
@@ -162,6 +164,7 @@ impl Args {
                     "see `knack trust remove --help`",
                 ));
             }
+            Action::Anchor(args) => return args.run(home, screen).await,
             Action::Witnesses(args) => return args.run(home, screen).await,
             Action::List => client(home).trust().list().await?,
             Action::Export { out, name, format, expires } => {

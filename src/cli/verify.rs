@@ -54,11 +54,15 @@ pub struct Args {
     #[arg(long)]
     offline: bool,
 
+    /// Fetch what is missing, ledger transactions and did:ebsi documents included; this is the default
+    #[arg(long, conflicts_with = "offline")]
+    fetch: bool,
+
     /// The maximum age of a status; an older one is STALE
     #[arg(long, value_name = "DURATION", value_parser = duration_ms, default_value = "24h")]
     max_status_age: u64,
 
-    /// Use this trust list instead of the home's: signed, or as printed by `knack trust list --json`
+    /// Use this trust list instead of the home's list and anchors: signed, or as printed by `knack trust list --json`
     #[arg(long, value_name = "LIST")]
     trust: Option<PathBuf>,
 
@@ -120,7 +124,7 @@ impl Args {
         );
         let read = |paths: &[PathBuf]| paths.iter().map(File::read).collect::<Result<Vec<_>, Error>>();
         let options = Verify {
-            offline: self.offline,
+            offline: self.offline && !self.fetch,
             status_age_max_ms: self.max_status_age,
             trust_list: self.trust.map(File::read).transpose()?,
             status_lists: read(&self.status_list)?,

@@ -271,7 +271,8 @@ impl Inquiries<'_> {
         self.client.release().await;
         let home = self.client.home()?;
         let fetcher = Fetcher::new(&FetchConfig::from(&home.config()?.fetch), Some(home.cache()))
-            .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
+            .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?
+            .with_ledgers(home.ledgers()?);
         Ok(recheck(&texts, &Asker::new(&fetcher, on_fetch)).await)
     }
 

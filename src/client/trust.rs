@@ -1,5 +1,6 @@
 //! The trust list, and verifying credentials against it.
 
+mod anchors;
 pub(crate) mod own;
 mod verification;
 

@@ -15,6 +15,7 @@ mod client;
 mod error;
 mod posting;
 mod resolver;
+mod rpc;
 #[cfg(test)]
 mod tests;
 mod url;
@@ -44,7 +45,7 @@ use self::{
     cache::{Cache, Entry},
     client::Client,
 };
-use crate::home::FetchSettings;
+use crate::home::{FetchSettings, LedgerSettings};
 
 /// How to fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,6 +81,7 @@ pub enum Kind {
     /// The DID document of a did:web.
     DidDocument,
     /// What is published about keys at an `https:` URL that is no DID's: a JWK, a JWK set, a controlled identifier document.
+    /// Also a Blockcerts issuer profile, and the ledger transaction that stands in for a signature.
     Keys,
     /// A domain's DID configuration (`/.well-known/did-configuration.json`).
     DidConfiguration,
@@ -142,6 +144,12 @@ pub struct Freshness {
     pub max_age_ms: u64,
 }
 
+impl Freshness {
+    fn admits(self, entry: &Entry) -> bool {
+        self.max_age_ms > 0 && now().since_ms(entry.fetched) <= self.max_age_ms
+    }
+}
+
 /// What was fetched, now or earlier.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fetched {
@@ -176,6 +184,7 @@ pub struct Fetcher {
     at_once: Arc<Semaphore>,
     /// Fetches over the network that are left; `None` for no bound.
     left: Option<Arc<AtomicUsize>>,
+    ledgers: Arc<LedgerSettings>,
 }
 
 #[derive(Debug)]
@@ -199,7 +208,16 @@ impl Fetcher {
             offline: config.offline,
         };
         let at_once = Arc::new(Semaphore::new(FETCHES_AT_ONCE_MAX));
-        Ok(Fetcher { shared: Arc::new(shared), at_once, left: None })
+        Ok(Fetcher { shared: Arc::new(shared), at_once, left: None, ledgers: Arc::default() })
+    }
+
+    /// The same fetcher, with the servers that are asked about ledgers.
+    pub(crate) fn with_ledgers(self, ledgers: LedgerSettings) -> Self {
+        Fetcher { ledgers: Arc::new(ledgers), ..self }
+    }
+
+    pub(crate) fn ledgers(&self) -> &LedgerSettings {
+        &self.ledgers
     }
 
     /// A fetcher for one verification, which makes at most [`FETCHES_PER_VERIFICATION_MAX`] fetches over the network.
@@ -238,20 +256,17 @@ impl Fetcher {
         } else {
             blocking(move || Ok(shared.kept(&at, kind))).await?
         };
-        let fresh = |entry: &Entry| now().since_ms(entry.fetched) <= freshness.max_age_ms;
-        let kept = match kept {
-            Some(entry) if freshness.max_age_ms > 0 && fresh(&entry) => {
-                return Ok(Fetched::kept(entry, None));
-            }
-            kept => kept,
-        };
-        match (self.ask(uri, kind, asking).await, kept) {
-            (Err(FetchError::Offline { url, .. }), Some(entry)) => {
-                Ok(Fetched::kept(entry, Some(FetchError::Offline { url, kept: true })))
-            }
-            (Err(outage), Some(entry)) if outage.is_outage() => Ok(Fetched::kept(entry, Some(outage))),
-            (result, _) => result,
+        match kept {
+            Some(entry) if freshness.admits(&entry) => Ok(Fetched::kept(entry, None)),
+            kept => or_kept(self.ask(uri, kind, asking).await, kept),
         }
+    }
+
+    /// Counts one fetch over the network against the bound.
+    fn count(&self, url: &str) -> Result<(), FetchError> {
+        let Some(left) = &self.left else { return Ok(()) };
+        let one_less = left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1));
+        one_less.map(drop).map_err(|_| FetchError::TooMany { url: url.to_owned() })
     }
 
     async fn ask(&self, uri: Uri, kind: Kind, asking: impl FnOnce()) -> Result<Fetched, FetchError> {
@@ -262,11 +277,7 @@ impl Fetcher {
         if let Some((address, kind)) = self.shared.objection(&uri) {
             return Err(FetchError::Address { url: uri.to_string(), address, kind });
         }
-        if let Some(left) = &self.left {
-            let one_less =
-                left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1));
-            one_less.map_err(|_| FetchError::TooMany { url: uri.to_string() })?;
-        }
+        self.count(&uri.to_string())?;
         asking();
         let permit = self.at_once.clone().acquire_owned().await.map_err(|_| FetchError::Stopped)?;
         let shared = self.shared.clone();
@@ -302,6 +313,17 @@ impl Shared {
         }
         let Entry { fetched, content_type, bytes } = entry;
         Ok(Fetched { bytes, fetched, from_cache: false, content_type, outage: None })
+    }
+}
+
+/// The server's answer, or the cached copy when the server could not be asked.
+fn or_kept(asked: Result<Fetched, FetchError>, kept: Option<Entry>) -> Result<Fetched, FetchError> {
+    match (asked, kept) {
+        (Err(FetchError::Offline { url, .. }), Some(entry)) => {
+            Ok(Fetched::kept(entry, Some(FetchError::Offline { url, kept: true })))
+        }
+        (Err(outage), Some(entry)) if outage.is_outage() => Ok(Fetched::kept(entry, Some(outage))),
+        (result, _) => result,
     }
 }
 

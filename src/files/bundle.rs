@@ -37,7 +37,8 @@ pub(super) fn inside(text: &str, quota: &mut Quota) -> Vec<Part> {
 fn without_drafts(parts: Vec<Part>) -> Vec<Part> {
     let what = |part: &Part| match &part.opened.as_ref().ok()?.form {
         Form::Credential(one) => {
-            let is_draft = one.securing().token().is_none() && !one.document().contains_key("proof");
+            let is_signed = one.securing().token().is_some() || one.is_sealed();
+            let is_draft = !is_signed && !one.document().contains_key("proof");
             Some((is_draft, (one.issuer().to_owned(), one.name(), one.skills()), one.subject().cloned()))
         }
         _ => None,
@@ -151,17 +152,19 @@ fn is_document(json: &str) -> bool {
         "EnvelopedVerifiablePresentation",
         "Assertion",
     ];
-    let [mut context, mut kind, mut subject, mut proof] = [false; 4];
+    let [mut context, mut kind, mut subject, mut proof, mut payload, mut seal] = [false; 6];
     if json.starts_with('{') {
         children(json, |key, value| match key {
             "@context" => context = true,
             "type" => kind |= value.split('"').any(|name| KINDS.contains(&name)),
             "credentialSubject" => subject = true,
+            "payload" => payload = value.contains("VerifiableCredential") || value.starts_with("\"ey"),
+            "signatures" | "protected" => seal = true,
             "proof" => proof = value.contains("\"proofValue\""),
             _ => {}
         });
     }
-    (context && kind) || (subject && proof)
+    (context && kind) || (subject && proof) || (payload && seal)
 }
 
 fn is_json(text: &str) -> bool {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// What `config.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize, PartialEq, Eq)]
-#[serde(deny_unknown_fields, default)]
+#[serde(from = "ConfigFile")]
 pub struct Config {
     /// Multiaddresses to listen on.
     pub listen: Vec<String>,
@@ -27,6 +27,64 @@ pub struct Config {
     pub issuer: IssuerSettings,
     /// Where its owner's page is.
     pub page: PageSettings,
+}
+
+/// The whole file. [`Config`] cannot gain fields, since programs construct it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(super) struct ConfigFile {
+    listen: Vec<String>,
+    bootstrap: Vec<String>,
+    network: NetworkSettings,
+    keeping: KeepingSettings,
+    fetch: FetchSettings,
+    issuer: IssuerSettings,
+    page: PageSettings,
+    pub ledgers: LedgerSettings,
+}
+
+impl Default for ConfigFile {
+    fn default() -> Self {
+        let Config { listen, bootstrap, network, keeping, fetch, issuer, page } = Config::default();
+        ConfigFile {
+            listen,
+            bootstrap,
+            network,
+            keeping,
+            fetch,
+            issuer,
+            page,
+            ledgers: LedgerSettings::default(),
+        }
+    }
+}
+
+impl From<ConfigFile> for Config {
+    fn from(file: ConfigFile) -> Self {
+        let ConfigFile { listen, bootstrap, network, keeping, fetch, issuer, page, ledgers: _ } = file;
+        Config { listen, bootstrap, network, keeping, fetch, issuer, page }
+    }
+}
+
+/// What `config.toml` says under `[ledgers]`: the servers that are believed about ledgers. There are no defaults.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, PartialEq, Eq)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct LedgerSettings {
+    /// Base URLs of Esplora APIs.
+    pub bitcoin: Option<String>,
+    pub bitcoin_testnet: Option<String>,
+    pub bitcoin_regtest: Option<String>,
+    /// URLs of JSON-RPC servers.
+    pub ethereum: Option<String>,
+    pub ethereum_sepolia: Option<String>,
+    /// The URL of a DID Registry API's `identifiers`.
+    pub ebsi: Option<String>,
+}
+
+impl LedgerSettings {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == LedgerSettings::default()
+    }
 }
 
 /// What `config.toml` says under `[page]`.

@@ -9,7 +9,6 @@ use crate::{
     client::{Client, Connection},
     home::Home,
     socket::Handle,
-    verify::listed,
 };
 
 /// The home's node.
@@ -35,7 +34,7 @@ impl Keeper {
     /// # Errors
     /// As [`Keeper::ask`].
     pub async fn trust(&self) -> Result<TrustList, Refusal> {
-        listed(self.client(None).trust().list().await?.entries)
+        Ok(self.client(None).trust().verifier_list().await?)
     }
 
     pub(crate) fn client(&self, home: Option<&Home>) -> Client {

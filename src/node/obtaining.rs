@@ -251,6 +251,7 @@ fn unmet(need: &Need, code: &str, reason: &str) -> Option<FetchedRow> {
 
 fn url_of(need: &Need) -> Option<String> {
     match need {
+        Need::Document(did) if did.method() != "web" => Some(did.to_string()),
         Need::Document(did) => web::url_of(did).ok(),
         Need::KeyPage(url) | Need::StatusList(url) => Some(url.clone()),
     }

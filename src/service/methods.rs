@@ -13,7 +13,7 @@ use crate::api::{
     method::{Call, Method, decode, encode, not_understood},
     place,
     publication::{certified, state},
-    trust::witnesses,
+    trust::{anchors, witnesses},
 };
 
 /// Pairs each method with its handler, which must return the method's output.
@@ -105,6 +105,7 @@ impl OpenHome {
             certified::GetOwnLevels => self.own_levels(),
             certified::ChooseLevel => self.choose_level(&params),
             state::GetPublication => self.publication_state(params),
+            anchors::Anchors => self.anchors(params),
             witnesses::GetPresented => self.presented_texts(params.inquiry),
             witnesses::Witnesses => self.witnesses(params),
         }

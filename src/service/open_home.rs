@@ -20,8 +20,11 @@ use knackmesh_protocol::{
 use tracing::debug;
 
 use super::{
-    Answer, inquiry::erasure::Erasures, knowledge::Knowledge, tlog::split_view::Rumours,
-    trust::list::Recognised,
+    Answer,
+    inquiry::erasure::Erasures,
+    knowledge::Knowledge,
+    tlog::split_view::Rumours,
+    trust::{anchors, list::Recognised},
 };
 use crate::{
     api::{
@@ -108,7 +111,7 @@ impl OpenHome {
             debug!(%error, "keys and settings were not saved");
         }
         let store = Store::open(home)?;
-        let trust = Recognised::new(store.trusted()?);
+        let trust = Recognised::new(store.trusted()?, anchors::of_store(&store)?);
         let vocabulary = Arc::new(taxonomies::vocabulary(home));
         Ok(OpenHome {
             home: home.clone(),
@@ -223,7 +226,9 @@ impl OpenHome {
     /// A fetcher by this home's settings, as `config` has them.
     pub fn fetcher(&self, config: impl FnOnce(&FetchSettings) -> FetchConfig) -> Result<Fetcher, Error> {
         let config = config(&self.home.config()?.fetch);
+        let ledgers = self.home.ledgers()?;
         Fetcher::new(&config, Some(self.home.cache()))
+            .map(|fetcher| fetcher.with_ledgers(ledgers))
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))
     }
 }

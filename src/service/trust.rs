@@ -1,4 +1,5 @@
-//! The trust list and the witness policy.
+//! The trust list, the trust anchors and the witness policy.
 
+pub(crate) mod anchors;
 pub(crate) mod list;
 pub(crate) mod witness_policy;

@@ -11,12 +11,14 @@ use std::{
 use futures::future::join_all;
 use knackmesh_protocol::{
     credential::{Credential, Known, Need, TrustList, Verifier, status::StatusList},
-    did::{Document, Documents, KeyPage, web},
+    did::{Document, Documents, KeyPage},
     key::Did,
+    ledger::{Anchor, Transaction},
     limits::{STATUS_LISTS_MAX, VERIFICATION_ROUNDS_MAX},
     time::Timestamp,
 };
 
+use super::ledgers;
 use crate::{
     api::{FetchedRow, ReasonRow},
     clock::now,
@@ -28,8 +30,8 @@ pub const DOCUMENT_AGE_MAX_MS: u64 = 3600 * 1000;
 
 /// Asks others for one verification, and remembers what came of it.
 pub struct Asker<'a> {
-    fetcher: Fetcher,
-    tell: &'a (dyn Fn(&Question<'_>) + Sync),
+    pub(super) fetcher: Fetcher,
+    pub(super) tell: &'a (dyn Fn(&Question<'_>) + Sync),
     fetched: Mutex<Vec<FetchedRow>>,
 }
 
@@ -43,6 +45,11 @@ pub struct Question<'a> {
 }
 
 impl Question<'_> {
+    /// Whether a ledger's server is asked for a transaction, which the URL's fragment then names.
+    pub(crate) fn is_of_transaction(&self) -> bool {
+        self.kind == Kind::Keys && self.url.contains("#blink:")
+    }
+
     /// The name of the server.
     pub fn host(&self) -> &str {
         let rest = self.url.split_once("://").map_or(self.url, |(_, rest)| rest);
@@ -61,29 +68,34 @@ impl<'a> Asker<'a> {
     /// # Errors
     /// [`FetchError`] when there is nothing at all.
     pub async fn get(&self, url: &str, kind: Kind, max_age_ms: u64) -> Result<Fetched, FetchError> {
-        let at = self.place(url, kind);
+        let at = self.place(url, kind.name());
         let tell = || (self.tell)(&Question { kind, url });
         let result = self.fetcher.get_telling(url, kind, Freshness { max_age_ms }, tell).await;
-        let problem = |e: &FetchError| ReasonRow::new(kind.name(), e.code(), e.to_string());
+        self.record(at, &result);
+        result
+    }
+
+    /// Writes what came of a question into its row.
+    pub(super) fn record(&self, at: usize, result: &Result<Fetched, FetchError>) {
         if let Some(row) = self.rows().get_mut(at) {
+            let problem = |e: &FetchError| ReasonRow::new(&row.kind, e.code(), e.to_string());
             row.fetched = result.as_ref().ok().map(|fetched| fetched.fetched);
             row.age_seconds = result.as_ref().ok().map(|fetched| fetched.age_ms(now()) / 1000);
             row.from_cache = result.as_ref().is_ok_and(|fetched| fetched.from_cache);
-            row.problem = match &result {
+            row.problem = match result {
                 Ok(fetched) => fetched.outage.as_ref().map(problem),
                 Err(e) => Some(problem(e)),
             };
         }
-        result
     }
 
     /// The place of the row about this, which is the last when it is asked for the first time.
-    fn place(&self, url: &str, kind: Kind) -> usize {
+    pub(super) fn place(&self, url: &str, kind: &str) -> usize {
         let mut rows = self.rows();
-        let same = |row: &FetchedRow| row.url == url && row.kind == kind.name();
+        let same = |row: &FetchedRow| row.url == url && row.kind == kind;
         rows.iter().position(same).unwrap_or_else(|| {
             rows.push(FetchedRow {
-                kind: kind.name().to_owned(),
+                kind: kind.to_owned(),
                 url: url.to_owned(),
                 fetched: None,
                 age_seconds: None,
@@ -100,7 +112,7 @@ impl<'a> Asker<'a> {
     }
 
     /// Remembers that what came was of no use.
-    fn useless(&self, url: &str, code: &str, reason: String) {
+    pub(super) fn useless(&self, url: &str, code: &str, reason: String) {
         if let Some(row) = self.rows().iter_mut().find(|row| row.url == url) {
             row.problem = Some(ReasonRow::new(&row.kind, code, reason));
         }
@@ -189,14 +201,17 @@ async fn ask(
     gathering: &Gathering,
     verifier: &Verifier<'_>,
     asker: &Asker<'_>,
-) -> Option<Fetched> {
+) -> Option<(Fetched, Option<Transaction>)> {
     let (url, kind, max_age_ms) = match need {
-        Need::Document(did) => (web::url_of(did).ok()?, Kind::DidDocument, DOCUMENT_AGE_MAX_MS),
+        Need::Document(did) => (ledgers::document_url(did, asker)?, Kind::DidDocument, DOCUMENT_AGE_MAX_MS),
         Need::KeyPage(url) => (url.clone(), Kind::Keys, DOCUMENT_AGE_MAX_MS),
         Need::StatusList(url) => (url.clone(), Kind::StatusList, verifier.status_age_max_ms),
     };
     let max_age_ms = if gathering.asked.contains_key(need) { 0 } else { max_age_ms };
-    asker.get(&url, kind, max_age_ms).await.ok()
+    if let (Need::KeyPage(_), Ok(anchor)) = (need, url.parse()) {
+        return ledgers::transaction(anchor, max_age_ms, asker).await;
+    }
+    Some((asker.get(&url, kind, max_age_ms).await.ok()?, None))
 }
 
 impl Gathering {
@@ -204,11 +219,16 @@ impl Gathering {
         self.asked.get(need).is_none_or(|again| *again)
     }
 
-    fn take(&mut self, need: Need, answer: Option<Fetched>, asker: &Asker<'_>) {
-        let is_copy = answer.as_ref().is_some_and(|a| a.from_cache && a.outage.is_none());
+    fn take(&mut self, need: Need, answer: Option<(Fetched, Option<Transaction>)>, asker: &Asker<'_>) {
+        let is_copy = answer.as_ref().is_some_and(|(a, _)| a.from_cache && a.outage.is_none());
         let again = is_copy && !self.asked.contains_key(&need);
-        if let Some(answer) = answer {
+        if let Some((answer, transaction)) = answer {
             match &need {
+                Need::KeyPage(url) if url.parse::<Anchor>().is_ok() => {
+                    // Without room it stays unknown, and the check that needs it says so.
+                    let _ =
+                        transaction.map(|one| self.known.documents.insert_transaction(one, answer.fetched));
+                }
                 Need::Document(did) => self.take_document(did, answer, asker),
                 Need::KeyPage(url) => self.take_page(url, answer, asker),
                 Need::StatusList(url) => self.take_list(url, answer, asker),
@@ -218,7 +238,7 @@ impl Gathering {
     }
 
     fn take_document(&mut self, did: &Did, answer: Fetched, asker: &Asker<'_>) {
-        let Ok(url) = web::url_of(did) else { return };
+        let Some(url) = ledgers::document_url(did, asker) else { return };
         let Ok(text) = String::from_utf8(answer.bytes) else {
             return asker.useless(&url, "not-utf-8", "the document is not UTF-8".to_owned());
         };

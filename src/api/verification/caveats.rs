@@ -1,6 +1,11 @@
 //! What a recruiter must be told about a credential beside its verdict.
 
-use knackmesh_protocol::{credential::Check, peer::Objection, time::Timestamp};
+use knackmesh_protocol::{
+    credential::{CERTIFIED_ISSUER_PREFIX, Check},
+    peer::Objection,
+    time::Timestamp,
+    x509::Name,
+};
 
 use crate::api::ChecksRow;
 
@@ -17,6 +22,13 @@ impl ChecksRow {
             self.unrevoked == Check::Stale && self.untampered == Check::Pass && !self.has_failed();
         let reason = self.reasons.iter().find(|reason| is_only_stale && reason.check == "unrevoked")?;
         reason.reason.split([' ', ',']).find_map(|word| word.parse().ok())
+    }
+
+    /// The name in its issuer's certificate, if a trust anchor confirms it.
+    pub(crate) fn confirmed_name(&self) -> Option<String> {
+        let subject: Name = self.issuer.strip_prefix(CERTIFIED_ISSUER_PREFIX)?.parse().ok()?;
+        let is_unlisted = self.reasons.iter().any(|reason| reason.code == "certificate-subject-unlisted");
+        (self.trusted_issuer == Check::Pass || is_unlisted).then(|| subject.short())
     }
 
     /// What the witness policy holds against it.

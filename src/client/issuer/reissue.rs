@@ -18,7 +18,7 @@ use crate::{
     home::Home,
     node::{id_of, signer},
     service::random_id,
-    verify::{Asker, Award, listed},
+    verify::{Asker, Award},
 };
 
 /// To whom a badge is issued again, and how.
@@ -54,7 +54,7 @@ impl Issuer<'_> {
         asker: &Asker<'_>,
     ) -> Result<ReissuePlan, Error> {
         let home = self.client.home()?;
-        let (trust, now) = (listed(self.client.trust().list().await?.entries)?, now());
+        let (trust, now) = (self.client.trust().verifier_list().await?, now());
         let known = match &opened.form {
             Form::Credential(credential) => self.client.trust().own_knowledge(credential).await?,
             _ => Known::new(),

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 
 use super::{Examined, Trust, VerifyReport};
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, Reply, Request, TrustRow},
+    api::{Error, Exit, LogOrder, LogReply, Reply, Request, TrustRow, trust::anchors::AnchorRow},
     client::wallet::{
         File,
         source::{self, Source},
@@ -28,7 +28,7 @@ pub struct Verify {
     pub offline: bool,
     /// The oldest status that counts, in milliseconds; 24 hours by default.
     pub status_age_max_ms: u64,
-    /// The issuers to recognise instead of those on the home's list: a signed trust list, or its entries as JSON.
+    /// The issuers to recognise instead of those on the home's list and under its anchors: a signed trust list, or its entries as JSON.
     pub trust_list: Option<File>,
     /// Status lists that came with the credentials.
     pub status_lists: Vec<File>,
@@ -195,7 +195,11 @@ async fn examine(
         (None, Some(home)) => home.list().await?.entries,
         (None, None) => Vec::new(),
     };
-    let trust = listed(rows.clone())?;
+    let anchors = match home.filter(|_| options.trust_list.is_none()) {
+        Some(home) => AnchorRow::anchors(&home.anchors().await?)?,
+        None => Vec::new(),
+    };
+    let trust = listed(rows.clone())?.with_anchors(anchors);
     let named = |file: &File| Ok((file.name.clone(), file.text()?));
     let status_lists = options.status_lists.iter().map(named).collect::<Result<Vec<_>, Error>>()?;
     let (nothing, logs) = (Known::new(), options.logs(home).await?);

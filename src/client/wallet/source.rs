@@ -192,7 +192,8 @@ pub(crate) fn fetcher(home: Option<&Home>, offline: bool) -> Result<Fetcher, Err
         None => FetchConfig::default(),
     };
     let config = FetchConfig { offline, ..settings };
-    Fetcher::new(&config, home.map(Home::cache)).map_err(|e| not_fetched(&e))
+    let ledgers = home.map(Home::ledgers).transpose()?.unwrap_or_default();
+    Ok(Fetcher::new(&config, home.map(Home::cache)).map_err(|e| not_fetched(&e))?.with_ledgers(ledgers))
 }
 
 /// The error of a fetch that failed.

@@ -69,6 +69,9 @@ type Said = (&'static str, &'static str);
 
 fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
     let because = |name: &str, code: &str| row.reasons.iter().any(|r| r.check == name && r.code == code);
+    // Import compares no address of a sealed or anchored credential.
+    let is_anybodys = row.labels.contains(&crate::api::Label::HolderNotProven)
+        && (row.format == "jades" || row.format.to_lowercase().contains("merkle"));
     [
         match row.untampered {
             Check::Pass => ("good", "check-unchanged"),
@@ -84,7 +87,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
         },
         match row.trusted_holder {
             Check::Fail => ("bad", "check-of-another"),
-            _ if is_own => ("good", "check-yours"),
+            _ if is_own && !is_anybodys => ("good", "check-yours"),
             Check::Pass => ("good", "check-theirs"),
             _ => ("none", "check-bare"),
         },

@@ -15,6 +15,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     text::shown,
     time::Timestamp,
+    x509::TrustAnchor,
 };
 use serde_json::json;
 
@@ -38,15 +39,15 @@ pub(crate) struct Recognised {
 }
 
 impl Recognised {
-    pub(crate) fn new(from: Trusted) -> Self {
+    pub(crate) fn new(from: Trusted, anchors: Vec<TrustAnchor>) -> Self {
         let at = now();
-        Recognised { list: from.at(at), until: from.next_end(at), from }
+        Recognised { list: from.at(at).with_anchors(anchors), until: from.next_end(at), from }
     }
 
     /// Leaves out what has ended.
     pub(crate) fn refresh(&mut self) {
         if self.until.is_some_and(|until| until <= now()) {
-            *self = Recognised::new(std::mem::take(&mut self.from));
+            *self = Recognised::new(std::mem::take(&mut self.from), self.list.anchors().to_vec());
         }
     }
 }
@@ -176,7 +177,7 @@ impl OpenHome {
     fn keep_trust(&mut self, trusted: Trusted) -> Result<(), StoreError> {
         self.store.set_trusted(&trusted)?;
         self.store.flush()?;
-        self.trust = Recognised::new(trusted);
+        self.trust = Recognised::new(trusted, self.trust.list.anchors().to_vec());
         Ok(())
     }
 

@@ -382,7 +382,7 @@ fn check_kind(credential: &Credential, name: &str) -> Result<(), Error> {
 }
 
 /// What says that a credential is as it was signed, and not by whom.
-const UNBOUND: [&str; 2] = ["key-unbound", "proof-key-unbound"];
+const UNBOUND: [&str; 3] = ["key-unbound", "proof-key-unbound", "anchor-unchecked"];
 
 fn is_suspended(checks: &Checks) -> bool {
     is_for(checks, CheckName::Unrevoked, "suspended")

@@ -109,7 +109,8 @@ pub(super) fn verdict(language: Language, row: &CredentialRow) -> (Markup, bool)
 
 /// "Issued by NAME", with the day if it is known.
 pub(super) fn issued_by(language: Language, row: &CredentialRow, names: &Names) -> String {
-    let who = ("who", names.of(language, &row.checks.issuer).into());
+    let name = row.checks.confirmed_name().unwrap_or_else(|| names.of(language, &row.checks.issuer));
+    let who = ("who", name.into());
     match row.valid_from {
         Some(from) => language.with("profile-issued-on", [who, ("day", dates::day(language, from).into())]),
         None => language.with("profile-issued-by", [who]),

@@ -1,0 +1,53 @@
+//! X.509 trust anchors.
+
+use knackmesh_protocol::{
+    credential::TrustList,
+    x509::{Certificate, Name, TrustAnchor},
+};
+
+use super::Trust;
+use crate::{
+    api::{
+        Error, Exit,
+        trust::anchors::{AnchorRow, Anchors},
+    },
+    client::wallet::File,
+    verify::listed,
+};
+
+impl Trust<'_> {
+    /// The home's anchors; none where the node predates them.
+    pub(crate) async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
+        self.client.call_if_known(&Anchors::List).await
+    }
+
+    /// Trusts every certificate in `file`, and recognises `subjects` or any subject under each.
+    pub(crate) async fn add_anchors(
+        &self,
+        file: &File,
+        subjects: &[Name],
+        any_subject: bool,
+    ) -> Result<Vec<AnchorRow>, Error> {
+        // Editors save PEM in UTF-16 too.
+        let decoded = || Certificate::all_in(file.text().ok()?.as_bytes()).ok();
+        let certificates = Certificate::all_in(&file.bytes).or_else(|e| decoded().ok_or(e)).map_err(|e| {
+            let hint = "name the certificate authority's certificate, such as a .pem, .crt or .cer file";
+            Error::new(Exit::Usage, format!("{}: {e}", file.name), hint)
+        })?;
+        let row = |certificate| {
+            let mut anchor = TrustAnchor::new(certificate);
+            (anchor.subjects, anchor.any_subject) = (subjects.to_vec(), any_subject);
+            AnchorRow::new(&anchor)
+        };
+        self.client.call(&Anchors::Add(certificates.into_iter().map(row).collect())).await
+    }
+
+    pub(crate) async fn remove_anchor(&self, fingerprint: String) -> Result<Vec<AnchorRow>, Error> {
+        self.client.call(&Anchors::Remove(fingerprint)).await
+    }
+
+    /// The home's trust list with its anchors, as a verifier needs it.
+    pub(crate) async fn verifier_list(&self) -> Result<TrustList, Error> {
+        Ok(listed(self.list().await?.entries)?.with_anchors(AnchorRow::anchors(&self.anchors().await?)?))
+    }
+}
