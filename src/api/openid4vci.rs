@@ -19,6 +19,8 @@ impl Code {
     pub const WALLET_PEER_REFUSED: Code = Code::new("wallet_peer_refused");
     /// The home has no wallet server, or it does not run.
     pub const WALLET_SERVER_NEEDED: Code = Code::new("wallet_server_needed");
+    /// A file is an issuer's e-mail or printable certificate, with a code or link that collects the credential.
+    pub const CERTIFICATE_TO_COLLECT: Code = Code::new("certificate_to_collect");
     /// The issuer asks for a transaction code.
     pub const PIN_NEEDED: Code = Code::new("pin_needed");
     /// The transaction code is wrong.

@@ -49,7 +49,7 @@ Examples:
   knack ask 'welding AND (forklift OR crane)' --encrypt --by 2d
   knack ask --dcql query.json --public-url https://employer.example --behind-proxy")]
 pub struct Args {
-    /// Skills, licences and occupations as in `knack query`, with levels, AND, OR and issuer:
+    /// Skills, licences, occupations and credential:"TITLE" as in `knack query`, with levels, AND, OR and issuer:
     #[arg(value_name = "QUERY", required_unless_present = "dcql")]
     query: Vec<String>,
 

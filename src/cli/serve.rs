@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::{Outcome, Screen, client, ending::Ending, https::WalletOptions};
 use crate::{
-    api::{Error, Exit, method::encode},
+    api::{Code, Error, Exit, method::encode},
     fetch::{FetchConfig, Fetcher},
     home::Home,
     http::{
@@ -154,6 +154,17 @@ impl Wallets {
             return tell_ready(home, &settings, screen).map(|()| ExitCode::SUCCESS);
         }
         announce(&settings, screen);
+        if client
+            .issuer()
+            .require_current_status()
+            .await
+            .is_err_and(|error| error.code == Code::STATUS_OUTDATED)
+        {
+            screen.say(
+                "warning: this home was restored, so its status lists are withheld: revoke again what you revoked since \
+                 the backup, then run `knack issuer status-list export --out DIR --allow-missing`",
+            );
+        }
         let mut ending = Ending::new()?;
         let mut server = WalletServer::start(home, client, settings, Scope::All).await?;
         server.settings.save(home)?;

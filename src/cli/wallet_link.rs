@@ -1,6 +1,7 @@
 //! `knack import LINK` and `knack present LINK`.
 
 use std::{
+    collections::BTreeSet,
     io::{self, IsTerminal, Write},
     path::PathBuf,
     process::ExitCode,
@@ -86,7 +87,12 @@ pub(super) async fn present(link: &str, choice: Choice, home: &Home, screen: &Sc
         client.release().await;
         preview.left_out.iter().for_each(|why| screen.say(&format!("left out {why}")));
         screen.say(&format!("{STRONG}{verifier}{STRONG:#} would see:"));
-        preview.rows.iter().for_each(|row| print(row, screen));
+        let mut seen = BTreeSet::new();
+        preview
+            .rows
+            .iter()
+            .filter(|row| !row.whole || seen.insert(&row.id))
+            .for_each(|row| print(row, screen));
         rows = preview.rows;
     }
     let agrees = || {

@@ -1,5 +1,7 @@
 //! Asking phone wallets for credentials, and verifying what they answer.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     credential::{Check, Credential, presentation},
     dcql, json,
@@ -8,12 +10,12 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     vocabulary::Vocabulary,
 };
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{
     Client, random,
     trust::{Examined, Verify},
-    wallet::File,
+    wallet::{File, source},
 };
 use crate::{
     api::{
@@ -30,6 +32,7 @@ use crate::{
         link,
     },
     taxonomies,
+    verify::{Asker, prefetch},
 };
 
 /// What is asked of a wallet.
@@ -179,9 +182,12 @@ impl Asks<'_> {
         audience: &str,
         response: Response,
     ) -> Result<Option<String>, Error> {
-        let (mut presentations, mut counted) = (Vec::new(), Vec::new());
+        let (mut presentations, mut counted, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
         for (part, text) in response.presentations {
             let (received, credentials) = self.examine(ask, audience, text).await?;
+            // One credential may come for several parts of the query.
+            let is_new =
+                seen.insert(Vec::from_iter(credentials.iter().map(|one| json!(one.document()).to_string())));
             // A presentation whose credentials all verify fails only for what the home requires besides: a log proof.
             let report = &received.report;
             for (row, credential) in
@@ -194,7 +200,7 @@ impl Asks<'_> {
                     counted.push((part.clone(), credential, row.recognised));
                 }
             }
-            presentations.push(received);
+            presentations.extend(is_new.then_some(received));
         }
         let (home, asked) = (self.client.home()?.clone(), ask.clone());
         let judged = tokio::task::spawn_blocking(move || {
@@ -224,6 +230,10 @@ impl Asks<'_> {
     ) -> Result<(Received, Vec<Credential>), Error> {
         let refuse = |why: String| Error::new(Exit::NotVerified, why, "present it again");
         let credentials = presentation::credentials(&text).map_err(|e| refuse(e.to_string()))?;
+        // A copy from an earlier request must not hide a revocation. It counts only if the issuer cannot be reached.
+        let fetcher = source::fetcher(Some(self.client.home()?), false)?;
+        self.client.release().await;
+        prefetch(&credentials, 0, &Asker::new(&fetcher, &|_| {})).await;
         let options = Verify { binding: Some((ask.nonce.clone(), audience.to_owned())), ..Verify::default() };
         let mut verified =
             self.client.trust().verify(vec![File::new("the presentation", text)], options).await?;

@@ -53,7 +53,7 @@ pub(crate) fn provable(query: &Query) -> Result<Query, Error> {
 }
 
 fn unprovable(what: &str) -> Error {
-    let hint = "name skills, licences or occupations, joined by AND and OR: see `knack ask --help`";
+    let hint = "name skills, licences, occupations or credential:\"TITLE\", joined by AND and OR";
     Error::new(Exit::Usage, format!("a wallet cannot be asked for {what}"), hint)
 }
 
@@ -96,7 +96,11 @@ pub(crate) fn describe(expr: &Expr, vocabulary: &Vocabulary) -> String {
         Expr::Or(parts) => parts.iter().map(inner).collect::<Vec<_>>().join(" OR "),
         Expr::Skill(SkillTerm { any_of, min, max }) => {
             let name = any_of.first().map(|id| vocabulary.display_name(id)).unwrap_or_default();
-            let others = if any_of.len() > 1 { format!(" (+{})", any_of.len() - 1) } else { String::new() };
+            let others = match any_of.as_slice() {
+                [one] if one.is_occupation() => " (the occupation)",
+                [_] => "",
+                _ => " or what counts as it",
+            };
             match (*min, *max) {
                 (Level::MIN, Level::MAX) => format!("{name}{others}"),
                 (min, max) if min == max => format!("{name}{others}, level {min}"),

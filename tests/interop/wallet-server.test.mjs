@@ -1,5 +1,7 @@
 // Other people's wallets collect from `knack serve wallets`, and answer `knack ask`.
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { after, test } from "node:test";
 
 import { Home } from "./knack.mjs";
@@ -139,6 +141,32 @@ for (const options of [[], ["--encrypt"]]) {
     }
   });
 }
+
+test("knack ask sees a revocation that came after its last request", async () => {
+  const [holder, { number, wallet }] = [new Home(), pickup()];
+  holder.succeed("config", "set", "fetch.allow_loopback", "true");
+  holder.succeed("import", wallet.url);
+  const ask = async () => {
+    const asking = employer.start("ask", "rust>=3", ...TRIAL);
+    holder.succeed("present", (await asking.first()).request, "--yes");
+    const { status, output } = await asking.ended;
+    return [status, output.presentations[0].credentials[0].unrevoked];
+  };
+  assert.deepEqual(await ask(), [0, "PASS"]);
+  school.succeed("issuer", "pickup", "revoke", `${number}`);
+  assert.deepEqual(await ask(), [3, "FAIL"]);
+});
+
+test("the school's e-mail and certificate are not read as a CV, and a PIN may be typed in groups", async () => {
+  const [holder, out] = [new Home(), `${school.file("")}.d`];
+  const { wallet } = school.succeed("issue", "--pickup", "--name", "Sample person", "--email", "sample@example.org", "--skill", "rust", "--level", "4", "--out", out, "--pin");
+  const papers = readdirSync(out).filter((name) => /\.(eml|html)$/.test(name));
+  const { output } = await holder.start("import", ...papers.map((name) => join(out, name))).ended;
+  assert.deepEqual(JSON.stringify(output).match(/certificate_to_collect/g)?.length, 2, JSON.stringify(output));
+  holder.succeed("config", "set", "fetch.allow_loopback", "true");
+  const [{ imported }] = holder.succeed("import", wallet.url, "--pin", wallet.pin.replace(/^.../, "$& "));
+  assert.equal(imported.credential.verified, true);
+});
 
 test("the server limits the size of requests, and signs nothing else", async () => {
   const post = async (/** @type {string} */ path, /** @type {string} */ body) => (await fetch(`${site.url}${path}`, { method: "POST", body })).status;

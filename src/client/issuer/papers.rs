@@ -126,7 +126,7 @@ impl Papers {
             ));
             html += &format!("<p><code>{PREFIX} {}</code></p>\n", escaped(&groups.join(" ")));
         }
-        html + &line(&self.terms(row)) + "</div>\n</div>\n"
+        html + &line(&self.terms(pickup)) + "</div>\n</div>\n"
     }
 
     /// An unsent e-mail (`.eml`) with the code, and the certificate attached.
@@ -139,7 +139,7 @@ impl Papers {
             let message = format!("pickup {number} has no valid code or no e-mail address");
             return Err(Error::new(Exit::Refused, message, "see `knack issuer pickup list`"));
         }
-        let (ways, terms) = (self.ways(pickup), self.terms(&pickup.row));
+        let (ways, terms) = (self.ways(pickup), self.terms(pickup));
         let text = match self.language {
             PaperLanguage::English => format!(
                 "Dear {name},\n\nCongratulations! Your certificate \"{achievement}\" is attached.\n\n\
@@ -183,8 +183,8 @@ impl Papers {
         }
         if let Some(wallet) = &pickup.wallet {
             paragraphs.push(self.say(
-                "For a wallet on your phone, open this link there:",
-                "Für eine Wallet auf Ihrem Handy öffnen Sie dort diesen Link:",
+                "For a wallet on your phone, open this link there. Knack takes it too, under \"Collect a certificate\".",
+                "Für eine Wallet auf Ihrem Handy öffnen Sie dort diesen Link. Knack nimmt ihn auch, unter „Zertifikat abholen“.",
             ));
             paragraphs.push(&wallet.url);
             paragraphs.extend(self.about_pin(wallet));
@@ -263,12 +263,13 @@ impl Papers {
         Ok(())
     }
 
-    fn terms(&self, row: &PickupRow) -> String {
-        let day = self.day(row.code_expires);
+    fn terms(&self, pickup: &Pickup) -> String {
+        let day = self.day(pickup.row.code_expires);
+        let what = if pickup.code.is_some() { self.say("code", "Code") } else { self.say("link", "Link") };
         match self.language {
-            PaperLanguage::English => format!("The code works once, until {day}. Do not share it."),
+            PaperLanguage::English => format!("The {what} works once, until {day}. Do not share it."),
             PaperLanguage::German => {
-                format!("Der Code gilt einmal, bis zum {day}. Geben Sie ihn nicht weiter.")
+                format!("Der {what} gilt einmal, bis zum {day}. Geben Sie ihn nicht weiter.")
             }
         }
     }

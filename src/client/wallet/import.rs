@@ -8,6 +8,7 @@ use std::{
 use knackmesh_protocol::{
     credential::{Credential, import::Form},
     limits::STATUS_AGE_DEFAULT_MS,
+    pickup::has_code,
     vocabulary::Vocabulary,
 };
 
@@ -16,7 +17,7 @@ use super::{
     source::{self, Fetching},
 };
 use crate::{
-    api::{Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Request},
+    api::{Code, Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Request},
     clock::now,
     fetch::Fetcher,
     files::{
@@ -24,6 +25,7 @@ use crate::{
         pieces::{Piece, pieces},
     },
     home::Home,
+    openid::link::Link,
     taxonomies,
     verify::Logs,
 };
@@ -230,6 +232,17 @@ impl Reader {
                 }
             };
             if let Form::Curriculum(format) = opened.form {
+                if has_code(&opened.text) || Link::is_in(&opened.text) {
+                    let message =
+                        format!("{name}: this is no CV: it holds a code or link that collects a certificate");
+                    let error = Error::new(
+                        Exit::Usage,
+                        message,
+                        "open it, and copy that: `knack import 'CODE OR LINK'`",
+                    );
+                    held.push(Held::Refused(name, error.with_code(Code::CERTIFICATE_TO_COLLECT)));
+                    continue;
+                }
                 let vocabulary = self.vocabulary.get_or_init(|| taxonomies::vocabulary(&self.home));
                 held.push(match Claims::read(&name, format, &opened.text, vocabulary) {
                     Ok(claims) => Held::Claims(claims),

@@ -75,7 +75,9 @@ impl Wallet<'_> {
         pin: Option<&str>,
     ) -> Result<ImportReport, Error> {
         let (Offering { offer, issuer, server }, web) = (offering, self.web()?);
-        let pin = pin.map(str::trim).filter(|pin| !pin.is_empty());
+        let digits =
+            pin.map(|pin| pin.replace(' ', "")).filter(|pin| pin.bytes().all(|byte| byte.is_ascii_digit()));
+        let pin = digits.as_deref().or(pin.map(str::trim)).filter(|pin| !pin.is_empty());
         if let (Some(about), None) = (&offer.pin, pin) {
             let about = if about.is_empty() { String::new() } else { format!(": {about}") };
             let error =

@@ -4,6 +4,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
+use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, PreEscaped, html};
 
 use super::Refusal;
@@ -21,6 +22,16 @@ use crate::{
     },
     qr,
 };
+
+fn day(language: Language, at: Timestamp) -> String {
+    let text = at.to_rfc3339_seconds();
+    let mut parts: Vec<&str> = text.split(['-', 'T']).take(3).collect();
+    if language.pick("en", "de") == "en" {
+        return parts.join("-");
+    }
+    parts.reverse();
+    parts.join(".")
+}
 
 fn page(language: Language, site: Option<&str>, title: &str, body: Markup) -> Response {
     let site = site.unwrap_or("Knack");
@@ -80,7 +91,7 @@ pub(super) fn offer(language: Language, url: &str, id: &str, offered: &Offered) 
             p { (language.pick(
                 "Add this certificate to one wallet of your choice. It can be collected once, until ",
                 "Übernehmen Sie dieses Zertifikat in eine Wallet Ihrer Wahl. Es kann einmal abgeholt werden, bis zum ",
-            )) (offered.expires.to_rfc3339_seconds().get(..10).unwrap_or_default()) "." }
+            )) (day(language, offered.expires)) "." }
             @if offered.has_pin {
                 p.note { (language.pick(
                     "Your wallet will ask for the PIN that you got separately.",
@@ -177,8 +188,8 @@ pub(super) fn closed(language: Language, error: Error) -> Response {
         }
     };
     let advice = language.pick(
-        "If you need a new link, ask whoever sent you this one.",
-        "Einen neuen Link bekommen Sie vom Absender.",
+        "If you did not expect this, ask whoever sent you the link.",
+        "Wenn Sie das nicht erwartet haben, fragen Sie den Absender des Links.",
     );
     (status, page(language, None, title, html! { p { (advice) } })).into_response()
 }

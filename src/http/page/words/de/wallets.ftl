@@ -56,3 +56,5 @@ error-ask-closed = Diese Anfrage wurde beantwortet oder ist abgelaufen.
 error-request-not-authentic = Diese Anfrage stammt nicht von dem, von dem sie zu stammen vorgibt.
 advice-request-not-authentic = Antworten Sie nicht darauf.
 error-request-unanswerable = Die gewählten Zertifikate beantworten diese Anfrage nicht.
+error-certificate-to-collect = Diese Datei enthält einen Code oder Link, mit dem Sie Ihr digitales Zertifikat abholen.
+advice-certificate-to-collect = Öffnen Sie die Datei, kopieren Sie den Code oder Link, und fügen Sie ihn unter „Zertifikat abholen“ ein.

@@ -56,3 +56,5 @@ error-ask-closed = This request was answered or has expired.
 error-request-not-authentic = This request is not from whom it claims to be.
 advice-request-not-authentic = Do not answer it.
 error-request-unanswerable = The certificates that you chose do not answer this request.
+error-certificate-to-collect = This file holds a code or link for collecting your digital certificate.
+advice-certificate-to-collect = Open the file, copy the code or link, and paste it under "Collect a certificate".
