@@ -195,7 +195,7 @@ pub fn print_checks(row: &ChecksRow) {
         }
         (true, false) => "verified; its issuer is not on your trust list",
         (false, _) if because("anchor-unchecked") && !row.has_failed() => {
-            "not verified: that needs --fetch, and a server under [ledgers] in config.toml"
+            "not verified: a server under [ledgers] has to confirm its transaction (`knack import` asks with --fetch)"
         }
         (false, _) => "not verified",
     };

@@ -165,6 +165,7 @@ impl Wallets {
                  the backup, then run `knack issuer status-list export --out DIR --allow-missing`",
             );
         }
+        client.release().await;
         let mut ending = Ending::new()?;
         let mut server = WalletServer::start(home, client, settings, Scope::All).await?;
         server.settings.save(home)?;

@@ -147,6 +147,13 @@ impl Args {
                 screen.show(&bundle, || documents.iter().for_each(|document| print_part(document, screen)));
                 let good = documents.iter().filter(|document| document.is_verified()).count();
                 screen.say(&format!("{good} of {} verified", documents.len()));
+                let is_unconfirmed =
+                    |row: &ChecksRow| row.reasons.iter().any(|why| why.code == "certificate-unconfirmed");
+                if documents.iter().any(
+                    |one| matches!(one, Examined::Report { report, .. } if report.rows().any(is_unconfirmed)),
+                ) {
+                    screen.say("no trust anchor confirms some issuers' names: they could be anyone");
+                }
             }
         }
         if !bundle.passed_over.is_empty() {

@@ -31,6 +31,9 @@ const diploma = {
   displayParameter: {title: {en: 'Diploma'}, image: 'A'.repeat(150_000)},
   credentialSubject: {
     id: 'urn:epass:person:1',
+    givenName: {en: 'Sample'},
+    familyName: {en: ['Graduate']},
+    dateOfBirth: '1999-02-03T00:00:00+01:00',
     hasClaim: {
       title: {en: 'Nursing'},
       specifiedBy: {learningOutcome: {relatedESCOSkill: [{id: FIRST_AID, prefLabel: {en: 'provide first aid'}}]}},
@@ -62,6 +65,7 @@ test('a seal is intact without an anchor, and recognised only by anchor and subj
   const {status, output} = home.verify(sealed);
   assert.deepEqual([status, output.untampered, output.recognised, output.format], [0, 'PASS', false, 'jades']);
   assert.deepEqual([output.credential, output.issuer], ['Diploma: Nursing', `x509:${COLLEGE}`]);
+  assert.match(JSON.stringify(output.reasons), /it names Sample Graduate, born 1999-02-03;/);
   assert.deepEqual(await issuer(sealed), ['NOT_CHECKED', 'certificate-unconfirmed']);
 
   const der = home.file('');

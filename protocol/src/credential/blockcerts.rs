@@ -144,7 +144,7 @@ fn check_anchor(
     }
     let network = anchor.network();
     let Some(transaction) = known.transaction(&anchor) else {
-        return unchecked("anchor-unchecked", format!("its transaction on {network} was not looked up"));
+        return unchecked("anchor-unchecked", format!("no confirmed transaction on {network} is known"));
     };
     if !transaction.data.contains(&proof.root) {
         return Finding(

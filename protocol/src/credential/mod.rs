@@ -409,6 +409,12 @@ impl Credential {
         stated
     }
 
+    /// The name of its subject, where that is all that ties it to a person.
+    fn person(&self) -> Option<String> {
+        let is_named = self.subject.is_none() && (self.certified.is_some() || self.is_anchored());
+        european::person(self.subject_object().filter(|_| is_named)?)
+    }
+
     fn subject_object(&self) -> Option<&Map<String, Value>> {
         match &self.securing {
             Securing::SdJwt(vc) if !vc.is_of_data_model() => Some(self.statements()),

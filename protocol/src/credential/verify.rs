@@ -73,7 +73,8 @@ impl Credential {
         {
             self.check_issuer(verifier.trust, &mut checks);
         }
-        let bare = "a bare file does not show who holds it".into();
+        let named = self.person().map(|name| format!("it names {name}; ")).unwrap_or_default();
+        let bare = format!("{named}a bare file does not show who holds it");
         checks.state(CheckName::TrustedHolder, Check::NotApplicable, "bare-file", bare);
         status::check(self, verifier, &mut checks);
         self.check_period(verifier.now, &signatures, &mut checks);

@@ -68,7 +68,12 @@ impl Args {
             Action::Add { file, subject, any_subject } => {
                 client.trust().add_anchors(&File::read(file)?, &subject, any_subject).await?
             }
-            Action::Remove { fingerprint } => client.trust().remove_anchor(fingerprint).await?,
+            Action::Remove { fingerprint } => {
+                let left = client.trust().remove_anchor(fingerprint).await?;
+                screen.say(&format!("removed; trust anchors left: {}", left.len()));
+                screen.show(&left, || left.iter().for_each(print));
+                return Ok(ExitCode::SUCCESS);
+            }
             Action::List => client.trust().anchors().await?,
         };
         screen.show(&rows, || match rows.as_slice() {

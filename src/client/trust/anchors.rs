@@ -31,7 +31,12 @@ impl Trust<'_> {
         // Editors save PEM in UTF-16 too.
         let decoded = || Certificate::all_in(file.text().ok()?.as_bytes()).ok();
         let certificates = Certificate::all_in(&file.bytes).or_else(|e| decoded().ok_or(e)).map_err(|e| {
-            let hint = "name the certificate authority's certificate, such as a .pem, .crt or .cer file";
+            let hint = match file.name.to_lowercase().rsplit_once('.') {
+                Some((_, "p7b" | "p7c")) => {
+                    "convert PKCS #7 first: `openssl pkcs7 -print_certs -in FILE -out authority.pem`, with `-inform DER` if it is binary"
+                }
+                _ => "name the certificate authority's certificate, such as a .pem, .crt or .cer file",
+            };
             Error::new(Exit::Usage, format!("{}: {e}", file.name), hint)
         })?;
         let row = |certificate| {
