@@ -74,7 +74,7 @@ pub(super) async fn present(link: &str, choice: Choice, home: &Home, screen: &Sc
     super::hub::member::warn_of_direct(home, screen, "the verifier").await;
     let client = client(home);
     let wallet = client.wallet();
-    let Opened::Request(request) = wallet.open_link(link).await? else {
+    let Opened::Presentation(request) = wallet.open_link(link).await? else {
         return Err(mixed_up(
             "this link offers a credential, and asks for none",
             "collect it with `knack import 'LINK'`",

@@ -42,7 +42,7 @@ const RECEIVED: &str = "received";
 #[derive(Clone, Debug)]
 pub(crate) enum Opened {
     Offer(Box<Offering>),
-    Request(Box<Request>),
+    Presentation(Box<Request>),
 }
 
 /// An offer, with all that is needed to accept it. Its code is unused.
@@ -63,7 +63,9 @@ impl Wallet<'_> {
         };
         match link {
             Link::Offer(parameters) => web.offering(&parameters).await.map(Box::new).map(Opened::Offer),
-            Link::Request(parameters) => web.request(&parameters).await.map(Box::new).map(Opened::Request),
+            Link::Request(parameters) => {
+                web.request(&parameters).await.map(Box::new).map(Opened::Presentation)
+            }
             Link::Interaction(_) => Err(malformed("the link leads to another interaction URL")),
         }
     }

@@ -22,7 +22,7 @@ const PLACE: &str = "/profile";
 pub(crate) async fn open(site: &Site, language: Language, text: &str) -> Outcome {
     match site.client().wallet().open_link(text).await {
         Ok(Opened::Offer(offering)) => offer(&Form::new(language), &offering),
-        Ok(Opened::Request(request)) => consent(site, &Form::new(language), &request).await,
+        Ok(Opened::Presentation(request)) => consent(site, &Form::new(language), &request).await,
         Err(error) => refused(site, language, text, &error).await,
     }
 }
@@ -130,7 +130,7 @@ fn shared(site: &Site, language: Language, row: &SharedRow, names: &Names) -> Ma
 
 pub(super) async fn answer(site: &Site, mut form: Form) -> Outcome {
     let (wallet, language) = (site.client().wallet(), form.language);
-    let Opened::Request(request) = wallet.open_link(form.sent.get("link")).await? else {
+    let Opened::Presentation(request) = wallet.open_link(form.sent.get("link")).await? else {
         return collecting::show(site, form).await;
     };
     let (said, sent) = match form.sent.get("do") {
