@@ -84,6 +84,7 @@ async function beginCheck() {
   await page.goto(new URL("/find", page.url()).href);
   await page.getByRole("link", { name: "Check a phone wallet" }).click();
   await page.getByRole("combobox", { name: "Skills, licences or occupations to prove" }).fill("Rust");
+  await page.getByRole("listbox").getByRole("option", { name: /^Rust\b/ }).first().click();
   await page.getByLabel("Minimum level of the skills").selectOption("3");
   await look(page, "check-form");
   await page.getByRole("button", { name: "Show QR code" }).click();
