@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, method::methods};
+use crate::api::{Code, Error, StatusListRow, method::methods};
 
 impl Code {
     /// A text is no link for a wallet, or a damaged one.
@@ -89,5 +89,7 @@ methods! {
     /// A wrong code is the inner error, since the attempt has to be committed.
     CheckPin "check_pickup_pin" { id: String, pin: Option<String> } -> Result<(), Error>;
     HandOverToWallet "hand_over_to_wallet" { claim: WalletClaim } -> String;
+    /// Apart from `Request::StatusLists`, whose callers read every row as a bitstring list.
+    ListTokenStatusLists "list_token_status_lists" {} -> Vec<StatusListRow>;
     SignKeyProof "sign_key_proof" { proof: KeyProof } -> String;
 }

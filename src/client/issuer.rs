@@ -32,7 +32,7 @@ pub(crate) use self::{
 use super::{Client, mismatch};
 use crate::api::{
     AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply, Request,
-    SignOrder, StatusListRow, StatusOrder,
+    SignOrder, StatusListRow, StatusOrder, openid4vci::ListTokenStatusLists,
 };
 pub use crate::{
     api::issuer::{
@@ -89,7 +89,9 @@ impl Issuer<'_> {
         format: Format,
         published: Vec<PublishedList>,
     ) -> Result<Vec<StatusListRow>, Error> {
-        reply!(self, Request::StatusLists { format, published }, Reply::StatusLists(lists) => lists)
+        let lists =
+            reply!(self, Request::StatusLists { format, published }, Reply::StatusLists(lists) => lists)?;
+        Ok([lists, self.client.call_if_known(&ListTokenStatusLists {}).await?].concat())
     }
 
     /// One status list, signed now.

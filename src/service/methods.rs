@@ -85,6 +85,7 @@ impl OpenHome {
             openid4vci::CheckPin => self.check_pin(params),
             openid4vci::GetOffered => self.offered(&params.id),
             openid4vci::HandOverToWallet => self.hand_over_to_wallet(params.claim),
+            openid4vci::ListTokenStatusLists => self.token_status_lists(),
             openid4vci::SignKeyProof => self.sign_key_proof(&params.proof),
             openid4vp::AddAsk => self.add_ask(params.ask),
             openid4vp::ForgetAsk => self.forget_ask(&params.id),

@@ -148,13 +148,18 @@ impl OpenHome {
         .with_code(Code::STATUS_LIST_UNKNOWN))
     }
 
-    /// Every status list. What is published now is read before.
+    /// Every bitstring list. What is published now is read before.
     pub(crate) fn all_status_lists(&mut self, format: Format, published: &[PublishedList]) -> Answer {
         self.catch_up(published)?;
-        let token_pages: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
-        let lists = self.lists_of_every_kind(|number| token_pages.contains(&number))?.into_iter();
+        let lists = self.status_lists()?.into_iter();
         let rows = lists.map(|(number, page, purpose)| self.sign_list(number, &page, &purpose, format));
         Ok(Reply::StatusLists(rows.collect::<Result<_, _>>()?))
+    }
+
+    pub(crate) fn token_status_lists(&mut self) -> Result<Vec<StatusListRow>, Error> {
+        let named: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
+        let pages = self.store.issued.pages()?.into_iter().filter(|(number, _)| named.contains(number));
+        pages.map(|(number, page)| self.sign_list(number, &page, &token_purpose(), Format::Jcs)).collect()
     }
 
     pub(crate) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Error> {
