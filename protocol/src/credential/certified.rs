@@ -7,11 +7,14 @@
 
 use serde_json::{Map, Value};
 
-use super::{Check, CheckName, Checks, Credential, SignatureError, TrustList, jwt, securing::token_method};
+use super::{
+    Check, CheckName, Checks, Credential, SignatureError, TrustList, european, jwt, securing::token_method,
+};
 use crate::{
     did,
     jose::{Jws, jades::Seal},
     limits::CLOCK_SKEW_MAX_MS,
+    text::shown,
     time::Timestamp,
     x509::{self, Chain, ChainError, PathError, Recognition},
 };
@@ -147,6 +150,19 @@ impl Certified {
             checks.state(CheckName::Unexpired, Check::Fail, "certificate-not-valid", text);
         }
     }
+}
+
+/// A subject's name with the date of birth, by the terms of the European Learning Model or of SD-JWT VCs.
+///
+/// Only for documents that are signed as text: under a proof over RDF, a context could redefine these terms.
+pub(super) fn person(subject: &Map<String, Value>) -> Option<String> {
+    let first = |names: &[&str]| names.iter().find_map(|name| european::text(subject.get(*name)?));
+    let parts = [first(&["givenName", "given_name"]), first(&["familyName", "family_name"])];
+    let joined = parts.into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let name = shown(first(&["fullName", "name"]).unwrap_or(&joined));
+    let born = first(&["dateOfBirth", "birthdate"]).and_then(|date| date.get(..10));
+    let born = born.map(|day| format!(", born {}", shown(day))).unwrap_or_default();
+    (!name.is_empty()).then(|| format!("{name}{born}"))
 }
 
 fn names_key(jws: &Jws, issuer: &str) -> bool {

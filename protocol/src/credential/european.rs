@@ -74,17 +74,6 @@ pub(super) fn title(document: &Map<String, Value>) -> Option<String> {
     Some(shown(&title)).filter(|title| !title.is_empty())
 }
 
-/// A person's name with the date of birth, by the terms of this model, of SD-JWT VCs, or of Blockcerts.
-pub(super) fn person(subject: &Map<String, Value>) -> Option<String> {
-    let first = |names: &[&str]| names.iter().find_map(|name| text(subject.get(*name)?));
-    let parts = [first(&["givenName", "given_name"]), first(&["familyName", "family_name"])];
-    let joined = parts.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let name = shown(first(&["fullName", "name"]).unwrap_or(&joined));
-    let born = first(&["dateOfBirth", "birthdate"]).and_then(|date| date.get(..10));
-    let born = born.map(|day| format!(", born {}", shown(day))).unwrap_or_default();
-    (!name.is_empty()).then(|| format!("{name}{born}"))
-}
-
 /// The ESCO skills of its learning outcomes, each once and unbounded. The model states no level of a skill.
 pub(super) fn skills(document: &Map<String, Value>) -> impl Iterator<Item = Achieved> {
     let mut seen = BTreeSet::new();
@@ -123,7 +112,7 @@ fn outcomes(document: &Map<String, Value>) -> impl Iterator<Item = &Value> {
 }
 
 /// The English text of a language map, or else its first.
-fn text(value: &Value) -> Option<&str> {
+pub(super) fn text(value: &Value) -> Option<&str> {
     let value = items(Some(value)).first()?;
     let chosen = value.as_object().map_or(Some(value), |texts| texts.get("en").or(texts.values().next()));
     items(chosen).first()?.as_str()

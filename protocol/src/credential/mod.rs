@@ -411,8 +411,11 @@ impl Credential {
 
     /// The name of its subject, where that is all that ties it to a person.
     fn person(&self) -> Option<String> {
-        let is_named = self.subject.is_none() && (self.certified.is_some() || self.is_anchored());
-        european::person(self.subject_object().filter(|_| is_named)?)
+        let subject = self.subject_object().filter(|_| self.subject.is_none())?;
+        match &self.certified {
+            Some(_) => certified::person(subject),
+            None => subject.get("name").filter(|_| self.is_anchored()).and_then(name_of),
+        }
     }
 
     fn subject_object(&self) -> Option<&Map<String, Value>> {

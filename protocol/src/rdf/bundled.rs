@@ -565,8 +565,8 @@ mod tests {
     /// What is read of a document belongs among the words that a document's own context may not change.
     #[test]
     fn no_reader_looks_for_an_unread_word() {
-        // Documents of Open Badges 2.0 and curricula have no proofs over RDF.
-        const OTHERS: [&str; 4] = ["open_badge_2", "cv", "vectors", "tests"];
+        // Documents of Open Badges 2.0, curricula, and those under a certificate have no proofs over RDF.
+        const OTHERS: [&str; 5] = ["open_badge_2", "cv", "certified", "vectors", "tests"];
         fn check(folder: &Path) {
             for entry in fs::read_dir(folder).unwrap() {
                 let path = entry.unwrap().path();
