@@ -2,6 +2,7 @@
 
 pub(crate) mod batch;
 pub(crate) mod escrow;
+pub(crate) mod once;
 pub(crate) mod pickup;
 pub(crate) mod report;
 
@@ -199,13 +200,15 @@ pub struct IssuedPage {
 }
 
 /// A status list that was signed.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "StatusList")]
 pub struct StatusListRow {
     /// Its name: the last part of its URL.
     pub name: String,
     /// Where it must appear.
     pub url: String,
     /// What its bits say.
+    #[schemars(with = "String")]
     pub purpose: Purpose,
     /// How many credentials have a place in it.
     pub credentials: u64,

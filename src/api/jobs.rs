@@ -4,6 +4,7 @@ mod advert;
 pub(crate) mod applications;
 pub(crate) mod postings;
 pub(crate) mod selection;
+pub(crate) mod trends;
 
 use knackmesh_protocol::{
     id::Id,
@@ -13,6 +14,7 @@ use knackmesh_protocol::{
     signed::Signed,
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use self::{
@@ -20,7 +22,7 @@ pub use self::{
     applications::{Applicant, ApplicationPreview, ApplicationRow, ApplicationState},
     postings::{JobRow, OwnPosting, PostedAdvert, PostingOptions},
 };
-use crate::api::{Code, rfc3339};
+use crate::api::{Code, rfc3339, schemas};
 
 impl Code {
     /// A job title names no occupation.
@@ -76,11 +78,14 @@ pub struct Posted {
 }
 
 /// A role or an offer that is announced now.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Posting")]
 pub struct NoticeRow {
     /// Its id.
+    #[schemars(with = "String")]
     pub id: Id,
     /// Whose it is.
+    #[schemars(with = "String")]
     pub by: Did,
     /// Whether that is certain: the DID states the key that signed it.
     pub vouched: bool,
@@ -88,8 +93,10 @@ pub struct NoticeRow {
     pub own: bool,
     /// When it ends, unless it is announced again.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub expires: Timestamp,
     /// What it says.
+    #[schemars(with = "schemas::Announced")]
     pub content: Announced,
 }
 

@@ -7,11 +7,11 @@
 
 use std::borrow::Cow;
 
-use knackmesh_protocol::{consent, credential, message, skill, terms};
+use knackmesh_protocol::{consent, credential, growth, message, role, skill, team, terms};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
 use super::{
-    LetterRow,
+    DocumentReport, Error, LetterRow, PresentationReport,
     inquiry::delivery::{Delivery, TrackedInquiry},
 };
 use crate::store;
@@ -41,8 +41,16 @@ enums! {
     Act = store::Act { Published, Answered, Accepted, Presented, Withdrawn }
     Askers = store::Askers { Anyone, Organisations, Nobody }
     Check = credential::Check { Pass, Fail, Stale, NotChecked, NotApplicable }
+    ContractState = team::State { Open, Active, Suspended, Complete, Ended, Void }
+    Format = credential::Format { Jcs, Rdfc, VcJwt, SdJwt }
+    GapState = growth::State { Met, Prove, Raise, Ask, Near, New }
+    PayPeriod = role::Per { Hour, Day, Month, Year }
     Present = consent::Present { Ask, VerifiedOrg, Anyone }
     Replica = message::Replica { Full, Cells, None }
+    SeatFault = team::Why {
+        Suspended, Revoked, Expired, Vacant, JoinUnknown, MemberTwice, JoinOtherSeat, PresentationUnknown,
+        NotTheSubject, NeedUnproven, SponsorContradicts, Ended
+    }
     Tier = skill::Tier { Claimed, Evidence, Peer, Issuer, Accredited }
     WorkMode = terms::WorkMode { Remote, Hybrid, Onsite }
 }
@@ -104,6 +112,107 @@ pub(crate) struct Terms {
     /// The earliest start, in days since 1970-01-01.
     #[serde(skip_serializing_if = "Option::is_none")]
     available: Option<u32>,
+}
+
+/// An amount of money.
+#[derive(JsonSchema)]
+pub(crate) struct Cost {
+    /// In the currency's smallest unit.
+    amount: u64,
+    /// As in ISO 4217.
+    currency: String,
+}
+
+/// What a job pays, in the currency's smallest unit.
+#[derive(JsonSchema)]
+pub(crate) struct PayRange {
+    currency: String,
+    from: u64,
+    to: u64,
+    per: PayPeriod,
+}
+
+/// A skill that somebody has.
+#[derive(JsonSchema)]
+pub(crate) struct Holding {
+    /// The skill's URI.
+    skill: String,
+    level: Level,
+    tier: Tier,
+}
+
+/// A posted job or course.
+#[derive(JsonSchema)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Announced {
+    Role(PostedJob),
+    Offer(PostedCourse),
+}
+
+#[derive(JsonSchema)]
+pub(crate) struct PostedJob {
+    title: String,
+    must: Vec<PostedNeed>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    nice: Vec<PostedNeed>,
+    /// The DIDs of issuers that the employer accepts.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    accepts: Vec<String>,
+    terms: Terms,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pay: Option<PayRange>,
+    /// The application URL.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    apply: Option<String>,
+}
+
+#[derive(JsonSchema)]
+pub(crate) struct PostedCourse {
+    title: String,
+    gains: Vec<PostedGain>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    needs: Vec<PostedNeed>,
+    cost: Cost,
+    days: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    also: Option<String>,
+    terms: Terms,
+    /// The registration URL.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    register: Option<String>,
+}
+
+#[derive(JsonSchema)]
+struct PostedNeed {
+    /// The URIs of skills, of which one is enough.
+    any_of: Vec<String>,
+    level: Level,
+    tier: Tier,
+}
+
+#[derive(JsonSchema)]
+struct PostedGain {
+    /// The skill's URI.
+    skill: String,
+    level: Level,
+}
+
+// The source flattens an enum. Its variants would be references to closed objects, which do not allow `file`.
+#[derive(JsonSchema)]
+#[serde(untagged)]
+pub(crate) enum Examined {
+    Presentation(Box<InFile<PresentationReport>>),
+    Document(Box<InFile<DocumentReport>>),
+    Refused { file: String, error: Error },
+}
+
+#[derive(JsonSchema)]
+#[schemars(inline)]
+pub(crate) struct InFile<T> {
+    /// The file's name, with the place in it.
+    file: String,
+    #[serde(flatten)]
+    report: T,
 }
 
 /// One term of a score.

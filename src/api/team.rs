@@ -9,9 +9,10 @@ use knackmesh_protocol::{
     team::{State, Why},
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, rfc3339};
+use crate::api::{Code, rfc3339, schemas};
 
 impl Code {
     /// The home holds no such contract.
@@ -137,15 +138,17 @@ pub enum ContractReply {
 }
 
 /// A contract in short.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ContractRow {
     /// Its id.
+    #[schemars(with = "String")]
     pub id: Id,
     /// What is to be done.
     pub title: String,
     /// What the owner of this home is in it.
     pub own: Position,
     /// How it stands.
+    #[schemars(with = "schemas::ContractState")]
     pub state: State,
     /// Seats that hold.
     pub filled: usize,
@@ -153,12 +156,14 @@ pub struct ContractRow {
     pub seats: usize,
     /// Until when it can succeed.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub ends: Timestamp,
 }
 
 /// What somebody is in a contract.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[schemars(rename = "ContractPosition")]
 pub enum Position {
     /// Who signed it.
     Sponsor,
@@ -182,7 +187,8 @@ impl fmt::Display for Position {
 }
 
 /// How a contract stands, and why.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Contract")]
 pub struct ContractReport {
     /// In short.
     #[serde(flatten)]
@@ -190,6 +196,7 @@ pub struct ContractReport {
     /// What its state means, and what to do next.
     pub because: String,
     /// Who signed it.
+    #[schemars(with = "String")]
     pub sponsor: Did,
     /// Whose credentials count: DIDs, and names by the own trust list.
     pub issuers: Vec<Named>,
@@ -198,26 +205,31 @@ pub struct ContractReport {
     /// Whether the sponsor has said that it is done.
     pub finished: bool,
     /// Who agreed.
+    #[schemars(with = "Vec<String>")]
     pub agreed: Vec<Did>,
     /// The seats.
     pub places: Vec<Seating>,
     /// By what others join.
     pub invitation: String,
     /// What the owner of this home was awarded, by the ids of credentials.
+    #[schemars(with = "Vec<String>")]
     pub awarded: Vec<Id>,
 }
 
 /// Somebody, and what the owner of this home calls them.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "NamedDid")]
 pub struct Named {
     /// Who.
+    #[schemars(with = "String")]
     pub did: Did,
     /// The name.
     pub name: Option<String>,
 }
 
 /// A seat, and who has it or asks for it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Seat")]
 pub struct Seating {
     /// What it is called.
     pub name: String,
@@ -228,6 +240,7 @@ pub struct Seating {
     /// Who has it.
     pub member: Option<Named>,
     /// Why it does not hold; null where it does.
+    #[schemars(with = "Option<schemas::SeatFault>")]
     pub why: Option<Why>,
     /// The same in words.
     pub because: String,
@@ -236,7 +249,8 @@ pub struct Seating {
 }
 
 /// What a seat needs.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "SeatNeed")]
 pub struct NeedRow {
     /// As `Skill 4`, or `One or Other 4`.
     pub need: String,
@@ -245,16 +259,30 @@ pub struct NeedRow {
 }
 
 /// Who asks for a seat.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "SeatApplicant")]
 pub struct Applicant {
     /// Who.
     pub who: Named,
     /// The credentials shown.
     pub shows: Vec<String>,
     /// Why they do not do; null where they do.
+    #[schemars(with = "Option<schemas::SeatFault>")]
     pub why: Option<Why>,
     /// The same in words.
     pub because: String,
+}
+
+/// What a front end needs to show a contract in its reader's language.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Staffing {
+    pub seats: Vec<knackmesh_protocol::team::Seat>,
+    /// By an applicant's DID, the pseudonym that proved to be theirs in answer to an inquiry of this home.
+    pub views: std::collections::BTreeMap<String, String>,
+}
+
+crate::api::method::methods! {
+    GetStaffing "get_staffing" { contract: Id } -> Staffing;
 }
 
 #[cfg(test)]

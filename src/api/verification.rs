@@ -93,7 +93,7 @@ pub fn labels_of(credential: &Credential) -> Vec<Label> {
 }
 
 /// What kind of document was verified.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum DocumentKind {
     /// A verifiable credential.
@@ -108,7 +108,7 @@ pub enum DocumentKind {
 }
 
 /// What a verification came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
 pub enum VerificationReport {
     /// Of a presentation.
@@ -118,7 +118,7 @@ pub enum VerificationReport {
 }
 
 /// What the verification of a document came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct DocumentReport {
     /// What it is.
     pub kind: DocumentKind,
@@ -139,7 +139,7 @@ pub struct DocumentReport {
 }
 
 /// What the verification of a presentation came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PresentationReport {
     /// [`DocumentKind::Presentation`].
     pub kind: DocumentKind,
@@ -159,11 +159,13 @@ pub struct PresentationReport {
 }
 
 /// A presentation without what it shows.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PresentationRow {
     /// Whether its holder signed it, for whoever it was made for.
+    #[schemars(with = "schemas::Check")]
     pub signature: Check,
     /// Whether it was made for the challenge and the domain that were expected.
+    #[schemars(with = "schemas::Check")]
     pub binding: Check,
     /// How it is secured: the suites of its proofs, or the kind of token.
     pub format: String,
@@ -175,7 +177,7 @@ pub struct PresentationRow {
 }
 
 /// What a verification learnt from others.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 pub struct SourcesReport {
     /// What the verifier's trust list says of the issuers, and by whose word.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -190,7 +192,8 @@ pub struct SourcesReport {
 }
 
 /// Whether a domain says that a DID is its own.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "DomainLinkage")]
 pub struct OrganisationRow {
     /// The DID.
     pub did: String,

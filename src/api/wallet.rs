@@ -1,6 +1,7 @@
 //! What a holder has its node take in, and what it is told.
 
 pub(crate) mod import;
+pub(crate) mod paper;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub(crate) mod report;
@@ -9,6 +10,7 @@ use knackmesh_protocol::{
     extraction::{self, Merged},
     skill::{Level, SkillId},
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ProfileOrder, ProfileReport};
@@ -50,7 +52,7 @@ pub struct ImportOrder {
 }
 
 /// A credential or a badge that was taken in.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct ImportedRow {
     /// It, as it is kept.
     pub credential: CredentialRow,
@@ -59,9 +61,11 @@ pub struct ImportedRow {
 }
 
 /// A skill that may be meant.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "Suggestion")]
 pub struct SuggestionRow {
     /// The skill's URI.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// Its label.
     pub label: String,

@@ -7,13 +7,15 @@ mod cell;
 mod compat;
 pub(crate) mod number;
 pub(crate) mod people;
+pub(crate) mod proficiency;
 mod row;
 mod table;
 mod template;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
-pub(crate) use self::cell::flaw;
+pub(crate) use self::cell::{flaw, readings};
 #[allow(deprecated)]
 pub use self::compat::{OrderedRow, rows};
 pub use self::{
@@ -23,7 +25,8 @@ pub use self::{
 };
 
 /// What is wrong with a table, and where.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[schemars(rename = "TableFault")]
 pub struct Fault {
     /// The line of the file, from 1; nothing when it is no line's fault but the template's, or the home's.
     pub line: Option<u64>,

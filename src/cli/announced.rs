@@ -106,9 +106,7 @@ pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, sc
 
 /// Shows what is announced.
 pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Screen) -> Outcome {
-    let rows = client(home).jobs().board_of_kind(are_roles, own).await?.notices.into_iter();
-    let rows: Vec<NoticeRow> =
-        rows.filter(|row| row.content.is_role() == are_roles && (row.own || !own)).collect();
+    let rows = client(home).jobs().postings_of_kind(are_roles, own).await?;
     screen.show(&rows, || print(&rows));
     Ok(ExitCode::SUCCESS)
 }

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{growth::By, role::Currency, text::shown, vocabulary::Vocabulary};
+use knackmesh_protocol::{growth::By, role::Currency, text::shown};
 
 use super::{
     Outcome, Screen, announced, client,
@@ -10,8 +10,8 @@ use super::{
     screen::{BAD, STRONG, WEAK, counted, short, table},
 };
 use crate::{
-    api::{Error, Exit},
-    client::jobs::{Catalogue, Comparable, Offered, PathReport},
+    api::Error,
+    client::jobs::{Input, PathReport, PathRequest},
     home::Home,
     taxonomies,
 };
@@ -68,72 +68,26 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let mut catalogue = read_files(&self.offers, self.currency.as_ref(), &vocabulary, screen)?;
-        if self.offers.is_empty() {
-            let board = client(home).jobs().board_of_courses().await?;
-            let (announced, unlisted) = board.offered(&role, self.any_issuer, short);
-            catalogue.offers = announced;
-            if unlisted > 0 {
-                let offers = counted(unlisted, "course");
-                let why = "from issuers that are not on your trust list; --any-issuer counts them";
-                catalogue.left_out.push(format!("{offers} {why}"));
-            }
-        }
-        let courses = in_currency(catalogue, self.currency.as_ref(), screen)?;
-        let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let by = match self.by {
-            Saved::Cost => By::Cost,
-            Saved::Days => By::Days,
+        let request = PathRequest {
+            catalogues: inputs(&self.offers)?,
+            any_issuer: self.any_issuer,
+            by: match self.by {
+                Saved::Cost => By::Cost,
+                Saved::Days => By::Days,
+            },
+            currency: self.currency,
+            assumed: self.having.assumed(),
+            issuer_name: short,
         };
-        let report = courses.path(&role, &holdings, by, &vocabulary);
+        let report =
+            client(home).jobs().learning_path(&role, &request, &vocabulary, |note| screen.say(note)).await?;
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }
 }
 
-/// The offers in `files` that are in a currency; what is left out is said.
-pub(super) fn offered(
-    files: &[PathBuf],
-    currency: Option<&Currency>,
-    vocabulary: &Vocabulary,
-    screen: &Screen,
-) -> Result<Comparable, Error> {
-    in_currency(read_files(files, currency, vocabulary, screen)?, currency, screen)
-}
-
-fn read_files(
-    files: &[PathBuf],
-    currency: Option<&Currency>,
-    vocabulary: &Vocabulary,
-    screen: &Screen,
-) -> Result<Catalogue, Error> {
-    let mut catalogue = Catalogue::default();
-    for file in files {
-        let notes = catalogue.add(&announced::input(file)?, currency, vocabulary)?;
-        notes.iter().for_each(|note| screen.say(note));
-    }
-    Ok(catalogue)
-}
-
-/// Those of the offers that are in a currency; what is left out is said.
-fn in_currency(
-    catalogue: Catalogue,
-    currency: Option<&Currency>,
-    screen: &Screen,
-) -> Result<Comparable, Error> {
-    let courses = Comparable::new(catalogue.offers, currency)?;
-    let others = courses.others.iter().map(|Offered { offer, .. }| {
-        let (title, cost) = (shown(offer.title()), offer.cost());
-        format!("{title}: it costs {cost}; choose that currency with --currency")
-    });
-    for line in catalogue.left_out.into_iter().chain(others) {
-        screen.say(&format!("left out: {line}"));
-    }
-    if courses.offers.is_empty() {
-        let hint = "name a file with offers: --offers FILE; `knack course new --from FILE` shows what is read from it";
-        return Err(Error::new(Exit::Usage, "no usable course", hint));
-    }
-    Ok(courses)
+fn inputs(files: &[PathBuf]) -> Result<Vec<Input>, Error> {
+    files.iter().map(|file| announced::input(file)).collect()
 }
 
 fn print(report: &PathReport) {

@@ -2,7 +2,10 @@
 
 use std::process::ExitCode;
 
-use clap::{Subcommand, builder::PossibleValuesParser, builder::TypedValueParser};
+use clap::{
+    Subcommand,
+    builder::{PossibleValue, PossibleValuesParser, TypedValueParser},
+};
 use serde::Serialize;
 
 use super::{
@@ -57,8 +60,8 @@ enum Action {
 }
 
 fn permission() -> impl TypedValueParser<Value = Permission> {
-    let names = PossibleValuesParser::new(Permission::ALL.map(Permission::name));
-    names.map(|name| Permission::ALL.into_iter().find(|may| may.name() == name).unwrap_or(Permission::Read))
+    let values = Permission::ALL.iter().map(|may| PossibleValue::new(may.name()).help(may.allows()));
+    PossibleValuesParser::new(values).try_map(|name| Permission::named(&name).ok_or("no such permission"))
 }
 
 #[derive(Serialize)]

@@ -15,14 +15,15 @@ pub(crate) mod offer_drafts;
 pub(crate) mod offers;
 mod own_postings;
 mod planning;
+pub(crate) mod posting_files;
 pub(crate) mod postings;
 pub(crate) mod report;
 pub(crate) mod roles;
 mod selection;
+mod trends;
 
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
-pub(crate) use self::advert_facts::stated_pay;
 pub use self::{
     advert_facts::read_pay,
     inputs::Input,
@@ -33,6 +34,7 @@ pub use self::{
     report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices},
     roles::{NeedLine, Noted, RoleEdit, RoleFile},
 };
+pub(crate) use self::{advert_facts::stated_pay, planning::PathRequest};
 use super::Client;
 pub use crate::api::jobs::{
     Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,

@@ -1,171 +1,18 @@
 //! The API for scripts: its answers are as its own description says, and as commands print them.
 
-use std::{
-    collections::BTreeSet,
-    io::{Read, Write},
-    net::TcpStream,
-};
+mod certificates;
+mod contracts;
+mod demand;
+mod growth;
+mod permissions;
+mod script;
 
-use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
+use serde_json::json;
+
+use self::script::{Script, Story, ask, exchange};
 use crate::harness::{Knack, finish, until};
-
-/// The keywords that [`differences`] checks, or that constrain nothing.
-const KEYWORDS: [&str; 15] = [
-    "$ref",
-    "additionalProperties",
-    "anyOf",
-    "const",
-    "default",
-    "description",
-    "enum",
-    "format",
-    "items",
-    "maximum",
-    "minimum",
-    "oneOf",
-    "properties",
-    "required",
-    "type",
-];
-
-/// What the API answers: the status and the value.
-fn ask(host: &str, token: &str, method: &str, path: &str, body: &str) -> (u16, Value) {
-    let (status, head, body) = exchange(host, token, method, path, body);
-    assert!(head.contains("content-type: application/json"), "{path}: {head}");
-    (status, serde_json::from_str(&body).unwrap_or_else(|e| panic!("{path}: {e}: {head}\n{body}")))
-}
-
-/// The status, head and body of a response.
-fn exchange(host: &str, token: &str, method: &str, path: &str, body: &str) -> (u16, String, String) {
-    let mut stream = TcpStream::connect(host).expect("the API listens");
-    let length = body.len();
-    write!(
-        stream,
-        "{method} /api/v1/{path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\nAuthorization: Bearer {token}\r\n\
-         Content-Type: application/json\r\nContent-Length: {length}\r\n\r\n{body}"
-    )
-    .expect("sent");
-    let mut text = String::new();
-    stream.read_to_string(&mut text).expect("an answer");
-    let (head, body) = text.split_once("\r\n\r\n").expect("a head");
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-    (status, head.to_owned(), body.to_owned())
-}
-
-/// Where a value differs from a schema of the description. Stricter than JSON Schema: every value needs a type, and
-/// every field a schema.
-fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<String> {
-    for keyword in schema.as_object().into_iter().flat_map(|schema| schema.keys()) {
-        assert!(KEYWORDS.contains(&keyword.as_str()), "{at}: this test does not check `{keyword}`");
-    }
-    if let Some(name) = schema["$ref"].as_str() {
-        let schema =
-            api.pointer(name.trim_start_matches('#')).unwrap_or_else(|| panic!("{name} is not there"));
-        return differences(api, schema, value, at);
-    }
-    if let Some(any) = schema["anyOf"].as_array() {
-        let found: Vec<_> = any.iter().map(|schema| differences(api, schema, value, at)).collect();
-        return if found.iter().any(Vec::is_empty) { Vec::new() } else { found.concat() };
-    }
-    if let Some(one) = schema["oneOf"].as_array() {
-        let found: Vec<_> = one.iter().map(|schema| differences(api, schema, value, at)).collect();
-        return match found.iter().filter(|found| found.is_empty()).count() {
-            0 => found.concat(),
-            1 => Vec::new(),
-            _ => vec![format!("{at} matches several alternatives")],
-        };
-    }
-    let kind = match value {
-        Value::Null => "null",
-        Value::Bool(_) => "boolean",
-        Value::Number(number) if number.is_f64() => "number",
-        Value::Number(_) => "integer",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
-    };
-    let is_one = |wanted: &Value| wanted == kind || (wanted == "number" && kind == "integer");
-    let fits = schema["type"].as_array().map_or(is_one(&schema["type"]), |kinds| kinds.iter().any(is_one));
-    if !fits {
-        return vec![format!("{at} is {kind} and not {}", schema["type"])];
-    }
-    if let Some(names) = schema["enum"].as_array().filter(|names| !value.is_null() && !names.contains(value))
-    {
-        return vec![format!("{at} is {value} and none of {names:?}")];
-    }
-    let exceeds = |a: &Value, b: &Value| a.as_f64().zip(b.as_f64()).is_some_and(|(a, b)| a > b);
-    let is_no_time = |text: &str| text.parse::<jiff::Timestamp>().is_err();
-    if schema.get("const").is_some_and(|only| only != value)
-        || exceeds(&schema["minimum"], value)
-        || exceeds(value, &schema["maximum"])
-        || (schema["format"] == "date-time" && value.as_str().is_some_and(is_no_time))
-    {
-        return vec![format!("{at} is {value}, against {schema}")];
-    }
-    let items = value.as_array().into_iter().flatten().enumerate();
-    let mut found: Vec<String> =
-        items.flat_map(|(n, item)| differences(api, &schema["items"], item, &format!("{at}[{n}]"))).collect();
-    if let Some(members) = value.as_object() {
-        for (name, member) in members {
-            match schema["properties"].get(name) {
-                Some(schema) => found.extend(differences(api, schema, member, &format!("{at}.{name}"))),
-                None => found.push(format!("{at}.{name} is not described")),
-            }
-        }
-        let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
-        found.extend(
-            required.filter(|name| !members.contains_key(*name)).map(|name| format!("{at} lacks {name}")),
-        );
-    }
-    found
-}
-
-/// A home's API, as a script uses it.
-struct Script {
-    host: String,
-    token: String,
-    description: Value,
-    /// Paths whose answers were compared with their description, with the methods.
-    seen: BTreeSet<(String, &'static str)>,
-}
-
-impl Script {
-    fn of(home: &Knack) -> Self {
-        let url = home.json(&["open", "--print"])["url"].as_str().expect("an address").to_owned();
-        let host = url.trim_start_matches("http://").split('/').next().expect("a host").to_owned();
-        let made = home.json(&["token", "new", "--for", "all", "--may", "read,query,publish,inquire,issue"]);
-        let token = made["token"].as_str().expect("text").to_owned();
-        let (status, description) = ask(&host, &token, "GET", "openapi.json", "");
-        assert_eq!((status, description["openapi"].as_str()), (200, Some("3.1.0")));
-        Script { host, token, description, seen: BTreeSet::new() }
-    }
-
-    /// Asks, and holds request and answer against their description; a number in the path stands for any.
-    fn call(&mut self, method: &'static str, path: &str, body: &Value) -> Value {
-        let text = if method == "get" { String::new() } else { body.to_string() };
-        let (status, answer) = ask(&self.host, &self.token, &method.to_uppercase(), path, &text);
-        assert_eq!(status, 200, "{path}: {answer}");
-        let numbered = |part: &str| if part.parse::<u64>().is_ok() { "{number}" } else { part }.to_owned();
-        let path = path.split('/').map(numbered).collect::<Vec<_>>().join("/");
-        let operation = &self.description["paths"][format!("/{path}")][method];
-        self.validate(&operation["responses"]["200"], &answer, &path);
-        if let Some(request) = operation.get("requestBody") {
-            self.validate(request, body, &path);
-        }
-        self.seen.insert((format!("/{path}"), method));
-        answer
-    }
-
-    fn validate(&self, described: &Value, value: &Value, at: &str) {
-        let schema = &described["content"]["application/json"]["schema"];
-        assert_eq!(differences(&self.description, schema, value, at), Vec::<String>::new());
-    }
-
-    fn get(&mut self, path: &str) -> Value {
-        self.call("get", path, &Value::Null)
-    }
-}
 
 #[test]
 fn answers_are_as_described_and_as_commands_print_them() {
@@ -258,7 +105,10 @@ fn answers_are_as_described_and_as_commands_print_them() {
     theirs.call("post", "end", &json!({ "number": 1 }));
     for path in own.description["paths"].as_object().expect("paths").clone() {
         let (path, methods) = (path.0.trim_start_matches('/'), path.1);
-        if methods.get("get").is_none() || path.contains('{') {
+        if methods.get("get").is_none()
+            || path.contains('{')
+            || !Story::Hiring.has(&format!("/{path}"), "get")
+        {
             continue;
         }
         for (script, knack) in [(&mut own, &home), (&mut theirs, &clinic)] {
@@ -321,13 +171,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
     assert_eq!(own.call("post", "hubs/confirm", &json!({ "code": code }))["mail_confirmed"], true);
     assert_eq!(own.get("hubs")["hubs"][0]["role"], "first");
     assert_eq!(own.call("post", "hubs/leave", &json!({}))["hub"]["role"], "left");
-    let seen: BTreeSet<_> = own.seen.union(&theirs.seen).cloned().collect();
-    let described = own.description["paths"].as_object().expect("paths").iter();
-    let described = described.flat_map(|(path, methods)| {
-        let methods = ["get", "post"].into_iter().filter(|method| methods.get(method).is_some());
-        methods.map(|method| (path.clone(), method))
-    });
-    assert_eq!(seen, described.collect());
+    Story::Hiring.assert_covered(&[&own, &theirs]);
 }
 
 #[test]

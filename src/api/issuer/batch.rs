@@ -1,10 +1,13 @@
 //! Reports of batch issuance.
 
 use knackmesh_protocol::skill::Level;
+use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::api::schemas;
+
 /// What a batch issued into a folder, or would issue.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
 pub struct BatchReport {
     /// The folder.
@@ -35,7 +38,7 @@ pub struct BatchReport {
 }
 
 /// A row of the table, and its badge.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
 pub struct BatchRow {
     /// The line of the table.
@@ -47,6 +50,7 @@ pub struct BatchRow {
     /// The skills, as the template names them.
     pub skills: Vec<String>,
     /// Their level.
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// The credential's id.
     pub id: String,
@@ -57,8 +61,9 @@ pub struct BatchRow {
 }
 
 /// A row that gets no badge.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "SkippedRow")]
 pub struct Skipped {
     /// The line of the table.
     pub line: u64,
@@ -71,7 +76,7 @@ pub struct Skipped {
 }
 
 /// Why an earlier badge rules out a new one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SkipReason {

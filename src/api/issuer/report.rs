@@ -79,7 +79,7 @@ pub struct StatusRow {
 }
 
 /// The result of a revocation, suspension or reinstatement.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
 pub struct StatusChange {
     /// Whether anything changed.

@@ -1,16 +1,19 @@
 //! The verification of several documents, each of which stands for itself.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::api::{Error, VerificationReport};
+use crate::api::{Error, VerificationReport, schemas};
 
 /// What the verification of files came to.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "BundleReport")]
 pub struct VerifyReport {
     kind: &'static str,
     passed: bool,
     /// Each document that the files hold.
+    #[schemars(with = "Vec<schemas::Examined>")]
     pub documents: Vec<Examined>,
     /// What was left out without being an error: other files in an archive, attachments, scanned pages.
     pub passed_over: Vec<String>,

@@ -5,9 +5,10 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     terms::Language,
 };
+use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::api::{Error, ImportedRow, Label};
+use crate::api::{Error, ImportedRow, Label, schemas};
 
 /// What became of the files of an import.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -30,7 +31,7 @@ impl ImportReport {
 }
 
 /// What became of a file, or of a credential in it.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ImportOutcome {
@@ -48,7 +49,7 @@ pub enum ImportOutcome {
 }
 
 /// A credential or a badge that was stored.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Imported {
     /// The file's name, with the place in it where it holds several things.
@@ -71,13 +72,15 @@ pub struct PassedOver {
 }
 
 /// The skills that a CV claims.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "CvClaims")]
 pub struct Claims {
     /// The file's name.
     pub file: String,
     /// `json-resume`, `europass`, `reactive-resume`, `linkedin` or `text`.
     pub format: &'static str,
+    #[schemars(with = "Vec<Label>")]
     pub(crate) labels: [Label; 1],
     /// Occupations, listed skills, then skills from prose.
     pub skills: Vec<Claim>,
@@ -93,16 +96,25 @@ pub struct Claims {
     pub language: &'static str,
     /// The town of its address. Like the following, it is reported and not stored.
     #[serde(serialize_with = "town_label", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
     pub town: Option<Town>,
     /// How far its owner would travel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub travel_km: Option<u32>,
     /// The hours that its owner is looking for.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
     pub hours: Option<Hours>,
     /// The languages that its owner can work in.
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
     pub languages: Vec<Language>,
+    /// What it states, if it is a certificate on paper and no CV.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub certificate: Option<super::paper::PaperCertificate>,
+    /// What its owner should check against the paper.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
 }
 
 fn town_label<S: Serializer>(town: &Option<Town>, serializer: S) -> Result<S::Ok, S::Error> {
@@ -110,16 +122,19 @@ fn town_label<S: Serializer>(town: &Option<Town>, serializer: S) -> Result<S::Ok
 }
 
 /// One of them.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
+#[schemars(rename = "CvClaim")]
 pub struct Claim {
     /// What the CV calls it.
     pub name: String,
     /// The skill that the vocabulary knows by this name; null when it knows none.
+    #[schemars(with = "Option<String>")]
     pub skill: Option<SkillId>,
     /// What the vocabulary calls that skill.
     pub label: Option<String>,
     /// How well it is said to be mastered; null when that is not said, or not understood.
+    #[schemars(with = "Option<schemas::Level>")]
     pub level: Option<Level>,
     /// What is said of that and not understood.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -137,14 +152,14 @@ pub struct Claim {
 }
 
 /// What became of a claim that was to be taken into the profile.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", tag = "result", content = "level")]
 #[non_exhaustive]
 pub enum ClaimOutcome {
     /// It is claimed at this level.
-    Claimed(Level),
+    Claimed(#[schemars(with = "schemas::Level")] Level),
     /// It was claimed before at this level, which stays.
-    Kept(Level),
+    Kept(#[schemars(with = "schemas::Level")] Level),
     /// The profile is full.
     NoRoom,
 }

@@ -111,9 +111,7 @@ impl Issuer<'_> {
         };
         self.sign_rows(plan, |_| None, keep, progress).await?;
         plan.awards.revoke_replaced(*self, &mut Vec::new()).await?;
-        let extension = extension(plan.batch.template().format());
-        let name = |(row, _): &(Row, Award)| format!("{}-{}.{extension}", row.line, row.stem);
-        Ok(plan.awards.granted.iter().map(name).zip(texts).collect())
+        Ok(plan.file_names().into_iter().zip(texts).collect())
     }
 
     /// Issues the badges of a plan into its folder, revokes those that they replace, and writes `issued.csv`.
@@ -251,6 +249,47 @@ impl BatchPlan {
         self.awards.granted.iter().map(|(row, award)| (award.order(&self.batch, row), award.is_held))
     }
 
+    /// The names that [`Issuer::issue_batch`] gives the badges.
+    pub(crate) fn file_names(&self) -> Vec<String> {
+        let extension = extension(self.batch.template().format());
+        self.awards.granted.iter().map(|(row, _)| format!("{}-{}.{extension}", row.line, row.stem)).collect()
+    }
+
+    /// What is issued or would be, with a file name for each granted row, and no folder.
+    pub(crate) fn report(&self, files: Vec<String>, dry_run: bool) -> BatchReport {
+        let BatchPlan { batch, awards, .. } = self;
+        let line = |((row, award), file): (&(Row, Award), String)| {
+            let order = batch.order(row, 0, false)?;
+            Some(BatchRow {
+                line: row.line,
+                did: order.to.map(String::from).unwrap_or_default(),
+                achievement: order.achievement.unwrap_or_default(),
+                skills: order.skills,
+                level: award.held_level.unwrap_or(order.level),
+                id: award.id.clone(),
+                file,
+                issued_before: award.is_held,
+            })
+        };
+        let credentials: Vec<BatchRow> = awards.granted.iter().zip(files).filter_map(line).collect();
+        let issued_before = credentials.iter().filter(|line| line.issued_before).count();
+        let new = credentials.len() - issued_before;
+        let (issued, would_issue) = if dry_run { (0, Some(new)) } else { (new, None) };
+        BatchReport {
+            out: String::new(),
+            dry_run,
+            issued,
+            would_issue,
+            issued_before,
+            replaced: Vec::new(),
+            irrevocable: 0,
+            skipped: awards.skipped.clone(),
+            notes: self.notes(),
+            manifest: None,
+            credentials,
+        }
+    }
+
     /// How many badges are new, and how many were issued before.
     pub(crate) fn counts(&self) -> (usize, usize) {
         let before = self.awards.granted.iter().filter(|(_, award)| award.is_held).count();
@@ -274,38 +313,8 @@ impl FolderPlan {
     }
 
     fn report(&self, dry_run: bool) -> BatchReport {
-        let FolderPlan { plan: BatchPlan { batch, awards, .. }, out, names, .. } = self;
-        let line = |((row, award), name): (&(Row, Award), &Name)| {
-            let order = batch.order(row, 0, false)?;
-            Some(BatchRow {
-                line: row.line,
-                did: order.to.map(String::from).unwrap_or_default(),
-                achievement: order.achievement.unwrap_or_default(),
-                skills: order.skills,
-                level: award.held_level.unwrap_or(order.level),
-                id: award.id.clone(),
-                file: name.file.clone(),
-                issued_before: award.is_held,
-            })
-        };
-        let credentials: Vec<BatchRow> = awards.granted.iter().zip(names).filter_map(line).collect();
-        let issued_before = credentials.iter().filter(|line| line.issued_before).count();
-        let new = credentials.len() - issued_before;
-        let (issued, would_issue) = if dry_run { (0, Some(new)) } else { (new, None) };
-        let out = out.display().to_string();
-        BatchReport {
-            out,
-            dry_run,
-            issued,
-            would_issue,
-            issued_before,
-            replaced: Vec::new(),
-            irrevocable: 0,
-            skipped: awards.skipped.clone(),
-            notes: self.plan.notes(),
-            manifest: None,
-            credentials,
-        }
+        let files = self.names.iter().map(|name| name.file.clone()).collect();
+        BatchReport { out: self.out.display().to_string(), ..self.plan.report(files, dry_run) }
     }
 }
 

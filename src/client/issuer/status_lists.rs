@@ -127,6 +127,16 @@ impl Issuer<'_> {
         Ok(text)
     }
 
+    /// Exports every list for a caller that publishes the texts itself.
+    pub(crate) async fn export_status_texts(&self) -> Result<Vec<StatusListRow>, Error> {
+        self.require_current_status().await?;
+        let lists = self.status_lists(Format::Jcs, Vec::new()).await?;
+        for list in &lists {
+            self.record_export(&list.url, &list.text, None).await?;
+        }
+        Ok(lists)
+    }
+
     /// Enters a signed list in the transparency log, so that a revocation that is taken back later shows. Records its URL, so that
     /// later exports insist on its published copy.
     async fn record_export(&self, url: &str, text: &str, file: Option<&Path>) -> Result<(), Error> {

@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     text::shown,
     vocabulary::Vocabulary,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -23,14 +24,15 @@ use super::{
     roles::{NeedLine, usual_level},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, schemas},
     files::encoding,
     node::skill_named,
 };
 
 /// What was read from a file. `knack course new` prints and saves this, and reads it again.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "CourseDrafts")]
 pub(crate) struct OfferDrafts {
     pub offers: Vec<OfferLine>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -44,8 +46,9 @@ pub(crate) struct OfferDrafts {
 }
 
 /// A course that becomes an offer once its `cost` and `days` can be read.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "IncompleteCourse")]
 pub(crate) struct Draft {
     pub title: String,
     provider: Option<String>,
@@ -58,12 +61,13 @@ pub(crate) struct Draft {
 }
 
 /// A price or a duration as a school fills it in.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
+#[schemars(rename = "StatedAmount")]
 pub(crate) enum Stated {
     Text(String),
     Number(f64),
-    Cost(Cost),
+    Cost(#[schemars(with = "schemas::Cost")] Cost),
 }
 
 impl Stated {

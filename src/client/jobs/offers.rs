@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     text::shown,
     vocabulary::Vocabulary,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -19,7 +20,7 @@ use super::{
     roles::{NeedLine, usual_level},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, schemas},
     node::skill_named,
 };
 
@@ -32,8 +33,9 @@ pub struct OfferFile {
 }
 
 /// An offer with its names.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "CourseLine")]
 pub struct OfferLine {
     /// What it is called.
     pub title: String,
@@ -46,11 +48,13 @@ pub struct OfferLine {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub needs: Vec<NeedLine>,
     /// What it costs, in the currency's smallest unit.
+    #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
     /// How many days it takes.
     pub days: u32,
     /// Where, in what languages and how.
     #[serde(default)]
+    #[schemars(with = "schemas::Terms")]
     pub terms: Terms,
     /// The page on which people register.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -58,7 +62,7 @@ pub struct OfferLine {
 }
 
 /// A skill that an offer leads to.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct GainLine {
     /// The skill: its URI, or a name of it.
@@ -68,6 +72,7 @@ pub struct GainLine {
     pub label: Option<String>,
     /// To which level.
     #[serde(default = "usual_level")]
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// Whether it was guessed from a description, and waits for somebody to confirm it by taking this away.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -3,16 +3,18 @@
 use knackmesh_protocol::{
     growth::{By, Holding},
     role::{Cost, Currency, Role},
+    text::shown,
     vocabulary::Vocabulary,
 };
 
 use super::{
+    Assumed, Jobs,
     inputs::Input,
     offer_drafts::{OfferDrafts, currency_or_default},
     offers::Offered,
     report::PathReport,
 };
-use crate::api::Error;
+use crate::api::{Error, Exit};
 
 /// Courses from files or postings, in any currency.
 #[derive(Clone, Debug, Default)]
@@ -36,7 +38,83 @@ pub struct Comparable {
     pub others: Vec<Offered>,
 }
 
+/// The options of a learning path.
+#[derive(Debug)]
+pub(crate) struct PathRequest {
+    /// Files with courses. Without any, the courses posted by issuers on the trust list count.
+    pub catalogues: Vec<Input>,
+    /// Count the posted courses of any issuer.
+    pub any_issuer: bool,
+    pub by: By,
+    pub currency: Option<Currency>,
+    pub assumed: Assumed,
+    /// How the report names the DID that posted a course.
+    pub issuer_name: fn(&str) -> String,
+}
+
+impl Jobs<'_> {
+    /// The courses that close the holder's gap to a role. `on_note` is told what was left out or assumed.
+    pub(crate) async fn learning_path(
+        &self,
+        role: &Role,
+        request: &PathRequest,
+        vocabulary: &Vocabulary,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<PathReport, Error> {
+        let currency = request.currency.as_ref();
+        let mut catalogue = Catalogue::read(&request.catalogues, currency, vocabulary, &mut on_note)?;
+        if request.catalogues.is_empty() {
+            let board = self.board_of_courses().await?;
+            let (posted, unlisted) = board.offered(role, request.any_issuer, request.issuer_name);
+            catalogue.offers = posted;
+            if unlisted > 0 {
+                let courses = if unlisted == 1 { "course" } else { "courses" };
+                let why = "from issuers that are not on your trust list; --any-issuer counts them";
+                catalogue.left_out.push(format!("{unlisted} {courses} {why}"));
+            }
+        }
+        let courses = catalogue.in_currency(currency, &mut on_note)?;
+        let holdings = self.holdings_with(&request.assumed, vocabulary, on_note).await?;
+        Ok(courses.path(role, &holdings, request.by, vocabulary))
+    }
+}
+
 impl Catalogue {
+    /// The courses of several files.
+    pub(crate) fn read(
+        inputs: &[Input],
+        currency: Option<&Currency>,
+        vocabulary: &Vocabulary,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<Catalogue, Error> {
+        let mut catalogue = Catalogue::default();
+        for input in inputs {
+            catalogue.add(input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
+        }
+        Ok(catalogue)
+    }
+
+    /// The courses in one currency, of which there must be one. `on_note` is told of each course that is left out.
+    pub(crate) fn in_currency(
+        self,
+        currency: Option<&Currency>,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<Comparable, Error> {
+        let courses = Comparable::new(self.offers, currency)?;
+        let others = courses.others.iter().map(|Offered { offer, .. }| {
+            let (title, cost) = (shown(offer.title()), offer.cost());
+            format!("{title}: it costs {cost}; choose that currency with --currency")
+        });
+        for line in self.left_out.into_iter().chain(others) {
+            on_note(&format!("left out: {line}"));
+        }
+        if courses.offers.is_empty() {
+            let hint = "name a file with offers: --offers FILE; `knack course new --from FILE` shows what is read from it";
+            return Err(Error::new(Exit::Usage, "no usable course", hint));
+        }
+        Ok(courses)
+    }
+
     /// Adds the courses of a table, a school's page or an offer file, and returns notes on what was skipped or assumed. Prices
     /// without a currency are in `currency`, or else in EUR.
     ///

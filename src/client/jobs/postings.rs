@@ -14,7 +14,7 @@ use knackmesh_protocol::{
     key::{Did, PublicKey},
     notice::Announced,
     posting::Details,
-    role::{Offer, Role},
+    role::{Offer, OfferDraft, Role},
     skill::{SkillId, Tier},
     terms::Region,
     text::shown,
@@ -43,6 +43,9 @@ pub struct Board {
     pub notices: Vec<NoticeRow>,
     /// Who is on the home's trust list and not distrusted.
     pub(super) listed: BTreeSet<Did>,
+    /// The skills that those of them are recognised for whose entry has a scope.
+    scopes: BTreeMap<Did, Vec<SkillId>>,
+    distrusted: BTreeSet<Did>,
     /// By the ids of the notices. A node of an earlier release gives none.
     particulars: BTreeMap<Id, Particulars>,
 }
@@ -116,8 +119,16 @@ impl Board {
     }
 
     pub(super) fn new(notices: Vec<NoticeRow>, trust: TrustReport) -> Self {
-        let listed = trust.entries.into_iter().filter(|entry| !entry.distrusted);
-        Board { notices, listed: listed.map(|entry| entry.issuer).collect(), particulars: BTreeMap::new() }
+        let mut board = Board { notices, ..Board::default() };
+        for entry in trust.entries {
+            if entry.distrusted {
+                board.distrusted.insert(entry.issuer);
+                continue;
+            }
+            board.listed.insert(entry.issuer.clone());
+            board.scopes.extend((!entry.skills.is_empty()).then_some((entry.issuer, entry.skills)));
+        }
+        board
     }
 
     pub(super) fn add(&mut self, listings: Vec<Listing>) {
@@ -225,17 +236,39 @@ impl Board {
     }
 
     /// Offers of issuers that the owner recognises or the role accepts, with `any` all that are vouched for; and how many others
-    /// there are. `called` names an issuer.
+    /// there are. An issuer that is recognised for some skills teaches only those, and a distrusted one nothing. `called`
+    /// names an issuer.
     pub fn offered(&self, role: &Role, any: bool, called: impl Fn(&str) -> String) -> (Vec<Offered>, usize) {
-        let (counted, others): (Vec<_>, Vec<_>) = self.offers().partition(|(notice, _)| {
-            self.recognises(notice) || (notice.vouched && (any || role.accepts().contains(&notice.by)))
-        });
-        let offered = |(notice, offer): (&NoticeRow, &Offer)| Offered {
-            provider: Some(called(notice.by.as_str())),
-            offer: offer.clone(),
+        let offers = || self.offers().filter(|(notice, _)| !self.distrusted.contains(&notice.by));
+        let offered = |(notice, offer): (&NoticeRow, &Offer)| {
+            let is_accepted = notice.vouched && (any || notice.own || role.accepts().contains(&notice.by));
+            let offer = match self.scopes.get(&notice.by) {
+                _ if is_accepted => offer.clone(),
+                _ if !self.recognises(notice) => return None,
+                Some(scope) => within(offer, scope)?,
+                None => offer.clone(),
+            };
+            Some(Offered { provider: Some(called(notice.by.as_str())), offer })
         };
-        (counted.into_iter().map(offered).collect(), others.len())
+        let counted: Vec<Offered> = offers().filter_map(offered).collect();
+        let others = offers().count() - counted.len();
+        (counted, others)
     }
+}
+
+/// An offer with only the gains in a scope of trust; `None` if it has none.
+fn within(offer: &Offer, scope: &[SkillId]) -> Option<Offer> {
+    let draft = OfferDraft {
+        title: offer.title().to_owned(),
+        gains: offer.gains().iter().filter(|gain| scope.contains(&gain.skill)).cloned().collect(),
+        needs: offer.needs().to_vec(),
+        cost: offer.cost().clone(),
+        days: offer.days(),
+        also: offer.also().map(str::to_owned),
+        terms: offer.terms().clone(),
+        register: offer.register().map(str::to_owned),
+    };
+    draft.try_into().ok()
 }
 
 impl<'b> Job<'b> {
@@ -309,7 +342,7 @@ impl Application {
     }
 }
 
-pub(super) fn closed() -> Error {
+pub(crate) fn closed() -> Error {
     Error::new(Exit::Refused, "this job is no longer posted", "list the posted jobs: `knack job matches`")
         .with_code(Code::POSTING_CLOSED)
 }

@@ -15,16 +15,17 @@ use knackmesh_protocol::{
     skill::{Level, SkillId, Tier},
     vocabulary::{Vocabulary, licence},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::offers::{Offered, courses_of};
-use crate::api::jobs::selection::DemandCounts;
+use crate::api::{jobs::selection::DemandCounts, schemas};
 
 /// Begins the explanation of a missing licence.
 const REQUIRED: &str = "required";
 
 /// What of a role somebody has and lacks.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct GapReport {
     /// What the job is called.
     pub title: String,
@@ -39,23 +40,28 @@ pub struct GapReport {
     /// What is welcome besides. It earns nothing.
     pub nice: Vec<GapRow>,
     /// The digest of the names and occupations by which this was reckoned.
+    #[schemars(with = "String")]
     pub vocabulary: Id,
 }
 
 /// A need, and how far it is met.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct GapRow {
     /// The skill asked for.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
     /// Others that do as well.
     pub or: Vec<String>,
     /// The level asked for.
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// The tier asked for.
+    #[schemars(with = "schemas::Tier")]
     pub tier: Tier,
     /// `met`, `prove`, `raise`, `ask`, `near` or `new`.
+    #[schemars(with = "schemas::GapState")]
     pub state: State,
     /// The same in words, with the reason.
     pub because: String,
@@ -66,6 +72,7 @@ pub struct GapRow {
     /// How usual the skill is among people in like occupations, in thousandths.
     pub usual: u32,
     /// The claim that counts.
+    #[schemars(with = "Option<schemas::Holding>")]
     pub held: Option<Holding>,
 }
 
@@ -210,7 +217,7 @@ pub(crate) fn label_through(skill: &SkillId, credit: Credit<'_>, vocabulary: &Vo
 }
 
 /// Skills that are asked for.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct DemandReport {
     /// Roles that were read.
     pub roles: usize,
@@ -221,9 +228,10 @@ pub struct DemandReport {
 }
 
 /// A skill that is asked for.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct DemandRow {
     /// The skill.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
@@ -239,7 +247,7 @@ pub struct DemandRow {
 }
 
 /// How many organisations ask for a skill.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 pub struct Voices {
     /// Those that must have it.
     pub organisations: usize,
@@ -304,7 +312,7 @@ impl DemandReport {
 }
 
 /// The offers that close a gap.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct PathReport {
     /// What the job is called.
     pub title: String,
@@ -315,6 +323,7 @@ pub struct PathReport {
     /// What to take, in this order.
     pub steps: Vec<Step>,
     /// What they cost together.
+    #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
     /// Days of all, one after the other.
     pub days: u64,
@@ -327,24 +336,29 @@ pub struct PathReport {
 }
 
 /// A skill with its level.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[schemars(rename = "SkillAtLevel")]
 pub struct OfferRow {
     /// The skill.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
     /// The level.
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
 }
 
 /// An offer on a path.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[schemars(rename = "PathStep")]
 pub struct Step {
     /// What it is called.
     pub title: String,
     /// Who offers it.
     pub provider: Option<String>,
     /// What it costs.
+    #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
     /// How many days it takes.
     pub days: u32,

@@ -15,17 +15,19 @@ use knackmesh_protocol::{
     titles,
     vocabulary::{Meaning, Occupation, Vocabulary},
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
     inputs::{Input, need},
     postings::Job,
 };
-use crate::api::{Code, Error, Exit, Refusal};
+use crate::api::{Code, Error, Exit, Refusal, schemas};
 
 /// A role as it is written to a file and printed. Skills may be named or stated by their URIs.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[schemars(rename = "JobFile")]
 pub struct RoleFile {
     /// What the job is called.
     pub title: String,
@@ -39,12 +41,15 @@ pub struct RoleFile {
     pub nice: Vec<NeedLine>,
     /// Issuers whose word the employer takes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
     pub accepts: Vec<Did>,
     /// Where, in what languages, how and from when.
     #[serde(default)]
+    #[schemars(with = "schemas::Terms")]
     pub terms: Terms,
     /// What is paid.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::PayRange>")]
     pub pay: Option<Pay>,
     /// The page on which people apply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -52,7 +57,7 @@ pub struct RoleFile {
 }
 
 /// A need with its names.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NeedLine {
     /// The skill: its URI, or a name of it.
@@ -65,9 +70,11 @@ pub struct NeedLine {
     pub or: Vec<String>,
     /// The least level.
     #[serde(default = "usual_level")]
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// The least tier.
     #[serde(default = "claimed")]
+    #[schemars(with = "schemas::Tier")]
     pub tier: Tier,
     /// The words that it was read from. Nothing is read from it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -144,7 +151,7 @@ impl RoleFile {
             accepts: role.accepts().to_vec(),
             terms: role.terms().clone(),
             pay: role.pay().cloned(),
-            apply: role.apply().map(str::to_owned),
+            apply: notice.page().map(str::to_owned),
         }
     }
 

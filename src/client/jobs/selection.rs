@@ -9,7 +9,7 @@ use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabul
 
 use super::{Board, Jobs};
 use crate::api::{
-    Error,
+    Error, NoticeRow,
     jobs::selection::{PAGE, Seeker, SelectPostings, Selection},
 };
 
@@ -17,6 +17,17 @@ impl Jobs<'_> {
     /// A board with at least the jobs or the courses, or the home's own among them.
     pub(crate) async fn board_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Board, Error> {
         self.board_of(Selection::Kind { are_jobs, only_own }).await
+    }
+
+    /// Exactly those postings.
+    pub(crate) async fn postings_of_kind(
+        &self,
+        are_jobs: bool,
+        only_own: bool,
+    ) -> Result<Vec<NoticeRow>, Error> {
+        let mut rows = self.board_of_kind(are_jobs, only_own).await?.notices;
+        rows.retain(|row| row.content.is_role() == are_jobs && (row.own || !only_own));
+        Ok(rows)
     }
 
     pub(crate) async fn board_of_courses(&self) -> Result<Board, Error> {

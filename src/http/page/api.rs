@@ -3,18 +3,27 @@
 //! A line of `operations!` and a typed handler make an operation: its route, its permission and its entry in
 //! `openapi.json`. A script brings a token; a browser that was let in may ask as well.
 
+mod contracts;
+mod courses;
+mod demand;
+mod growth;
 mod hiring;
 mod home;
 mod hubs;
 mod input;
 mod inquiring;
+mod issuing;
 mod jobs;
 mod joined_hubs;
+mod notes;
 mod openapi;
 mod operation;
 mod pickups;
 mod publication;
 mod search;
+mod trust;
+mod wallet;
+mod workforce;
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -34,7 +43,10 @@ use super::{
     site::Site,
     tokens::{self, Permission},
 };
-use crate::api::{Error, Exit};
+use crate::{
+    api::{Code, Error, Exit},
+    batch::Fault,
+};
 
 /// What all paths begin with.
 const ROOT: &str = "/api/v1/";
@@ -59,6 +71,23 @@ operations! {
         "The newest 256 disclosures, as `knack credential disclosures`";
     GET "/issued", Read => home::issued, "One page of issued credentials, with the rows of `knack issuer list`";
     GET "/trust", Read => home::trust, "Recognised and distrusted issuers, as `knack trust list`";
+
+    POST "/import", Profile => wallet::import, "Import credentials, badges and CVs, as `knack import`";
+    POST "/profile", Profile => wallet::edit_profile, "Change claims and working conditions, as `knack profile`";
+    POST "/credentials/remove", Profile => wallet::remove, "Remove credentials, as `knack credential remove`";
+    POST "/credentials/refresh", Profile => wallet::refresh,
+        "Fetch each credential's status from its issuer, as `knack credential list --fetch`";
+    POST "/verify", Verify => trust::verify, "Verify a file, as `knack verify --offline` unless `fetch` is set";
+    POST "/trust", Trust => trust::add, "Recognise or distrust an issuer, as `knack trust add`";
+    POST "/trust/remove", Trust => trust::remove, "Remove an issuer's entry, as `knack trust remove`";
+
+    POST "/issue", Issue => issuing::issue, "Issue a badge to a DID, as `knack issue`";
+    POST "/issue/batch", Issue => issuing::batch, "Issue badges to everybody in a table, as `knack issue batch`";
+    POST "/issued/revoke", Revoke => issuing::revoke, "Revoke a credential permanently, as `knack issuer revoke`";
+    POST "/issued/suspend", Revoke => issuing::suspend, "Suspend a credential, as `knack issuer suspend`";
+    POST "/issued/reinstate", Revoke => issuing::reinstate, "End a suspension, as `knack issuer reinstate`";
+    POST "/status-lists/export", Revoke => issuing::status_lists,
+        "Sign the status lists, as `knack issuer status-list export`; publish each `text` at its `url`";
 
     GET "/hubs", Read => hubs::list, "The hubs that this home uses, as `knack hub list`";
     POST "/hubs", Publish => hubs::use_hub, "Use a hub, or change its e-mail address, as `knack hub use`";
@@ -98,6 +127,34 @@ operations! {
     POST "/applications", Publish => jobs::apply, "Apply for a posted job, as `knack job apply --send`";
     POST "/applications/cancel", Publish => jobs::cancel, "Cancel a waiting application, as `knack job apply --cancel`";
 
+    POST "/jobs/draft", Read => growth::draft, "Draft or change a job's requirements, as `knack job new`";
+    POST "/jobs/show", Read => growth::show, "The requirements of a job, as `knack job show`";
+    POST "/jobs/matches", Read => growth::matches, "The posted jobs that fit best, as `knack job matches`";
+    POST "/jobs/gap", Read => growth::gap, "What the holder lacks for a job, as `knack job gap`";
+    POST "/jobs/path", Read => growth::path, "The courses that close that gap, as `knack job path`";
+    GET "/courses", Read => courses::list, "At most 256 posted courses, as `knack course list`";
+    POST "/courses/draft", Read => courses::draft, "Read a catalogue or a course page, as `knack course new`";
+    POST "/courses", Publish => courses::post, "Post courses, as `knack course publish`";
+    POST "/courses/withdraw", Publish => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
+
+    GET "/contracts", Team => contracts::list, "The contracts of this home, as `knack team status`";
+    POST "/contracts", Team => contracts::create, "Propose a contract, as `knack team new`";
+    POST "/contracts/open", Team => contracts::open,
+        "Fetch a contract by its invitation and replicate it, as `knack team join` without a seat; nothing is signed";
+    GET "/contracts/{id}", Team => contracts::status, "A contract with its applicants, as `knack team status ID`";
+    POST "/contracts/{id}/refresh", Team => contracts::refresh,
+        "Fetch the status of the presented credentials from their issuers, as `knack team status ID --fetch`";
+    POST "/contracts/{id}/join", Team => contracts::join,
+        "Apply for a seat, which discloses the DID and the credentials that it needs, as `knack team join --seat`";
+    POST "/contracts/{id}/assign", Team => contracts::assign, "Assign seats to applicants, as `knack team assign`";
+    POST "/contracts/{id}/finish", Team => contracts::finish, "Declare success as the sponsor, as `knack team finish`";
+    POST "/contracts/{id}/agree", Team => contracts::agree, "Confirm success as a member, as `knack team agree`";
+    POST "/contracts/{id}/forget", Team => contracts::forget, "Delete a contract from this home, as `knack team forget`";
+
+    GET "/demand", Read => demand::current, "The skills that posted jobs ask for, as `knack job demand`";
+    GET "/demand/trends", Read => demand::trends, "Which skills rise and fall, as `knack job demand --since`";
+    POST "/demand/import", Demand => demand::import, "Count dated job postings, as `knack job demand --import`";
+
     GET "/saved-jobs", Read => hiring::list, "Saved jobs, as `knack job saved`";
     POST "/saved-jobs", Query => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
     POST "/saved-jobs/{number}", Publish => hiring::edit,
@@ -131,6 +188,18 @@ operations! {
         "Sign the file that verifies the organisation's website";
     POST "/check-website", Publish => inquiring::check_website, "Check a website, as `knack inquiry check-website`";
     POST "/rules", Publish => inquiring::change_rules, "Change the rules for incoming inquiries";
+
+    POST "/maps/build", Workforce => workforce::build, "Map a staff export, as `knack workforce build --from`";
+    POST "/maps/show", Workforce => workforce::show, "Read a map of either kind, as `knack workforce show FILE`";
+    POST "/maps/whatif", Workforce => workforce::whatif,
+        "Shortfalls and a training plan for one or two maps, as `knack workforce whatif`";
+    GET "/maps/names", Workforce => workforce::names, "The settled names of exports, as `knack workforce names`";
+    POST "/maps/names", Workforce => workforce::settle, "Settle or forget names of exports";
+    POST "/workforce/survey", Workforce => workforce::survey, "Start a survey or count its consents, as `knack workforce survey`";
+    POST "/workforce/consent", Workforce => workforce::consent, "Join a survey, as `knack workforce consent`";
+    POST "/workforce/leave", Workforce => workforce::leave, "Leave a survey, as `knack workforce leave`";
+    POST "/workforce/map", Workforce => workforce::count, "Build and sign a survey's map, as `knack workforce build`";
+    GET "/workforce/map", Workforce => workforce::last_map, "A survey's last map, as `knack workforce export`";
 }
 
 pub(super) fn router() -> Router<Site> {
@@ -153,7 +222,12 @@ pub(super) fn router() -> Router<Site> {
 async fn call(operation: Operation, site: Site, request: Request) -> Result<Response, Failure> {
     authorize(&site, request.headers(), operation.needs)?;
     let received = Received::read(request).await?;
-    (operation.call)(site.client().clone(), received).await
+    let notes = received.notes.clone();
+    let mut response = (operation.call)(site.client().clone(), received).await.into_response();
+    if let Some(notes) = notes.header() {
+        response.headers_mut().insert(notes::HEADER, notes);
+    }
+    Ok(response)
 }
 
 /// Answers an unknown path, or a method that a path lacks: 401 comes before 403, and 403 before 404.
@@ -204,7 +278,7 @@ fn authorize(site: &Site, headers: &HeaderMap, needs: Permission) -> Result<(), 
     if authenticate(site, headers)?.contains(&needs) {
         return Ok(());
     }
-    let message = format!("this token may not {}", needs.name());
+    let message = format!("this token lacks the permission `{}`", needs.name());
     Err(Failure::refused(StatusCode::FORBIDDEN, &message, "make another with `knack node token new`"))
 }
 
@@ -221,11 +295,14 @@ struct Failure {
     #[serde(skip)]
     status: StatusCode,
     error: Error,
+    /// What is wrong with the rows of a table.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    faults: Vec<Fault>,
 }
 
 impl Failure {
     fn refused(status: StatusCode, message: &str, hint: &str) -> Self {
-        Failure { status, error: Error::new(Exit::Refused, message, hint) }
+        Failure { status, error: Error::new(Exit::Refused, message, hint), faults: Vec::new() }
     }
 
     fn unauthorized() -> Self {
@@ -240,12 +317,14 @@ impl Failure {
 
 impl From<Error> for Failure {
     fn from(error: Error) -> Self {
+        let unknown = [Code::NOT_ISSUED, Code::CREDENTIAL_NOT_IN_WALLET, Code::CONTRACT_NOT_FOUND];
         let status = match error.exit {
+            _ if unknown.contains(&error.code) => StatusCode::NOT_FOUND,
             Exit::Failed | Exit::Network => StatusCode::SERVICE_UNAVAILABLE,
             Exit::Usage => StatusCode::BAD_REQUEST,
             _ => StatusCode::UNPROCESSABLE_ENTITY,
         };
-        Failure { status, error }
+        Failure { status, error, faults: Vec::new() }
     }
 }
 

@@ -40,23 +40,49 @@ impl May {
     }
 }
 
-/// Every permission. [`May`] is released and cannot gain those that came later.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Permission {
-    Read,
-    Query,
-    Publish,
-    Inquire,
-    /// Create, resend and revoke pickups, and read their codes.
-    Issue,
+/// Declares the permissions with their names and what each allows.
+macro_rules! permissions {
+    ($($variant:ident $name:literal $allows:literal,)*) => {
+        /// Every permission. [`May`] is released and cannot gain those that came later.
+        ///
+        /// A new kind of power gets a new permission, so that existing tokens never gain it.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        pub(crate) enum Permission {
+            $(#[serde(rename = $name)] $variant,)*
+        }
+
+        impl Permission {
+            pub(crate) const ALL: &[Self] = &[$(Self::$variant),*];
+
+            pub(crate) fn name(self) -> &'static str {
+                match self { $(Self::$variant => $name,)* }
+            }
+
+            pub(crate) fn allows(self) -> &'static str {
+                match self { $(Self::$variant => $allows,)* }
+            }
+        }
+    };
+}
+
+permissions! {
+    Read "read" "Read the home's data; compute gaps, matches, learning paths and drafts",
+    Query "query" "Search for candidates, and save jobs",
+    Publish "publish" "Publish the profile, answer inquiries, apply, and post jobs and courses",
+    Inquire "inquire" "Send inquiries and messages to candidates",
+    Issue "issue" "Sign credentials; manage pickups",
+    Revoke "revoke" "Revoke, suspend and reinstate any issued credential; export status lists",
+    Profile "profile" "Import and remove credentials, and edit the profile",
+    Verify "verify" "Verify credentials and presentations",
+    Trust "trust" "Change the trust list",
+    Team "team" "Read and sign team contracts",
+    Workforce "workforce" "Read and build workforce maps",
+    Demand "demand" "Import job postings into the demand history",
 }
 
 impl Permission {
-    pub(crate) const ALL: [Self; 5] = [Self::Read, Self::Query, Self::Publish, Self::Inquire, Self::Issue];
-
-    pub(crate) fn name(self) -> &'static str {
-        self.released().map_or("issue", May::name)
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|permission| permission.name() == name)
     }
 
     fn released(self) -> Option<May> {
@@ -86,6 +112,9 @@ pub struct Token {
     hash: String,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     may_issue: bool,
+    /// The other permissions, by name. An earlier release ignores them, and this one those of later releases.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    may_also: Vec<String>,
 }
 
 impl Token {
@@ -95,6 +124,7 @@ impl Token {
             .copied()
             .map(Permission::of)
             .chain(self.may_issue.then_some(Permission::Issue))
+            .chain(self.may_also.iter().filter_map(|name| Permission::named(name)))
             .collect()
     }
 }
@@ -128,10 +158,12 @@ pub(crate) fn grant(home: &Home, name: &str, permissions: &[Permission]) -> Resu
     let text = format!("knack_{}", hex(&bytes));
     let mut tokens = all(home)?;
     tokens.retain(|token| token.name != name);
+    let later = permissions.iter().filter(|one| one.released().is_none() && **one != Permission::Issue);
     tokens.push(Token {
         name: name.to_owned(),
         may: permissions.iter().filter_map(|one| one.released()).collect(),
         may_issue: permissions.contains(&Permission::Issue),
+        may_also: later.map(|one| one.name().to_owned()).collect(),
         since: now(),
         hash: hash(&text).to_hex().to_string(),
     });
@@ -196,5 +228,26 @@ mod tests {
         assert!(!fs::read_to_string(file(&home)).unwrap().contains(&second));
         assert!(remove(&home, "report").unwrap() && !remove(&home, "report").unwrap());
         assert_eq!(permissions(&home, &second), None);
+    }
+
+    #[test]
+    fn a_stored_token_has_exactly_the_permissions_that_it_was_given() {
+        let dir = tempfile::tempdir().unwrap();
+        let home = Home::find(Some(dir.path().to_owned())).unwrap();
+        let token = |text: &str| {
+            let (since, hash) = ("2026-01-01T00:00:00Z", hash(text).to_hex().to_string());
+            serde_json::json!({ "name": text, "may": ["publish"], "since": since, "hash": hash })
+        };
+        let (mut earlier, mut later) = (token("earlier"), token("later"));
+        earlier["may_issue"] = true.into();
+        later["may_also"] = ["trust", "unknown"].as_slice().into();
+        fs::write(file(&home), serde_json::to_vec(&[earlier, later]).unwrap()).unwrap();
+        for permission in Permission::ALL {
+            let text = grant(&home, "new", &[*permission]).unwrap();
+            assert_eq!(permissions(&home, &text), Some(vec![*permission]));
+        }
+        assert_eq!(permissions(&home, "earlier"), Some(vec![Permission::Publish, Permission::Issue]));
+        assert_eq!(permissions(&home, "later"), Some(vec![Permission::Publish, Permission::Trust]));
+        assert!(fs::read_to_string(file(&home)).unwrap().contains("unknown"));
     }
 }

@@ -1,4 +1,7 @@
-//! The arguments that a handler can take after the client: [`Path`], [`Body`], and structs of [`query_parameters`].
+//! The arguments that a handler can take after the client: [`Path`], [`Body`], [`Notes`], and structs of
+//! [`query_parameters`]; and the fields that bodies share.
+
+use std::{fmt::Display, str::FromStr};
 
 pub(super) use axum::extract::Path;
 use axum::{
@@ -6,13 +9,17 @@ use axum::{
     extract::{FromRequest, FromRequestParts, Request},
     http::{Method, request::Parts},
 };
+use base64::{Engine, prelude::BASE64_STANDARD};
+use knackmesh_protocol::{key::Did, text::shown, vocabulary::Vocabulary};
 use schemars::JsonSchema;
-use serde::de::DeserializeOwned;
+use serde::{Deserialize, de::DeserializeOwned};
 
-use super::{Failure, openapi::Signature};
+use super::{Failure, notes::Notes, openapi::Signature};
 use crate::{
     api::{Error, Exit},
+    client::{Client, jobs, wallet::File},
     http::page::sent::Sent,
+    taxonomies,
 };
 
 /// An argument of a handler: how it is read from a request, and how it is documented.
@@ -28,6 +35,7 @@ pub(super) struct Received {
     pub query: Sent,
     /// Empty unless the method is POST.
     body: Bytes,
+    pub notes: Notes,
 }
 
 impl Received {
@@ -35,12 +43,12 @@ impl Received {
         let (parts, body) = request.into_parts();
         let query = Sent::of(parts.uri.query().unwrap_or_default().as_bytes())?;
         if parts.method != Method::POST {
-            return Ok(Received { parts, query, body: Bytes::new() });
+            return Ok(Received { parts, query, body: Bytes::new(), notes: Notes::default() });
         }
         // The extensions carry the size limit.
         let request = Request::from_parts(parts.clone(), body);
         let body = Bytes::from_request(request, &()).await.map_err(|e| invalid_body(&e))?;
-        Ok(Received { parts, query, body })
+        Ok(Received { parts, query, body, notes: Notes::default() })
     }
 }
 
@@ -72,8 +80,81 @@ pub(super) fn json<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
     serde_json::from_slice(if body.is_empty() { b"{}" } else { body }).map_err(|e| invalid_body(&e))
 }
 
-fn invalid_body(e: &dyn std::fmt::Display) -> Error {
+fn invalid_body(e: &dyn Display) -> Error {
     Error::new(Exit::Usage, format!("the body will not do: {e}"), "see /api/v1/openapi.json")
+}
+
+/// The error for a field of the body.
+pub(super) fn invalid(field: &str, why: impl Display) -> Error {
+    invalid_body(&format!("`{field}`: {why}"))
+}
+
+/// An optional field that is text in JSON.
+pub(super) fn parsed<T: FromStr<Err: Display>>(
+    field: &str,
+    text: Option<String>,
+) -> Result<Option<T>, Error> {
+    text.map(|text| text.parse().map_err(|e| invalid(field, e))).transpose()
+}
+
+/// A DID that is checked as far as its method allows, so that nothing is signed for a mistyped one.
+pub(super) fn did(field: &str, text: &str) -> Result<Did, Error> {
+    let did: Did = text.parse().map_err(|e| invalid(field, e))?;
+    knackmesh_protocol::did::check(&did).map_err(|e| invalid(field, e))?;
+    Ok(did)
+}
+
+/// Some workflows take an empty list for "all".
+pub(super) fn at_least_one<T>(field: &str, items: Vec<T>) -> Result<Vec<T>, Error> {
+    if items.is_empty() { Err(invalid(field, "it is empty")) } else { Ok(items) }
+}
+
+/// The content of a file, as either `text` or `bytes`. Its format is detected from the content.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Upload {
+    /// What reports and errors call it. It is never opened as a path.
+    name: Option<String>,
+    /// The content of a text file.
+    text: Option<String>,
+    /// The content of any file, in base64.
+    bytes: Option<String>,
+}
+
+impl Upload {
+    pub fn input(self) -> Result<jobs::Input, Error> {
+        let name = self.name.as_deref().map_or_else(|| "file".to_owned(), shown);
+        let bytes = match (self.text, self.bytes) {
+            (Some(text), None) => text.into_bytes(),
+            (None, Some(mut encoded)) => {
+                // `base64` and MIME encoders wrap their lines.
+                encoded.retain(|c| !c.is_ascii_whitespace());
+                BASE64_STANDARD
+                    .decode(encoded)
+                    .map_err(|e| invalid(&name, format!("`bytes` is not base64: {e}")))?
+            }
+            _ => return Err(invalid(&name, "give its content as either `text` or `bytes`")),
+        };
+        jobs::Input::new(name, bytes.as_slice())
+    }
+
+    pub fn file(self) -> Result<File, Error> {
+        let jobs::Input { name, bytes } = self.input()?;
+        Ok(File::new(name.display().to_string(), bytes))
+    }
+}
+
+pub(super) fn vocabulary(client: &Client) -> Result<Vocabulary, Error> {
+    Ok(taxonomies::vocabulary(client.home()?))
+}
+
+/// Does what takes a while off the threads that serve connections.
+pub(super) async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Error> + Send + 'static,
+) -> Result<T, Error> {
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
 }
 
 /// Declares a struct of optional query parameters, each read with `FromStr`. An empty value counts as absent.

@@ -1,10 +1,10 @@
 //! Postings and applications by scripts.
 
-use knackmesh_protocol::{key::PublicKey, terms::Availability, vocabulary::Vocabulary};
+use knackmesh_protocol::{key::PublicKey, terms::Availability};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::input::Body;
+use super::input::{Body, blocking, vocabulary};
 use crate::{
     api::{
         Error, Exit,
@@ -14,7 +14,6 @@ use crate::{
         Client,
         jobs::{ApplicationRow, Input, JobRow, OwnPosting, PostedAdvert},
     },
-    taxonomies,
 };
 
 /// Jobs in one answer.
@@ -60,10 +59,6 @@ pub(super) struct NewApplication {
     bare: bool,
 }
 
-fn vocabulary(client: &Client) -> Result<Vocabulary, Error> {
-    Ok(taxonomies::vocabulary(client.home()?))
-}
-
 pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
     Ok(client.jobs().list_part((None, &Default::default()), 0, JOBS_MAX, &vocabulary(&client)?).await?.rows)
 }
@@ -80,9 +75,7 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     let until = new.until.map(|day| day.parse::<Availability>()).transpose();
     let until = until.map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `until`"))?;
     let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
-    let read =
-        tokio::task::spawn_blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await;
-    let mut advert = read.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))??;
+    let mut advert = blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await?;
     advert.closes = until.or(advert.closes);
     advert.text = new.text.unwrap_or(advert.text);
     client.jobs().post_advert(&advert, None).await

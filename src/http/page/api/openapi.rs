@@ -27,11 +27,16 @@ pub(super) fn document(operations: &[Operation]) -> Value {
         "paths": paths,
         "components": {
             "securitySchemes": {
-                "token": { "type": "http", "scheme": "bearer", "description": "`knack node token new` makes one" },
+                "token": { "type": "http", "scheme": "bearer", "description": permissions() },
             },
             "schemas": schemas.finish(),
         },
     })
+}
+
+fn permissions() -> String {
+    let lines = Permission::ALL.iter().map(|may| format!("\n- `{}`: {}", may.name(), may.allows()));
+    format!("`knack node token new` makes one. Its permissions:\n{}", lines.collect::<String>())
 }
 
 fn describe(operation: &Operation, schemas: &mut Schemas) -> Value {
@@ -76,6 +81,11 @@ impl Signature<'_> {
         self.add_response(schema.into());
     }
 
+    pub fn response_header(&mut self, name: &str, description: &str) {
+        self.entry["responses"]["200"]["headers"][name] =
+            json!({ "description": description, "schema": { "type": "string" } });
+    }
+
     fn add_parameters(&mut self, mut object: Value, location: &str) {
         let mut parameters = self.entry["parameters"].as_array().cloned().unwrap_or_default();
         for (name, schema) in object["properties"].as_object_mut().into_iter().flatten() {
@@ -99,7 +109,8 @@ impl Signature<'_> {
     }
 
     fn add_response(&mut self, schema: Value) {
-        self.entry["responses"]["200"] = json!({ "description": "Done", "content": content(schema) });
+        self.entry["responses"]["200"]["description"] = "Done".into();
+        self.entry["responses"]["200"]["content"] = content(schema);
     }
 }
 

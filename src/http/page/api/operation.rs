@@ -13,7 +13,7 @@ use super::{
     json_response,
     openapi::Signature,
 };
-use crate::{api::Error, client::Client, http::page::tokens::Permission};
+use crate::{client::Client, http::page::tokens::Permission};
 
 type Responding = BoxFuture<'static, Result<Response, Failure>>;
 
@@ -42,7 +42,7 @@ impl Operation {
     }
 }
 
-/// An `async fn(Client, inputs…) -> Result<T, Error>` with up to three [`Input`]s.
+/// An `async fn(Client, inputs…) -> Result<T, Error>` with up to three [`Input`]s. Its error may also be a [`Failure`].
 pub(super) trait Handler<Inputs>: Copy + Send + Sync + 'static {
     fn call(self, client: Client, received: Received) -> Responding;
 
@@ -51,16 +51,18 @@ pub(super) trait Handler<Inputs>: Copy + Send + Sync + 'static {
 
 macro_rules! handler {
     ($($input:ident),*) => {
-        impl<F, R, T, $($input: Input + 'static),*> Handler<($($input,)*)> for F
+        impl<F, R, T, E, $($input: Input + 'static),*> Handler<($($input,)*)> for F
         where
             F: Fn(Client, $($input),*) -> R + Copy + Send + Sync + 'static,
-            R: Future<Output = Result<T, Error>> + Send,
+            R: Future<Output = Result<T, E>> + Send,
+            E: Into<Failure>,
             T: Serialize + JsonSchema,
         {
             #[allow(unused_mut, unused_variables, reason = "a handler may have no inputs")]
             fn call(self, client: Client, mut received: Received) -> Responding {
                 Box::pin(async move {
-                    json_response(&self(client, $($input::read(&mut received).await?),*).await?)
+                    let answer = self(client, $($input::read(&mut received).await?),*);
+                    json_response(&answer.await.map_err(E::into)?)
                 })
             }
 
