@@ -1,15 +1,19 @@
 //! Team contracts.
 
+pub(crate) mod issuers;
 pub(crate) mod proposal;
 
 use std::time::{Duration, Instant};
 
-use knackmesh_protocol::{key::Did, vocabulary::Vocabulary};
+use knackmesh_protocol::{id::Id, key::Did, vocabulary::Vocabulary};
 
 use super::{Client, jobs::Input};
 pub use crate::api::team::{ContractReport, ContractRow, Invitation, Proposal};
 use crate::{
-    api::{Code, ContractOrder, ContractReply, Error, Exit, NotAnInvitation, Reply, Request},
+    api::{
+        Code, ContractOrder, ContractReply, Error, Exit, NotAnInvitation, Reply, Request,
+        team::{GetStaffing, Staffing},
+    },
     clock::now,
 };
 
@@ -166,6 +170,11 @@ impl Team<'_> {
         reply!(self, request(ContractOrder::Forget { contract: contract.to_owned() }), Reply::Contract(_) => ())
     }
 
+    /// The seats of a contract that has arrived, and the pseudonyms of its applicants.
+    pub(crate) async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
+        self.client.call(&GetStaffing { contract }).await
+    }
+
     async fn step(&self, order: ContractOrder) -> Result<ContractReport, Error> {
         self.report(order).await?.ok_or_else(pending)
     }
@@ -186,6 +195,11 @@ pub(crate) fn invitation(text: &str) -> Result<Invitation, Error> {
         .map_err(|e: NotAnInvitation| Error::new(Exit::Usage, e.to_string(), "copy the line once more"))
 }
 
+/// The first invitation in a text, such as a whole e-mail.
+pub(crate) fn invitation_in(text: &str) -> Option<Invitation> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '@').find_map(|word| word.parse().ok())
+}
+
 fn request(order: ContractOrder) -> Request {
     Request::Contract(Box::new(order))
 }
@@ -193,4 +207,24 @@ fn request(order: ContractOrder) -> Request {
 fn pending() -> Error {
     let hint = "check that your node runs (`knack up`) and the sponsor's, too, and that both are in one network; then try again";
     Error::new(Exit::Network, "the contract has not come yet", hint).with_code(Code::CONTRACT_PENDING)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    proptest::proptest! {
+        #![proptest_config(proptest::prelude::ProptestConfig {
+            rng_seed: proptest::test_runner::RngSeed::Fixed(40),
+            ..proptest::prelude::ProptestConfig::with_cases(64)
+        })]
+
+        #[test]
+        fn an_invitation_is_found_in_any_text_around_it(before in "\\PC{0,40}[ \n(<„]", after in "[ \n.)>“]\\PC{0,40}") {
+            let invitation = format!("{}@12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq", Id([7; 32]));
+            let found = invitation_in(&format!("{before}{invitation}{after}"));
+            proptest::prop_assert_eq!(found.map(|found| found.to_string()), Some(invitation));
+            proptest::prop_assert_eq!(invitation_in(&(before + &after)), None);
+        }
+    }
 }

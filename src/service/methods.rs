@@ -8,12 +8,14 @@ use crate::api::{
     hiring::methods as hiring,
     hub::membership,
     inquiry::{delivery, details},
-    issuer::pickup,
-    jobs::{applications, postings},
+    issuer::{once, pickup},
+    jobs::{applications, postings, trends},
     method::{Call, Method, decode, encode, not_understood},
     openid4vci, openid4vp, place,
     publication::{certified, state},
     trust::{anchors, witnesses},
+    workforce,
+    wallet::paper,
 };
 
 /// Pairs each method with its handler, which must return the method's output.
@@ -50,6 +52,9 @@ impl OpenHome {
             postings::GetStoredAdvert => self.stored_advert(params.0),
             postings::ListOwnPostings => self.own_postings(),
             postings::StoreAdvert => self.store.add_fetched_advert(params.digest, &params.text),
+            trends::CountImported => self.count_imported(params.jobs, crate::clock::today()),
+            trends::ForgetImported => self.forget_imported(),
+            trends::GetTrends => self.trends(&params, crate::clock::today()),
             export::GetCredentialText => self.credential_text(&params.id),
             exports::ConsentRecords => self.consent_records(params.skip),
             exports::ExportedLists => self.exported_lists(params.add),
@@ -58,6 +63,7 @@ impl OpenHome {
             delivery::ListErasuresAtHub => self.erasures_at_hub(),
             delivery::GetRecordGap => self.record_gap(params),
             delivery::ListEvents => self.events(params),
+            crate::api::team::GetStaffing => self.staffing(params.contract),
             delivery::Track => self.track(params),
             hiring::AcknowledgeMatchEvent => self.acknowledge_match_event(params.id),
             hiring::ContactMatches => self.contact_matches(params),
@@ -95,6 +101,8 @@ impl OpenHome {
             openid4vp::SettleAsk => self.settle_ask(params),
             openid4vp::Share => self.share(params.order).await,
             openid4vp::SignRequestObject => self.sign_request_object(&params.claims),
+            once::FindSigned => self.find_signed(&params.names),
+            once::SignOnce => self.sign_once(params),
             pickup::CheckPickups => self.check_pickups(params),
             pickup::CreatePickups => self.create_pickups(params),
             pickup::GetPickups => self.get_pickups(params),
@@ -111,6 +119,7 @@ impl OpenHome {
             membership::AddMembership => self.add_membership(params.membership),
             membership::ChangeMembership => self.change_membership(&params.hub, params.change),
             membership::ListMemberships => self.memberships(),
+            paper::DeclarePapers => self.declare_papers(params.certificates),
             place::GetPlace => self.get_place(params),
             place::SetPlace => self.set_place(params.0),
             certified::GetTitles => self.titles(params.0).await,
@@ -121,6 +130,10 @@ impl OpenHome {
             anchors::Anchors => self.anchors(params),
             witnesses::GetPresented => self.presented_texts(params.inquiry),
             witnesses::Witnesses => self.witnesses(params),
+            workforce::FollowSurvey => self.follow_survey(params),
+            workforce::ListSettledNames => self.settled_names(),
+            workforce::RefreshSurveys => self.refresh_surveys().await,
+            workforce::SettleNames => self.settle_names(params),
         }
     }
 }

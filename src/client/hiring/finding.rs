@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     place::Within,
     skill::{Level, Tier},
     terms::{Language, Region},
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::{CandidateClaim, CandidateProfile, Hiring, Support};
@@ -60,9 +60,13 @@ impl Find {
 
     fn text(&self, vocabulary: &Vocabulary) -> String {
         let quoted = |name: &str| format!("\"{}\"", name.replace(['"', '\\'], " ").trim());
-        let skill = |need: &Need| match quoted(vocabulary.label(need.skill())) {
-            name if need.level() > Level::MIN => format!("{name}>={}", need.level().get()),
-            name => name,
+        let skill = |need: &Need| match (
+            licence::credential_name(need.skill()),
+            quoted(vocabulary.label(need.skill())),
+        ) {
+            (Some(title), _) => format!("credential:{}", quoted(&title)),
+            (None, name) if need.level() > Level::MIN => format!("{name}>={}", need.level().get()),
+            (None, name) => name,
         };
         let mut terms = match self.job() {
             Some(advert) => vec![Criteria::new(advert, vocabulary).query()],

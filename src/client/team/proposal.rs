@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     growth::{Gain, Need},
     key::Did,
     limits::TEAM_ISSUERS_MAX,
-    skill::{Level, Tier},
+    skill::{Level, SkillId, Tier},
     text::shown,
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
@@ -17,6 +17,52 @@ use crate::{
     api::{Exit, Proposal, Refusal, TrustRow},
     client::jobs::{inputs::need, roles::usual_level},
 };
+
+/// A seat as a sponsor states it, in a file or in a form.
+#[derive(Debug)]
+pub(crate) struct SeatDraft {
+    pub name: String,
+    pub needs: Vec<Need>,
+    /// Without any, the seat awards the skills that it needs, or else teamwork.
+    pub gains: Vec<Need>,
+}
+
+impl SeatDraft {
+    /// Applicants name a seat in any case.
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.name.to_lowercase() == name.to_lowercase()
+    }
+}
+
+/// A proposal that succeeds when more than half of the members agree.
+pub(crate) fn of(
+    title: String,
+    drafts: Vec<SeatDraft>,
+    issuers: Vec<Did>,
+    ends: Timestamp,
+    vocabulary: &Vocabulary,
+) -> Result<Proposal, Refusal> {
+    let mut seats = Vec::new();
+    for SeatDraft { name, needs, mut gains } in drafts {
+        if gains.is_empty() {
+            // A sponsor endorses skills; only the issuer awards a licence.
+            gains.extend(needs.iter().filter(|need| !licence::is_exact(need.skill())).cloned());
+        }
+        if gains.is_empty() {
+            gains.push(need("work in teams", &[], usual_level(), Tier::Claimed, vocabulary)?);
+        }
+        let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: gain.level() });
+        seats.push((name, needs, gains.collect()));
+    }
+    let quorum = u8::try_from(seats.len() / 2 + 1).unwrap_or(u8::MAX);
+    Ok(Proposal { title, seats, issuers, quorum, ends })
+}
+
+/// A need without alternatives. A licence or a named credential has no level.
+pub(crate) fn need_of(skill: SkillId, level: Level) -> Option<Need> {
+    let level = if licence::is_exact(&skill) { Level::MIN } else { level };
+    Need::new(skill, Vec::new(), level, Tier::Claimed).ok()
+}
 
 /// A contract as it is written.
 #[derive(Debug, Deserialize)]
@@ -82,45 +128,33 @@ pub(crate) fn parse(
         false => toml::from_str(text).map_err(|e| e.to_string().trim_end().to_owned()),
     };
     let contract = parsed.map_err(|e| written.refuse("", &e, HINT))?;
-    let mut seats = Vec::new();
+    let mut seats: Vec<SeatDraft> = Vec::new();
     for seat in &contract.seats {
-        if contract.seats.iter().filter(|other| other.name.eq_ignore_ascii_case(&seat.name)).count() > 1 {
-            let message = format!("two seats are called `{}`", shown(&seat.name));
-            return Err(written.refuse(&seat.name, &message, "give each a name of its own"));
+        if let Some(first) = seats.iter().find(|other| other.is_called(&seat.name)) {
+            let message = format!("two seats are called `{}`", shown(&first.name));
+            return Err(written.refuse(&first.name, &message, "give each a name of its own"));
         }
         let skills = |list: &[String]| -> Result<Vec<Need>, Refusal> {
             list.iter().map(|text| skill(text, &written, vocabulary)).collect()
         };
-        let needs = skills(&seat.needs)?;
-        let mut gains = skills(&seat.gains)?;
-        if gains.is_empty() {
-            // A sponsor endorses skills; only the issuer awards a licence.
-            gains.extend(needs.iter().filter(|need| !licence::is_exact(need.skill())).cloned());
-        }
-        if gains.is_empty() && !needs.is_empty() {
-            gains.push(skill("work in teams", &written, vocabulary)?);
-        }
-        let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: gain.level() });
+        let (needs, gains) = (skills(&seat.needs)?, skills(&seat.gains)?);
         if needs.is_empty() {
             let message = format!("the seat `{}` needs nothing", shown(&seat.name));
             return Err(written.refuse(&seat.name, &message, "name a skill: needs = [\"first aid=3\"]"));
         }
-        seats.push((seat.name.clone(), needs, gains.collect()));
+        seats.push(SeatDraft { name: seat.name.clone(), needs, gains });
     }
-    let majority = u8::try_from(seats.len() / 2 + 1).unwrap_or(u8::MAX);
-    Ok(Proposal {
-        issuers: issuers(&contract.issuers, trusted, &written)?,
-        ends: ends(&contract.ends, now).ok_or_else(|| {
-            written.refuse(
-                "ends",
-                "that is not a date or a duration",
-                "write a date, such as 2027-06-30, or how long: 90days",
-            )
-        })?,
-        quorum: contract.quorum.unwrap_or(majority),
-        title: contract.title,
-        seats,
-    })
+    let issuers = issuers(&contract.issuers, trusted, &written)?;
+    let ends = match &contract.ends {
+        Ends::Text(text) => end_of(text.trim(), now),
+        Ends::Date(date) => end_of(&date.to_string(), now),
+    };
+    let ends = ends.ok_or_else(|| {
+        let hint = "write a date, such as 2027-06-30, or how long: 90days";
+        written.refuse("ends", "that is not a date or a duration", hint)
+    })?;
+    let proposal = of(contract.title, seats, issuers, ends, vocabulary)?;
+    Ok(Proposal { quorum: contract.quorum.unwrap_or(proposal.quorum), ..proposal })
 }
 
 /// `skill`, `skill=4` or `one | another=4`.
@@ -163,21 +197,17 @@ fn issuers(named: &[String], trusted: &[TrustRow], written: &Written<'_>) -> Res
         let known = trusted.iter().find(is_called).map(|row| row.issuer.clone());
         name.parse().ok().or(known).ok_or_else(|| {
             let message = format!("no issuer is called `{}` on your trust list", shown(name));
-            written.refuse(name, &message, "write a DID, or `knack trust add DID --name NAME`")
+            written.refuse(name, &message, "trust the school under Courses in the web UI (`knack open`), or `knack trust add DID --name NAME`")
         })
     };
     named.iter().map(find).collect()
 }
 
 /// The end of a day, an instant, or a while from now.
-fn ends(ends: &Ends, now: Timestamp) -> Option<Timestamp> {
-    let text = match ends {
-        Ends::Text(text) => text.trim().to_owned(),
-        Ends::Date(date) => date.to_string(),
-    };
+pub(crate) fn end_of(text: &str, now: Timestamp) -> Option<Timestamp> {
     let end_of_day = || format!("{text}T23:59:59Z").parse().ok();
     let later = || {
-        let lasts = humantime::parse_duration(&text).ok()?;
+        let lasts = humantime::parse_duration(text).ok()?;
         Some(now.plus_ms(u64::try_from(lasts.as_millis()).ok()?))
     };
     text.parse().ok().or_else(end_of_day).or_else(later)

@@ -46,6 +46,7 @@ impl Role {
                 ("/hire", "nav-jobs"),
                 ("/find", "nav-search"),
                 ("/inbox", "nav-messages"),
+                ("/projects", "tools-projects"),
                 ("/our-organisation", "nav-organisation"),
             ],
             Role::Issue => &[
@@ -62,6 +63,12 @@ impl Role {
         let has_it = |role: &Role| role.menu().iter().any(|(address, _)| *address == place);
         chosen.into_iter().chain(Role::ALL).find(has_it).or(chosen).unwrap_or(Role::Work)
     }
+}
+
+/// The place of a screen that every role uses: `entry` if the owner's menu has it, else More tools, which keeps that menu.
+pub(super) fn shared_place(site: &Site, entry: &'static str) -> &'static str {
+    let role = Preferences::read(site.home()).role.unwrap_or(Role::Work);
+    if role.menu().iter().any(|(address, _)| *address == entry) { entry } else { "/tools" }
 }
 
 /// The first screen of the chosen role, or the question for one in a home that was never used.

@@ -497,6 +497,7 @@ impl OpenHome {
                 copy: None,
             };
             self.store.put_credential(&credential.id(), &kept)?;
+            self.store.inquiries.remember_issuer(credential)?;
             team.awarded.push(credential.id());
             self.store.teams.put(contract, &team)?;
         }

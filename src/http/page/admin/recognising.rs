@@ -13,6 +13,7 @@ use super::{
 use crate::{
     api::{ChecksRow, Error, TrustReport, TrustRow},
     client::trust::Entry,
+    http::page::inquiry::names::check_code,
 };
 
 /// The trust list, as it counts now.
@@ -54,25 +55,59 @@ pub(super) fn section(form: &Form, report: &TrustReport) -> Markup {
     }
 }
 
-/// Asks whether an issuer is recognised on whom nothing is said yet.
-pub(crate) fn offer(language: Language, checks: &ChecksRow) -> Markup {
+/// The question whether the issuer of a certificate or a course is trusted.
+pub(crate) struct Question<'q> {
+    /// The name of its message.
+    pub asked: &'q str,
+    pub issuer: &'q str,
+    /// The name that the issuer states there.
+    pub stated: Option<&'q str>,
+    /// The certificate's or the course's title.
+    pub of: &'q str,
+    /// The address to return to; if empty, the trust list.
+    pub back: &'q str,
+}
+
+/// Asks about a certificate's issuer on whom nothing is said yet.
+pub(crate) fn offer(
+    language: Language,
+    checks: &ChecksRow,
+    names: &Names,
+    stated: Option<&str>,
+    back: &str,
+) -> Markup {
+    let question =
+        Question { asked: "trust-offer", issuer: &checks.issuer, stated, of: &checks.credential, back };
     html! {
-        @if checks.trusted_issuer == Check::NotChecked && checks.log_objection().is_none() && checks.issuer.starts_with("did:") {
-            (question(language, &language.say("trust-offer"), &checks.issuer, &checks.credential))
+        @if names.is_own(&checks.issuer) && checks.untampered == Check::Pass {
+            p { (language.say("trust-own")) }
+        } @else if checks.trusted_issuer == Check::NotChecked && checks.log_objection().is_none() && checks.issuer.starts_with("did:") {
+            (question.render(language, names))
         }
     }
 }
 
-/// Asks whether the issuer of something is recognised.
-pub(crate) fn question(language: Language, asked: &str, issuer: &str, of: &str) -> Markup {
-    html! {
-        details {
-            summary { (asked) span.quiet { ": " (of) } }
-            form.flow method="post" action="/recognise" {
-                p.hint { (language.say("trust-offer-why")) }
-                (identifier(language, issuer))
-                div.field { label { (language.say("trust-name")) " " input name="name" required autocomplete="off"; } }
-                button.slim name="issuer" value=(issuer) { (language.say("trust-add")) }
+impl Question<'_> {
+    pub(crate) fn render(&self, language: Language, names: &Names) -> Markup {
+        let name = names.claimed(self.issuer, self.stated);
+        html! {
+            details {
+                summary { (language.say(self.asked)) span.quiet { ": " (self.of) } }
+                form.flow method="post" action="/recognise" {
+                    input type="hidden" name="back" value=(self.back);
+                    @if let Some(code) = check_code(self.issuer) {
+                        p.hint { (language.say("trust-offer-code")) }
+                        p { (language.say("trust-code")) ": " b.nowrap { (code) } }
+                    } @else {
+                        p.hint { (language.say("trust-offer-why")) }
+                    }
+                    @if name.as_ref().is_some_and(|name| names.is_taken(self.issuer, name)) {
+                        p.note.care { (language.say("trust-name-taken")) }
+                    }
+                    div.field { label { (language.say("trust-name")) " " input name="name" value=[name] required autocomplete="off"; } }
+                    button.slim name="issuer" value=(self.issuer) { (language.say("trust-add")) }
+                    (identifier(language, self.issuer))
+                }
             }
         }
     }
@@ -94,7 +129,9 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
         (None, None) => None,
     };
     match changed {
-        Some(Ok(_)) => return Ok(Answer::Go("/settings#recognised".to_owned())),
+        Some(Ok(_)) => {
+            return Ok(Answer::Go(sent.local_path("back").unwrap_or("/settings#recognised").to_owned()));
+        }
         Some(Err(error)) => form.error("", &error),
         None => form.fault("issuer", form.language.say("trust-invalid")),
     }

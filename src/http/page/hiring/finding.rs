@@ -12,8 +12,9 @@ use knackmesh_protocol::{
     growth::Need,
     limits::{PAGE_SEARCHES_MAX, TITLE_BYTES_MAX},
     place::Within,
-    skill::{Level, Tier},
+    skill::{Level, SkillId, Tier},
     titles,
+    vocabulary::licence,
 };
 use maud::{Markup, html};
 use tokio::sync::watch;
@@ -221,6 +222,11 @@ fn read_names(
     }
     let (mut unknown, mut occupations) = (Vec::new(), Vec::new());
     for (name, level) in &names {
+        if let Some(id) = certificate(labels, name) {
+            find.advert.required.retain(|known| *known.skill() != id);
+            find.advert.required.push(Advert::need(id));
+            continue;
+        }
         match labels.resolve(name, Wanted::Either) {
             Ok(Picked { id, is_occupation: true, .. }) => occupations.push(id),
             Ok(Picked { id, .. }) => {
@@ -250,6 +256,16 @@ fn read_names(
         find.advert.title = sentence(first);
     }
     Ok(unknown)
+}
+
+/// The certificate that a name means: one with a word such as "certificate", or one with a capital letter in quotation marks.
+fn certificate(labels: Labels<'_>, name: &str) -> Option<SkillId> {
+    let title = name.trim_matches(['"', '“', '”', '„']);
+    let is_title = match title == name {
+        true => licence::is_credential_name(title) && labels.resolve(title, Wanted::Either).is_err(),
+        false => title.contains(char::is_uppercase) && labels.resolve(title, Wanted::Skill).is_err(),
+    };
+    licence::credential_id(title).filter(|_| is_title)
 }
 
 /// Saves a search as a job.

@@ -37,7 +37,7 @@ screens! { v:
     get "/hire/{job}/delete" => closing::show_delete(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/delete" => closing::delete(&v.site, v.number(1)).await,
 
-    get "/find" => finding::show(&form::Form::new(v.language), None),
+    get "/find" => finding::show(&form::Form::of(v.language, v.sent), None),
     post "/find" => finding::begin(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/find/{search}" => results::show(&v.site, v.language, v.number(1), &v.sent).await,
     get "/find/{search}/compare" => results::compare(&v.site, v.language, v.number(1), &v.sent).await,

@@ -45,8 +45,10 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
         }
     };
     let Findings { report, profiles, has_more, .. } = &*findings;
-    let (names, skip, total) = (Names::read(site).await?, cards::skipped(sent), profiles.len());
+    let (skip, total) = (cards::skipped(sent), profiles.len());
     let rows: Vec<_> = report.results.iter().zip(profiles).skip(skip).take(cards::PAGE).collect();
+    let issuers = rows.iter().flat_map(|(row, _)| &row.checks).map(|checks| checks.issuer.as_str()).collect();
+    let names = Names::read_for(site, issuers).await?;
     let unproven = report.withheld.iter().filter(|row| row.rank.is_some() && skip + cards::PAGE >= total);
     let unproven: Vec<&str> = unproven.map(|row| row.view.as_str()).collect();
     let selectable: Vec<&str> =
@@ -180,10 +182,16 @@ fn result(
     let label = names.person(language, &row.view);
     let evidence: Vec<_> =
         row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
+    let is_own = !row.checks.is_empty() && row.checks.iter().all(|checks| names.is_own(&checks.issuer));
+    let verdict = match (row.recognised, is_own) {
+        (true, _) => "verdict-recognised",
+        (false, true) => "verdict-own",
+        (false, false) => "verdict-not-all",
+    };
     html! {
         div.side {
             (cards::checkbox(language, &row.view, &label, is_checked))
-            @if row.verified { (tag("good", &language.say(if row.recognised { "verdict-recognised" } else { "verdict-not-all" }))) }
+            @if row.verified { (tag("good", &language.say(verdict))) }
         }
         div.about {
             (cards.profile(&label, profile))
@@ -197,7 +205,7 @@ fn result(
                     @for checks in &row.checks {
                         h3 { (checks.credential) ", " (names.of(language, &checks.issuer)) }
                         (parts::checks(language, checks, false, None))
-                        (recognising::offer(language, checks))
+                        (recognising::offer(language, checks, names, None, ""))
                     }
                     @if row.checks.is_empty() { p { (language.say("why-no-badge")) } }
                     details { summary { (language.say("specialists")) } (points::table(language, &row.explanation)) }

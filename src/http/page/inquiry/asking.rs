@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    super::labels::Labels,
+    super::{labels::Labels, tools::projects::invitations},
     conversation::{self, Conversation},
     dates,
     form::Form,
@@ -69,6 +69,7 @@ fn back(sent: &Sent) -> String {
 async fn screen(site: &Site, form: &Form) -> Outcome {
     let (language, acting, names) = (form.language, acting(site).await?, Names::read(site).await?);
     let people: Vec<&str> = form.sent.all("person").collect();
+    let projects = invitations::projects(site).await?;
     let title = language.with("ask-title", [("people", people.len().into())]);
     let reply = REPLY_DAYS.map(|days| (days.to_string(), dates::day(language, now().plus_ms(days * DAY_MS))));
     let keep = KEEP_DAYS.map(|days| (days.to_string(), language.with("days", [("days", days.into())])));
@@ -89,6 +90,7 @@ async fn screen(site: &Site, form: &Form) -> Outcome {
                             (form.field("pay", "request-pay"))
                         }
                         (form.field("text", "ask-text").lines(4))
+                        (invitations::field(form, &projects))
                         details open[form.has_faults()] {
                             summary { (language.say("ask-more")) }
                             div.flow {
@@ -168,9 +170,9 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         form.error("acting", &error);
         None
     });
+    let text = invitations::text(site, &mut form).await;
     if !form.has_faults() {
-        let [text, place, hours, pay] =
-            ["text", "place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
+        let [place, hours, pay] = ["place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
         // The bound is a month, and the way to the node takes a moment.
         let reply_by_ms = reply * DAY_MS - 60_000;
         let order = InviteOrder {
@@ -199,7 +201,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
 
 /// A request that the owner sent: its state, the candidate's answer, and the messages.
 pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Result<Markup, Error> {
-    let Conversation { report, tracking, names, form, other } = conversation;
+    let Conversation { report, tracking, names, form, other, .. } = conversation;
     let (row, language, labels) = (&report.row, form.language, Labels::new(site, form.language));
     let issuers = site.client().inquiry().issuer_names(row.number).await?;
     let is_waiting = matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
@@ -281,7 +283,7 @@ fn shown(
                     summary { (language.say("answer-checks")) }
                     (parts::checks(language, checks, false, None))
                 }
-                (recognising::offer(language, checks))
+                (recognising::offer(language, checks, names, issuers.get(&checks.issuer).map(String::as_str), &format!("/inbox/{inquiry}")))
             }
             @if presented.checks.is_empty() { p { (language.say("answer-invalid")) } }
             @if presented.checks.iter().any(|row| row.unrevoked != Check::NotApplicable || row.untampered == Check::NotChecked) {

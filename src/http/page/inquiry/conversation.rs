@@ -4,7 +4,7 @@ use knackmesh_protocol::{headers::Headers, letter::lines, limits::LETTER_TEXT_BY
 use maud::{Markup, html};
 
 use super::{
-    super::{jobs::facts, labels::Labels, places},
+    super::{jobs::facts, labels::Labels, places, tools::projects::invitations},
     answering, asking, dates,
     form::Form,
     frame, inbox,
@@ -30,6 +30,8 @@ pub(super) struct Conversation<'c> {
     pub form: &'c Form,
     /// What the other party is called.
     pub other: String,
+    /// The projects to which an employer can invite.
+    pub projects: Vec<(String, String)>,
 }
 
 /// Shows a conversation, and marks it as read.
@@ -40,7 +42,8 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (tracked, names) = (inquiries.track(vec![number]).await?, Names::read(site).await?);
     let tracking = tracked.of(number);
     let other = inbox::who(language, &report.row, &names, tracking.details.name.as_deref());
-    let conversation = Conversation { report: &report, tracking, names: &names, form, other };
+    let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
+    let conversation = Conversation { report: &report, tracking, names: &names, form, other, projects };
     let body = match report.row.sent {
         true => asking::answered(site, &conversation).await?,
         false => answering::asked(site, &conversation),
@@ -71,7 +74,7 @@ impl Conversation<'_> {
                     }
                 }
             }
-            @if !message.is_empty() { hr; (written(message)) }
+            @if !message.is_empty() { hr; (written(language, message, row.sent)) }
         }
     }
 
@@ -113,6 +116,7 @@ impl Conversation<'_> {
                     form.flow method="post" action="/inbox" {
                         input type="hidden" name="number" value=(self.report.row.number);
                         (self.form.field("text", "letter-text").lines(3).required())
+                        (invitations::field(self.form, &self.projects))
                         @if self.form.is_faulty("unsealed") { (unsealed_tick(self.form)) }
                         p.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } }
                     }
@@ -134,7 +138,7 @@ impl Conversation<'_> {
                 span.small.soft { (dates::moment(language, letter.at)) }
             }
             @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{}", letter.kind))) } }
-            (written(text))
+            (written(language, text, letter.own))
             @if !headers.name.is_empty() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {
                     @if !headers.name.is_empty() { div { dt { (language.say("letter-name")) } dd { (headers.name) } } }
@@ -204,8 +208,8 @@ pub(super) fn mark(form: &mut Form, field: &str, error: &Error) {
 }
 
 /// A text of several lines that somebody else wrote.
-fn written(text: &str) -> Markup {
-    html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (line) } } } } }
+fn written(language: Language, text: &str, is_own: bool) -> Markup {
+    html! { @if !text.is_empty() { div.written { @for line in lines(text) { (invitations::line(language, &line, is_own)) } } } }
 }
 
 /// Marks a field that is longer than `most` bytes.
@@ -240,8 +244,9 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             ("", inquiries.block(&number.to_string(), true).await.map(drop))
         }
         "write" => {
-            let text = form.required("text");
+            form.required("text");
             limit(&mut form, "text", LETTER_TEXT_BYTES_MAX);
+            let text = invitations::text(site, &mut form).await;
             if form.has_faults() {
                 return show(site, number, &form).await;
             }

@@ -22,6 +22,8 @@ use crate::api::{
 pub(crate) struct Names {
     listed: BTreeMap<String, String>,
     directory: Directory,
+    /// The owner's DID.
+    own: Option<String>,
 }
 
 impl Names {
@@ -31,13 +33,45 @@ impl Names {
         // The trust list does not back the name of somebody whom it distrusts.
         let distrusted = report.entries.extract_if(.., |row| row.distrusted);
         directory.names.extend(distrusted.filter_map(|row| Some((row.issuer.to_string(), row.name?))));
-        Ok(Names { directory, ..Names::of_report(&report) })
+        let own = site.home().keys()?.root.did().to_string();
+        let mut listed = Names::of_report(&report).listed;
+        if let Some(name) = site.client().inquiry().organisation_name().await? {
+            listed.entry(own.clone()).or_insert(name);
+        }
+        Ok(Names { listed, directory, own: Some(own) })
+    }
+
+    /// The same, and for those of `dids` that have no name the one that they state in their postings.
+    pub(crate) async fn read_for(site: &Site, mut dids: Vec<&str>) -> Result<Self, Error> {
+        let mut names = Names::read(site).await?;
+        dids.retain(|did| !names.has_name(did));
+        names.directory.names.extend(site.client().team().posted_names(&dids).await?);
+        Ok(names)
+    }
+
+    pub(crate) fn is_own(&self, did: &str) -> bool {
+        self.own.as_deref() == Some(did)
+    }
+
+    pub(crate) fn has_name(&self, did: &str) -> bool {
+        self.listed.contains_key(did) || self.directory.names.contains_key(did)
+    }
+
+    /// The name that a DID states for itself, here or elsewhere.
+    pub(crate) fn claimed(&self, did: &str, stated: Option<&str>) -> Option<String> {
+        let known = self.directory.names.get(did).map(String::as_str);
+        stated.into_iter().chain(known).map(shown).find(|name| !name.is_empty())
+    }
+
+    /// Whether the trust list has another issuer of this name.
+    pub(crate) fn is_taken(&self, did: &str, name: &str) -> bool {
+        self.listed.iter().any(|(other, listed)| other != did && listed.to_lowercase() == name.to_lowercase())
     }
 
     /// The trust list's names alone.
     pub(crate) fn of_report(report: &TrustReport) -> Self {
         let named = report.entries.iter().filter_map(|row| Some((row.issuer.to_string(), row.name.clone()?)));
-        Names { listed: named.collect(), directory: Directory::default() }
+        Names { listed: named.collect(), ..Names::default() }
     }
 
     /// What an employer or a school is called.
@@ -50,9 +84,7 @@ impl Names {
         if let Some(name) = self.listed.get(did) {
             return shown(name);
         }
-        let known = self.directory.names.get(did).map(String::as_str);
-        let name = stated.into_iter().chain(known).map(shown).find(|name| !name.is_empty());
-        match (name, self.directory.domain(did).map(shown)) {
+        match (self.claimed(did, stated), self.directory.domain(did).map(shown)) {
             (Some(name), Some(domain)) => format!("{name} ({domain})"),
             (Some(name), None) => language.with("names-unverified", [("name", name.into())]),
             (None, Some(domain)) => domain,
@@ -89,6 +121,13 @@ impl Names {
             }
         }
     }
+}
+
+/// The fingerprint of a home's DID, to compare by phone: 80 bits, too many to find another key for. Other kinds of DID have
+/// none, since their owners could not look it up.
+pub(crate) fn check_code(did: &str) -> Option<String> {
+    let letters = did.starts_with("did:key:z6Mk").then(|| parts::digest_letters(did, 16))?;
+    Some([&letters[..4], &letters[4..8], &letters[8..12], &letters[12..]].join("-"))
 }
 
 /// The result of a check in words.
@@ -143,5 +182,7 @@ mod tests {
         assert_eq!(called("did:key:no"), "Park (not verified)");
         assert_eq!(names.of(Language::English, "did:web:b.example:dean"), "b.example");
         assert!(names.of(Language::English, "did:key:other").starts_with("Unnamed organisation "));
+        assert!(names.is_taken("did:key:no", "a <b>school</b>"));
+        assert!(!names.is_taken("did:key:listed", "A <b>School</b>"));
     }
 }

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::{
     conversation::limit,
     form::Form,
-    names::{Names, website_state},
+    names::{Names, check_code, website_state},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
@@ -72,6 +72,10 @@ async fn appearance(site: &Site, language: Language, saved: &OrganisationProfile
             @match &origin {
                 Some(origin) => { p { (language.say("our-appearance-checked")) " " b { (saved.name) " (" (domain_of(origin)) ")" } } }
                 None => { p { (language.say("our-appearance-no-website")) } }
+            }
+            @if let Some(code) = check_code(did.as_str()) {
+                p { (language.say("trust-code")) ": " b.nowrap #check-code { (code) } }
+                p.hint { (language.say("our-code-why")) }
             }
         }
         @if let Some(origin) = &origin {

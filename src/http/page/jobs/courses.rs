@@ -6,11 +6,12 @@ use knackmesh_protocol::{
     skill::Level,
     summary::Terms,
     text::shown,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 use maud::{Markup, html};
 
 use super::{
+    super::navigation::shared_place,
     announcing::{self, damaged},
     cards::{self, Part},
     facts,
@@ -38,7 +39,12 @@ pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcom
 fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
     let (language, vocabulary, labels) = (form.language, site.vocabulary(), Labels::new(site, form.language));
     let wanted = form.sent.get("q").to_lowercase();
+    let certificate = licence::credential_id(&wanted);
     let is_wanted = |offer: &Offer| {
+        // A project knows a required certificate without its punctuation.
+        if certificate.is_some() && licence::credential_id(offer.title()) == certificate {
+            return true;
+        }
         let skills = offer
             .gains()
             .iter()
@@ -70,14 +76,20 @@ fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
                     (conditions(language, labels, &needs, (details.town, offer.terms()), notice.page().or(details.contact.as_deref())))
                     @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", facts::day_text(day, language).into())])) } }
                     @if notice.vouched && !board.recognises(notice) {
-                        (recognising::question(language, &language.say("courses-recognise"), notice.by.as_str(), &shown(offer.title())))
+                        (recognising::Question {
+                            asked: "courses-recognise",
+                            issuer: notice.by.as_str(),
+                            stated: details.organisation.as_deref(),
+                            of: &shown(offer.title()),
+                            back: "/courses",
+                        }.render(language, names))
                     }
                 }
             }
         }
         (part.pages(language, "/courses", &form.sent, &["q"]))
     };
-    Screen::of(title, list::PLACE, body)
+    Screen::of(title, shared_place(site, list::PLACE), body)
 }
 
 /// What was read from a school's files, before it is posted.

@@ -266,6 +266,7 @@ fn need(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
             @if let Some((kind, name)) = mark { (tag(kind, &language.say(name))) }
         }
         @if row.is_indirect() { (through(language, labels, row)) }
+        @if row.state != State::Met && !row.skill.is_occupation() { p.small { (course_link(language, &labels.of(&row.skill))) } }
         @if row.state == State::Ask {
             form.job-claim method="post" action="/badges/claim" {
                 input type="hidden" name="skill" value=(row.skill);
@@ -276,6 +277,13 @@ fn need(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
             }
         }
     }
+}
+
+/// Leads to the posted courses for a skill or a certificate.
+pub(crate) fn course_link(language: Language, name: &str) -> Markup {
+    let query: String = form_urlencoded::byte_serialize(name.as_bytes()).collect();
+    let text = language.say("project-find-course");
+    html! { a href={ "/courses?q=" (query) } aria-label={ (text) ": " (name) } { (text) } }
 }
 
 pub(super) fn asked_for(language: Language, labels: Labels<'_>, demand: &DemandReport) -> Markup {

@@ -7,7 +7,7 @@ use super::{
     card, changes, dates, editor,
     form::Form,
     labels::{Labels, Wanted},
-    levels,
+    levels, paper,
     parts::{self, Names},
     recognising,
     sent::Sent,
@@ -68,7 +68,7 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
 
 async fn certificates(site: &Site, language: Language, skip: usize, total: usize) -> Result<Markup, Error> {
     let rows = site.client().wallet().credentials_page(Vec::new(), skip, Some(AT_ONCE)).await?;
-    let names = Names::read(site).await?;
+    let (names, papers) = (Names::read(site).await?, site.client().wallet().declare(Vec::new()).await?);
     let mut judged: Vec<_> = rows.iter().map(|row| (row, verdict(language, row))).collect();
     // Those that need their owner go first.
     judged.sort_by_key(|(_, (_, is_due))| !*is_due);
@@ -77,11 +77,13 @@ async fn certificates(site: &Site, language: Language, skip: usize, total: usize
         section #certificates {
             h2 { (language.say("profile-certificates")) }
             (waiting)
-            @if total == 0 { p.narrow { (language.say("profile-certificates-none")) } }
+            @if total == 0 && papers.is_empty() { p.narrow { (language.say("profile-certificates-none")) } }
             p.actions {
                 a href="/collect" { (language.say("collect-title")) }
+                a href="/profile/paper" { (language.say("paper-new")) }
                 a href="/evidence" { (language.say("profile-evidence")) }
             }
+            (paper::list(language, &papers))
             @if !rows.is_empty() {
                 ul.list { @for (row, (verdict, _)) in &judged { (certificate(site, language, row, &names, verdict)) } }
                 @if rows.iter().any(|row| row.checks.unrevoked != Check::NotApplicable) { (collecting::refresh_offer(language)) }
@@ -133,7 +135,7 @@ fn certificate(
             details {
                 summary { (language.say("profile-checks")) span.quiet { ": " (title) } }
                 (parts::checks(language, &row.checks, true, row.valid_until))
-                (recognising::offer(language, &row.checks))
+                (recognising::offer(language, &row.checks, names, None, "/profile#certificates"))
                 details {
                     summary { (language.say("specialists")) }
                     p.raw {

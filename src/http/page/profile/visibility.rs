@@ -15,7 +15,7 @@ use crate::{
     api::{Code, DeletionRow, Error, InquiryState, ProfileOrder, publication::state::PublicationState},
     client::publication::WithdrawReport,
     clock::now,
-    http::page::{admin::hubs, issuer::collecting, jobs::cards::job_cards},
+    http::page::{admin::hubs, issuer::collecting, jobs::cards::job_cards, tools::projects},
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -83,6 +83,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (codes)
         @if let Some(until) = status.published_until { (next(language, until, has_hub)) }
         (waiting)
+        (projects::overview(site, language).await?)
         (jobs)
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
         @if status.credentials > 0 && status.backed_up.is_none() {

@@ -16,9 +16,10 @@ use super::{
 };
 
 /// Each tool's address, and the name of its message.
-const TOOLS: [(&str, &str); 8] = [
+const TOOLS: [(&str, &str); 9] = [
     ("/courses", "tools-courses"),
     ("/jobs#demand", "tools-demand"),
+    ("/trends", "tools-trends"),
     ("/shortlist", "tools-shortlist"),
     ("/award", "tools-award"),
     ("/evidence", "tools-evidence"),
@@ -35,6 +36,8 @@ screens! { v:
     post "/organisation" => organisation::look(&v.site, Form::of(v.language, v.sent)).await,
     get "/projects" => projects::list(&v.site, Form::new(v.language)).await,
     post "/projects" => projects::change(&v.site, Form::of(v.language, v.sent)).await,
+    get "/projects/new" => projects::drafting::begin(&v.site, v.language).await,
+    post "/projects/new" => projects::drafting::create(&v.site, Form::of(v.language, v.sent)).await,
     get "/projects/{contract}" => projects::show(&v.site, &Form::new(v.language), v.segment(1)).await,
     get "/simulations" => simulating::show(&v.site, Form::of(v.language, v.sent)).await,
     post "/simulations" => simulating::act(&v.site, Form::of(v.language, v.sent)).await,

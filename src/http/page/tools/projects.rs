@@ -1,21 +1,60 @@
-//! Projects: contracts of teams, their seats, and why somebody fits or does not.
+//! Projects: contracts of teams, how each stands, and what its reader can do next.
 
-use knackmesh_protocol::team::{State, Why};
+pub(super) mod drafting;
+pub(crate) mod invitations;
+mod positions;
+
+use knackmesh_protocol::team::State;
 use maud::{Markup, html};
 
+use self::positions::Positions;
 use super::{
+    super::navigation::shared_place,
     dates,
     form::Form,
+    labels::Labels,
     parts::{self, Names},
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{ContractReport, ContractRow, NeedRow, Position, Seating},
-    client::team::invitation,
+    api::{ContractReport, ContractRow, Error, Position},
+    client::team::invitation_in,
 };
 
 const PLACE: &str = "/projects";
+
+fn is_running(state: State) -> bool {
+    matches!(state, State::Open | State::Active | State::Suspended)
+}
+
+/// For Home: the running projects of others, each with what is next.
+pub(crate) async fn overview(site: &Site, language: Language) -> Result<Markup, Error> {
+    let (team, mut reports) = (site.client().team(), Vec::new());
+    let mut rows = team.list().await?;
+    rows.retain(|row| row.own != Position::Sponsor && is_running(row.state));
+    if rows.is_empty() {
+        return Ok(Markup::default());
+    }
+    for row in rows {
+        reports.extend(team.get(&row.id.to_string()).await?);
+    }
+    let names = Names::read(site).await?;
+    Ok(html! {
+        section {
+            h2 { (language.say("tools-projects")) }
+            ul.panel.ruled-list {
+                @for report in &reports {
+                    @let row = &report.row;
+                    li {
+                        div.row-head { h3 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state(language, row.state)) }
+                        @if let Some((sentence, _)) = next(language, report, &names) { p { (sentence) } }
+                    }
+                }
+            }
+        }
+    })
+}
 
 /// Every contract of the home, and a field for the line by which somebody is invited.
 pub(super) async fn list(site: &Site, form: Form) -> Outcome {
@@ -33,7 +72,10 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
         }
     };
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("projects-why")) } }
+        div.row-head {
+            div.head { h1 { (title) } p { (language.say("projects-why")) } }
+            a.button.main-action href={ (PLACE) "/new" } { (language.say("project-new")) }
+        }
         (form.summary())
         @if rows.is_empty() {
             div.empty { h2 { (language.say("projects-none")) } p { (language.say("projects-none-why")) } }
@@ -43,12 +85,12 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
         section.panel {
             h2 { (language.say("project-read")) }
             form.flow method="post" action=(PLACE) {
-                (form.field("line", "project-line").required())
-                button.main-action name="what" value="read" { (language.say("project-read-now")) }
+                (form.field("line", "project-line").hint("project-line-hint").lines(2).required())
+                button name="what" value="read" { (language.say("project-read-now")) }
             }
         }
     };
-    Screen::with_form(title, PLACE, &form, body)
+    Screen::with_form(title, shared_place(site, PLACE), &form, body)
 }
 
 fn state(language: Language, state: State) -> Markup {
@@ -63,151 +105,117 @@ fn state(language: Language, state: State) -> Markup {
     parts::tag(kind, &language.say(name))
 }
 
-fn because(language: Language, why: Option<Why>) -> Markup {
-    let (kind, name) = match why {
-        None => ("good", "project-fits"),
-        Some(Why::Vacant) => ("none", "project-vacant"),
-        Some(Why::Revoked) => ("bad", "project-revoked"),
-        Some(Why::Expired) => ("care", "project-expired"),
-        Some(Why::Suspended) => ("care", "project-on-hold"),
-        Some(Why::NeedUnproven) => ("care", "project-unproven"),
-        Some(Why::JoinUnknown | Why::PresentationUnknown) => ("none", "project-unheard"),
-        Some(Why::JoinOtherSeat | Why::MemberTwice | Why::NotTheSubject) => ("bad", "project-misplaced"),
-        Some(Why::SponsorContradicts) => ("bad", "project-void"),
-        Some(Why::Ended) => ("none", "project-ended"),
-    };
-    parts::tag(kind, &language.say(name))
-}
-
 /// One of them, once it has come.
 pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
-    let language = form.language;
-    let Some(report) = site.client().team().get(id).await? else {
+    let (language, team) = (form.language, site.client().team());
+    let Some(report) = team.get(id).await? else {
         let title = language.say("project-awaited");
         let body = html! {
-            div.head { h1 { (title) } p { (language.say("project-awaited-why")) } }
-            p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
+            div.flow #project data-live="progress" {
+                div.head { h1 { (title) } p { (language.say("project-awaited-why")) } }
+                p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
+            }
         };
-        return Screen::of(title, PLACE, body);
+        return Screen::of(title, shared_place(site, PLACE), body);
     };
-    let names = Names::read(site).await?;
-    let row = &report.row;
-    let issuers: Vec<String> =
-        report.issuers.iter().map(|one| names.of(language, one.did.as_str())).collect();
+    let (row, issuers): (_, Vec<&str>) =
+        (&report.row, report.issuers.iter().map(|one| one.did.as_str()).collect());
+    let names = Names::read_for(site, [issuers.as_slice(), &[report.sponsor.as_str()]].concat()).await?;
+    let issuers: Vec<String> = issuers.iter().map(|did| names.of(language, did)).collect();
+    let staffing = team.staffing(row.id).await?;
+    let labels = Labels::new(site, language);
+    let positions =
+        Positions { language, labels, names: &names, report: &report, staffing: &staffing }.list();
     let body = html! {
-        div.row-head {
-            div.head {
-                h1 { (row.title) }
-                p {
-                    (language.with("project-counts", [("who", issuers.join(", ").into())]))
-                    " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
+        div.flow #project {
+            div.row-head {
+                div.head {
+                    h1 { (row.title) }
+                    p {
+                        @if row.own != Position::Sponsor {
+                            (language.with("project-sponsor", [("who", names.of(language, report.sponsor.as_str()).into())])) " "
+                        }
+                        (language.with("project-counts", [("who", issuers.join(", ").into())]))
+                        " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
+                    }
+                }
+                (state(language, row.state))
+            }
+            (form.summary())
+            @if !report.awarded.is_empty() {
+                div.done {
+                    p { (language.say("project-earned")) " " a href="/profile#certificates" { (language.say("nav-profile")) } "." }
+                    p { a.button.main-action href="/others-see" { (language.say("project-publish")) } }
+                }
+            } @else if let Some((sentence, step)) = next(language, &report, &names) {
+                form.note method="post" action=(PLACE) {
+                    p { (sentence) }
+                    input type="hidden" name="contract" value=(row.id);
+                    @if let Some((what, name)) = step { button.main-action name="what" value=(what) { (language.say(name)) } }
                 }
             }
-            (state(language, row.state))
+            (positions)
+            (options(language, &report))
         }
-        (form.summary())
-        @if !report.awarded.is_empty() {
-            p.panel { (language.say("project-earned")) " " a href="/profile" { (language.say("nav-profile")) } }
-        }
-        ul.list { @for (at, seat) in report.places.iter().enumerate() { (seating(language, &report, at, seat, &names)) } }
-        (next(language, &report))
+    };
+    Screen::with_form(row.title.clone(), shared_place(site, PLACE), form, body)
+}
+
+fn options(language: Language, report: &ContractReport) -> Markup {
+    html! {
         section.panel {
-            details {
-                summary { (language.say("project-invite")) }
-                (parts::copyable(language, "invite", &report.invitation.to_string(), "invite-copy"))
+            @if is_running(report.row.state) {
+                details {
+                    summary { (language.say("project-invite")) }
+                    div.flow {
+                        p { (language.say("project-invite-how")) " " (language.say("project-invite-why")) }
+                        (parts::copyable(language, "invite", &report.invitation, "invite-copy"))
+                    }
+                }
             }
             details {
                 summary { (language.say("project-forget")) }
                 form.flow method="post" action=(PLACE) {
-                    input type="hidden" name="contract" value=(row.id);
+                    input type="hidden" name="contract" value=(report.row.id);
                     p { (language.say("project-forget-why")) }
                     button.slim.grave name="what" value="forget" { (language.say("project-forget-now")) }
                 }
             }
         }
-    };
-    Screen::with_form(row.title.clone(), PLACE, form, body)
-}
-
-fn seating(language: Language, report: &ContractReport, at: usize, seat: &Seating, names: &Names) -> Markup {
-    let is_sponsor = report.row.own == Position::Sponsor;
-    let is_open = matches!(report.row.state, State::Open | State::Active | State::Suspended);
-    let need = |need: &NeedRow| {
-        html! {
-            li {
-                (need.need)
-                @if !is_sponsor {
-                    " "
-                    @match &need.yours {
-                        Some(credential) => { (parts::tag("good", &language.with("project-yours", [("badge", credential.into())]))) }
-                        None => { (parts::tag("none", &language.say("project-not-yours"))) }
-                    }
-                }
-            }
-        }
-    };
-    html! {
-        li.panel {
-            div.row-head { h2 { (seat.name) } (because(language, seat.why)) }
-            p {
-                @match &seat.member {
-                    Some(member) => { b { (names.of(language, member.did.as_str())) } }
-                    None => { (language.say("project-nobody")) }
-                }
-            }
-            h3 { (language.say("project-needs")) }
-            ul { @for one in &seat.needs { (need(one)) } }
-            h3 { (language.say("project-gives")) }
-            ul.skills { @for gain in &seat.gains { li { (gain) } } }
-            @if !seat.applicants.is_empty() {
-                h3 { (language.say("project-asks")) }
-                ul.wanted {
-                    @for one in &seat.applicants {
-                        li {
-                            span {
-                                (names.of(language, one.who.did.as_str())) " " (because(language, one.why))
-                                @if !one.shows.is_empty() { " " small { (one.shows.join(", ")) } }
-                            }
-                            @if is_sponsor && is_open {
-                                form method="post" action=(PLACE) {
-                                    input type="hidden" name="contract" value=(report.row.id);
-                                    input type="hidden" name="seat" value=(at + 1);
-                                    input type="hidden" name="who" value=(one.who.did.as_str());
-                                    button.slim name="what" value="assign" { (language.say("project-give")) }
-                                }
-                            }
-                        }
-                    }
-                }
-            }
-            @if !is_sponsor && is_open && seat.needs.iter().all(|need| need.yours.is_some()) {
-                form method="post" action=(PLACE) {
-                    input type="hidden" name="contract" value=(report.row.id);
-                    input type="hidden" name="seat" value=(at + 1);
-                    p.soft { (language.say("project-ask-why")) }
-                    button name="what" value="join" { (language.say("project-ask")) }
-                }
-            }
-        }
     }
 }
 
-/// What the owner can do now.
-fn next(language: Language, report: &ContractReport) -> Markup {
-    let step = match (report.row.state, report.row.own, report.finished) {
-        (State::Open, Position::Sponsor, _) => Some(("assign", "project-assign")),
-        (State::Active, Position::Sponsor, false) => Some(("finish", "project-finish")),
-        (State::Active, Position::Member, true) => Some(("agree", "project-agree")),
-        _ => None,
-    };
-    html! {
-        @if let Some((what, name)) = step {
-            form method="post" action=(PLACE) {
-                input type="hidden" name="contract" value=(report.row.id);
-                button name="what" value=(what) { (language.say(name)) }
-            }
+/// Where the owner stands, and the step that they can take: its value in the form and the name of its message.
+fn next(
+    language: Language,
+    report: &ContractReport,
+    names: &Names,
+) -> Option<(String, Option<(&'static str, &'static str)>)> {
+    let has_agreed = report.agreed.iter().any(|did| names.is_own(did.as_str()));
+    let mut unfilled = report.places.iter().filter(|seat| seat.why.is_some());
+    let can_assign = unfilled.any(|seat| seat.applicants.iter().any(|one| one.why.is_none()));
+    let (message, step) = match (report.row.state, report.row.own, report.finished) {
+        (State::Open | State::Suspended, Position::Sponsor, _) if can_assign => {
+            ("project-next-assign", Some(("assign", "project-assign")))
         }
-    }
+        (State::Open, Position::Sponsor, _) => ("project-next-invite", None),
+        (State::Open, Position::Invited, _) => ("project-next-apply", None),
+        (State::Open, Position::Applicant, _) => ("project-next-applied", None),
+        (State::Active, Position::Sponsor, false) => {
+            ("project-next-finish", Some(("finish", "project-finish")))
+        }
+        (State::Active, Position::Member, true) if !has_agreed => {
+            ("project-next-agree", Some(("agree", "project-agree")))
+        }
+        (State::Active, _, true) => ("project-next-confirmations", None),
+        (State::Open | State::Active, Position::Member, _) => ("project-next-member", None),
+        (State::Suspended, ..) => ("project-next-suspended", None),
+        (State::Complete, Position::Sponsor, _) => ("project-next-awarded", None),
+        (State::Complete, Position::Member, _) => ("project-next-award", None),
+        _ => return None,
+    };
+    let counts = [("agreed", report.agreed.len().into()), ("quorum", report.quorum.into())];
+    Some((language.with(message, counts), step))
 }
 
 /// Does what the owner says about a contract.
@@ -238,18 +246,17 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
     }
 }
 
-/// Follows an invitation, with or without the command before it.
+/// Follows the invitation in a text.
 async fn follow(site: &Site, mut form: Form) -> Outcome {
-    let read = invitation(form.sent.get("line").rsplit(' ').next().unwrap_or_default());
-    match read {
-        Ok(invitation) => {
+    match invitation_in(form.sent.get("line")) {
+        Some(invitation) => {
             let to = format!("{PLACE}/{}", invitation.contract);
             match site.client().team().follow(invitation).await {
-                Ok(_) => return Ok(Answer::Go(to)),
+                Ok(()) => return Ok(Answer::Go(to)),
                 Err(error) => form.error("line", &error),
             }
         }
-        Err(_) => form.fault("line", form.language.say("project-line-invalid")),
+        None => form.fault("line", form.language.say("project-line-invalid")),
     }
     list(site, form).await
 }

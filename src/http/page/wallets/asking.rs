@@ -124,7 +124,7 @@ fn answered(site: &Site, language: Language, outcome: &openid4vp::Outcome, names
                 p { (language.with("profile-issued-by", [("who", who.into())])) }
                 (overview::skills(site, language, &stated.skills))
                 (parts::checks(language, row, false, None))
-                (recognising::offer(language, row))
+                (recognising::offer(language, row, names, stated.issuer_name.as_deref(), ""))
             }
         }
     }

@@ -31,6 +31,7 @@ impl OpenHome {
         let signer =
             signer(&self.identity.root, &settings, Some(&self.identity.root.did()), Algorithm::EdDsa)?;
         let terms = Terms { signer, format: Format::Jcs, at: now(), place: None };
+        let organisation = self.read_organisation(false)?.map(|profile| profile.name);
         let body = contract.body();
         let Some(given) = body.seats().get(seat) else { return Ok(Vec::new()) };
         let mut levels = BTreeMap::<Level, Vec<&SkillId>>::new();
@@ -47,9 +48,9 @@ impl OpenHome {
             let issuance = Issuance {
                 nonce: nonce_once(&self.identity.root, &format!("{once}/{level}")),
                 issuer: terms.signer.controller().clone(),
-                issuer_name: settings.name.clone(),
+                issuer_name: settings.name.clone().or_else(|| organisation.clone()),
                 subject: to.clone(),
-                description: format!("Was on the team that has done it: {name}"),
+                description: format!("Member of the team that completed this project: {name}"),
                 name,
                 criteria: Some("The sponsor and the members of the team agree that it succeeded.".to_owned()),
                 skills: skills.iter().map(skill).collect(),

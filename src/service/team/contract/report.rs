@@ -1,10 +1,11 @@
 //! How a contract stands, for people: who has which seat, why somebody fits or does not, and what to do next.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::Credential,
     growth::Need,
+    id::Id,
     key::{Did, PublicKey},
     signed::Signed,
     skill::Level,
@@ -14,7 +15,10 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Applicant, ContractReport, ContractRow, Error, Invitation, Named, NeedRow, Position, Seating},
+    api::{
+        Applicant, ContractReport, ContractRow, Error, Invitation, Named, NeedRow, Position, Seating,
+        team::Staffing,
+    },
     clock::now,
     service::OpenHome,
 };
@@ -48,6 +52,29 @@ impl OpenHome {
         }
         rows.sort_by_key(|row| (row.ends, row.id));
         Ok(rows)
+    }
+
+    pub(crate) fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
+        let mut staffing = Staffing { seats: Vec::new(), views: BTreeMap::new() };
+        let Some(held) = self.held(contract)? else { return Ok(staffing) };
+        staffing.seats = held.contract().body().seats().to_vec();
+        let applicants: BTreeSet<Did> = held.joins().map(|join| join.body().member().did()).collect();
+        if applicants.is_empty() {
+            return Ok(staffing);
+        }
+        for (number, thread) in self.store.inquiries.all(true)? {
+            let Some((disclosure, _)) = self.store.inquiries.presented(number)? else { continue };
+            let did = &disclosure.link.body().subject;
+            // Only the verified presentation shows that the pseudonym controls the DID that it names.
+            if applicants.contains(did)
+                && self
+                    .presented(number, &thread)?
+                    .is_some_and(|report| report.holder == did.as_str() && !report.checks.is_empty())
+            {
+                staffing.views.insert(did.to_string(), thread.other().did().to_string());
+            }
+        }
+        Ok(staffing)
     }
 
     fn contract_row(&self, held: &Held) -> ContractRow {

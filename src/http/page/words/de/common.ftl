@@ -49,6 +49,7 @@ verdict-verified = Bestätigt
 verdict-unverified = Nicht bestätigt
 verdict-ends = Läuft am { $day } ab
 verdict-recognised = Signatur gültig; Aussteller bestätigt
+verdict-own = Signatur gültig; von Ihnen ausgestellt
 verdict-not-all = Signatur gültig; Aussteller nicht bestätigt
 verdict-as-of = Nicht widerrufen, Stand { $day }
 check-unchanged = Signatur gültig

@@ -177,6 +177,7 @@ our-saved = Gespeichert.
 our-appearance = Das sehen andere
 our-appearance-checked = Sobald Ihre Website bestätigt ist und sie geprüft wurde:
 our-appearance-no-website = Geben Sie Ihre Website an, damit andere prüfen können, wer Sie sind.
+our-code-why = Nennen Sie diesen Code allen, die wissen wollen, ob ein Kurs oder ein Nachweis wirklich von Ihnen ist.
 our-verify = Website bestätigen
 our-verify-download = Bestätigungsdatei herunterladen
 our-verify-upload = Lassen Sie die Datei unter dieser Adresse veröffentlichen:

@@ -49,6 +49,7 @@ verdict-verified = Verified
 verdict-unverified = Not verified
 verdict-ends = Expires on { $day }
 verdict-recognised = Signature valid; issuer verified
+verdict-own = Signature valid; issued by you
 verdict-not-all = Signature valid; issuer not verified
 verdict-as-of = Not revoked as of { $day }
 check-unchanged = Signature valid

@@ -177,6 +177,7 @@ our-saved = Saved.
 our-appearance = What others see
 our-appearance-checked = Once your website is verified and they have checked it:
 our-appearance-no-website = Add your website, so that people can check who you are.
+our-code-why = Give this code to anybody who asks whether a course or a certificate is really yours.
 our-verify = Verify your website
 our-verify-download = Download the verification file
 our-verify-upload = Ask whoever runs your website to publish it at

@@ -1,0 +1,65 @@
+//! Invitations to projects in requests and messages. They travel as a line of the text, so every release can read them.
+
+use knackmesh_protocol::team::State;
+use maud::{Markup, html};
+
+use super::PLACE;
+use crate::{
+    api::{Error, Position},
+    client::team::invitation_in,
+    http::page::{form::Form, site::Site, words::Language},
+};
+
+/// The ids and titles of the owner's projects that have a position to fill.
+pub(crate) async fn projects(site: &Site) -> Result<Vec<(String, String)>, Error> {
+    let mut rows = site.client().team().list().await?;
+    rows.retain(|row| row.own == Position::Sponsor && matches!(row.state, State::Open | State::Suspended));
+    Ok(rows.into_iter().map(|row| (row.id.to_string(), row.title)).collect())
+}
+
+/// The choice among them, at first of none. Nothing if there are none.
+pub(crate) fn field(form: &Form, projects: &[(String, String)]) -> Markup {
+    let none = (String::new(), form.language.say("project-invite-none"));
+    let options = std::iter::once(none).chain(projects.iter().cloned());
+    html! {
+        @if !projects.is_empty() {
+            (form.field("project", "project-invite-to").hint("project-invite-why").options(options))
+        }
+    }
+}
+
+/// The form's field `text`, followed by the invitation to the project that was chosen.
+pub(crate) async fn text(site: &Site, form: &mut Form) -> String {
+    let (text, project) = (form.sent.get("text").to_owned(), form.sent.get("project").to_owned());
+    if project.is_empty() {
+        return text;
+    }
+    match site.client().team().status(&project).await {
+        Ok(report) => {
+            let sentence = form.language.with("project-invite-text", [("title", report.row.title.into())]);
+            format!("{text}\n{sentence}\n{}", report.invitation).trim_start().to_owned()
+        }
+        Err(error) => {
+            form.error("", &error);
+            text
+        }
+    }
+}
+
+/// A line of a message, with a button in place of an invitation in it.
+pub(crate) fn line(language: Language, line: &str, is_own: bool) -> Markup {
+    let Some(invitation) = invitation_in(line) else { return html! { p { (line) } } };
+    let rest = line.replace(&invitation.to_string(), "");
+    html! {
+        @if rest.contains(char::is_alphanumeric) { p { (rest) } }
+        @if is_own {
+            p { a href={ (PLACE) "/" (invitation.contract) } { (language.say("project-read-now")) } }
+        } @else {
+            form.actions method="post" action=(PLACE) {
+                input type="hidden" name="line" value=(invitation);
+                button name="what" value="read" { (language.say("project-read-now")) }
+                span.hint { (language.say("project-read-why")) }
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! A project's positions: what each requires and earns, who has it, and who applies.
+
+use knackmesh_protocol::{
+    growth::{Need, has_levels},
+    key::Did,
+    skill::{Level, SkillId},
+    team::{Seat, Why},
+    vocabulary::licence,
+};
+use maud::{Markup, html};
+
+use super::{PLACE, is_running};
+use crate::{
+    api::{ContractReport, Position, Seating, team::Staffing},
+    http::page::{
+        jobs::growing::course_link,
+        labels::Labels,
+        parts::{self, Names},
+        words::Language,
+    },
+};
+
+/// What the positions of one project are shown from.
+pub(super) struct Positions<'p> {
+    pub language: Language,
+    pub labels: Labels<'p>,
+    pub names: &'p Names,
+    pub report: &'p ContractReport,
+    pub staffing: &'p Staffing,
+}
+
+impl Positions<'_> {
+    pub(super) fn list(&self) -> Markup {
+        let seats = self.report.places.iter().zip(&self.staffing.seats).enumerate();
+        html! { ul.list { @for (at, (seating, seat)) in seats { li.panel { (self.position(at, seating, seat)) } } } }
+    }
+
+    fn position(&self, at: usize, seating: &Seating, seat: &Seat) -> Markup {
+        let (language, row) = (self.language, &self.report.row);
+        let (is_sponsor, is_running) = (row.own == Position::Sponsor, is_running(row.state));
+        let holder = seating.member.iter().map(|member| (&member.did, seating.why));
+        let mut people = holder.chain(seating.applicants.iter().map(|one| (&one.who.did, one.why)));
+        let has_applied = people.any(|(did, why)| why.is_none() && self.names.is_own(did.as_str()));
+        let can_apply = !is_sponsor && !has_applied && seating.needs.iter().all(|need| need.yours.is_some());
+        html! {
+            div.row-head { h2 { (seating.name) } (because(language, seating.why)) }
+            p {
+                @match &seating.member {
+                    Some(member) => { (language.say("project-member")) ": " b { (self.person(&member.did)) } }
+                    None => { (language.say("project-nobody")) }
+                }
+            }
+            h3 { (language.say("project-needs")) }
+            ul {
+                @for (need, row) in seat.needs.iter().zip(&seating.needs) {
+                    li { (self.need(need)) @if !is_sponsor && is_running { " " (self.proof(need, row.yours.as_deref())) } }
+                }
+            }
+            h3 { (language.say(if is_sponsor { "project-gains" } else { "project-gives" })) }
+            ul.skills { @for gain in &seat.gains { li { (self.labels.of(&gain.skill)) (self.level(&gain.skill, gain.level)) } } }
+            @if !seating.applicants.is_empty() {
+                h3 { (language.say("project-asks")) }
+                ul.wanted {
+                    @for one in &seating.applicants {
+                        li {
+                            span {
+                                (self.person(&one.who.did)) " " (because(language, one.why))
+                                @if !one.shows.is_empty() { " " small { (one.shows.join(", ")) } }
+                            }
+                            @if is_sponsor && is_running {
+                                (self.form(at, &html! {
+                                    input type="hidden" name="who" value=(one.who.did.as_str());
+                                    button.slim name="what" value="assign" { (language.say("project-give")) }
+                                }))
+                            }
+                        }
+                    }
+                }
+            }
+            @if is_sponsor && is_running && seating.why.is_some() {
+                p { a href={ "/find?skill=" (self.search(seat)) } { (language.say("project-find")) } }
+            }
+            @if can_apply && is_running {
+                (self.form(at, &html! {
+                    div.flow {
+                        p.soft { (language.say("project-ask-why")) }
+                        button name="what" value="join" { (language.say("project-ask")) }
+                    }
+                }))
+            }
+        }
+    }
+
+    fn form(&self, at: usize, controls: &Markup) -> Markup {
+        html! {
+            form method="post" action=(PLACE) {
+                input type="hidden" name="contract" value=(self.report.row.id);
+                input type="hidden" name="seat" value=(at + 1);
+                (controls)
+            }
+        }
+    }
+
+    /// The name that a person gave in a conversation in which they presented a certificate; else a code.
+    fn person(&self, did: &Did) -> String {
+        let (language, did) = (self.language, did.as_str());
+        match self.staffing.views.get(did) {
+            _ if self.names.is_own(did) => language.say("letter-you"),
+            _ if self.names.has_name(did) => self.names.of(language, did),
+            Some(view) => self.names.person(language, view),
+            None => language.with("project-person", [("code", parts::person(did).into())]),
+        }
+    }
+
+    fn need(&self, need: &Need) -> Markup {
+        let others: Vec<String> =
+            need.any_of().iter().filter(|id| *id != need.skill()).map(|id| self.labels.of(id)).collect();
+        html! {
+            (self.labels.of(need.skill())) (self.level(need.skill(), need.level()))
+            @if !others.is_empty() { " " (self.language.with("grow-or", [("others", others.join(", ").into())])) }
+        }
+    }
+
+    fn level(&self, skill: &SkillId, level: Level) -> Markup {
+        html! { @if has_levels(skill) { " " small { "(" (parts::level(self.language, level)) ")" } } }
+    }
+
+    /// The owner's certificate for a requirement, or the way to the courses for it.
+    fn proof(&self, need: &Need, certificate: Option<&str>) -> Markup {
+        let language = self.language;
+        html! {
+            @match certificate {
+                Some(title) => { (parts::tag("good", &language.with("project-yours", [("badge", title.into())]))) }
+                None => {
+                    (parts::tag("none", &language.say("project-not-yours"))) " "
+                    (course_link(language, &self.labels.of(need.skill())))
+                }
+            }
+        }
+    }
+
+    /// What to enter under Search for people who meet a position's requirements, encoded for an address.
+    fn search(&self, seat: &Seat) -> String {
+        let name = |need: &Need| match self.labels.of(need.skill()) {
+            title if licence::is_named_credential(need.skill()) => format!("\"{title}\""),
+            name => name,
+        };
+        let names = seat.needs.iter().map(name).collect::<Vec<_>>().join("; ");
+        form_urlencoded::byte_serialize(names.as_bytes()).collect()
+    }
+}
+
+fn because(language: Language, why: Option<Why>) -> Markup {
+    let (kind, name) = match why {
+        None => ("good", "project-fits"),
+        Some(Why::Vacant) => ("none", "project-vacant"),
+        Some(Why::Revoked) => ("bad", "project-revoked"),
+        Some(Why::Expired) => ("care", "project-expired"),
+        Some(Why::Suspended) => ("care", "project-on-hold"),
+        Some(Why::NeedUnproven) => ("care", "project-unproven"),
+        Some(Why::JoinUnknown | Why::PresentationUnknown) => ("none", "project-unheard"),
+        Some(Why::JoinOtherSeat | Why::MemberTwice | Why::NotTheSubject) => ("bad", "project-misplaced"),
+        Some(Why::SponsorContradicts) => ("bad", "project-void"),
+        Some(Why::Ended) => ("none", "project-ended"),
+    };
+    parts::tag(kind, &language.say(name))
+}
