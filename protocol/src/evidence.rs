@@ -58,7 +58,7 @@ pub struct Policy {
     pub lines_a_commit_max: u32,
     /// Files of repositories.
     pub speaks: Vec<Speaks>,
-    /// Results in tables. One that is not named here counts with any value.
+    /// Results in tables. A measure that is not named here gives no level.
     #[serde(default)]
     pub measures: Vec<Measure>,
 }
@@ -93,19 +93,41 @@ impl Default for Policy {
     }
 }
 
-const FILES: [(&str, &[&str]); 12] = [
+const FILES: [(&str, &[&str]); 31] = [
     ("Rust", &[".rs"]),
     ("Go", &[".go"]),
     ("Python", &[".py"]),
     ("TypeScript", &[".ts", ".tsx"]),
-    ("JavaScript", &[".js", ".mjs"]),
+    ("JavaScript", &[".js", ".mjs", ".jsx"]),
     ("Java", &[".java"]),
     ("C++", &[".cpp", ".cc", ".hpp"]),
+    ("C", &[".c"]),
+    ("C#", &[".cs"]),
+    ("Kotlin", &[".kt"]),
+    ("Scala", &[".scala"]),
+    ("Swift (computer programming)", &[".swift"]),
+    ("Dart", &[".dart"]),
+    ("Ruby (computer programming)", &[".rb"]),
+    ("PHP", &[".php"]),
+    ("Elixir", &[".ex"]),
+    ("Haskell", &[".hs"]),
+    ("R", &[".R", ".Rmd"]),
+    ("Julia", &[".jl"]),
+    ("Lua", &[".lua"]),
+    ("CUDA", &[".cu"]),
+    ("Solidity", &[".sol"]),
+    ("Vue.js", &[".vue"]),
+    ("Svelte", &[".svelte"]),
+    ("CSS", &[".css", ".scss"]),
+    ("GitHub Actions", &[".github/workflows/"]),
     ("Terraform", &[".tf"]),
     ("Docker", &["Dockerfile"]),
     ("SQL", &[".sql"]),
     ("Bash", &[".sh"]),
-    ("execute software tests", &["tests/", "test/", "_test.go", ".test.ts", ".test.js"]),
+    (
+        "execute software tests",
+        &["tests/", "test/", "_test.go", ".test.ts", ".test.js", ".spec.ts", "_spec.rb", "Tests.cs"],
+    ),
 ];
 
 impl Policy {
@@ -159,10 +181,10 @@ impl Policy {
             .map(|speaks| speaks.skill.as_str())
     }
 
-    /// Whether a recorded result counts.
+    /// Whether a recorded result reaches the threshold of its measure. Without a threshold, no value does.
     pub fn counts(&self, measure: &str, value: f64) -> bool {
         let asked = self.measures.iter().find(|asked| asked.measure.eq_ignore_ascii_case(measure.trim()));
-        value.is_finite() && asked.is_none_or(|asked| value >= asked.at_least)
+        value.is_finite() && asked.is_some_and(|asked| value >= asked.at_least)
     }
 }
 
@@ -230,6 +252,17 @@ mod tests {
         assert!(with(|policy| policy.levels[2].days = 1).is_err(), "one text on one day");
         assert!(with(|policy| policy.levels.swap(0, 1)).is_err());
         assert!(with(|policy| policy.levels.clear()).is_err());
+    }
+
+    #[test]
+    fn a_result_counts_only_against_a_threshold() {
+        let mut policy = Policy::default();
+        assert!(!policy.counts("score", 100.0));
+        policy.measures.push(Measure { measure: "Score".to_owned(), at_least: 80.0 });
+        assert_eq!(
+            [79.9, 80.0, f64::INFINITY].map(|value| policy.counts("score", value)),
+            [false, true, false]
+        );
     }
 
     #[test]

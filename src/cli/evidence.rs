@@ -7,20 +7,20 @@ use knackmesh_protocol::evidence::Policy;
 
 use super::{
     Outcome, Screen,
-    screen::{WEAK, table},
+    screen::{STRONG, WEAK, counted, table},
 };
 use crate::{
     api::{Error, Exit},
-    client::issuer::evidence::{EvidenceReport, Scan, read_policy},
+    client::issuer::evidence::{Rules, Scan},
     home::Home,
     taxonomies,
 };
 
 /// Derive evidence of your skills from recorded work
 ///
-/// Reads a code repository, or a folder with documents and tables of results, and counts the days of work for each
-/// skill. Nothing is executed and nothing is sent. Somebody who knows you can sign the result with `knack issuer
-/// mint`. Evidence gives at most level 3, and others see that the claim rests on evidence alone.
+/// Reads a code repository, or a folder with documents and tables of results, counts the days of work for each skill,
+/// and quotes that work. Nothing is executed and nothing is sent. Somebody who knows you can sign the result with
+/// `knack issuer mint`. Evidence gives at most level 3, and others see that the claim rests on evidence alone.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -56,23 +56,24 @@ impl Args {
     pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
         match self.action {
             Action::Scan { dir, author, policy } => {
-                let policy = read_policy(policy.as_deref())?;
-                let scan = Scan::of(&dir, author.as_deref(), &policy, &taxonomies::vocabulary(home))?;
-                screen.show(&scan, || print(&scan.report));
+                let rules = Rules::read(policy.as_deref())?;
+                let scan = Scan::of(&dir, author.as_deref(), &rules, &taxonomies::vocabulary(home))?;
+                screen.show(&scan, || print(&scan));
                 scan.notes.iter().for_each(|note| screen.say(note));
             }
             Action::Policy => {
-                let policy = Policy::default();
-                let text = toml::to_string(&policy)
-                    .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
-                screen.show(&policy, || data!("{}", text.trim_end()));
+                let text =
+                    Rules::template().map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
+                screen.show(&Policy::default(), || data!("{text}"));
             }
         }
         Ok(ExitCode::SUCCESS)
     }
 }
 
-fn print(report: &EvidenceReport) {
+fn print(scan: &Scan) {
+    let report = &scan.report;
+    scan.unrated.iter().for_each(|unrated| data!("{unrated}"));
     if report.rows.is_empty() {
         data!("no evidence of a skill was found");
         return;
@@ -83,12 +84,17 @@ fn print(report: &EvidenceReport) {
             row.label.clone(),
             row.level.map_or_else(|| "not yet".to_owned(), |level| level.to_string()),
             row.days.to_string(),
-            format!("{} days", row.span_days),
+            counted(row.span_days as usize, "day"),
             row.records.to_string(),
         ]);
     }
     data!("{lines}");
-    data!(
-        "{WEAK}somebody who knows you can sign it, at the evidence tier: `knack issuer mint DIR --to DID`{WEAK:#}"
-    );
+    for row in &report.rows {
+        data!("{STRONG}{}{STRONG:#}", row.label);
+        scan.passages(row).iter().for_each(|passage| data!("  {passage}"));
+    }
+    if report.rows.iter().any(|row| row.level.is_some()) {
+        let command = "knack issuer mint DIR --to DID --skill SKILL";
+        data!("{WEAK}somebody who knows you can sign it, at the evidence tier: `{command}`{WEAK:#}");
+    }
 }

@@ -2,19 +2,17 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::Did, skill::Tier};
-use serde::Serialize;
+use knackmesh_protocol::key::Did;
 
 use super::{
     Outcome, Screen, client,
     screen::{counted, table},
     sound_did,
-    writing::{folder, write_new},
 };
 use crate::{
     client::issuer::{
-        evidence::{Scan, read_policy},
-        minting::Minting,
+        evidence::{Rules, Scan},
+        minting::{MintedFile, Minting, Repeat},
     },
     home::Home,
     taxonomies,
@@ -23,12 +21,16 @@ use crate::{
 /// Issue evidence credentials for somebody's recorded work
 ///
 /// Repeats the scan of `knack issuer evidence scan`, and signs a credential for each skill that you name. The
-/// credential states the policy and the commit, and contains no paths or text. It is marked as evidence, whoever
-/// signed it: it never counts at the issuer tier, or above level 3.
+/// credential states the counts, the policy and the commit; it contains no paths or text unless you add --quote. It is
+/// marked as evidence, whoever signed it: it never counts at the issuer tier, or above level 3.
+///
+/// With --policy it can run unattended and repeatedly: it signs only new skills and higher levels, and succeeds when
+/// there are none.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
-Example:
-  knack issuer mint ~/code/mill --author bea@example.org --to did:key:z6Mk... --skill Rust --out badges")]
+Examples:
+  knack issuer mint ~/code/mill --author bea@example.org --to did:key:z6Mk... --skill Rust --out badges
+  knack issuer mint . --author bea@example.org --to did:key:z6Mk... --policy policy.toml")]
 pub struct Args {
     /// A repository, or a folder with documents
     #[arg(value_name = "DIR")]
@@ -42,58 +44,60 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS")]
     author: Option<String>,
 
-    /// The skills to sign, as `knack issuer evidence scan` names them
-    #[arg(long, value_name = "SKILL", value_delimiter = ',', required = true)]
+    /// The skills to sign, as `knack issuer evidence scan` names them [default with --policy: all that reach a level]
+    #[arg(long, value_name = "SKILL", value_delimiter = ',', required_unless_present = "policy")]
     skill: Vec<String>,
 
-    /// The policy that maps counts to levels [default: the output of `knack issuer evidence policy`]
+    /// The policy that maps counts to levels; only what is new is signed [default: the output of `knack issuer evidence policy`]
     #[arg(long, value_name = "FILE")]
     policy: Option<PathBuf>,
 
     /// The folder to write into
     #[arg(long, value_name = "DIR", default_value = "evidence")]
     out: PathBuf,
-}
 
-#[derive(Serialize)]
-struct Minted {
-    skill: String,
-    level: knackmesh_protocol::skill::Level,
-    tier: Tier,
-    file: String,
+    /// Put the quoted passages and their file names into the credentials, where every recipient can read them
+    #[arg(long)]
+    quote: bool,
 }
 
 impl Args {
-    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let (policy, vocabulary) = (read_policy(self.policy.as_deref())?, taxonomies::vocabulary(home));
-        let scan = Scan::of(&self.dir, self.author.as_deref(), &policy, &vocabulary)?;
+    pub async fn run(mut self, home: &Home, screen: &Screen) -> Outcome {
+        let (rules, vocabulary) = (Rules::read(self.policy.as_deref())?, taxonomies::vocabulary(home));
+        let scan = Scan::of(&self.dir, self.author.as_deref(), &rules, &vocabulary)?;
         scan.notes.iter().for_each(|note| screen.say(note));
-        let minting = Minting::new(scan.report, &self.dir, self.to, &self.skill)?;
-        folder(&self.out)?;
-        let mut minted = Vec::new();
-        for one in client(home).issuer().mint(&minting).await? {
-            let path = self.out.join(&one.file);
-            write_new(&path, format!("{}\n", one.text).as_bytes())?;
-            minted.push(Minted {
-                skill: one.label,
-                level: one.level,
-                tier: one.tier,
-                file: path.display().to_string(),
-            });
+        scan.unrated.iter().for_each(|unrated| screen.say(&unrated.to_string()));
+        if self.skill.is_empty() {
+            let reached = scan.report.rows.iter().filter(|row| row.level.is_some());
+            self.skill = reached.map(|row| row.skill.to_string()).collect();
         }
-        screen.show(&minted, || {
-            let mut lines = table(["skill", "level", "tier", "file"]);
-            for one in &minted {
-                lines.add_row([
-                    one.skill.clone(),
-                    one.level.to_string(),
-                    one.tier.to_string(),
-                    one.file.clone(),
-                ]);
-            }
-            data!("{lines}");
+        let mut minting = Minting::new(scan.report.clone(), &self.dir, self.to, &self.skill)?;
+        if self.quote {
+            minting.quote(&scan);
+        }
+        let repeat = if self.policy.is_some() { Repeat::OnlyNew } else { Repeat::SignAgain };
+        let written = client(home).issuer().mint_into(&minting, &self.out, repeat).await?;
+        screen.show(&written, || print(&written));
+        let restored = written.iter().filter(|one| one.restored).count();
+        if restored > 0 {
+            screen.say(&format!("{} signed earlier and written again", counted(restored, "credential")));
+        }
+        screen.say(&match written.len() - restored {
+            0 if self.skill.is_empty() => "nothing to sign: no skill reaches a level".to_owned(),
+            0 => "nothing new to sign".to_owned(),
+            signed => format!("{} signed; hand them to their holder", counted(signed, "credential")),
         });
-        screen.say(&format!("{} signed; hand them to their holder", counted(minted.len(), "credential")));
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn print(written: &[MintedFile]) {
+    if written.is_empty() {
+        return;
+    }
+    let mut lines = table(["skill", "level", "tier", "file"]);
+    for one in written {
+        lines.add_row([one.skill.clone(), one.level.to_string(), one.tier.to_string(), one.file.clone()]);
+    }
+    data!("{lines}");
 }

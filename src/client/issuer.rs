@@ -109,11 +109,6 @@ impl Issuer<'_> {
         reply!(self, Request::Attest(AttestOrder { promise, passed }), Reply::Attested(key) => key)
     }
 
-    /// Signs a credential for each skill of `minting`.
-    pub(crate) async fn mint(&self, minting: &minting::Minting) -> Result<Vec<minting::Minted>, Error> {
-        Ok(minting.sign(self.client).await?)
-    }
-
     /// Issues, or with `dry` only checks, and returns a result for each order.
     async fn issue_many(
         &self,

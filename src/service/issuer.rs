@@ -3,6 +3,7 @@
 pub(crate) mod collections;
 pub(crate) mod escrow;
 pub(crate) mod issuance;
+mod once;
 mod openid4vci;
 mod pickups;
 pub(crate) mod register;

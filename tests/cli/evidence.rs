@@ -1,9 +1,10 @@
 //! `evidence scan` over repositories and folders.
 
-use std::{fs, path::Path, process::Command};
+use std::{fs, io::Write, path::Path, process::Command};
 
 use knackmesh::{control::Refusal, growth::scan};
 use knackmesh_protocol::{evidence::Policy, id::Id, vocabulary::Vocabulary};
+use serde_json::{Value, json};
 
 use crate::harness::{Knack, finish};
 
@@ -98,11 +99,208 @@ fn results_are_counted_and_whatever_is_skipped_is_named() {
     for (name, text) in [("results.csv", table), ("broken.pdf", "%PDF-1.7"), (".notes", "Rust")] {
         fs::write(format!("{dir}/{name}"), text).expect("written");
     }
-    let report = home.json(&["evidence", "scan", &dir]);
+    let policy = home.file("policy.toml");
+    fs::write(&policy, "[[measures]]\nmeasure = 'score'\nat_least = 80").expect("written");
+    let report = home.json(&["evidence", "scan", &dir, "--policy", &policy]);
     assert_eq!(report["rows"][0]["days"], 2, "{report:#}");
-    let printed = home.run(&["evidence", "scan", &dir]).ok().stderr;
+    let printed = home.run(&["evidence", "scan", &dir, "--policy", &policy]).ok().stderr;
     for name in ["results.csv: line 4", "results.csv: line 5", "broken.pdf", ".notes", "8/9"] {
         let note = format!("{name}: skipped");
         assert!(printed.contains(&note) && report["notes"].to_string().contains(&note), "{note}: {printed}");
     }
+}
+
+fn write(dir: &str, name: &str, text: impl AsRef<[u8]>) {
+    let path = Path::new(dir).join(name);
+    fs::create_dir_all(path.parent().expect("a folder")).expect("made");
+    fs::write(path, text).expect("written");
+}
+
+/// Each row as `label days`.
+fn rows(report: &Value) -> Vec<String> {
+    let rows = report["rows"].as_array().expect("rows").iter();
+    rows.map(|row| format!("{} {}", row["label"].as_str().expect("a label"), row["days"])).collect()
+}
+
+#[test]
+fn an_accountants_reports_show_accounting_alone_and_a_copy_shows_the_same() {
+    let home = Knack::new("home");
+    let (dir, copy) = (home.file("reports"), home.file("copy"));
+    for month in 1..=12 {
+        let text = format!(
+            "Management accounts, 2025-{month:02}-08\nAll balance sheet accounts were reconciled.\n\
+             The cash flow forecast shows enough headroom for the next 13 weeks.\n\
+             Repairs to the forklift and the roof of the cold store were charged to maintenance.\n"
+        );
+        write(&dir, &format!("{month:02}.txt"), &text);
+        write(&copy, &format!("{month:02}.txt"), &text);
+        write(&copy, &format!("backup/{month:02}.txt"), text.replace('\n', "\r\n"));
+    }
+    let report = home.json(&["evidence", "scan", &dir]);
+    assert_eq!(rows(&report), ["check accounting records 12", "create a financial report 12"]);
+    assert_eq!(report["rows"][0]["level"], 2);
+    let passage = json!({"day": "2025-12-08", "source": "12.txt", "text": "All balance sheet accounts were reconciled."});
+    assert_eq!(report["rows"][0]["passages"], json!([passage]));
+    let copied = home.json(&["evidence", "scan", &copy]);
+    assert_eq!(copied["rows"], report["rows"]);
+    assert_eq!(copied["notes"][0], "backup/01.txt: skipped: it has the same text as 01.txt");
+}
+
+#[test]
+fn only_dated_reports_of_own_work_count() {
+    let home = Knack::new("home");
+    let dir = home.file("papers");
+    let skipped = [
+        ("advert.txt", "Welder, 2025-01-06\nWe welded 40 bridges.\nHow to apply: call us.", "a job advert"),
+        ("book.txt", "Chapter 3\n2025-01-07\nThe frame was welded.", "teaching material"),
+        ("bill.txt", "Invoice 2041\nDate: 2025-01-08\nThe gate was welded.", "an invoice"),
+        ("undated.txt", "I welded the frame.", "it is undated"),
+        (
+            "2025-01-09.txt",
+            "The contractor welded the gate.\nWe insured the forklift.\nI completed payroll training.\nI will learn Python.",
+            "no finished work",
+        ),
+    ];
+    skipped.iter().for_each(|(name, text, _)| write(&dir, name, text));
+    write(
+        &dir,
+        "log.txt",
+        "Logbook\n3 March 2025: Drove the forklift.\n4 March 2025\nI drove the forklift again.",
+    );
+    let mut docx = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    for (part, xml) in [
+        (
+            "word/document.xml",
+            "<document><body><p><r><t>I completed the payroll.</t></r></p></body></document>",
+        ),
+        ("docProps/core.xml", "<coreProperties><modified>2025-02-28T16:00:00Z</modified></coreProperties>"),
+    ] {
+        docx.start_file(part, zip::write::SimpleFileOptions::default()).expect("a part");
+        docx.write_all(xml.as_bytes()).expect("written");
+    }
+    write(&dir, "note.docx", docx.finish().expect("an archive").into_inner());
+
+    let report = home.json(&["evidence", "scan", &dir]);
+    assert_eq!(rows(&report), ["operate forklift 2", "manage payroll 1"], "{report:#}");
+    assert_eq!(report["rows"][1]["passages"][0]["day"], "2025-02-28");
+    let notes: Vec<&str> =
+        report["notes"].as_array().expect("notes").iter().filter_map(Value::as_str).collect();
+    for (name, _, why) in skipped {
+        assert!(notes.iter().any(|note| note.starts_with(name) && note.contains(why)), "{name}: {notes:?}");
+    }
+}
+
+#[test]
+fn a_result_counts_only_against_a_threshold_in_either_direction() {
+    let home = Knack::new("home");
+    let (dir, policy) = (home.file("results"), home.file("policy.toml"));
+    let table = "skill,measure,value,day\nwelding,good seams (%),0,2025-01-06\nwelding,good seams (%),0,2025-01-13\n\
+                 SQL,query time,0.5,2025-01-06\nSQL,query time,2,2025-01-07\nSQL,query time,9,2025-01-08\n";
+    write(&dir, "a.csv", table);
+    write(&dir, "b.csv", table);
+    let printed = home.run(&["evidence", "scan", &dir]).ok().stdout;
+    assert!(
+        printed.contains("`good seams (%)` has no threshold") && printed.contains("no evidence"),
+        "{printed}"
+    );
+    assert!(printed.contains("[[measures]]\nmeasure = \"good seams (%)\"\nat_least = "), "{printed}");
+
+    let built_in = home.run(&["evidence", "policy"]).ok().stdout;
+    let thresholds = "[[measures]]\nmeasure = 'good seams (%)'\nat_least = 95\n[[measures]]\nmeasure = 'Query time'\nat_most = 2";
+    fs::write(&policy, built_in + thresholds).expect("written");
+    let report = home.json(&["evidence", "scan", &dir, "--policy", &policy]);
+    assert_eq!(rows(&report), ["SQL 2"]);
+    assert_eq!(report["rows"][0]["records"], 2);
+    assert_eq!(report["rows"][0]["passages"][0]["text"], "query time: 2 (threshold: at most 2)");
+    assert_eq!(report["without_threshold"], json!([]));
+
+    fs::write(&policy, "[[measures]]\nmeasure = 'query time'").expect("written");
+    let refused = home.run(&["evidence", "scan", &dir, "--policy", &policy]);
+    assert!(refused.code == Some(2) && refused.stderr.contains("needs a number"), "{refused:?}");
+}
+
+#[test]
+fn frameworks_show_by_the_authors_own_imports_and_manifests() {
+    let home = Knack::new("home");
+    let dir = home.file("repo");
+    let edit = |file: &str, day: u32, author: &str| {
+        work(Path::new(&dir), file, &format!("2025-01-{day:02}T10:00:00Z"), author);
+    };
+    write(&dir, "theirs.py", "import django\n");
+    write(&dir, "requirements.txt", "flask==2\n");
+    edit("theirs.py", 1, "other@example.org");
+    write(&dir, "train.py", "import torch\n");
+    write(&dir, "requirements.txt", "flask==3\nfastapi==1\n");
+    write(&dir, "vendor/lib.py", "import pandas\n");
+    write(
+        &dir,
+        "client.go",
+        "// Code generated by a tool. DO NOT EDIT.\nimport \"google.golang.org/grpc\"\n",
+    );
+    write(&dir, "poetry.lock", "name = \"numpy\"\n");
+    edit("train.py", 2, BEA);
+    edit("train.py", 3, BEA);
+    edit("theirs.py", 4, BEA);
+    edit("train.py", 5, "other@example.org");
+
+    let report = home.json(&["evidence", "scan", &dir, "--author", BEA]);
+    assert_eq!(
+        rows(&report),
+        [
+            "Python (computer programming) 3",
+            "PyTorch 2",
+            "machine learning 2",
+            "FastAPI 1",
+            "web programming 1"
+        ]
+    );
+    let passage = &report["rows"][1]["passages"][0];
+    assert_eq!((&passage["text"], &passage["day"]), (&json!("import torch"), &json!("2025-01-02")));
+
+    git(Path::new(&dir), &["clone", "-q", "--depth=2", &format!("file://{dir}"), "../shallow"]);
+    assert_eq!(
+        days(Path::new(&home.file("shallow"))).expect("read"),
+        [0; 0],
+        "the first commit seems to add everything"
+    );
+}
+
+#[test]
+fn unattended_minting_signs_only_what_is_new_and_loses_nothing() {
+    let [attestor, holder] = Knack::cast(["attestor", "holder"]);
+    let [dir, policy, out, quoted] = ["work", "policy.toml", "out", "quoted"].map(|name| attestor.file(name));
+    fs::write(&policy, "[[measures]]\nmeasure = 'secret score'\nat_least = 1").expect("written");
+    let record = |months: u32| {
+        let lines: String =
+            (1..=months).map(|month| format!("SQL,secret score,1,2025-{month:02}-01\n")).collect();
+        write(&dir, "results.csv", format!("skill,measure,value,day\n{lines}"));
+    };
+    let did = holder.did();
+    let mint = || attestor.json(&["mint", &dir, "--to", &did, "--policy", &policy, "--out", &out]);
+    let signed = || attestor.json(&["issuer", "list"]).to_string().matches("shown by recorded work").count();
+
+    record(2);
+    assert_eq!(mint()[0]["level"], 1);
+    let first = fs::read_to_string(format!("{out}/sql.json")).expect("minted");
+    assert!(!first.contains("secret score") && !first.contains("results.csv"), "{first}");
+    record(3);
+    assert_eq!(mint(), json!([]));
+
+    // What a kill between the signature and the file leaves.
+    fs::remove_file(format!("{out}/sql.json")).expect("removed");
+    assert_eq!(mint()[0]["restored"], true);
+    assert_eq!(fs::read_to_string(format!("{out}/sql.json")).expect("restored"), first);
+
+    record(12);
+    let higher = mint();
+    assert_eq!((&higher[0]["level"], &higher[0]["file"]), (&json!(2), &json!(format!("{out}/sql.2.json"))));
+    record(2);
+    assert_eq!((mint(), signed()), (json!([]), 2));
+    holder.run(&["import", &format!("{out}/sql.2.json")]).ok();
+    assert!(holder.run(&["preview"]).ok().stdout.contains("tier evidence"));
+
+    attestor
+        .run(&["mint", &dir, "--to", &attestor.did(), "--policy", &policy, "--out", &quoted, "--quote"])
+        .ok();
+    assert!(fs::read_to_string(format!("{quoted}/sql.json")).expect("minted").contains("secret score: 1"));
 }

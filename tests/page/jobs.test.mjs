@@ -256,6 +256,12 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
   await page.getByRole("alert").waitFor();
   await page.getByLabel("Folder").fill(folder);
   await press(page, "Count");
+  await page.getByText(/reports.* has no threshold/).waitFor();
+  await page.getByText("Use my own rules", { exact: true }).click();
+  const rules = ["reports", "uptime"].map((measure) => `[[measures]]\nmeasure = "${measure}"\nat_least = 1`);
+  await page.getByRole("textbox", { name: /^Rules/ }).fill(rules.join("\n"));
+  await press(page, "Count");
+  await page.getByText("results.csv, line 4, 2026-03-09").waitFor();
   await page.getByRole("checkbox", { name: /^SQL, beginner.*Days with work: 3 of 9/ }).check();
   assert.ok(await page.getByRole("checkbox", { name: /not enough yet/ }).isDisabled());
   await page.getByLabel("Knack ID of the person").fill(hospital.run("status").did);

@@ -168,7 +168,7 @@ pub(crate) fn extract_alone(text: &str, genre: Genre, vocabulary: &Vocabulary) -
 }
 
 /// The sentences of a text, whatever their section.
-pub(crate) fn sentences(text: &str) -> Vec<String> {
+pub fn sentences(text: &str) -> Vec<String> {
     let lines = layout::lines(text);
     let all = lines
         .iter()

@@ -25,6 +25,16 @@ limits! {
     PDF_MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
     /// One unpacked object stream or cross-reference stream of a PDF.
     PDF_OBJECT_STREAM_BYTES_MAX: usize = 4 * 1024 * 1024;
+    /// The start of a source file that an evidence scan searches for imports.
+    EVIDENCE_SOURCE_BYTES_MAX: usize = 1024 * 1024;
+    /// Passages that an evidence scan quotes for one skill.
+    EVIDENCE_PASSAGES_MAX: usize = 3;
     /// Operands of one operator in a PDF.
     PDF_OPERANDS_MAX: usize = 200_000;
+    /// Pictures of one scanned PDF in which text is recognised.
+    OCR_PICTURES_MAX: usize = 20;
+    /// How long the recognition of one picture may take.
+    OCR_TIME_MAX_MS: u64 = 120 * 1000;
+    /// A paper certificate's title, and likewise its issuer.
+    PAPER_TEXT_BYTES_MAX: usize = 400;
 }

@@ -1,21 +1,38 @@
 //! Recorded work as files have it: repositories, documents, tables of results. Files are read, never run, and nothing is sent.
 
 mod commits;
+mod dates;
 mod documents;
+mod findings;
+mod generated;
+mod history;
+mod imports;
+mod manifests;
+mod packages;
 mod repository;
+mod results;
+mod rules;
+mod statements;
+mod work;
 
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
-    evidence::{MalformedPolicy, Policy, Seen},
-    limits::POLICY_BYTES_MAX,
+    evidence::{Policy, Seen},
     skill::{Level, SkillId},
     vocabulary::Vocabulary,
 };
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
-use self::repository::{Location, Repository};
-use crate::api::{Exit, Refusal};
+use self::{
+    findings::Findings,
+    repository::{Location, Repository},
+};
+pub(crate) use self::{
+    findings::{Passage, Unrated},
+    rules::Rules,
+};
+use crate::{api::Refusal, clock::now};
 
 /// What recorded work gives for one skill.
 #[derive(Clone, Debug, Serialize)]
@@ -52,17 +69,7 @@ pub struct EvidenceReport {
 /// # Errors
 /// When it cannot be read, or gives more than it may.
 pub fn read_policy(file: Option<&Path>) -> Result<Policy, Refusal> {
-    let Some(file) = file else { return Ok(Policy::default()) };
-    let name = file.display().to_string();
-    policy_in(&fs::read_to_string(file).map_err(|e| no_policy(&name, &e.to_string()))?, &name)
-}
-
-fn no_policy(name: &str, why: &str) -> Refusal {
-    Refusal::new(
-        Exit::Usage,
-        format!("{name}: {why}"),
-        "`knack issuer evidence policy` prints a starting point",
-    )
+    Rules::read(file)?.into_policy(&file.unwrap_or(Path::new("")).display().to_string())
 }
 
 /// The policy in a text that is called `name`.
@@ -70,13 +77,7 @@ fn no_policy(name: &str, why: &str) -> Refusal {
 /// # Errors
 /// When it is none, or gives more than it may.
 pub fn policy_in(text: &str, name: &str) -> Result<Policy, Refusal> {
-    let refuse = |why: String| no_policy(name, &format!("{} (policy-malformed)", why.trim_end()));
-    if text.len() > POLICY_BYTES_MAX {
-        return Err(refuse("too long for a policy".to_owned()));
-    }
-    let policy: Policy = toml::from_str(text).map_err(|e| refuse(e.to_string()))?;
-    policy.check().map_err(|e: MalformedPolicy| refuse(e.to_string()))?;
-    Ok(policy)
+    Rules::parse(text, name)?.into_policy(name)
 }
 
 /// What a folder shows of skills: a repository of `author`, or documents and tables.
@@ -89,40 +90,44 @@ pub fn scan(
     policy: &Policy,
     vocabulary: &Vocabulary,
 ) -> Result<EvidenceReport, Refusal> {
-    Scan::of(dir, author, policy, vocabulary).map(|scan| scan.report)
+    Scan::of(dir, author, &Rules::from(policy.clone()), vocabulary).map(|scan| scan.report)
 }
 
-/// A report, with everything that was skipped, cut or assumed for it.
-#[derive(Debug, Serialize)]
+/// A report, with its quotations and everything that was skipped, cut or assumed for it.
+#[derive(Clone, Debug)]
 pub(crate) struct Scan {
-    #[serde(flatten)]
     pub report: EvidenceReport,
+    pub unrated: Vec<Unrated>,
     pub notes: Vec<String>,
+    passages: BTreeMap<SkillId, Vec<Passage>>,
 }
 
 impl Scan {
     pub fn of(
         dir: &Path,
         author: Option<&str>,
-        policy: &Policy,
+        rules: &Rules,
         vocabulary: &Vocabulary,
     ) -> Result<Self, Refusal> {
-        let author = author.unwrap_or_default().trim().to_lowercase();
-        let mut notes = Vec::new();
-        let (seen, commit, author) = match Location::find(dir) {
+        let (author, policy) = (author.unwrap_or_default().trim().to_lowercase(), &rules.policy);
+        // East of Greenwich it may be tomorrow already.
+        let today = dates::day_of(now()) + 1;
+        let mut findings = Findings::default();
+        let (commit, author) = match Location::find(dir) {
             Some(location) if location.is_top() || !author.is_empty() => {
-                let work =
-                    commits::read(&Repository::open(location)?, &author, policy, vocabulary, &mut notes)?;
-                (work.seen, Some(work.newest), Some(work.author))
+                let repository = Repository::open(location)?;
+                let read = commits::read(&repository, &author, policy, vocabulary, today, &mut findings)?;
+                (Some(read.newest), Some(read.author))
             }
             location => {
-                notes.extend(location.map(|location| format!(
+                findings.notes.extend(location.map(|location| format!(
                 "the folder was read as documents; name an author to count its commits in the repository {}", location.top.display())));
-                notes.extend(
+                findings.notes.extend(
                     (!author.is_empty())
                         .then(|| "the author was ignored: the folder is not in a repository".to_owned()),
                 );
-                (documents::read(dir, policy, vocabulary, &mut notes)?, None, None)
+                documents::read(dir, rules, vocabulary, today, &mut findings)?;
+                (None, None)
             }
         };
         let row = |(skill, seen): (SkillId, Seen)| EvidenceRow {
@@ -133,12 +138,41 @@ impl Scan {
             span_days: seen.span_days(),
             records: seen.records,
         };
+        let Findings { seen, passages, unrated, notes } = findings;
         let mut rows: Vec<EvidenceRow> = seen.into_iter().map(row).collect();
         rows.sort_by(|a, b| (b.level, b.days, &a.label).cmp(&(a.level, a.days, &b.label)));
-        Ok(Scan {
-            report: EvidenceReport { policy: policy.digest().to_string(), commit, author, rows },
-            notes,
-        })
+        let report = EvidenceReport { policy: rules.digest().to_string(), commit, author, rows };
+        Ok(Scan { report, unrated: unrated.into_values().collect(), notes, passages })
+    }
+
+    /// What is quoted for a row, the newest first.
+    pub fn passages(&self, row: &EvidenceRow) -> &[Passage] {
+        self.passages.get(&row.skill).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// The released [`EvidenceRow`] cannot gain a field, so its passages join it here.
+impl Serialize for Scan {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Row<'a> {
+            #[serde(flatten)]
+            row: &'a EvidenceRow,
+            passages: &'a [Passage],
+        }
+        #[derive(Serialize)]
+        struct Report<'a> {
+            policy: &'a str,
+            commit: &'a Option<String>,
+            author: &'a Option<String>,
+            rows: Vec<Row<'a>>,
+            without_threshold: &'a [Unrated],
+            notes: &'a [String],
+        }
+        let EvidenceReport { policy, commit, author, rows } = &self.report;
+        let rows = rows.iter().map(|row| Row { row, passages: self.passages(row) }).collect();
+        Report { policy, commit, author, rows, without_threshold: &self.unrated, notes: &self.notes }
+            .serialize(serializer)
     }
 }
 

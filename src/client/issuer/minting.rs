@@ -1,20 +1,30 @@
 //! Credentials for recorded work. Each names the type by which verifiers give it the tier `evidence`; nothing here leaves that out.
 
-use std::path::Path;
+mod folder;
+
+use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
     credential::{
         Credential, EVIDENCE_TYPE, Format,
         open_badge::{AlignedSkill, Issuance},
     },
+    evidence::LEVEL_MAX,
     key::Did,
-    skill::{Level, Tier},
+    skill::{Level, SkillId, Tier},
 };
 use serde_json::{Map, Value, json};
 
-use super::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did};
+pub(crate) use self::folder::{MintedFile, Repeat};
+use super::{
+    Issuer,
+    evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, names_did},
+};
 use crate::{
-    api::{Code, Error, Exit, Refusal, Registered, Reply, Request, SignOrder},
+    api::{
+        Code, Error, Exit, Refusal, Registered, Reply, Request, SignOrder,
+        issuer::once::{FindSigned, SignOnce},
+    },
     client::jobs::inputs::{Answering, mismatch},
     clock::now,
     service::random_id,
@@ -26,6 +36,8 @@ pub struct Minting {
     report: EvidenceReport,
     ticked: Vec<(EvidenceRow, Level)>,
     to: Did,
+    /// What each credential quotes. Passages can be private, so this is empty unless the attestor asks.
+    quotations: BTreeMap<SkillId, String>,
 }
 
 /// A credential for one skill.
@@ -79,7 +91,15 @@ impl Minting {
             })
         };
         let ticked = skills.iter().map(reached).collect::<Result<_, _>>()?;
-        Ok(Minting { report, ticked, to })
+        Ok(Minting { report, ticked, to, quotations: BTreeMap::new() })
+    }
+
+    /// Puts the passages of `scan` into the credentials.
+    pub(crate) fn quote(&mut self, scan: &Scan) {
+        for (row, _) in &self.ticked {
+            let lines: Vec<String> = scan.passages(row).iter().map(ToString::to_string).collect();
+            self.quotations.insert(row.skill.clone(), lines.join("\n"));
+        }
     }
 
     /// Has a home sign each as the attestor.
@@ -87,30 +107,33 @@ impl Minting {
     /// # Errors
     /// What the home refuses.
     pub async fn sign(&self, mut home: impl Answering) -> Result<Vec<Minted>, Refusal> {
-        let Reply::Status(status) = home.answer(Request::Status).await? else { return Err(mismatch()) };
-        let attestor: Did = status.did.parse().map_err(|_| mismatch())?;
-        let mut minted: Vec<Minted> = Vec::new();
+        let attestor = attestor(&mut home).await?;
+        let mut minted = Vec::new();
         for (row, level) in &self.ticked {
-            let order = SignOrder {
-                document: self.document(&attestor, row, *level)?,
-                format: Format::Jcs,
-                algorithm: None,
-                status: false,
-                status_url: None,
-                registered: Registered::default(),
-            };
-            let Reply::Issued(text) = home.answer(Request::Sign(order)).await? else {
+            let Reply::Issued(text) = home.answer(Request::Sign(self.order(&attestor, row, *level)?)).await?
+            else {
                 return Err(mismatch());
             };
-            let name = row.label.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-");
-            let mut file = format!("{name}.json");
-            if minted.iter().any(|earlier| earlier.file == file) {
-                file = format!("{name}.{}.json", minted.len());
-            }
-            let tier = Credential::parse(&text).map_err(|_| mismatch())?.tier();
-            minted.push(Minted { label: row.label.clone(), level: *level, tier, file, text });
+            minted.push(Minted::new(row, *level, text, &minted)?);
         }
         Ok(minted)
+    }
+
+    /// The names under which the register has this person's skill, from `level` upwards.
+    fn names(&self, row: &EvidenceRow, level: Level) -> Vec<String> {
+        let levels = level.get()..=LEVEL_MAX.max(level.get());
+        levels.map(|level| format!("evidence {} {} {level}", self.to, row.skill)).collect()
+    }
+
+    fn order(&self, attestor: &Did, row: &EvidenceRow, level: Level) -> Result<SignOrder, Refusal> {
+        Ok(SignOrder {
+            document: self.document(attestor, row, level)?,
+            format: Format::Jcs,
+            algorithm: None,
+            status: false,
+            status_url: None,
+            registered: Registered::default(),
+        })
     }
 
     fn document(
@@ -150,10 +173,50 @@ impl Minting {
             report.policy,
             report.commit.as_ref().map(|commit| format!(", up to commit {commit}")).unwrap_or_default(),
         );
-        document.insert(
-            "evidence".into(),
-            json!([{ "type": ["Evidence"], "name": row.label, "description": narrative }]),
-        );
+        let mut evidence = json!({ "type": ["Evidence"], "name": row.label, "description": narrative });
+        if let Some(quotation) = self.quotations.get(&row.skill) {
+            evidence["narrative"] = json!(quotation);
+        }
+        document.insert("evidence".into(), json!([evidence]));
         Ok(document)
     }
+}
+
+impl Minted {
+    fn new(row: &EvidenceRow, level: Level, text: String, earlier: &[Minted]) -> Result<Self, Refusal> {
+        let name = row.label.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-");
+        let mut file = format!("{name}.json");
+        if earlier.iter().any(|earlier| earlier.file == file) {
+            file = format!("{name}.{}.json", earlier.len());
+        }
+        let tier = Credential::parse(&text).map_err(|_| mismatch())?.tier();
+        Ok(Minted { label: row.label.clone(), level, tier, file, text })
+    }
+}
+
+impl Issuer<'_> {
+    /// Signs a credential for each skill of `minting`, whether or not it was signed before.
+    pub(crate) async fn mint(&self, minting: &Minting) -> Result<Vec<Minted>, Error> {
+        let mut client = self.client;
+        let attestor = attestor(&mut client).await?;
+        let mut minted = Vec::new();
+        for (row, level) in &minting.ticked {
+            let (mut names, order) = (minting.names(row, *level), minting.order(&attestor, row, *level)?);
+            let known = self.client.call_if_known(&FindSigned { names: names.clone() }).await?;
+            // The first one goes under its name, so that a later unattended run knows of it.
+            let text = match known.first() {
+                Some(known) if known.text.is_none() => {
+                    self.client.call(&SignOnce { name: names.remove(0), order }).await?
+                }
+                _ => self.sign(order).await?,
+            };
+            minted.push(Minted::new(row, *level, text, &minted)?);
+        }
+        Ok(minted)
+    }
+}
+
+async fn attestor(home: &mut impl Answering) -> Result<Did, Refusal> {
+    let Reply::Status(status) = home.answer(Request::Status).await? else { return Err(mismatch()) };
+    status.did.parse().map_err(|_| mismatch())
 }

@@ -5,6 +5,7 @@
 
 mod html;
 mod lines;
+pub(crate) mod listing;
 mod markdown;
 mod office;
 pub(super) mod pdf;
@@ -15,7 +16,10 @@ mod signature;
 #[cfg(test)]
 mod tests;
 
-use knackmesh_protocol::limits::{DOCUMENT_BYTES_MAX, IMPORT_BYTES_MAX};
+use knackmesh_protocol::{
+    limits::{DOCUMENT_BYTES_MAX, IMPORT_BYTES_MAX},
+    time::Timestamp,
+};
 
 use super::encoding;
 
@@ -152,6 +156,14 @@ pub fn read(bytes: &[u8]) -> Result<Document, DocumentError> {
         Format::Office | Format::Rtf | Format::Html if text.is_empty() => Err(DocumentError::NoText),
         _ => Ok(Document { text, format, unread_pages }),
     }
+}
+
+/// The start of the day on which a PDF was made or an office document last saved, by its own metadata.
+pub(crate) fn saved(bytes: &[u8]) -> Option<Timestamp> {
+    let stated = if pdf::is_one(bytes) { pdf::saved(bytes) } else { office::saved(bytes) }?;
+    // `D:20260630…` in a PDF, `2026-06-30T…` elsewhere.
+    let digits: String = stated.chars().filter(char::is_ascii_digit).take(8).collect();
+    format!("{}-{}-{}T00:00:00Z", digits.get(..4)?, digits.get(4..6)?, digits.get(6..)?).parse().ok()
 }
 
 /// Whether the first bytes of a stream are plain UTF-8 text, which can be read line by line without this reader.

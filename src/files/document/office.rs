@@ -36,6 +36,16 @@ pub(super) fn text(bytes: &[u8]) -> Result<String, DocumentError> {
     }
 }
 
+/// When a document was last saved, or else created: one made from last month's keeps that one's creation date.
+pub(super) fn saved(bytes: &[u8]) -> Option<String> {
+    let archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
+    let mut package = Package { archive, bytes_left: DOCUMENT_BYTES_MAX };
+    let xml = ["docProps/core.xml", "meta.xml"].iter().find_map(|part| package.part(part).ok()?)?;
+    let tree = parse(&xml).ok()?;
+    let stated = |wanted: &str| tree.descendants().find(|node| name(*node) == wanted)?.text();
+    ["modified", "date", "created", "creation-date"].into_iter().find_map(stated).map(str::to_owned)
+}
+
 /// The text of a document that was saved as a single XML file.
 pub(super) fn flat_text(xml: &str) -> Option<String> {
     let tree = parse(xml).ok()?;

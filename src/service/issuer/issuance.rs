@@ -123,6 +123,11 @@ impl OpenHome {
 
     /// Signs any document. One that names another issuer is refused.
     pub(crate) fn sign(&mut self, order: SignOrder) -> Answer {
+        self.sign_document(order, false).map(Reply::Issued)
+    }
+
+    /// The same; `with_text`, the register keeps the credential too.
+    pub(super) fn sign_document(&mut self, order: SignOrder, with_text: bool) -> Result<String, Error> {
         let mut settings = self.home.config()?.issuer;
         let SignOrder { mut document, format, algorithm, status, status_url, registered } = order;
         settings.status_url = status_url.or(settings.status_url);
@@ -141,10 +146,10 @@ impl OpenHome {
         add_status(&mut document, &terms.entries());
         logged::name(&mut document, self.named_log()?.as_ref());
         let credential = issuing::sign(document, terms.format, &terms.signer, terms.at).map_err(refusal)?;
-        self.keep(&credential, &terms, false, &registered)?;
+        self.keep(&credential, &terms, with_text, &registered)?;
         self.enter(credential.id(), None)?;
         self.store.flush()?;
-        Ok(Reply::Issued(credential.text().to_owned()))
+        Ok(credential.text().to_owned())
     }
 
     fn issuance(
@@ -153,7 +158,8 @@ impl OpenHome {
         settings: &IssuerSettings,
         terms: &Terms,
     ) -> Result<Issuance, Error> {
-        let skills = order.skills.iter().map(|name| self.skill(name)).collect::<Result<Vec<SkillId>, _>>()?;
+        let skills = order.skills.iter().map(|name| self.issued_skill(name));
+        let skills = skills.collect::<Result<Vec<SkillId>, _>>()?;
         if order.to.is_none() && order.email.is_none() {
             return Err(Error::new(
                 Exit::Usage,

@@ -1,67 +1,109 @@
-//! What an author's commits show. Merges, generated files and huge commits count for nothing.
+//! What an author's own commits show: languages by file name, frameworks and fields by manifests and imports.
+//!
+//! A framework counts once the author has added an import of it or a dependency on it. From there, every day counts on which they
+//! added lines to a file that imports it. Git runs three times, and each version of a file is read once.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    io::{self, BufRead},
     path::Path,
 };
 
 use knackmesh_protocol::{
-    evidence::{Policy, Seen},
-    skill::SkillId,
-    text::shown,
-    vocabulary::Vocabulary,
+    evidence::Policy, limits::EVIDENCE_SOURCE_BYTES_MAX, skill::SkillId, text::shown, vocabulary::Vocabulary,
 };
 
-use super::repository::Repository;
+use super::{
+    findings::Findings,
+    generated,
+    history::{self, Change, Commit},
+    packages::{self, Syntax, Use},
+    repository::Repository,
+};
 use crate::{
     api::{Exit, Refusal},
     node::skill_named,
 };
 
-const LOG: [&str; 8] =
-    ["log", "--all", "--no-merges", "--numstat", "-M", "-z", "--date=raw", "--format=@%H%n%ad%n%aE%n%ae"];
-
-/// One author's work.
-#[derive(Default)]
-pub(super) struct Work {
+/// Whose commits were read.
+pub(super) struct Authorship {
     /// The address, after `.mailmap`.
     pub author: String,
     /// The newest commit of the repository.
     pub newest: String,
-    pub seen: BTreeMap<SkillId, Seen>,
-    addresses: BTreeSet<String>,
-    commits: usize,
-    generated: usize,
-    skipped: Vec<String>,
 }
+
+#[derive(Default)]
+struct Author {
+    addresses: BTreeSet<String>,
+    hashes: Vec<String>,
+}
+
+/// What one version of a file holds.
+#[derive(Default)]
+struct Content {
+    is_generated: bool,
+    uses: Vec<Use>,
+}
+
+/// The same bytes under another name may be in another language.
+type Contents<'c> = BTreeMap<(&'c str, Option<Syntax>), Content>;
 
 pub(super) fn read(
     repository: &Repository,
     author: &str,
     policy: &Policy,
     vocabulary: &Vocabulary,
-    notes: &mut Vec<String>,
-) -> Result<Work, Refusal> {
-    let mut skills = BTreeMap::new();
-    for speaks in &policy.speaks {
-        match skill_named(&speaks.skill, vocabulary) {
-            Ok(skill) => drop(skills.insert(speaks.skill.as_str(), skill)),
-            Err(refusal) => notes.push(format!("a rule of the policy was skipped: {}", refusal.message)),
-        }
+    today: u32,
+    findings: &mut Findings,
+) -> Result<Authorship, Refusal> {
+    let (authorship, hashes) = authorship(repository, author, &mut findings.notes)?;
+    let mut commits = history::commits(repository, &hashes)?;
+    let boundary = repository.shallow_boundary();
+    if !boundary.is_empty() {
+        let note = "this is a shallow clone: earlier commits are missing, and its first commit was skipped";
+        findings.notes.push(note.to_owned());
+        // That commit appears to add every file, whoever wrote it.
+        commits.retain(|commit| !boundary.contains(&commit.hash));
     }
-    let (top, folder) = (&repository.location.top, &repository.location.folder);
-    let (mut authors, mut newest) = (BTreeMap::<String, Work>::new(), (None, String::new()));
-    let count = |commit: Commit| {
-        if commit.date.map(|date| date.seconds) > newest.0 {
-            newest = (commit.date.map(|date| date.seconds), commit.hash.clone());
-        }
-        authors.entry(commit.author.clone()).or_default().add(commit, folder, policy, &skills);
+    let mut reader = Reader {
+        policy,
+        folder: &repository.location.folder,
+        skills: skills(policy, vocabulary, &mut findings.notes),
+        today,
+        introduced: BTreeSet::new(),
+        generated: 0,
     };
-    repository.stream(&LOG, |log| parse(log, count))?;
-    let alias = || authors.iter().find(|(_, work)| work.addresses.contains(author));
-    let name = authors.get_key_value(author).or_else(alias).map(|(name, _)| name.clone());
-    let Some((author, mut work)) = name.and_then(|name| authors.remove_entry(&name)) else {
+    let contents = reader.contents(repository, &commits, &mut findings.notes)?;
+    commits.iter().for_each(|commit| reader.introduce(commit, &contents, findings));
+    commits.iter().for_each(|commit| reader.count(commit, &contents, findings));
+    if reader.generated > 0 {
+        findings
+            .notes
+            .push(format!("changes to generated or vendored files were skipped: {}", reader.generated));
+    }
+    Ok(authorship)
+}
+
+/// The author, and the hashes of their commits.
+fn authorship(
+    repository: &Repository,
+    address: &str,
+    notes: &mut Vec<String>,
+) -> Result<(Authorship, Vec<String>), Refusal> {
+    let (top, folder) = (&repository.location.top, &repository.location.folder);
+    let (mut authors, mut newest) = (BTreeMap::<String, Author>::new(), (None, String::new()));
+    history::entries(repository, |entry| {
+        if entry.date.map(|date| date.seconds) > newest.0 {
+            newest = (entry.date.map(|date| date.seconds), entry.hash.clone());
+        }
+        let author = authors.entry(entry.author).or_default();
+        author.addresses.insert(entry.address);
+        author.hashes.push(entry.hash);
+    })?;
+    let alias = || authors.iter().find(|(_, author)| author.addresses.contains(address));
+    let name = authors.get_key_value(address).or_else(alias).map(|(name, _)| name.clone());
+    let Some((author, Author { addresses, hashes })) = name.and_then(|name| authors.remove_entry(&name))
+    else {
         return Err(unknown_author(top, &authors));
     };
     if !repository.location.is_top() {
@@ -71,50 +113,18 @@ pub(super) fn read(
             top.display()
         ));
     }
-    if repository.is_shallow() {
-        notes.push("this is a shallow clone: earlier commits are missing".to_owned());
-    }
-    let others = work.addresses.iter().filter(|address| **address != author);
+    let others = addresses.iter().filter(|address| **address != author);
     notes.extend(
         others.map(|other| {
             format!("commits by {} count for {}, as .mailmap says", shown(other), shown(&author))
         }),
     );
-    if work.generated > 0 {
-        notes.push(format!("changes to generated or vendored files were skipped: {}", work.generated));
-    }
-    notes.append(&mut work.skipped);
-    Ok(Work { author, newest: newest.1, ..work })
+    Ok((Authorship { author, newest: newest.1 }, hashes))
 }
 
-impl Work {
-    fn add(&mut self, commit: Commit, folder: &Path, policy: &Policy, skills: &BTreeMap<&str, SkillId>) {
-        self.commits += 1;
-        self.addresses.insert(commit.address);
-        let (generated, written): (Vec<_>, Vec<_>) =
-            commit.files.iter().partition(|(path, _)| is_generated(path));
-        self.generated += generated.len();
-        let lines: u64 = written.iter().map(|(_, added)| added).sum();
-        let within = written.iter().filter(|(path, added)| *added > 0 && Path::new(path).starts_with(folder));
-        let found: BTreeSet<&SkillId> =
-            within.flat_map(|(path, _)| policy.skills_of(path)).filter_map(|name| skills.get(name)).collect();
-        let (hash, most) = (&commit.hash, policy.lines_a_commit_max);
-        match commit.date {
-            _ if found.is_empty() => {}
-            _ if lines > u64::from(most) => self
-                .skipped
-                .push(format!("commit {hash}: skipped: it adds {lines} lines, and the policy allows {most}")),
-            None => self.skipped.push(format!("commit {hash}: skipped: its date is invalid")),
-            Some(date) => {
-                found.into_iter().for_each(|skill| self.seen.entry(skill.clone()).or_default().add(date.day))
-            }
-        }
-    }
-}
-
-fn unknown_author(top: &Path, authors: &BTreeMap<String, Work>) -> Refusal {
+fn unknown_author(top: &Path, authors: &BTreeMap<String, Author>) -> Refusal {
     let mut known: Vec<_> = authors.iter().collect();
-    known.sort_by_key(|(_, work)| std::cmp::Reverse(work.commits));
+    known.sort_by_key(|(_, author)| std::cmp::Reverse(author.hashes.len()));
     let names: Vec<String> = known.iter().take(5).map(|(name, _)| shown(name)).collect();
     let hint = format!("name the author: --author ADDRESS; most of it is by {}", names.join(", "));
     Refusal::new(
@@ -124,61 +134,160 @@ fn unknown_author(top: &Path, authors: &BTreeMap<String, Work>) -> Refusal {
     )
 }
 
-fn is_generated(path: &str) -> bool {
-    let folders = ["vendor", "node_modules", "third_party", "dist", "testdata"];
-    let endings = [".lock", ".min.js", ".min.css", ".pb.go", "package-lock.json"];
-    path.split('/').any(|part| folders.contains(&part)) || endings.iter().any(|ending| path.ends_with(ending))
-}
-
-struct Commit {
-    hash: String,
-    date: Option<Date>,
-    /// The author's address after `.mailmap`.
-    author: String,
-    /// The address as it was committed.
-    address: String,
-    /// Paths with the number of lines added.
-    files: Vec<(String, u64)>,
-}
-
-#[derive(Clone, Copy)]
-struct Date {
-    seconds: i64,
-    /// The day in the author's time zone.
-    day: u32,
-}
-
-impl Date {
-    /// Reads Git's raw format, such as `1740958200 +0900`.
-    fn parse(raw: &str) -> Option<Self> {
-        let (seconds, zone) = raw.split_once(' ')?;
-        let (seconds, zone) = (seconds.parse::<i64>().ok()?, i64::from(zone.parse::<i16>().ok()?));
-        let local = seconds.checked_add(zone / 100 * 3600 + zone % 100 * 60)?;
-        Some(Date { seconds, day: u32::try_from(local / 86_400).ok()? })
-    }
-}
-
-/// Reads the output of [`LOG`].
-fn parse(log: &mut dyn BufRead, mut each: impl FnMut(Commit)) -> io::Result<()> {
-    let mut fields =
-        log.split(0).map(|field| field.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()));
-    let mut current = None;
-    while let Some(field) = fields.next().transpose()? {
-        let field = field.trim_start_matches('\n');
-        if let Some(header) = field.strip_prefix('@') {
-            let mut lines = header.lines();
-            let [hash, date, author, address] =
-                std::array::from_fn(|_| lines.next().unwrap_or_default().trim().to_lowercase());
-            let next = Commit { hash, date: Date::parse(&date), author, address, files: Vec::new() };
-            current.replace(next).into_iter().for_each(&mut each);
-        } else if let (Some(commit), [added, _, path]) =
-            (&mut current, field.splitn(3, '\t').collect::<Vec<_>>().as_slice())
-        {
-            // A rename has its old and its new path in the next two fields. A binary file has `-` lines.
-            let renamed = if path.is_empty() { fields.nth(1).transpose()? } else { None };
-            commit.files.push((renamed.unwrap_or_else(|| (*path).to_owned()), added.parse().unwrap_or(0)));
+/// The skills of the policy's rules and of the package table, by name.
+fn skills<'p>(
+    policy: &'p Policy,
+    vocabulary: &Vocabulary,
+    notes: &mut Vec<String>,
+) -> BTreeMap<&'p str, SkillId> {
+    let mut skills = BTreeMap::new();
+    for speaks in &policy.speaks {
+        match skill_named(&speaks.skill, vocabulary) {
+            Ok(skill) => drop(skills.insert(speaks.skill.as_str(), skill)),
+            Err(refusal) => notes.push(format!("a rule of the policy was skipped: {}", refusal.message)),
         }
     }
-    current.into_iter().for_each(each);
-    Ok(())
+    let mut unknown = Vec::new();
+    for name in packages::skills() {
+        match skill_named(name, vocabulary) {
+            Ok(skill) => drop(skills.insert(name, skill)),
+            Err(_) => unknown.push(name),
+        }
+    }
+    if !unknown.is_empty() {
+        notes.push(format!(
+            "frameworks that the vocabulary lacks were not looked for: {}",
+            unknown.join(", ")
+        ));
+    }
+    skills
+}
+
+struct Reader<'a> {
+    policy: &'a Policy,
+    folder: &'a Path,
+    skills: BTreeMap<&'a str, SkillId>,
+    today: u32,
+    /// The skills of the imports and dependencies that the author added.
+    introduced: BTreeSet<&'static str>,
+    generated: usize,
+}
+
+impl Reader<'_> {
+    /// Whether the author added lines to a file in the scanned folder that can show a skill.
+    fn is_relevant(&self, change: &Change) -> bool {
+        change.added > 0
+            && Path::new(&change.path).starts_with(self.folder)
+            && !generated::by_path(&change.path)
+            && (Syntax::of(&change.path).is_some() || self.policy.skills_of(&change.path).next().is_some())
+    }
+
+    fn contents<'c>(
+        &self,
+        repository: &Repository,
+        commits: &'c [Commit],
+        notes: &mut Vec<String>,
+    ) -> Result<Contents<'c>, Refusal> {
+        // In the order of the history, in which Git unpacks them fastest.
+        let (mut wanted, mut known) = (Vec::new(), BTreeSet::new());
+        for change in
+            commits.iter().flat_map(|commit| &commit.changes).filter(|change| self.is_relevant(change))
+        {
+            let syntax = Syntax::of(&change.path);
+            let ids = change.new.iter().chain(change.old.iter().filter(|_| syntax.is_some()));
+            wanted.extend(ids.map(|id| (id.as_str(), syntax)).filter(|key| known.insert(*key)));
+        }
+        let ids: Vec<&str> = wanted.iter().map(|(id, _)| *id).collect();
+        let (mut contents, mut cut) = (Contents::new(), 0);
+        history::blobs(repository, &ids, |at, text, is_cut| {
+            let syntax = wanted[at].1;
+            cut += usize::from(is_cut && syntax.is_some());
+            let uses = syntax.map(|syntax| packages::uses(text, syntax)).unwrap_or_default();
+            contents.insert(wanted[at], Content { is_generated: generated::by_content(text), uses });
+        })?;
+        if cut > 0 {
+            let most = EVIDENCE_SOURCE_BYTES_MAX >> 20;
+            notes.push(format!(
+                "file versions of which only the first {most} MiB was searched for imports: {cut}"
+            ));
+        }
+        Ok(contents)
+    }
+
+    /// The imports or dependencies that a change adds. A new version number adds none.
+    fn added<'c>(&self, change: &'c Change, contents: &'c Contents<'c>) -> Vec<&'c Use> {
+        let syntax = Syntax::of(&change.path);
+        let content = |id: &'c Option<String>| contents.get(&(id.as_deref()?, syntax));
+        let new = content(&change.new).filter(|new| !new.is_generated && self.is_relevant(change));
+        let old: BTreeSet<&str> =
+            content(&change.old).iter().flat_map(|old| &old.uses).map(|one| one.name.as_str()).collect();
+        new.into_iter().flat_map(|new| &new.uses).filter(|one| !old.contains(one.name.as_str())).collect()
+    }
+
+    /// A commit that is too large earns no day, but its imports are the author's: many projects begin with one.
+    fn introduce(&mut self, commit: &Commit, contents: &Contents<'_>, findings: &mut Findings) {
+        let Some(date) = commit.date else { return };
+        for change in &commit.changes {
+            for added in self.added(change, contents) {
+                for &name in &added.skills {
+                    self.introduced.insert(name);
+                    if let Some(skill) = self.skills.get(name) {
+                        findings.quote(skill, date.day, &source(commit, change), &added.line);
+                    }
+                }
+            }
+        }
+    }
+
+    fn count(&mut self, commit: &Commit, contents: &Contents<'_>, findings: &mut Findings) {
+        let (mut lines, mut generated) = (0, 0);
+        let (mut by_name, mut by_use) = (BTreeMap::new(), BTreeSet::new());
+        for change in &commit.changes {
+            let syntax = Syntax::of(&change.path);
+            let content = change.new.as_deref().and_then(|id| contents.get(&(id, syntax)));
+            if generated::by_path(&change.path) || content.is_some_and(|content| content.is_generated) {
+                generated += 1;
+                continue;
+            }
+            lines += change.added;
+            let Some(content) = content.filter(|_| self.is_relevant(change)) else { continue };
+            for skill in self.policy.skills_of(&change.path).filter_map(|name| self.skills.get(name)) {
+                let largest: &mut &Change = by_name.entry(skill).or_insert(change);
+                if change.added > largest.added {
+                    *largest = change;
+                }
+            }
+            let uses = match syntax {
+                Some(Syntax::Manifest(_)) => self.added(change, contents),
+                _ => content.uses.iter().collect(),
+            };
+            // The first skill is the framework: adding FastAPI does not make somebody else's Django code one's own.
+            let is_own = |name: &&str| self.introduced.contains(*name);
+            let uses = uses.into_iter().filter(|one| one.skills.first().is_some_and(is_own));
+            let names = uses.flat_map(|one| &one.skills).filter(|name| is_own(name));
+            by_use.extend(names.filter_map(|name| self.skills.get(*name)));
+        }
+        by_use.extend(by_name.keys().copied());
+        let (name, most) = (format!("commit {}", commit.hash), self.policy.lines_a_commit_max);
+        match commit.date {
+            _ if by_use.is_empty() => {}
+            _ if lines > u64::from(most) => {
+                findings.note(&name, format!("skipped: it adds {lines} lines, and the policy allows {most}"));
+            }
+            None => findings.note(&name, "skipped: its date is invalid"),
+            Some(date) if date.day > self.today => findings.note(&name, "skipped: its date is in the future"),
+            Some(date) => {
+                by_use.into_iter().for_each(|skill| findings.count(skill, date.day));
+                for (skill, change) in by_name {
+                    let text = format!("{} (+{})", commit.subject, change.added);
+                    findings.quote(skill, date.day, &source(commit, change), text.trim_start());
+                }
+            }
+        }
+        self.generated += generated;
+    }
+}
+
+fn source(commit: &Commit, change: &Change) -> String {
+    format!("{} in {}", change.path, commit.hash.get(..8).unwrap_or(&commit.hash))
 }

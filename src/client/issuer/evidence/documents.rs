@@ -1,104 +1,111 @@
-//! What documents and tables of results show, each on the day that it was written or that it names.
+//! A folder of documents and tables of results. Nothing depends on the file system's dates, so a copy gives the same result.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fmt::Display,
     fs, io,
     path::Path,
-    time::UNIX_EPOCH,
 };
 
 use knackmesh_protocol::{
-    evidence::{Policy, Seen},
-    extraction::{Genre, extract},
-    limits::EVIDENCE_FILES_MAX,
-    linking::Linker,
+    extraction::sentences,
+    id::Id,
+    limits::{EVIDENCE_FILES_MAX, EXTRACTION_BYTES_MAX},
     skill::SkillId,
     text::shown,
+    titles,
     vocabulary::Vocabulary,
 };
 
-use super::repository::{is_bare, is_working_tree};
+use super::{
+    Rules,
+    dates::{self, Calendar},
+    findings::Findings,
+    repository::{is_bare, is_working_tree},
+    results::{COLUMNS, Results},
+    statements,
+    work::{Work, other_kind},
+};
 use crate::{
-    api::{Exit, LinkedReport, Refusal},
+    api::{Exit, Refusal},
     batch::Table,
-    files::document,
-    node::skill_named,
+    files::document::{self, Format},
 };
 
-/// Skills that one document can speak for.
-const PER_DOCUMENT: usize = 10;
 /// How deep folders are looked into.
 const DEPTH_MAX: usize = 8;
-/// The columns of a table of results.
-const COLUMNS: [&str; 4] = ["skill", "measure", "value", "day"];
 const TABLE_EXTENSIONS: [&str; 5] = ["csv", "tsv", "xlsx", "xls", "ods"];
+const UNDATED: &str = "it is undated: neither its first lines, its name nor its metadata has an unambiguous past date \
+                       such as 2026-06-30";
 
 pub(super) fn read(
     top: &Path,
-    policy: &Policy,
+    rules: &Rules,
     vocabulary: &Vocabulary,
-    notes: &mut Vec<String>,
-) -> Result<BTreeMap<SkillId, Seen>, Refusal> {
-    let mut reader =
-        Reader { top, policy, vocabulary, notes, linker: Linker::new(), files: 0, seen: BTreeMap::new() };
+    today: u32,
+    findings: &mut Findings,
+) -> Result<(), Refusal> {
+    let mut reader = Reader {
+        top,
+        today,
+        findings,
+        results: Results::new(rules, vocabulary, today),
+        work: Work::new(vocabulary),
+        files: 0,
+        texts: BTreeMap::new(),
+    };
     reader.folder(top, 0).map_err(|e| {
         Refusal::new(
             Exit::Usage,
             format!("{}: {e}", top.display()),
             "name a folder with documents, or a repository",
         )
-    })?;
-    Ok(reader.seen)
+    })
 }
 
 struct Reader<'a> {
     top: &'a Path,
-    policy: &'a Policy,
-    vocabulary: &'a Vocabulary,
-    notes: &'a mut Vec<String>,
-    linker: Linker,
+    today: u32,
+    findings: &'a mut Findings,
+    results: Results<'a>,
+    work: Work<'a>,
     files: usize,
-    seen: BTreeMap<SkillId, Seen>,
+    /// The digest of each counted text, with the name of the first file that has it.
+    texts: BTreeMap<Id, String>,
 }
 
 impl Reader<'_> {
-    fn note(&mut self, path: &Path, note: impl Display) {
-        let name = path.strip_prefix(self.top).unwrap_or(path).to_string_lossy();
-        self.notes.push(format!("{}: {note}", shown(&name)));
-    }
-
-    fn count(&mut self, skill: SkillId, unix_seconds: u64) {
-        self.seen.entry(skill).or_default().add(u32::try_from(unix_seconds / 86_400).unwrap_or(u32::MAX));
+    fn name(&self, path: &Path) -> String {
+        path.strip_prefix(self.top).unwrap_or(path).to_string_lossy().into_owned()
     }
 
     fn folder(&mut self, dir: &Path, depth: usize) -> io::Result<()> {
         let mut paths = fs::read_dir(dir)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
         paths.sort();
         for (at, path) in paths.iter().enumerate() {
+            let name = self.name(path);
             if self.files >= EVIDENCE_FILES_MAX {
                 let more = paths.len() - at - 1;
-                self.note(
-                    path,
+                self.findings.note(
+                    &name,
                     format!(
                         "skipped, with the {more} entries after it: a scan reads {EVIDENCE_FILES_MAX} files"
                     ),
                 );
                 break;
             }
-            if let Err(why) = self.entry(path, depth) {
-                self.note(path, format!("skipped: {why}"));
+            if let Err(why) = self.entry(path, &name, depth) {
+                self.findings.note(&name, format!("skipped: {why}"));
             }
         }
         Ok(())
     }
 
-    fn entry(&mut self, path: &Path, depth: usize) -> Result<(), String> {
+    fn entry(&mut self, path: &Path, name: &str, depth: usize) -> Result<(), String> {
         let kind = fs::symlink_metadata(path).map_err(|e| e.to_string())?;
         if path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.')) {
             Err("it is hidden".to_owned())
         } else if kind.is_file() {
-            self.file(path)
+            self.file(path, name)
         } else if !kind.is_dir() {
             Err("it is a link or a special file".to_owned())
         } else if is_bare(path) {
@@ -107,17 +114,18 @@ impl Reader<'_> {
             Err(format!("it is more than {DEPTH_MAX} folders deep"))
         } else {
             if is_working_tree(path) {
-                self.note(path, "a repository, read as documents; scan it by itself to count its commits");
+                self.findings
+                    .note(name, "a repository, read as documents; scan it by itself to count its commits");
             }
             self.folder(path, depth + 1).map_err(|e| e.to_string())
         }
     }
 
-    fn file(&mut self, path: &Path) -> Result<(), String> {
+    fn file(&mut self, path: &Path, name: &str) -> Result<(), String> {
         self.files += 1;
         let bytes = crate::client::jobs::inputs::read(path).map_err(|refusal| shown(&refusal.message))?;
         let why = match Table::read(&bytes, &COLUMNS, None) {
-            Ok(table) if self.results(path, &table).is_some() => return Ok(()),
+            Ok(table) if self.results.add(name, &table, self.findings).is_some() => return Ok(()),
             Ok(_) => format!("it needs the columns {}, each once", COLUMNS.join(", ")),
             Err(fault) => fault.message,
         };
@@ -125,59 +133,67 @@ impl Reader<'_> {
             .extension()
             .is_some_and(|own| TABLE_EXTENSIONS.iter().any(|one| own.eq_ignore_ascii_case(one)))
         {
-            self.note(path, format!("not read as a table of results: {why}"));
+            self.findings.note(name, format!("not read as a table of results: {why}"));
         }
-        let document = document::read(&bytes).map_err(|e| e.to_string())?;
+        self.document(name, &bytes)
+    }
+
+    fn document(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
+        let document = document::read(bytes).map_err(|e| e.to_string())?;
         if let Some(pages) = document.omission() {
-            self.note(path, format!("skipped: {pages}"));
+            self.findings.note(name, format!("skipped: {pages}"));
         }
-        self.document(path, &document.text)
+        if let Some(kind) = other_kind(&document) {
+            return Err(format!("it reads as {kind}, which shows no work"));
+        }
+        if matches!(document.format, Format::Json | Format::Xml) {
+            return Err("it is data, not a document".to_owned());
+        }
+        let text = document.text.as_str();
+        let start = (0..=text.len().min(EXTRACTION_BYTES_MAX)).rev().find_map(|end| text.get(..end));
+        let start = start.unwrap_or_default();
+        if start.len() < text.len() {
+            self.findings.note(name, "it is too long: its end was not read");
+        }
+        let calendar = Calendar::of(start, self.today);
+        let embedded = || document::saved(bytes).map(dates::day_of).filter(|day| *day <= self.today);
+        let file_name = name.rsplit('/').next().unwrap_or(name);
+        let day = calendar.document(start, file_name).or_else(embedded).ok_or(UNDATED)?;
+        // The same words are one document, whatever their format and line breaks.
+        let words: String = text.chars().filter(|c| c.is_alphanumeric()).collect();
+        let first = self.texts.entry(Id::of(words.as_bytes())).or_insert_with(|| name.to_owned());
+        if first != name {
+            return Err(format!("it has the same text as {}", shown(first)));
+        }
+        match self.count(name, start, day, &calendar) {
+            0 if titles::language(start) == "en" => {
+                Err("it reports no finished work with a known skill".to_owned())
+            }
+            0 => Err("it is not in English, and only English reports of work are recognised".to_owned()),
+            _ => Ok(()),
+        }
     }
 
-    fn document(&mut self, path: &Path, text: &str) -> Result<(), String> {
-        let written = fs::metadata(path).and_then(|file| file.modified()).map_err(|e| e.to_string())?;
-        let written = written.duration_since(UNIX_EPOCH).map_err(|_| "its date is before 1970")?;
-        let mut found = extract(text, Genre::of(text), &mut self.linker, self.vocabulary);
-        if found.is_cut {
-            self.note(path, "it is too long: its end was not read");
-        }
-        if found.skills.len() > PER_DOCUMENT {
-            self.note(
-                path,
-                format!("only the first {PER_DOCUMENT} of its {} skills were considered", found.skills.len()),
-            );
-            found.skills.truncate(PER_DOCUMENT);
-        }
-        let report = LinkedReport::of_proposals(&found.skills, self.vocabulary);
-        let likely = report.skills.into_iter().filter(|row| row.confidence == "high").map(|row| row.uri);
-        let skills: BTreeSet<SkillId> = likely.chain(report.named.into_iter().map(|row| row.uri)).collect();
-        skills.into_iter().for_each(|skill| self.count(skill, written.as_secs()));
-        Ok(())
-    }
-
-    /// Counts a table of results; `None` when it lacks a column.
-    fn results(&mut self, path: &Path, table: &Table) -> Option<()> {
-        let (skills, measures) = (table.texts("skill")?, table.texts("measure")?);
-        let cells = table.numbers("value")?.into_iter().zip(table.days("day")?);
-        table.notes().iter().for_each(|note| self.note(path, note));
-        let overflowing = table.overflowing();
-        for (row, (line, (value, day))) in table.lines().into_iter().zip(cells).enumerate() {
-            let skill = skill_named(skills[row], self.vocabulary).map_err(|refusal| shown(&refusal.message));
-            match (skill, value, day) {
-                _ if overflowing.binary_search(&line).is_ok() => {
-                    self.note(path, format!("line {line}: skipped: it has more cells than headings"))
-                }
-                (Ok(skill), Ok(value), Ok(day)) if self.policy.counts(measures[row], value) => {
-                    self.count(skill, day.unix_ms() / 1000)
-                }
-                (Ok(_), Ok(value), Ok(_)) => {
-                    self.note(path, format!("line {line}: skipped: {value} is below the policy's minimum"))
-                }
-                (Err(why), ..) | (_, Err(why), _) | (.., Err(why)) => {
-                    self.note(path, format!("line {line}: skipped: {why}"))
+    /// Counts each skill once for each day of the document, and returns how many records that makes.
+    fn count(&mut self, name: &str, text: &str, mut day: u32, calendar: &Calendar) -> usize {
+        let mut records = BTreeSet::<(SkillId, u32)>::new();
+        let mut add = |skills: Vec<SkillId>, day: u32, passage: &str| {
+            for skill in skills {
+                self.findings.quote(&skill, day, name, passage);
+                records.insert((skill, day));
+            }
+        };
+        let title = text.lines().next().unwrap_or_default();
+        add(self.work.of_title(title), day, title);
+        for line in text.lines() {
+            day = calendar.entry(line).unwrap_or(day);
+            for sentence in sentences(line) {
+                for statement in statements::of(&sentence) {
+                    add(self.work.of_statement(statement), day, &sentence);
                 }
             }
         }
-        Some(())
+        records.iter().for_each(|(skill, day)| self.findings.count(skill, *day));
+        records.len()
     }
 }

@@ -4,6 +4,7 @@
 //! that repository. It opens an empty bare one, whose configuration we write, with links to the objects and references alone.
 
 use std::{
+    collections::BTreeSet,
     fmt::Display,
     fs::{self, File},
     io::{self, BufRead, BufReader, Read},
@@ -123,8 +124,11 @@ impl Repository {
         fs::write(view.join("HEAD"), first_line(&own.join("HEAD"))? + "\n")
     }
 
-    pub fn is_shallow(&self) -> bool {
-        self.view.path().join("shallow").exists()
+    /// The commits whose parents a shallow clone lacks.
+    pub fn shallow_boundary(&self) -> BTreeSet<String> {
+        let file = Some(self.view.path().join("shallow")).filter(|file| file.is_file());
+        let hashes = file.and_then(|file| fs::read_to_string(file).ok()).unwrap_or_default();
+        hashes.lines().map(str::to_owned).collect()
     }
 
     fn is_partial(&self) -> bool {
@@ -152,17 +156,22 @@ impl Repository {
         Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())
     }
 
-    /// Hands the output of a Git command to `read` as it comes.
+    /// Runs a Git command on `input`, and hands its output to `read` as it comes.
     pub fn stream(
         &self,
         arguments: &[&str],
+        input: &str,
         read: impl FnOnce(&mut dyn BufRead) -> io::Result<()>,
     ) -> Result<(), Refusal> {
         let failed =
             |e: io::Error| self.location.unreadable(e, "install git, and name a repository of yours");
         let errors = self.view.path().join("errors");
         let stderr = File::create(&errors).map_err(failed)?;
-        let mut git = self.git(arguments).stdout(Stdio::piped()).stderr(stderr).spawn().map_err(failed)?;
+        // From a file, so that Git never waits for us while we wait for it.
+        let file = self.view.path().join("input");
+        let stdin = fs::write(&file, input).and_then(|()| File::open(&file)).map_err(failed)?;
+        let mut git =
+            self.git(arguments).stdin(stdin).stdout(Stdio::piped()).stderr(stderr).spawn().map_err(failed)?;
         let read = git.stdout.take().map_or(Ok(()), |output| read(&mut BufReader::new(output)));
         if git.wait().map_err(failed)?.success() {
             return read.map_err(failed);

@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use knackmesh_protocol::{did, evidence::Policy, key::Did};
+use knackmesh_protocol::{did, key::Did};
 use maud::{Markup, html};
 
 use super::{
@@ -16,7 +16,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     client::issuer::{
-        evidence::{EvidenceRow, NAMED_IN, Scan, policy_in},
+        evidence::{EvidenceRow, NAMED_IN, Rules, Scan, Unrated},
         minting::Minting,
     },
     files::pack,
@@ -27,7 +27,7 @@ const PLACE: &str = "/evidence";
 /// What a form asked for, and what was found.
 struct Counted {
     form: Form,
-    policy: Policy,
+    rules: Rules,
     scan: Scan,
 }
 
@@ -42,7 +42,7 @@ pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
             (form.field("author", "evidence-author").hint("evidence-author-hint"))
             details open[!form.sent.get("policy").is_empty()] {
                 summary { (language.say("evidence-policy")) }
-                (form.field("policy", "evidence-policy-text").lines(8))
+                (form.field("policy", "evidence-policy-text").hint("evidence-policy-hint").lines(8))
             }
             button { (language.say("evidence-count")) }
         }
@@ -53,7 +53,7 @@ pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
 
 pub(super) async fn count(site: &Site, mut form: Form) -> Outcome {
     site.work(move |site| match read(site, &mut form) {
-        Some((policy, scan)) => Counted { form, policy, scan }.show(site),
+        Some((rules, scan)) => Counted { form, rules, scan }.show(site),
         None => show(&form, &Markup::default()),
     })
     .await?
@@ -63,10 +63,10 @@ pub(super) async fn count(site: &Site, mut form: Form) -> Outcome {
 pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
     let own = site.status().await?.did;
     let (found, form) = site.work(move |site| (read(site, &mut form), form)).await?;
-    let Some((policy, scan)) = found else { return show(&form, &Markup::default()) };
+    let Some((rules, scan)) = found else { return show(&form, &Markup::default()) };
     let (minting, mut counted) = site
         .work(move |_| {
-            let mut counted = Counted { form, policy, scan };
+            let mut counted = Counted { form, rules, scan };
             (counted.minting(&own), counted)
         })
         .await?;
@@ -85,20 +85,20 @@ pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
 }
 
 /// Counts, or marks the field that prevents it.
-fn read(site: &Site, form: &mut Form) -> Option<(Policy, Scan)> {
+fn read(site: &Site, form: &mut Form) -> Option<(Rules, Scan)> {
     let folder = PathBuf::from(form.sent.get("folder"));
     // Where the node was started means nothing to whoever is at the browser.
     if !folder.is_absolute() || !folder.exists() {
         form.fault("folder", form.language.say("evidence-no-folder"));
         return None;
     }
-    let policy = match form.sent.get("policy") {
-        "" => Ok(Policy::default()),
-        text => policy_in(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
+    let rules = match form.sent.get("policy") {
+        "" => Ok(Rules::default()),
+        text => Rules::parse(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
     };
-    let policy = policy.map_err(|error| form.error("policy", &error)).ok()?;
-    let scan = Scan::of(&folder, Some(form.sent.get("author")), &policy, site.vocabulary());
-    Some((policy, scan.map_err(|error| form.error("folder", &error.into())).ok()?))
+    let rules = rules.map_err(|error| form.error("policy", &error)).ok()?;
+    let scan = Scan::of(&folder, Some(form.sent.get("author")), &rules, site.vocabulary());
+    Some((rules, scan.map_err(|error| form.error("folder", &error.into())).ok()?))
 }
 
 impl Counted {
@@ -114,7 +114,12 @@ impl Counted {
             Some(to) => {
                 let minting =
                     Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills);
-                return minting.map_err(|error| self.form.error("", &error)).ok();
+                let is_quoted = !sent.get("quote").is_empty();
+                let mut minting = minting.map_err(|error| self.form.error("", &error)).ok()?;
+                if is_quoted {
+                    minting.quote(&self.scan);
+                }
+                return Some(minting);
             }
         };
         self.form.fault(field, self.form.language.say(message));
@@ -122,14 +127,14 @@ impl Counted {
     }
 
     fn digest(&self) -> String {
-        blake3::hash(&serde_json::to_vec(&self.scan.report).unwrap_or_default()).to_string()
+        blake3::hash(&serde_json::to_vec(&self.scan).unwrap_or_default()).to_string()
     }
 
     fn show(&self, site: &Site) -> Outcome {
         let (language, rows) = (self.form.language, &self.scan.report.rows);
         let labels = Labels::new(site, language);
         let found = html! {
-            (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
+            @for unrated in &self.scan.unrated { (self.unrated(unrated)) }
             @if rows.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
@@ -137,7 +142,7 @@ impl Counted {
                     input type="hidden" name="seen" value=(self.digest());
                     div.choices { @for row in rows { (self.row(labels, row)) } }
                     ul.hint {
-                        @for least in &self.policy.levels {
+                        @for least in &self.rules.policy.levels {
                             @let level = parts::level(language, least.level);
                             li { (language.with("evidence-threshold", [("level", level.into()), ("days", least.days.into()), ("span", least.span_days.into())])) }
                         }
@@ -146,8 +151,19 @@ impl Counted {
                     @if rows.iter().any(|row| row.level.is_some()) { (self.signing()) }
                 }
             }
+            (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
         };
         show(&self.form, &found)
+    }
+
+    fn unrated(&self, unrated: &Unrated) -> Markup {
+        let values = [
+            ("measure", unrated.measure.clone().into()),
+            ("results", unrated.results.into()),
+            ("lowest", unrated.lowest.to_string().into()),
+            ("highest", unrated.highest.to_string().into()),
+        ];
+        html! { div.note { p { (self.form.language.with("evidence-no-threshold", values)) } pre.raw { (unrated.example()) } } }
     }
 
     fn row(&self, labels: Labels<'_>, row: &EvidenceRow) -> Markup {
@@ -168,6 +184,9 @@ impl Counted {
                     span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
                 }
             }
+            ul.hint.quoted {
+                @for passage in self.scan.passages(row) { li { q { (passage.text) } " " (passage.source) ", " (passage.day) } }
+            }
         }
     }
 
@@ -176,6 +195,10 @@ impl Counted {
         html! {
             (self.form.field("to", "evidence-to").hint("evidence-to-hint").required())
             @if self.scan.report.commit.is_some() { p.hint { (language.with("evidence-named", [("file", NAMED_IN.into())])) } }
+            label.choice {
+                input type="checkbox" name="quote" value="yes" checked[!self.form.sent.get("quote").is_empty()];
+                span { b { (language.say("evidence-quote")) } span.hint { (language.say("evidence-quote-hint")) } }
+            }
             button.main-action { (language.say("evidence-sign")) }
             p.hint { (language.say("evidence-holds")) }
         }
