@@ -5,16 +5,111 @@ use std::{fmt, str::FromStr};
 use knackmesh_protocol::{
     id::NodeId,
     key::{Did, PublicKey},
+    skill::{Level, SkillId},
+    text::shown,
     time::Timestamp,
     workforce::Claim,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, rfc3339};
+use crate::api::{Code, method::methods, rfc3339};
 
 impl Code {
     /// A file is not a signed workforce map.
     pub const INVALID_MAP: Code = Code::new("invalid_map");
+    /// A table cannot be read as an export of staff.
+    pub const INVALID_STAFF_EXPORT: Code = Code::new("invalid_staff_export");
+}
+
+methods! {
+    ListSettledNames "workforce_names" {} -> Vec<SettledName>;
+    /// Forgets some names, remembers others, and returns all.
+    SettleNames "workforce_settle" { names: Vec<SettledName>, forget: Vec<String> } -> Vec<SettledName>;
+    /// Lets a consent follow the owner's skills, until it ends or is replaced.
+    FollowSurvey "workforce_follow" { survey: SurveyCode, leave_out: Vec<String> } -> ();
+    /// Sends changed skills to the surveyors. Returns the number of consents that were renewed.
+    RefreshSurveys "workforce_refresh" {} -> usize;
+}
+
+/// What a name in a staff export is a name of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum NameKind {
+    Skill,
+    Title,
+    Level,
+}
+
+impl NameKind {
+    pub const fn name(self) -> &'static str {
+        match self {
+            NameKind::Skill => "skill",
+            NameKind::Title => "title",
+            NameKind::Level => "level",
+        }
+    }
+}
+
+/// What such a name is counted as.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub(crate) enum Sense {
+    Concept(SkillId),
+    Level(Level),
+    /// A skill or a job of the organisation's own, which no taxonomy has.
+    Own,
+    Omit,
+}
+
+impl FromStr for Sense {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Sense, Self::Err> {
+        let level = text.parse::<u8>().ok().and_then(|number| Level::try_from(number).ok());
+        match text {
+            "own" => Ok(Sense::Own),
+            "omit" => Ok(Sense::Omit),
+            _ => level
+                .map(Sense::Level)
+                .or_else(|| text.parse().ok().map(Sense::Concept))
+                .ok_or("not a URI, a level, `own` or `omit`"),
+        }
+    }
+}
+
+impl TryFrom<String> for Sense {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Sense, Self::Error> {
+        text.parse()
+    }
+}
+
+impl From<Sense> for String {
+    fn from(sense: Sense) -> String {
+        match sense {
+            Sense::Concept(id) => id.into(),
+            Sense::Level(level) => level.to_string(),
+            Sense::Own => "own".to_owned(),
+            Sense::Omit => "omit".to_owned(),
+        }
+    }
+}
+
+/// A name whose meaning the owner has stated.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct SettledName {
+    pub kind: NameKind,
+    pub name: String,
+    /// A URI, a level, `own` or `omit`.
+    #[schemars(with = "String")]
+    pub means: Sense,
+}
+
+/// Names are equal whatever their case and spacing. Signs count: C, C++ and C# are three skills.
+pub(crate) fn name_key(name: &str) -> String {
+    shown(name).to_lowercase()
 }
 
 /// What to do about surveys.
@@ -106,9 +201,10 @@ pub enum SurveyReply {
 }
 
 /// A survey, as the one who makes it sees it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct SurveyReport {
     /// Whose staff.
+    #[schemars(with = "String")]
     pub organisation: Did,
     /// By how many people numbers are rounded down.
     pub k: u32,
@@ -116,7 +212,7 @@ pub struct SurveyReport {
     pub invitation: String,
     /// How many consent now.
     pub people: usize,
-    /// How many consents must begin or end until there can be a new map.
+    /// How many people must join, leave or change their skills until there can be a new map.
     pub until_next: usize,
 }
 

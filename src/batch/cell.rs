@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use knackmesh_protocol::{skill::Level, text::shown, time::Timestamp};
+use knackmesh_protocol::{skill::Level, terms::Availability, text::shown, time::Timestamp};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::files::{encoding::ungarbled, table::is_error};
@@ -136,6 +136,16 @@ pub(super) fn day(text: &str, order: Option<Order>) -> Dated {
     }
 }
 
+/// The days that a date can mean, in order: two where the country decides, and none if it is no date.
+pub(crate) fn readings(text: &str) -> Vec<Availability> {
+    let days = match day(text, None) {
+        Dated::Day(day) => vec![day],
+        Dated::Either(a, b) => vec![a.min(b), a.max(b)],
+        Dated::Nothing => Vec::new(),
+    };
+    days.iter().filter_map(|day| day.to_string().parse().ok()).collect()
+}
+
 fn is_iso(text: &str) -> bool {
     text.len() == 10 && text.bytes().all(|b| b.is_ascii_digit() || b == b'-')
 }
@@ -188,13 +198,14 @@ pub(super) fn duration_ms(text: &str) -> Result<u64, String> {
     })
 }
 
-/// A level from 1 to 5; spreadsheets write 4 as `4.0` or `4,0`, too.
+/// A level from 1 to 5, or its name; spreadsheets write 4 as `4.0` or `4,0`, too.
 pub(super) fn level(text: &str) -> Result<Level, String> {
     let whole = text
         .split_once(['.', ','])
         .filter(|(_, rest)| rest.bytes().all(|b| b == b'0'))
         .map_or(text, |(n, _)| n);
     let number = whole.trim().parse::<u8>().ok().and_then(|n| Level::try_from(n).ok());
+    let number = number.or_else(|| super::proficiency::named(text));
     number.ok_or_else(|| format!("`{}` is not a level, a whole number from 1 to 5", shown(text)))
 }
 

@@ -208,10 +208,10 @@ commands! {
             verbs: [],
         },
         "workforce" {
-            about: "Map the skills of an organisation without naming anybody, and compare maps",
+            about: "Map the skills of a staff from an HR export or a survey, and plan training",
             base: "map" (map::Args, async home),
             verbs: [
-                "whatif" (whatif::Args, sync home),
+                "whatif" (whatif::Args, async home),
             ],
         },
     }

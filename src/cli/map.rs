@@ -1,6 +1,11 @@
 //! `knack workforce`.
 
-use std::{path::PathBuf, process::ExitCode};
+mod staff;
+
+use std::{
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
 
 use knackmesh_protocol::{key::Did, text::shown, workforce::Map};
 
@@ -11,8 +16,11 @@ use super::{
     writing::write_whole,
 };
 use crate::{
-    api::{Error, JoinedReport, SurveyCode},
-    client::workforce::MapReport,
+    api::{Error, Exit, JoinedReport, SurveyCode},
+    client::workforce::{
+        MapReport,
+        sources::{MapView, StaffFile},
+    },
     home::Home,
     taxonomies,
 };
@@ -24,10 +32,11 @@ const ROWS: usize = 40;
 ///
 /// Employees consent to be counted by a surveyor whom they trust, such as the works council, rather than by their
 /// employer. The employer gets only the signed map. Every count is rounded down, so that it represents at least five
-/// people.
+/// people. An employer can also map its own HR export; that map is exact, and marked as the employer's own data.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
+  knack workforce build --from staff.xlsx --out mill.json
   knack workforce survey did:web:mill.example   as the surveyor: start a survey, and print its invitation
   knack map consent DID@DID@PEER                as an employee: be counted
   knack workforce leave                         as an employee: stop being counted
@@ -51,6 +60,8 @@ enum Action {
         k: Option<u32>,
     },
     /// Join a survey: the surveyor gets your skills and levels, without your name, until you leave
+    ///
+    /// While the consent lasts, your running node also sends the skills that you add later.
     #[command(after_help = "\
 Examples:
   knack map consent DID@DID@PEER --dry-run
@@ -65,6 +76,9 @@ Examples:
         /// A skill that is not counted; may be repeated
         #[arg(long, value_name = "SKILL")]
         leave_out: Vec<String>,
+        /// Count your present skills only, and send none that you add later
+        #[arg(long)]
+        fixed: bool,
         /// Show what would be counted, and send nothing
         #[arg(long)]
         dry_run: bool,
@@ -76,22 +90,43 @@ Examples:
         #[arg(value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
     },
-    /// Build and sign a new map
+    /// Build a map from your HR export, or build and sign the map of a survey
     ///
-    /// A map requires at least k consenting people, and a new one requires that at least k have joined or left since
-    /// the last.
-    #[command(after_help = "Example:\n  knack workforce build")]
+    /// With --from, the map is exact, by department, without names, and marked as the employer's own data. The export has a
+    /// row for each person and skill, a list of skills for each person, a column for each skill, or job titles alone.
+    ///
+    /// A survey's map requires at least k consenting people, and a new one requires that at least k have joined, left or
+    /// changed their skills since the last.
+    #[command(after_help = "\
+Examples:
+  knack workforce build --from staff.xlsx --out mill.json
+  knack workforce build --from staff.xlsx --scale 1-4 --skill 'Security=cyber security'
+  knack workforce build")]
     Build {
         /// The organisation, if you run several surveys
         #[arg(long, value_name = "DID", value_parser = sound_did)]
         organisation: Option<Did>,
+        #[command(flatten)]
+        export: staff::FromExport,
+    },
+    /// List or change the remembered meanings of names in staff exports
+    #[command(after_help = "\
+Examples:
+  knack workforce names --skill 'Security=cyber security' --skill 'Line 4 filler=own' --level 'Can teach=5'
+  knack workforce names --forget Security")]
+    Names {
+        #[command(flatten)]
+        meanings: staff::Meanings,
+        /// Forget a name; may be repeated
+        #[arg(long, value_name = "NAME")]
+        forget: Vec<String>,
     },
     /// Show a map: a file, or the last one that you made
     #[command(
         after_help = "Examples:\n  knack workforce show\n  knack workforce show mill.map --csv mill.csv"
     )]
     Show {
-        /// A map file [default: this home's last map]
+        /// A map file of either kind [default: this home's last map]
         #[arg(value_name = "FILE")]
         file: Option<PathBuf>,
         /// The organisation, if you run several surveys
@@ -117,7 +152,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
         let workforce = session.workforce();
-        let report_of = |map: &Map| MapReport::new(map, &taxonomies::vocabulary(home));
+        let report_of = |map: &Map| MapView::of_map(map, &taxonomies::vocabulary(home));
         match self.action {
             Action::Survey { organisation, k } => {
                 let report = workforce.survey(organisation, k).await?;
@@ -125,19 +160,23 @@ impl Args {
                     data!("{STRONG}{}{STRONG:#}: {} consent", report.organisation, report.people);
                     match report.until_next {
                         0 => data!("a new map can be made: knack workforce build"),
-                        missing => data!("{missing} more must join or leave before there can be a new map"),
+                        missing => data!("{missing} more must join, leave or change their skills before there can be a new map"),
                     }
                     data!("knack map consent {}", report.invitation);
                 });
                 screen
                     .say("send the last line to the staff; keep your node running, so that it receives their consents");
             }
-            Action::Consent { survey, lease, leave_out, dry_run } => {
-                let report = match dry_run {
-                    true => workforce.preview(survey, lease, leave_out).await?,
-                    false => workforce.join(survey, lease, leave_out).await?,
+            Action::Consent { survey, lease, leave_out, fixed, dry_run } => {
+                let report = match (dry_run, fixed) {
+                    (true, _) => workforce.preview(survey, lease, leave_out).await?,
+                    (false, true) => workforce.join(survey, lease, leave_out).await?,
+                    (false, false) => workforce.join_and_follow(survey, lease, leave_out).await?,
                 };
                 screen.show(&report, || print_joined(&report, dry_run));
+                if !fixed {
+                    screen.say("skills that you add later are counted too; --fixed prevents that");
+                }
                 if !dry_run {
                     say_when(&session, screen).await?;
                 }
@@ -152,20 +191,26 @@ impl Args {
                 });
                 say_when(&session, screen).await?;
             }
-            Action::Build { organisation } => {
-                let report = report_of(workforce.build(organisation).await?.body());
-                screen.show(&report, || print(&report));
-            }
-            Action::Show { file, organisation, csv } => {
-                let report = match file {
-                    Some(file) => report_of(workforce.read_map(&announced::input(&file)?)?.body()),
-                    None => report_of(workforce.map(organisation).await?.body()),
-                };
-                if let Some(csv) = &csv {
-                    write_whole(csv, report.csv().as_bytes())?;
+            Action::Build { organisation, export } => match &export.from {
+                Some(file) => export.build(file, home, screen).await?,
+                None if !export.meanings.is_empty() => {
+                    let hint = "add --from FILE, or use `knack workforce names`";
+                    return Err(Error::new(Exit::Usage, "a survey has no names to settle", hint));
                 }
-                screen.show(&report, || print(&report));
-                csv.iter().for_each(|csv| screen.say(&format!("written to {}", csv.display())));
+                None => show(&report_of(workforce.build(organisation).await?.body()), None, screen)?,
+            },
+            Action::Names { meanings, forget } => staff::names(&meanings, forget, home, screen).await?,
+            Action::Show { file: Some(file), csv, .. } => {
+                let vocabulary = taxonomies::vocabulary(home);
+                let file = StaffFile::read(&announced::input(&file)?, None, &vocabulary)?;
+                show(
+                    &file.mapped(&workforce.settled_names().await?, &vocabulary)?.view,
+                    csv.as_deref(),
+                    screen,
+                )?;
+            }
+            Action::Show { file: None, organisation, csv } => {
+                show(&report_of(workforce.map(organisation).await?.body()), csv.as_deref(), screen)?;
             }
             Action::Export { out, organisation } => {
                 let map = workforce.map(organisation).await?;
@@ -177,6 +222,24 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// Prints a map of either kind, and writes its table.
+fn show(view: &MapView, csv: Option<&Path>, screen: &Screen) -> Result<(), Error> {
+    if let Some(csv) = csv {
+        let table = match view {
+            MapView::Employer(report) => report.csv(),
+            MapView::Consent { map, .. } => map.csv(),
+        };
+        write_whole(csv, table.as_bytes())?;
+    }
+    screen.show(view, || match view {
+        MapView::Employer(report) => staff::print(report),
+        MapView::Consent { map, .. } => print(map),
+    });
+    staff::advise(view, screen);
+    csv.iter().for_each(|csv| screen.say(&format!("written to {}", csv.display())));
+    Ok(())
 }
 
 async fn say_when(session: &Client, screen: &Screen) -> Result<(), Error> {
@@ -206,7 +269,7 @@ fn print(report: &MapReport) {
     let people =
         counted(usize::try_from(report.people).unwrap_or(usize::MAX), "person").replace("persons", "people");
     data!(
-        "{STRONG}{}{STRONG:#}: at least {people}, counted on {}",
+        "{STRONG}{}{STRONG:#}: at least {people} who consented, counted on {}",
         report.organisation,
         instant(report.issued)
     );

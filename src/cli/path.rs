@@ -41,6 +41,10 @@ pub struct Args {
     #[arg(long, conflicts_with = "offers")]
     any_issuer: bool,
 
+    /// Count the skills that are guessed from the descriptions of the courses in those files
+    #[arg(long, requires = "offers")]
+    confirm: bool,
+
     /// What to minimise first
     #[arg(long, value_name = "WHAT", value_enum, default_value_t = Saved::Cost)]
     by: Saved,
@@ -71,6 +75,7 @@ impl Args {
         let request = PathRequest {
             catalogues: inputs(&self.offers)?,
             any_issuer: self.any_issuer,
+            confirm: self.confirm,
             by: match self.by {
                 Saved::Cost => By::Cost,
                 Saved::Days => By::Days,

@@ -6,40 +6,50 @@ use knackmesh_protocol::{role::Currency, skill::Level, text::shown};
 
 use super::{
     Outcome, Screen, announced, client, level,
-    path::offered,
     screen::{BAD, GOOD, STRONG, WEAK, table},
     writing::write_whole,
 };
 use crate::{
     api::Error,
-    client::workforce::{Comparison, WhatIfReport},
+    client::{
+        jobs::roles::is_file_name,
+        workforce::{
+            SkillRow,
+            analysis::Analysis,
+            census::{Side, Source},
+            sources::{Question, StaffFile, Wanted},
+        },
+    },
     home::Home,
     taxonomies,
 };
 
 /// Rows that are printed; a table has all.
 const ROWS: usize = 25;
+const SHORTFALLS: usize = 60;
 
-/// See what two organisations could do together, and what they would lack
+/// See what one or two organisations can do, what they lack, and what training would cost
 ///
-/// Takes two signed maps from `knack workforce export`. Counts in maps are rounded down, so each shortfall is an
-/// upper bound.
+/// Takes signed maps from `knack workforce export`, maps from `knack workforce build --from`, or staff exports. With
+/// --want, the staff is measured against planned jobs. Without it, each job of an employer's own data is measured
+/// against the skills that at least half of its holders have in one of the organisations.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack workforce whatif mill.map forge.map
+  knack workforce whatif mill.map --want accountant=20 --want 'first aid=30'
+  knack workforce whatif mill.map forge.map --offers courses.csv --plan training.csv
   knack workforce whatif mill.map forge.map --want 'data analyst=12' --want role.json=3 --offers courses.csv
   knack workforce whatif mill.map forge.map --plot both.svg --csv both.csv")]
 pub struct Args {
-    /// The first organisation's map
+    /// The organisation's map
     #[arg(value_name = "MAP")]
     first: PathBuf,
 
-    /// The second organisation's map
+    /// A second organisation's map, for a merger
     #[arg(value_name = "MAP")]
-    second: PathBuf,
+    second: Option<PathBuf>,
 
-    /// The planned headcount for a job: an occupation, or a job file or advert; may be repeated
+    /// The planned headcount for an occupation, a job file or advert, or a skill; may be repeated
     #[arg(long, value_name = "ROLE=N", value_parser = wanted)]
     want: Vec<(String, u32)>,
 
@@ -48,7 +58,7 @@ pub struct Args {
     level: Level,
 
     /// Courses that could teach the missing skills; may be repeated
-    #[arg(long, value_name = "FILE", requires = "want")]
+    #[arg(long, value_name = "FILE")]
     offers: Vec<PathBuf>,
 
     /// Use only courses in this currency; it also applies to amounts without one [default: that of all courses, else EUR]
@@ -62,6 +72,10 @@ pub struct Args {
     /// Write all skills as a table for spreadsheets
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
+
+    /// Write the training plan as a table for spreadsheets
+    #[arg(long, value_name = "FILE")]
+    plan: Option<PathBuf>,
 }
 
 fn wanted(text: &str) -> Result<(String, u32), String> {
@@ -71,77 +85,168 @@ fn wanted(text: &str) -> Result<(String, u32), String> {
 }
 
 impl Args {
-    pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let client = client(home);
-        let read = |file| client.workforce().read_map(&announced::input(file)?);
-        let (first, second) = (read(&self.first)?, read(&self.second)?);
-        let planned = self.want.iter().map(|(named, people)| {
-            Ok((announced::read_role(home, named, &vocabulary, screen)?.role(&vocabulary)?, *people))
-        });
-        let planned = planned.collect::<Result<_, Error>>()?;
-        let courses = match self.offers.is_empty() {
-            true => None,
-            false => Some(offered(&self.offers, self.currency.as_ref(), &vocabulary, screen)?),
+        let read = |file: &PathBuf| StaffFile::read(&announced::input(file)?, None, &vocabulary);
+        let files =
+            std::iter::once(&self.first).chain(&self.second).map(read).collect::<Result<Vec<_>, Error>>()?;
+        let settled = client(home).workforce().settled_names().await?;
+        let maps =
+            files.iter().map(|file| file.mapped(&settled, &vocabulary)).collect::<Result<Vec<_>, Error>>()?;
+        let wanted = |(name, people): (String, u32)| match is_file_name(&name) {
+            true => Ok((Wanted::Described(announced::input(name.as_ref())?), people)),
+            false => Ok((Wanted::Named(name), people)),
         };
-        let options = Comparison { level: self.level, planned, courses };
-        let report = client.workforce().compare([first.body(), second.body()], options, &vocabulary)?;
-        for (file, text) in [(&self.plot, report.svg()), (&self.csv, report.csv())] {
+        let question = Question {
+            level: Some(self.level),
+            wanted: self.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
+            catalogues: self
+                .offers
+                .iter()
+                .map(|file| announced::input(file))
+                .collect::<Result<_, Error>>()?,
+            currency: self.currency,
+        };
+        let report = question.answer(&maps, &settled, &vocabulary, |note| screen.say(note))?;
+        for (file, text) in
+            [(&self.plot, report.svg()), (&self.csv, report.csv()), (&self.plan, report.plan_csv())]
+        {
             if let Some(file) = file {
                 write_whole(file, text.as_bytes())?;
                 screen.say(&format!("written to {}", file.display()));
             }
         }
-        screen.show(&report, || print(&report));
+        screen.show(&report, || {
+            print_staff(&report);
+            print_needs(&report);
+            print_plan(&report);
+        });
         Ok(ExitCode::SUCCESS)
     }
 }
 
-fn print(report: &WhatIfReport) {
-    let names = [&report.first, &report.second].map(|staff| staff.organisation.as_str());
-    data!(
-        "{STRONG}{} and {}{STRONG:#} have {} % in common, at level {} or above",
-        names[0],
-        names[1],
-        report.overlap_percent,
-        report.level
-    );
-    let mut rows = table(["skill", "the first, at least", "the second", "together"]);
-    for row in report.skills.iter().take(ROWS) {
-        let numbers = [row.first, row.second, row.first + row.second].map(|number| match number {
-            0 => "-".to_owned(),
-            number => number.to_string(),
-        });
-        rows.add_row([shown(&row.label)].into_iter().chain(numbers));
+fn print_staff(report: &Analysis) {
+    for (side, place) in report.sides().into_iter().zip(["first", "second"]) {
+        let place = if report.second.is_some() { format!("{place}: ") } else { String::new() };
+        let least = if side.source == Source::Consent { "at least " } else { "" };
+        data!(
+            "{place}{STRONG}{}{STRONG:#}, {least}{} staff ({})",
+            side.organisation,
+            side.people,
+            side.source.words()
+        );
+    }
+    match (report.overlap_percent, &report.second) {
+        (Some(percent), _) if report.is_overlap_of_jobs => {
+            data!("they have {percent} % of their jobs in common, by share of staff")
+        }
+        (Some(percent), _) => {
+            data!("they have {percent} % in common, by share of staff, at level {} or above", report.level)
+        }
+        (None, Some(_)) => data!("the two have neither skills nor jobs that can be compared"),
+        (None, None) => {}
+    }
+    print_counts("job", &report.jobs, report);
+    print_counts(&format!("skill at level {} or above", report.level), &report.skills, report);
+    if report.sides().iter().any(|side| side.source == Source::Consent) {
+        data!(
+            "{WEAK}the counts of a consented survey are rounded down: `<5` is up to four people, or none{WEAK:#}"
+        );
+    }
+}
+
+fn print_counts(heading: &str, all: &[SkillRow], report: &Analysis) {
+    if all.is_empty() {
+        return;
+    }
+    let cell = |count: u32, side: &Side| match (count, side.k) {
+        (_, 1) => count.to_string(),
+        (0, k) => format!("<{k}"),
+        _ => format!("{count}+"),
+    };
+    let mut rows = match report.second {
+        Some(_) => table([heading, "first", "second", "together, at least"]),
+        None => table([heading, "people"]),
+    };
+    for row in all.iter().take(ROWS) {
+        let second = report
+            .second
+            .iter()
+            .flat_map(|side| [cell(row.second, side), row.first.saturating_add(row.second).to_string()]);
+        rows.add_row([shown(&row.label), cell(row.first, &report.first)].into_iter().chain(second));
     }
     data!("{rows}");
-    let more = report.skills.len().saturating_sub(ROWS);
-    if more > 0 {
-        data!("{WEAK}{more} more skills: --json, or --csv FILE{WEAK:#}");
+    if all.len() > ROWS {
+        data!("{WEAK}{} more: --json, or --csv FILE{WEAK:#}", all.len() - ROWS);
     }
-    if !report.lacking.is_empty() {
-        let mut rows = table(["for", "lacking", "wanted", "there, at least", "lacking, at most"]);
-        for row in &report.lacking {
-            let numbers = [row.wanted, row.had, row.lacking].map(|number| number.to_string());
-            rows.add_row([shown(&row.role), row.need.clone()].into_iter().chain(numbers));
+}
+
+fn print_needs(report: &Analysis) {
+    if report.roles.is_empty() {
+        data!("name planned jobs or skills to see what is lacking: --want 'accountant=20'");
+        return;
+    }
+    if !report.is_planned {
+        data!(
+            "each job is measured against the skills that at least half of its holders have in one organisation"
+        );
+    }
+    let mut rows = table(["for", "wanted", "in that job", "largest shortfall"]);
+    for row in report.roles.iter().take(SHORTFALLS) {
+        let in_job = row.in_job.map_or_else(|| "-".to_owned(), |people| people.to_string());
+        rows.add_row([shown(&row.role), row.wanted.to_string(), in_job, row.short_by.to_string()]);
+    }
+    data!("{rows}");
+    if report.roles.iter().any(|row| row.presumed > 0) {
+        data!(
+            "{WEAK}people in a job are presumed to have its essential skills, unless a lower level is recorded{WEAK:#}"
+        );
+    }
+    if report.lacking.is_empty() {
+        return;
+    }
+    let mut rows = table(["for", "lacking", "wanted", "have it", "short by", "course"]);
+    for row in report.lacking.iter().take(SHORTFALLS) {
+        let is_exact = row.had == row.had_at_most;
+        let mut had =
+            if is_exact { row.had.to_string() } else { format!("{} to {}", row.had, row.had_at_most) };
+        for (count, what) in [(row.by_title, "by job title"), (row.below_level, "more at a lower level")] {
+            if count > 0 {
+                had += &format!("; {count} {what}");
+            }
         }
-        data!("{rows}");
+        let short = if is_exact { row.lacking.to_string() } else { format!("up to {}", row.lacking) };
+        let course = row.course.as_deref().map_or_else(|| "-".to_owned(), shown);
+        rows.add_row([shown(&row.role), row.need.clone(), row.wanted.to_string(), had, short, course]);
     }
+    data!("{rows}");
+    if report.lacking.len() > SHORTFALLS || report.roles.len() > SHORTFALLS {
+        data!("{WEAK}only the first {SHORTFALLS} rows are shown: --json, or --plan FILE{WEAK:#}");
+    }
+}
+
+fn print_plan(report: &Analysis) {
     if !report.courses.is_empty() {
-        let mut rows = table(["course", "at", "places", "cost", "days"]);
+        let mut rows = table(["course", "at", "for", "places", "price", "cost", "days"]);
         for row in &report.courses {
             rows.add_row([
                 shown(&row.title),
                 row.provider.as_deref().map(shown).unwrap_or_default(),
+                shown(&row.roles.join(", ")),
                 row.places.to_string(),
+                row.price.to_string(),
                 row.cost.to_string(),
                 row.days.to_string(),
             ]);
         }
         data!("{rows}");
     }
-    if let Some(cost) = &report.cost {
-        data!("{GOOD}{cost}{GOOD:#} teach the missing skills for which a course exists");
+    match &report.cost {
+        Some(cost) => data!("the training plan costs {GOOD}{cost}{GOOD:#}"),
+        None if !report.lacking.is_empty() => {
+            data!("for a costed training plan, add a course catalogue: --offers FILE")
+        }
+        None => {}
     }
     if !report.unoffered.is_empty() {
         data!("{BAD}no course teaches{BAD:#} {}", report.unoffered.join(", "));

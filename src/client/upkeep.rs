@@ -12,6 +12,7 @@ impl Client {
             self.jobs().deliver_applications(),
             self.wallet().retry_collections(),
             self.hub().tend_memberships(),
+            self.workforce().keep_consents_current(),
             async { self.hub().keep_notifying().await },
             self.hiring().keep_searching()
         );

@@ -1,6 +1,18 @@
 //! Workforce surveys and maps.
 
+pub(crate) mod analysis;
+pub(crate) mod census;
+mod chart;
+pub(crate) mod departments;
+mod export;
+mod headings;
 pub(crate) mod maps;
+pub(crate) mod naming;
+mod shortfall;
+pub(crate) mod sources;
+mod training;
+
+use std::time::Duration;
 
 use knackmesh_protocol::{
     key::Did, role::Role, signed::Signed, skill::Level, vocabulary::Vocabulary, workforce::Map,
@@ -13,7 +25,13 @@ use super::{
     jobs::{Comparable, Input, roles::usual_level},
 };
 pub use crate::api::workforce::{JoinedReport, SurveyCode, SurveyReport};
-use crate::api::{Code, Error, Reply, Request, SurveyOrder, SurveyReply};
+use crate::api::{
+    Code, Error, Reply, Request, SurveyOrder, SurveyReply,
+    workforce::{FollowSurvey, RefreshSurveys},
+};
+
+/// How often a running node looks for skills that its surveyors lack.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Workforce surveys and maps.
 ///
@@ -73,6 +91,30 @@ impl Workforce<'_> {
         self.membership(SurveyOrder::Join { survey, lease_ms, leave_out, dry: false }).await
     }
 
+    /// As [`Workforce::join`]. While the consent lasts, [`Client::upkeep`] also sends the surveyor what the owner learns.
+    ///
+    /// # Errors
+    /// As for [`Workforce::join`].
+    pub async fn join_and_follow(
+        &self,
+        survey: SurveyCode,
+        lease_ms: u64,
+        leave_out: Vec<String>,
+    ) -> Result<JoinedReport, Error> {
+        let report = self.join(survey.clone(), lease_ms, leave_out.clone()).await?;
+        self.client.call(&FollowSurvey { survey, leave_out }).await?;
+        Ok(report)
+    }
+
+    pub(in crate::client) async fn keep_consents_current(self) {
+        loop {
+            if let Err(error) = self.client.call(&RefreshSurveys {}).await {
+                tracing::warn!(%error, "new skills were not sent to a surveyor");
+            }
+            tokio::time::sleep(REFRESH_INTERVAL).await;
+        }
+    }
+
     /// What [`Workforce::join`] would send to the surveyor.
     ///
     /// # Errors
@@ -97,7 +139,7 @@ impl Workforce<'_> {
     /// Counts, and signs a new map.
     ///
     /// # Errors
-    /// When too few people consent, or too few have joined or left since the last map.
+    /// When too few people consent, or too few have joined, left or changed their skills since the last map.
     pub async fn build(&self, organisation: Option<Did>) -> Result<Signed<Map>, Error> {
         self.signed(SurveyOrder::Build { organisation }).await
     }

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     text::shown,
     titles,
-    vocabulary::{Meaning, Relation, Skill, Vocabulary, licence},
+    vocabulary::{Framework, Meaning, Relation, Skill, Vocabulary, licence},
 };
 
 use crate::api::{Exit, Refusal};
@@ -109,7 +109,7 @@ pub(crate) fn claim(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refu
 }
 
 /// What a CV means by `name`, where that may differ from the taxonomy: `chef` is no software, `Sage` no French midwife.
-fn everyday(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
+pub(crate) fn everyday(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
     let occupation = vocabulary.occupations().iter().find(|one| one.label.eq_ignore_ascii_case(name));
     match (vocabulary.meaning(name), occupation) {
         (Some(Meaning::Skill(skill)), _) if skill.label == name || licence::is_exact(&skill.id) => None,
@@ -128,6 +128,25 @@ fn everyday(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
         }
         _ => phrased(name, vocabulary).map(|skill| skill.id.clone()),
     }
+}
+
+/// Whether `name` is one of ESCO's one-word alternative labels that people do not use in that sense: `reporting` is listed under
+/// *journalism*, `wiring` under *battery components*, `security` under *securities*.
+pub(crate) fn is_loose(name: &str, skill: &Skill, vocabulary: &Vocabulary) -> bool {
+    /// Letters that make a stem. A shorter name is an abbreviation.
+    const STEM: usize = 4;
+    let word = name.trim().to_lowercase();
+    let is_word = word.len() > STEM && word.bytes().all(|b| b.is_ascii_lowercase());
+    if !is_word || skill.framework != Framework::Esco || !skill.label.starts_with(char::is_lowercase) {
+        return false;
+    }
+    let is_mass_noun = word.strip_suffix('y').is_some_and(|stem| skill.label == format!("{stem}ies"));
+    let has_stem = skill.label.to_lowercase().split([' ', '-']).any(|part| part.starts_with(&word[..STEM]));
+    let is_phrase = phrased(name, vocabulary).is_some_and(|phrase| {
+        phrase.id == skill.id
+            || vocabulary.counts_for(&skill.id, &phrase.id).is_some_and(Relation::is_substitute)
+    });
+    !is_phrase && (is_mass_noun || !has_stem)
 }
 
 /// The id and level for a `name`, read as `id`, that came without a level. `None` for a skill, which needs one.

@@ -200,8 +200,16 @@ impl Teams {
         if before.as_ref().is_some_and(|before| before.body().issued() >= body.issued()) {
             return Ok(false);
         }
-        if before.is_none() && self.surveys(body.organisation())?.len() >= SURVEY_PEOPLE_MAX {
-            return Ok(false);
+        match before.as_ref().map(Signed::body) {
+            None if self.surveyed(organisation)? >= SURVEY_PEOPLE_MAX as u64 => return Ok(false),
+            Some(before) if !before.is_leave() && !body.is_leave() && before.claims() != body.claims() => {
+                let mut changed = self.changed(body.organisation())?;
+                if let Err(at) = changed.binary_search(&employee) {
+                    changed.insert(at, employee);
+                    self.set_changed(body.organisation(), &changed)?;
+                }
+            }
+            _ => {}
         }
         let sql =
             "insert or replace into surveyed (organisation, employee, until, value) values (?1, ?2, ?3, ?4)";
@@ -209,6 +217,20 @@ impl Teams {
             params![organisation, &employee.as_bytes()[..], integer(until.unix_ms()), wire::encode(survey)];
         self.0.write(|c| c.prepare_cached(sql)?.execute(row).map(drop))?;
         Ok(true)
+    }
+
+    fn surveyed(&self, organisation: &str) -> Result<u64, StoreError> {
+        let sql = "select count(*) from surveyed where organisation = ?1";
+        Ok(natural(self.0.read(|c| c.prepare_cached(sql)?.query_row([organisation], |row| row.get(0)))?))
+    }
+
+    /// The employees whose claims have changed since the last map, sorted.
+    pub(crate) fn changed(&self, organisation: &Did) -> Result<Vec<PublicKey>, StoreError> {
+        Ok(self.0.setting(&format!("survey_changed {organisation}"))?.unwrap_or_default())
+    }
+
+    pub(crate) fn set_changed(&self, organisation: &Did, employees: &[PublicKey]) -> Result<(), StoreError> {
+        self.0.set(&format!("survey_changed {organisation}"), &employees)
     }
 
     /// The latest words of an organisation's employees.

@@ -6,6 +6,7 @@ mod demand;
 mod growth;
 mod permissions;
 mod script;
+mod workforce;
 
 use std::collections::BTreeSet;
 

@@ -52,4 +52,8 @@ limits! {
     MAP_ROWS_MAX: usize = 2048;
     /// A map, without its signature.
     MAP_BYTES_MAX: usize = 786_432;
+    /// Distinct skill names, job titles and proficiency words in one staff export.
+    STAFF_NAMES_MAX: usize = 20_000;
+    /// Such names that a home remembers, with their meanings.
+    STAFF_SETTLED_BYTES_MAX: usize = 786_432;
 }

@@ -45,6 +45,8 @@ pub(crate) struct PathRequest {
     pub catalogues: Vec<Input>,
     /// Count the posted courses of any issuer.
     pub any_issuer: bool,
+    /// Count the skills that were guessed from the descriptions in `catalogues`.
+    pub confirm: bool,
     pub by: By,
     pub currency: Option<Currency>,
     pub assumed: Assumed,
@@ -62,14 +64,18 @@ impl Jobs<'_> {
         mut on_note: impl FnMut(&str),
     ) -> Result<PathReport, Error> {
         let currency = request.currency.as_ref();
-        let mut catalogue = Catalogue::read(&request.catalogues, currency, vocabulary, &mut on_note)?;
+        let add = if request.confirm { Catalogue::add_with_guesses } else { Catalogue::add };
+        let mut catalogue = Catalogue::default();
+        for input in &request.catalogues {
+            add(&mut catalogue, input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
+        }
         if request.catalogues.is_empty() {
             let board = self.board_of_courses().await?;
             let (posted, unlisted) = board.offered(role, request.any_issuer, request.issuer_name);
             catalogue.offers = posted;
             if unlisted > 0 {
                 let courses = if unlisted == 1 { "course" } else { "courses" };
-                let why = "from issuers that are not on your trust list; --any-issuer counts them";
+                let why = "from issuers that are not on your trust list for their skills; --any-issuer counts them";
                 catalogue.left_out.push(format!("{unlisted} {courses} {why}"));
             }
         }
@@ -80,20 +86,6 @@ impl Jobs<'_> {
 }
 
 impl Catalogue {
-    /// The courses of several files.
-    pub(crate) fn read(
-        inputs: &[Input],
-        currency: Option<&Currency>,
-        vocabulary: &Vocabulary,
-        mut on_note: impl FnMut(&str),
-    ) -> Result<Catalogue, Error> {
-        let mut catalogue = Catalogue::default();
-        for input in inputs {
-            catalogue.add(input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
-        }
-        Ok(catalogue)
-    }
-
     /// The courses in one currency, of which there must be one. `on_note` is told of each course that is left out.
     pub(crate) fn in_currency(
         self,
@@ -109,7 +101,7 @@ impl Catalogue {
             on_note(&format!("left out: {line}"));
         }
         if courses.offers.is_empty() {
-            let hint = "name a file with offers: --offers FILE; `knack course new --from FILE` shows what is read from it";
+            let hint = "name a file with offers: --offers FILE; --confirm counts guessed skills; `knack course new --from FILE` shows what is read from it";
             return Err(Error::new(Exit::Usage, "no usable course", hint));
         }
         Ok(courses)
@@ -126,11 +118,34 @@ impl Catalogue {
         currency: Option<&Currency>,
         vocabulary: &Vocabulary,
     ) -> Result<Vec<String>, Error> {
-        let drafts = OfferDrafts::read_complete(input, currency, vocabulary)?;
+        Ok(self.take(input, OfferDrafts::read_complete(input, currency, vocabulary)?, vocabulary))
+    }
+
+    /// As [`Catalogue::add`], for a buyer's estimate: skills that were guessed from descriptions count, with a note.
+    pub(crate) fn add_with_guesses(
+        &mut self,
+        input: &Input,
+        currency: Option<&Currency>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Vec<String>, Error> {
+        let mut drafts = OfferDrafts::read_complete(input, currency, vocabulary)?;
+        let guessed =
+            drafts.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
+        if guessed > 0 {
+            let advice = "check with the provider before you book";
+            drafts.notes.push(format!(
+                "the skills of courses ({guessed}) were read from their descriptions; {advice}"
+            ));
+        }
+        drafts.confirm();
+        Ok(self.take(input, drafts, vocabulary))
+    }
+
+    fn take(&mut self, input: &Input, drafts: OfferDrafts, vocabulary: &Vocabulary) -> Vec<String> {
         let (offers, refused) = drafts.file().offers(vocabulary);
         self.left_out.extend(drafts.left_out.into_iter().chain(refused));
         self.offers.extend(offers);
-        Ok(drafts.notes.iter().map(|note| format!("{}: {note}", input.name.display())).collect())
+        drafts.notes.iter().map(|note| format!("{}: {note}", input.name.display())).collect()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Maps of organisations as files and tables, and two of them side by side.
 
 use knackmesh_protocol::{
-    growth::{By, Need, has_levels, path, requirements},
+    growth::Need,
     key::Did,
     limits::MAP_BYTES_MAX,
     role::Cost,
@@ -9,23 +9,33 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
-    vocabulary::{Kind, Vocabulary, licence},
+    vocabulary::Vocabulary,
     wire,
-    workforce::{Common, Map, Row, overlap, shortages},
+    workforce::{Map, Row},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::{
+    analysis::Analysis,
+    census::{Census, is_group},
+    chart,
+    shortfall::{Shortfall, Want},
+    training::Booking,
+};
 use crate::{
-    api::{Exit, Refusal, rfc3339},
-    client::jobs::offers::{Offered, courses_of},
+    api::{Exit, Refusal, rfc3339, schemas},
+    client::jobs::offers::Offered,
 };
 
 /// What a map says, with names.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct MapReport {
     /// Whose staff was counted.
+    #[schemars(with = "String")]
     pub organisation: Did,
     /// By whom.
+    #[schemars(with = "String")]
     pub surveyor: Did,
     /// Every number is a multiple of this.
     pub k: u32,
@@ -33,21 +43,24 @@ pub struct MapReport {
     pub people: u32,
     /// When.
     #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
     pub issued: Timestamp,
     /// What they can do, what most can first.
     pub rows: Vec<MapRow>,
 }
 
 /// How many can do something, at least.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct MapRow {
     /// The skill.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
     /// Whether it stands for many.
     pub group: bool,
     /// At this level, or above.
+    #[schemars(with = "schemas::Level")]
     pub level: Level,
     /// How many.
     pub people: u32,
@@ -72,10 +85,6 @@ pub fn map_in(bytes: &[u8], name: &str) -> Result<Signed<Map>, Refusal> {
         let message = format!("{} is not a signed map, or was changed", shown(name));
         Refusal::new(Exit::NotVerified, message, "ask the surveyor for what `knack workforce export` wrote")
     })
-}
-
-fn is_group(skill: &SkillId, vocabulary: &Vocabulary) -> bool {
-    vocabulary.get(skill).is_some_and(|known| known.kind == Kind::Group)
 }
 
 impl MapReport {
@@ -125,7 +134,7 @@ pub struct WhatIfReport {
     pub second: Staff,
     /// From which level on skills are compared.
     pub level: Level,
-    /// How much they have in common, in hundredths of what either has.
+    /// How much they have in common, in percent, by the share of each staff that has each skill.
     pub overlap_percent: u64,
     /// Each skill that one of them has.
     pub skills: Vec<SkillRow>,
@@ -154,9 +163,11 @@ pub struct Staff {
 }
 
 /// A skill in both.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[schemars(rename = "ComparedSkill")]
 pub struct SkillRow {
     /// The skill.
+    #[schemars(with = "String")]
     pub skill: SkillId,
     /// What it is called.
     pub label: String,
@@ -209,187 +220,71 @@ impl WhatIfReport {
         nothing: Cost,
         vocabulary: &Vocabulary,
     ) -> Self {
-        let weight = |skill: &SkillId| vocabulary.idf(skill);
-        let common = overlap(maps, level, weight, |skill| !is_group(skill, vocabulary));
-        let staff = |map: &Map| Staff {
+        let want = |(title, must, people): &Planned| Want {
+            title: title.clone(),
+            typed: String::new(),
+            must: must.clone(),
+            people: *people,
+        };
+        let wants: Vec<Want> = planned.iter().map(want).collect();
+        let [first, second] = maps.map(Census::of_map);
+        let analysis = Analysis::new(&first, Some(&second), level, &wants, offers, nothing, vocabulary);
+        let [first, second] = maps.map(|map| Staff {
             organisation: map.organisation().clone(),
             people: map.people(),
             k: map.k(),
             issued: map.issued(),
-        };
-        let row = |row: Common| SkillRow {
-            label: vocabulary.label(&row.skill).to_owned(),
-            skill: row.skill,
-            first: row.first,
-            second: row.second,
-        };
-        let mut skills: Vec<SkillRow> = common.rows.into_iter().map(row).collect();
-        skills.sort_by(|a, b| {
-            (b.first + b.second).cmp(&(a.first + a.second)).then_with(|| a.label.cmp(&b.label))
         });
-        let (mut lacking, mut needs) = (Vec::new(), Vec::<(Need, u32)>::new());
-        for (role, must, people) in planned {
-            let wanted: Vec<(Need, u32)> =
-                requirements(must).into_iter().map(|need| (need, *people)).collect();
-            for mut short in shortages(&maps, &wanted) {
-                let mut need = in_words(&short.need, vocabulary);
-                let substitute = commonest_substitute(maps, &short.need, vocabulary);
-                if let Some((had, skill, reason)) = substitute.filter(|(had, ..)| *had > short.had) {
-                    need = format!("{need} (through {}: {reason})", vocabulary.label(&skill));
-                    (short.had, short.lacking) = (had, people.saturating_sub(had));
-                }
-                lacking.push(LackingRow {
-                    role: role.clone(),
-                    need,
-                    wanted: *people,
-                    had: short.had,
-                    lacking: short.lacking,
-                });
-                match needs.iter_mut().find(|(need, _)| *need == short.need) {
-                    Some((_, count)) => *count = short.lacking.max(*count),
-                    None if short.lacking == 0 => {}
-                    None => needs.push((short.need, short.lacking)),
-                }
-            }
-        }
-        let mut report = WhatIfReport {
-            first: staff(maps[0]),
-            second: staff(maps[1]),
-            level,
-            overlap_percent: common.share / 10,
-            skills,
+        let lacking = |Shortfall { role, need, wanted, had, lacking, .. }| LackingRow {
+            role,
+            need,
+            wanted,
+            had,
             lacking,
-            courses: Vec::new(),
-            cost: None,
-            unoffered: Vec::new(),
         };
-        if !offers.is_empty() {
-            report.invest(&needs, offers, nothing, vocabulary);
-        }
-        report
-    }
-
-    /// The cheapest courses after which nothing is lacking, each for as many people as lack what it leads to.
-    fn invest(&mut self, needs: &[(Need, u32)], offers: &[Offered], nothing: Cost, vocabulary: &Vocabulary) {
-        let courses = courses_of(offers, vocabulary);
-        let open: Vec<Need> = needs.iter().map(|(need, _)| need.clone()).collect();
-        let found = path(&open, &[], &courses, By::Cost);
-        // A course is for those who lack what it gives, or what a later one gives that asks for it.
-        let mut places = vec![0; courses.len()];
-        for (step, at) in found.order.iter().enumerate().rev() {
-            let gives = |need: &Need| {
-                courses[*at]
-                    .gains
-                    .iter()
-                    .any(|gain| need.any_of().contains(&gain.skill) && gain.level >= need.level())
-            };
-            let own = needs.iter().filter(|(need, _)| gives(need)).map(|(_, count)| *count);
-            let later =
-                found.order[step + 1..].iter().filter(|later| courses[**later].needs.iter().any(gives));
-            places[*at] = own.chain(later.map(|later| places[*later])).max().unwrap_or_default();
-        }
-        let row = |at: &usize| {
-            let Offered { provider, offer } = &offers[*at];
-            let amount = offer.cost().amount.saturating_mul(u64::from(places[*at]));
-            CourseRow {
-                title: offer.title().to_owned(),
-                provider: provider.clone(),
-                places: places[*at],
-                cost: Cost { amount, ..offer.cost().clone() },
-                days: offer.days(),
-            }
+        let course = |Booking { title, provider, places, cost, days, .. }| CourseRow {
+            title,
+            provider,
+            places,
+            cost,
+            days,
         };
-        self.courses = found.order.iter().map(row).collect();
-        self.cost = Some(Cost { amount: self.courses.iter().map(|row| row.cost.amount).sum(), ..nothing });
-        self.unoffered = found.unoffered.iter().map(|need| in_words(need, vocabulary)).collect();
+        WhatIfReport {
+            first,
+            second,
+            level,
+            overlap_percent: analysis.overlap_percent.unwrap_or_default(),
+            skills: analysis.skills,
+            lacking: analysis.lacking.into_iter().map(lacking).collect(),
+            courses: analysis.courses.into_iter().map(course).collect(),
+            cost: analysis.cost,
+            unoffered: analysis.unoffered,
+        }
     }
 
     /// The skills as a table for spreadsheets.
     pub fn csv(&self) -> String {
-        let row = |row: &SkillRow| {
-            vec![row.label.clone(), row.skill.to_string(), row.first.to_string(), row.second.to_string()]
-        };
-        csv(&["skill", "uri", "first_at_least", "second_at_least"], self.skills.iter().map(row))
+        csv(&["skill", "uri", "first_at_least", "second_at_least"], self.skills.iter().map(SkillRow::cells))
     }
 
     /// The skills that most people have, as a drawing: a bar for each organisation.
     pub fn svg(&self) -> String {
-        /// Skills that are drawn.
-        const DRAWN: usize = 24;
-        const LINE: u32 = 26;
-        const LEFT: u32 = 300;
-        const WIDTH: u32 = 420;
-        let rows: Vec<&SkillRow> = self.skills.iter().take(DRAWN).collect();
-        let most = rows.iter().map(|row| row.first.max(row.second)).max().unwrap_or(1).max(1);
-        let height = 70 + LINE * u32::try_from(rows.len()).unwrap_or(0);
-        let mut svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" viewBox=\"0 0 800 {height}\" font-family=\"sans-serif\" \
-             font-size=\"12\">\n<title>People who can do something at level {} or above, at least</title>\n\
-             <rect width=\"800\" height=\"{height}\" fill=\"#ffffff\"/>\n",
-            self.level
-        );
-        let mut text = |x: u32, y: u32, anchor: &str, text: &str| {
-            let text = escaped(text);
-            svg.push_str(&format!("<text x=\"{x}\" y=\"{y}\" text-anchor=\"{anchor}\">{text}</text>\n"));
-        };
-        text(LEFT + 16, 22, "start", self.first.organisation.as_str());
-        text(LEFT + 16, 40, "start", self.second.organisation.as_str());
-        for (at, row) in (0..).zip(&rows) {
-            let y = 60 + LINE * at;
-            let label: String = row.label.chars().take(46).collect();
-            text(LEFT - 8, y + 14, "end", &label);
-            for (count, y) in [(row.first, y + 8), (row.second, y + 20)] {
-                text(LEFT + 4 + count * WIDTH / most, y + 1, "start", &count.to_string());
-            }
-        }
-        let mut bar = |x: u32, y: u32, width: u32, colour: &str| {
-            svg.push_str(&format!(
-                "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"9\" fill=\"{colour}\"/>\n"
-            ));
-        };
-        const COLOURS: [&str; 2] = ["#1f6f8b", "#e0902f"];
-        bar(LEFT, 14, 10, COLOURS[0]);
-        bar(LEFT, 32, 10, COLOURS[1]);
-        for (at, row) in (0..).zip(&rows) {
-            let y = 60 + LINE * at;
-            bar(LEFT, y, row.first * WIDTH / most, COLOURS[0]);
-            bar(LEFT, y + 12, row.second * WIDTH / most, COLOURS[1]);
-        }
-        svg.push_str("</svg>\n");
-        svg
+        chart::bars(
+            &self.skills,
+            &[&self.first, &self.second].map(|staff| staff.organisation.to_string()),
+            self.level,
+        )
     }
 }
 
-/// The substitute for a need that most people have: how many, which, and why it counts. The counts of several skills cannot be
-/// added, since they may be of the same people.
-fn commonest_substitute(
-    maps: [&Map; 2],
-    need: &Need,
-    vocabulary: &Vocabulary,
-) -> Option<(u32, SkillId, &'static str)> {
-    let related = need.any_of().iter().flat_map(|skill| vocabulary.counting_for(skill));
-    let related = related
-        .filter(|(_, relation)| relation.is_substitute())
-        .map(|(skill, relation)| (skill, relation.reason));
-    let including = need.any_of().iter().flat_map(licence::accepted_for).map(|id| (id, "includes it"));
-    let together =
-        |skill: &SkillId| maps.iter().map(|map| map.have(skill, need.level())).fold(0, u32::saturating_add);
-    related.chain(including).map(|(skill, reason)| (together(&skill), skill, reason)).max()
-}
-
-fn in_words(need: &Need, vocabulary: &Vocabulary) -> String {
-    let names: Vec<&str> = need.any_of().iter().map(|skill| vocabulary.label(skill)).collect();
-    let names = names.join(" or ");
-    if has_levels(need.skill()) { format!("{names} {}", need.level()) } else { names }
-}
-
-fn escaped(text: &str) -> String {
-    let text = shown(text);
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+impl SkillRow {
+    pub(super) fn cells(&self) -> Vec<String> {
+        vec![self.label.clone(), self.skill.to_string(), self.first.to_string(), self.second.to_string()]
+    }
 }
 
 /// A table. What a spreadsheet would reckon with stays text.
-fn csv<const N: usize>(columns: &[&str; N], rows: impl Iterator<Item = Vec<String>>) -> String {
+pub(super) fn csv<const N: usize>(columns: &[&str; N], rows: impl Iterator<Item = Vec<String>>) -> String {
     let safe = |cell: String| match cell.starts_with(['=', '+', '-', '@', '\t', '\r']) {
         true => format!("'{cell}"),
         false => cell,
@@ -434,7 +329,7 @@ mod tests {
         let row = &report.lacking[0];
         assert_eq!(
             (row.need.as_str(), row.had, row.lacking),
-            ("SQL 1 (through PostgreSQL: a tool for it)", 10, 10)
+            ("SQL 1 (through PostgreSQL: a tool for it)", 15, 5)
         );
     }
 
@@ -489,6 +384,6 @@ mod tests {
     fn a_cell_that_a_spreadsheet_would_reckon_with_stays_text() {
         let rows = ["=1+1", "a,b", "\"q\""].map(|cell| vec![cell.to_owned()]);
         assert_eq!(csv(&["x"], rows.into_iter()), "x\n'=1+1\n\"a,b\"\n\"\"\"q\"\"\"\n");
-        assert_eq!(escaped("<b>&\""), "&lt;b&gt;&amp;&quot;");
+        assert_eq!(chart::escaped("<b>&\""), "&lt;b&gt;&amp;&quot;");
     }
 }

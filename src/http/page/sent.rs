@@ -101,8 +101,12 @@ impl Sent {
 
     /// Replaces the values of a field by one.
     pub(super) fn set(&mut self, name: &str, value: impl Into<String>) {
-        self.fields.retain(|(found, _)| found != name);
+        self.remove(name);
         self.push(name, value);
+    }
+
+    pub(super) fn remove(&mut self, name: &str) {
+        self.fields.retain(|(found, _)| found != name);
     }
 
     /// Adds a value to a field.

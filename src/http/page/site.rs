@@ -20,7 +20,7 @@ use super::{
     issuer::awarding,
     profile::memory::Memory,
     sample::Sample,
-    tools::simulating,
+    tools::{organisation, simulating},
 };
 use crate::{
     api::{Error, Exit, StatusReport},
@@ -49,6 +49,7 @@ pub(crate) struct Known {
     searches: Searches,
     tables: awarding::Tables,
     runs: simulating::Runs,
+    pub workforce: organisation::Uploads,
     profile: Mutex<Memory>,
     /// How many inquiries have news, and what ends with the page.
     pub news: (watch::Receiver<usize>, watch::Receiver<()>),
@@ -129,6 +130,7 @@ impl Site {
             searches,
             tables,
             runs,
+            workforce: Default::default(),
             profile,
             news,
             restore,

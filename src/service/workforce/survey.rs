@@ -5,14 +5,16 @@ use std::collections::BTreeSet;
 use knackmesh_protocol::{
     id::NodeId,
     key::{Did, PublicKey},
-    limits::{LETTER_DELIVERY_MS, MAP_K_MIN, SURVEY_CLAIMS_MAX},
+    limits::{LETTER_DELIVERY_MS, MAP_K_MAX, MAP_K_MIN, SURVEY_CLAIMS_MAX},
     message::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
+    time::Timestamp,
     vocabulary::licence,
-    workforce::{Claim, Map, NotAMap, Survey, count, pseudonym},
+    workforce::{Claim, Map, NotAMap, Survey, pseudonym},
 };
 
+use super::counters::Counters;
 use crate::{
     api::{Error, Exit, JoinedReport, Reply, SurveyCode, SurveyOrder, SurveyReply, SurveyReport},
     clock::now,
@@ -46,6 +48,9 @@ impl OpenHome {
     }
 
     fn open_survey(&mut self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
+        if k.is_some_and(|k| !(MAP_K_MIN..=MAP_K_MAX).contains(&k)) {
+            return Err(Error::new(Exit::Usage, NotAMap::Group.to_string(), "choose another k"));
+        }
         let mut own = self.store.own_surveys()?;
         let at = own.iter().position(|one| one.organisation == organisation).unwrap_or_else(|| {
             let organisation = organisation.clone();
@@ -68,7 +73,7 @@ impl OpenHome {
         let one = &own[at];
         let k = usize::try_from(one.k).unwrap_or(usize::MAX);
         let missing = match one.map {
-            Some(_) => k.saturating_sub(changes(&one.counted, &people)),
+            Some(_) => k.saturating_sub(self.changes(one, &people)?),
             None => k.saturating_sub(people.len()),
         };
         let surveyor = self.identity.root.public();
@@ -87,6 +92,16 @@ impl OpenHome {
         let mut all = self.store.teams.surveys(organisation)?;
         all.retain(|survey| !survey.body().is_leave() && survey.body().expires() > now());
         Ok(all)
+    }
+
+    /// How many people have joined, left or changed their skills since the last map. Somebody who leaves and comes back is no
+    /// difference, so that nobody can bring about a map alone.
+    fn changes(&self, own: &OwnSurvey, people: &BTreeSet<PublicKey>) -> Result<usize, StoreError> {
+        let before: BTreeSet<PublicKey> = own.counted.iter().copied().collect();
+        let changed = self.store.teams.changed(&own.organisation)?;
+        let stayed =
+            changed.iter().filter(|employee| before.contains(*employee) && people.contains(*employee));
+        Ok(before.symmetric_difference(people).count() + stayed.count())
     }
 
     /// All surveys of this home, and which is meant.
@@ -111,15 +126,22 @@ impl OpenHome {
         let surveys = self.counted(&one.organisation)?;
         let people: BTreeSet<PublicKey> = surveys.iter().map(|survey| survey.body().employee()).collect();
         let k = usize::try_from(one.k).unwrap_or(usize::MAX);
-        if one.map.is_some() && changes(&one.counted, &people) < k {
+        if one.map.is_some() && self.changes(one, &people)? < k {
             let message = format!(
-                "fewer than {k} consents have begun or ended since the last map, which remains current"
+                "fewer than {k} people have joined, left or changed their skills since the last map, which remains current"
             );
             let hint = "two maps that differ by a few people would reveal their skills; `knack workforce show` has the last one";
             return Err(Error::new(Exit::Refused, message, hint));
         }
-        let above = |skill: &SkillId| self.vocabulary.above(skill).into_iter().cloned().collect::<Vec<_>>();
-        let counted = count(surveys.iter().map(|survey| survey.body().claims()), above, one.k);
+        let claims: Vec<&[Claim]> = surveys.iter().map(|survey| survey.body().claims()).collect();
+        let setting = format!("survey_counters {}", one.organisation);
+        let recovered =
+            || one.map.as_ref().map(|map| Counters::recovered(map.body(), &claims, &self.vocabulary));
+        let mut counters: Counters = self.store.setting(&setting)?.or_else(recovered).unwrap_or_default();
+        let mut counted = counters.update(&claims, one.k, &self.vocabulary);
+        if people.len() < k {
+            counted.people = 0;
+        }
         let surveyor = self.identity.root.public();
         let map =
             Map::new(surveyor, one.organisation.clone(), one.k, counted, now()).map_err(|e| match e {
@@ -136,6 +158,8 @@ impl OpenHome {
             })?;
         let map = Signed::sign(map, &self.identity.root);
         let text = hex(&map.encode());
+        self.store.set(&setting, &counters)?;
+        self.store.teams.set_changed(&one.organisation, &[])?;
         (one.map, one.counted) = (Some(map), people.into_iter().collect());
         self.store.set("surveys", &own)?;
         Ok(text)
@@ -148,22 +172,43 @@ impl OpenHome {
         leave_out: &[String],
         dry: bool,
     ) -> Result<JoinedReport, Error> {
+        let claims = self.survey_claims(leave_out).await?;
+        if claims.is_empty() {
+            let hint = "claim skills (`knack profile --claim NAME=LEVEL`), or import credentials";
+            return Err(Error::new(Exit::Usage, "this home has no skills to count", hint));
+        }
+        if !dry {
+            self.unfollow_survey(code.surveyor, &code.organisation)?;
+        }
+        self.consent_to_survey(code, claims, |issued| issued.plus_ms(lease_ms), dry)
+    }
+
+    /// The owner's skills as a survey has them: sorted, each at its highest level.
+    pub(super) async fn survey_claims(&mut self, leave_out: &[String]) -> Result<Vec<Claim>, Error> {
         let left_out =
             leave_out.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
         let Reply::Holdings { holdings, .. } = self.holdings().await? else {
             return Err(Error::new(Exit::Failed, "unexpected response from the home", "report this"));
         };
-        let claims: Vec<Claim> = holdings
+        let mut claims: Vec<Claim> = holdings
             .into_iter()
             .filter(|holding| {
                 !left_out.contains(&holding.skill) && !licence::is_named_credential(&holding.skill)
             })
             .map(|holding| Claim { skill: holding.skill, level: holding.level })
             .collect();
-        if claims.is_empty() {
-            let hint = "claim skills (`knack profile --claim NAME=LEVEL`), or import credentials";
-            return Err(Error::new(Exit::Usage, "this home has no skills to count", hint));
-        }
+        claims.sort_by(|a, b| (&a.skill, b.level).cmp(&(&b.skill, a.level)));
+        claims.dedup_by(|later, first| later.skill == first.skill);
+        Ok(claims)
+    }
+
+    pub(super) fn consent_to_survey(
+        &mut self,
+        code: &SurveyCode,
+        claims: Vec<Claim>,
+        expires: impl FnOnce(Timestamp) -> Timestamp,
+        dry: bool,
+    ) -> Result<JoinedReport, Error> {
         let SurveyCode { organisation, surveyor, node } = code.clone();
         let key = pseudonym(&self.identity.root, surveyor, &organisation);
         let mut joined = self.store.joined_surveys()?;
@@ -173,14 +218,8 @@ impl OpenHome {
         // The latest counts, also of two in one millisecond.
         let before = joined.iter().find(|one| same(one)).map(|one| one.survey.body().issued().plus_ms(1));
         let issued = before.map_or(now(), |before| before.max(now()));
-        let survey = Survey::join(
-            key.public(),
-            surveyor,
-            organisation.clone(),
-            claims,
-            issued,
-            issued.plus_ms(lease_ms),
-        );
+        let survey =
+            Survey::join(key.public(), surveyor, organisation.clone(), claims, issued, expires(issued));
         let survey = survey.map_err(|e| {
             let hint = format!("leave skills out with --leave-out, so that {SURVEY_CLAIMS_MAX} are left, or consent for a shorter time");
             Error::new(Exit::Usage, e.to_string(), hint)
@@ -234,6 +273,7 @@ impl OpenHome {
 
     fn leave(&mut self, one: &mut Joined) -> Result<Signed<Survey>, StoreError> {
         let body = one.survey.body();
+        self.unfollow_survey(body.surveyor(), body.organisation())?;
         let key = pseudonym(&self.identity.root, body.surveyor(), body.organisation());
         one.survey = Signed::sign(body.leave(now()), &key);
         one.is_delivered = false;
@@ -273,13 +313,6 @@ impl OpenHome {
             counted,
         }
     }
-}
-
-/// How many people are in one of the two and not in the other. Somebody who leaves and comes back is no difference, so that nobody can
-/// bring about a map that differs by one person alone.
-fn changes(before: &[PublicKey], now: &BTreeSet<PublicKey>) -> usize {
-    let before: BTreeSet<PublicKey> = before.iter().copied().collect();
-    before.symmetric_difference(now).count()
 }
 
 fn hex(bytes: &[u8]) -> String {

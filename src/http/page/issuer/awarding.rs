@@ -52,7 +52,7 @@ pub(crate) struct Tables {
 }
 
 #[derive(Debug)]
-pub(super) struct Recent<T>(Mutex<BTreeMap<u64, Arc<T>>>);
+pub(crate) struct Recent<T>(Mutex<BTreeMap<u64, Arc<T>>>);
 
 impl<T> Default for Recent<T> {
     fn default() -> Self {
@@ -61,12 +61,12 @@ impl<T> Default for Recent<T> {
 }
 
 impl<T> Recent<T> {
-    pub(super) fn find(&self, number: u64) -> Option<Arc<T>> {
+    pub(crate) fn find(&self, number: u64) -> Option<Arc<T>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&number).cloned()
     }
 
     /// Keeps a table in place of one with that number, and drops the one with the lowest number when there are too many.
-    pub(super) fn put(&self, number: u64, table: T) -> Arc<T> {
+    pub(crate) fn put(&self, number: u64, table: T) -> Arc<T> {
         let (mut tables, table) = (self.0.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(table));
         tables.insert(number, table.clone());
         if tables.len() > PAGE_BATCHES_MAX {

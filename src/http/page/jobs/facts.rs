@@ -53,7 +53,7 @@ pub(crate) fn purpose(text: &str, language: Language) -> String {
     }
 }
 
-pub(super) fn cost_text(cost: &Cost, language: Language) -> String {
+pub(crate) fn cost_text(cost: &Cost, language: Language) -> String {
     match cost.amount {
         0 => language.say("grow-free"),
         amount => format!("{} {}", number(language, amount, &cost.currency), cost.currency.as_str()),

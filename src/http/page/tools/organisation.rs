@@ -1,26 +1,57 @@
-//! An organisation in numbers: a map, or two of them side by side.
+//! Workforce maps: one or two organisations from their maps or staff exports, with what they lack and a training plan.
+
+mod names;
+mod results;
+
+use std::sync::{
+    Arc,
+    atomic::{AtomicU64, Ordering},
+};
 
 use knackmesh_protocol::text::shown;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, html};
 
 use super::{
-    dates,
     form::Form,
-    labels::{Labels, Wanted, picker},
+    labels::{self, Labels, picker},
     parts,
-    site::{Outcome, Screen, Site},
+    site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::client::{
-    jobs::Input,
-    workforce::{Comparison, MapReport, WhatIfReport},
+use crate::{
+    api::{Error, workforce::SettledName},
+    client::{
+        jobs::Input,
+        workforce::{
+            analysis::Analysis,
+            sources::{Mapped, Question, StaffFile, Wanted},
+        },
+    },
+    http::page::issuer::awarding::Recent,
 };
 
 const PLACE: &str = "/organisation";
-/// Rows of a map on the screen.
-const ROWS: usize = 60;
 
-/// Where maps are chosen.
+/// The last uploads, so that names can be settled and jobs added without choosing the files again. They are in memory only.
+#[derive(Debug, Default)]
+pub(crate) struct Uploads {
+    kept: Recent<Upload>,
+    added: AtomicU64,
+}
+
+#[derive(Debug, Default)]
+struct Upload {
+    files: Vec<StaffFile>,
+    catalogues: Vec<Input>,
+}
+
+struct Found {
+    maps: Vec<Mapped>,
+    analysis: Analysis,
+    notes: Vec<String>,
+}
+
+/// Where files are chosen.
 pub(super) fn show(language: Language) -> Outcome {
     let mut form = Form::new(language);
     form.sent.set("people", "10");
@@ -29,15 +60,33 @@ pub(super) fn show(language: Language) -> Outcome {
 
 fn screen(form: &Form, found: &Markup) -> Outcome {
     let language = form.language;
-    let title = language.say("tools-maps");
+    let (title, upload) = (language.say("tools-maps"), form.sent.get("upload"));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("maps-why")) } }
         (form.summary())
         (found)
         section.panel {
             form.flow method="post" action=(PLACE) enctype="multipart/form-data" {
-                (parts::file_field(form, "maps", "maps-files", ".map", true))
-                (picker(form, "role", "maps-role", Wanted::Occupation))
+                @if upload.is_empty() {
+                    (parts::file_field(form, "maps", "maps-files", "", true))
+                } @else {
+                    input type="hidden" name="upload" value=(upload);
+                    div.field {
+                        label for="maps" { (language.say("maps-files")) }
+                        span.hint #maps-hint { (language.say("maps-files-kept")) }
+                        (form.at("maps"))
+                        input #maps name="maps" type="file" multiple aria-describedby="maps-hint";
+                    }
+                }
+                (form.field("catalogue", "maps-catalogue").kind("file").hint("maps-catalogue-hint"))
+                (form.field("scale", "maps-scale").hint("maps-scale-hint"))
+                @for planned in form.sent.all("planned") {
+                    label.choice {
+                        input type="checkbox" name="planned" value=(planned) checked;
+                        span { (planned.rsplit_once('=').map_or_else(String::new, |(name, people)| format!("{name}: {people}"))) }
+                    }
+                }
+                (picker(form, "role", "maps-role", labels::Wanted::Either))
                 (form.field("people", "maps-people").kind("number"))
                 button.main-action { (language.say("maps-show")) }
             }
@@ -47,86 +96,130 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
     Screen::with_form(title, PLACE, form, body)
 }
 
-/// Shows one map, or compares two.
+/// Settles the names that the form answers, then shows the analysis or sends its training plan.
 pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
+    let (mut form, answers) = site
+        .work(move |site| {
+            let labels = Labels::new(site, form.language);
+            let answers = names::answers(&mut form, labels, site.vocabulary());
+            (form, answers)
+        })
+        .await?;
+    let settled = site.client().workforce().settle(answers, Vec::new()).await?;
     site.work(move |site| {
-        let found = compared(site, &mut form).unwrap_or_default();
-        screen(&form, &found)
+        let Some(found) = analysed(site, &mut form, &settled) else {
+            return screen(&form, &Markup::default());
+        };
+        if form.sent.get("download") == "plan" {
+            let table = found.analysis.plan_csv().into_bytes();
+            return Ok(Answer::File("text/csv; charset=utf-8", "training-plan.csv".to_owned(), table));
+        }
+        let labels = Labels::new(site, form.language);
+        let body = html! {
+            (results::summary(form.language, &found.analysis))
+            (parts::notes(&form.language.say("maps-notes"), &found.notes))
+            (names::panel(&form, &found.maps, labels))
+            (results::plan(&form, &found.analysis))
+            (results::skills(form.language, labels, &found.analysis))
+            @for map in &found.maps { (results::map(form.language, labels, &map.view)) }
+        };
+        screen(&form, &body)
     })
     .await?
 }
 
-/// `None` when the form has faults.
-fn compared(site: &Site, form: &mut Form) -> Option<Markup> {
-    let (client, vocabulary, language) = (site.client(), site.vocabulary(), form.language);
-    let labels = Labels::new(site, language);
-    let files = std::mem::take(&mut form.sent.files);
+/// What the other forms of a result repeat, so that they show the same analysis.
+fn carried(form: &Form) -> Markup {
+    html! {
+        @for name in ["upload", "people", "planned"] {
+            @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); }
+        }
+    }
+}
+
+/// `None` when there is nothing to show. A planned job that cannot be read is marked, and the rest is shown.
+fn analysed(site: &Site, form: &mut Form, settled: &[SettledName]) -> Option<Found> {
+    let (upload, vocabulary) = (uploaded(site, form)?, site.vocabulary());
     let maps =
-        files.iter().map(|file| client.workforce().read_map(&Input::new(shown(&file.name), &*file.bytes)?));
-    let maps = maps.collect::<Result<Vec<_>, _>>().map_err(|error| form.error("maps", &error)).ok()?;
-    let (first, second) = match maps.as_slice() {
-        [one] => return Some(mapped(language, labels, &MapReport::new(one.body(), vocabulary))),
-        [first, second] => (first.body(), second.body()),
-        _ => {
-            form.fault("maps", language.say("maps-one-or-two"));
-            return None;
-        }
+        upload.files.iter().map(|file| file.mapped(settled, vocabulary)).collect::<Result<Vec<_>, Error>>();
+    let maps = maps.map_err(|error| form.error("maps", &error)).ok()?;
+    let planned = form.sent.all("planned").filter_map(|text| {
+        let (name, people) = text.rsplit_once('=')?;
+        Some((name.to_owned(), people.parse().ok()?))
+    });
+    let mut planned: Vec<(String, u32)> = planned.collect();
+    let answer = |planned: &[(String, u32)], catalogues: &[Input], notes: &mut Vec<String>| {
+        let wanted = planned.iter().map(|(name, people)| (Wanted::Named(name.clone()), *people)).collect();
+        let question = Question { wanted, catalogues: catalogues.to_vec(), ..Question::default() };
+        question.answer(&maps, settled, vocabulary, |note| notes.push(note.to_owned()))
     };
-    let mut options = Comparison::default();
-    if !form.sent.get("role").is_empty() {
-        let occupation = labels.read(form, "role", Wanted::Occupation)?;
-        let role = client
-            .jobs()
-            .role_for(&occupation.label, vocabulary)
-            .and_then(|noted| Ok(noted.role.role(vocabulary)?));
-        let role = role.map_err(|error| form.error("role", &error)).ok()?;
-        let Ok(people @ (None | Some(1..))) = form.sent.parsed("people") else {
-            form.fault("people", language.say("maps-people-invalid"));
-            return None;
-        };
-        options.planned.push((role, people.unwrap_or(1)));
-    }
-    let report = client.workforce().compare([first, second], options, vocabulary);
-    Some(both(language, &report.map_err(|error| form.error("", &error)).ok()?))
-}
-
-fn mapped(language: Language, labels: Labels<'_>, report: &MapReport) -> Markup {
-    let all = report.rows.iter().filter(|row| !row.group).count();
-    html! {
-        section.panel {
-            h2 { (report.organisation.as_str()) }
-            p { (language.with("maps-counted", [("people", report.people.into()), ("day", dates::day(language, report.issued).into())])) }
-            table.table {
-                thead { tr { th { (language.say("maps-skill")) } th { (language.say("maps-level")) } th { (language.say("maps-least")) } } }
-                tbody {
-                    @for row in report.rows.iter().filter(|row| !row.group).take(ROWS) {
-                        tr { td { (labels.named(&row.label)) } td data-name=(language.say("maps-level")) { (parts::level(language, row.level)) } td data-name=(language.say("maps-least")) { (row.people) } }
-                    }
+    let typed = form.sent.get("role").to_owned();
+    match form.sent.parsed::<u32>("people") {
+        _ if typed.is_empty() => {}
+        Ok(people @ (None | Some(1..))) => {
+            // The export's own names come first, then those of the reader's language.
+            let translated = Labels::new(site, form.language).resolve(&typed, labels::Wanted::Either);
+            let is_known = |name: &String| answer(&[(name.clone(), 1)], &[], &mut Vec::new()).is_ok();
+            let label = translated.as_ref().ok().map(|picked| picked.label.clone());
+            match std::iter::once(typed).chain(label).find(is_known) {
+                Some(name) => {
+                    planned.retain(|(known, _)| *known != name);
+                    form.sent.set("role", "");
+                    planned.push((name, people.unwrap_or(1)));
                 }
-            }
-            @if all > ROWS { p.soft { (language.with("maps-listed", [("listed", ROWS.into()), ("all", all.into())])) } }
-            p.soft { (language.with("maps-rounded", [("k", report.k.into())])) }
-        }
-    }
-}
-
-fn both(language: Language, report: &WhatIfReport) -> Markup {
-    html! {
-        section.panel {
-            h2 { (language.with("maps-common", [("percent", report.overlap_percent.into())])) }
-            // Every text in the drawing is escaped where it is made.
-            (PreEscaped(report.svg()))
-            @if !report.lacking.is_empty() {
-                h2 { (language.say("maps-lacking")) }
-                table.table {
-                    thead { tr { th { (language.say("maps-skill")) } th { (language.say("maps-wanted")) } th { (language.say("maps-least")) } th { (language.say("maps-most")) } } }
-                    tbody {
-                        @for row in &report.lacking {
-                            tr { td { (row.need) } td data-name=(language.say("maps-wanted")) { (row.wanted) } td data-name=(language.say("maps-least")) { (row.had) } td data-name=(language.say("maps-most")) { (row.lacking) } }
-                        }
-                    }
+                None => {
+                    form.fault("role", translated.err().unwrap_or_else(|| form.language.say("error-usage")))
                 }
             }
         }
+        _ => form.fault("people", form.language.say("maps-people-invalid")),
     }
+    form.sent.remove("planned");
+    planned.iter().for_each(|(name, people)| form.sent.push("planned", format!("{name}={people}")));
+    let mut notes = Vec::new();
+    let analysis = answer(&planned, &upload.catalogues, &mut notes)
+        .map_err(|error| form.error("catalogue", &error))
+        .ok()?;
+    Some(Found { maps, analysis, notes })
+}
+
+/// The files of the form, or else those that it was sent with before.
+fn uploaded(site: &Site, form: &mut Form) -> Option<Arc<Upload>> {
+    let uploads = &site.0.workforce;
+    let before = form.sent.get("upload").parse().ok().and_then(|number| uploads.kept.find(number));
+    let sent = std::mem::take(&mut form.sent.files);
+    if sent.is_empty() && before.is_some() {
+        return before;
+    }
+    let scale = form
+        .sent
+        .parsed("scale")
+        .map_err(|_| form.fault("scale", form.language.say("maps-scale-hint")))
+        .ok()?;
+    let mut upload = Upload::default();
+    for file in &sent {
+        let added = Input::new(shown(&file.name), &*file.bytes).and_then(|input| {
+            match file.field.as_str() {
+                "catalogue" => upload.catalogues.push(input),
+                _ => upload.files.push(StaffFile::read(&input, scale, site.vocabulary())?),
+            }
+            Ok(())
+        });
+        added.map_err(|error| form.error(&file.field, &error)).ok()?;
+    }
+    if let Some(before) = before {
+        if upload.files.is_empty() {
+            upload.files.clone_from(&before.files);
+        }
+        if upload.catalogues.is_empty() {
+            upload.catalogues.clone_from(&before.catalogues);
+        }
+    }
+    if !(1..=2).contains(&upload.files.len()) {
+        form.fault("maps", form.language.say("maps-one-or-two"));
+        return None;
+    }
+    let number = uploads.added.fetch_add(1, Ordering::Relaxed) + 1;
+    form.sent.set("upload", number.to_string());
+    Some(uploads.kept.put(number, upload))
 }

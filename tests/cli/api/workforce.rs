@@ -1,0 +1,53 @@
+//! Workforce maps over HTTP.
+
+use serde_json::json;
+
+use super::script::{Script, Story, upload};
+use crate::{
+    harness::Knack,
+    workforce::{COURSES, FIRM, enrol, export},
+};
+
+#[test]
+fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
+    let mut hr = Knack::new("hr");
+    hr.json(&["profile", "--claim", "rust=3"]);
+    hr.json(&["map", "survey", FIRM]);
+    enrol(&hr, 0..5, &["Microsoft Excel"]);
+    hr.up(&[]);
+    let mut script = Script::of(&hr);
+
+    let table = upload("dairy.csv", export(&[(4, "Finance", "Accountant", "Tabellen")]));
+    script.post("maps/names", json!({"settle": [{"kind": "skill", "name": "Tabellen", "means": "Excel"}]}));
+    assert_eq!(script.get("maps/names"), hr.json(&["map", "names"]));
+    let built = script.post("maps/build", json!({"export": table}));
+    assert_eq!(built["map"]["departments"][0]["skills"][0]["label"], "Microsoft Excel");
+    let own = json!({"text": built["file"]});
+    assert_eq!(script.post("maps/show", json!({"file": own}))["source"], "employer");
+    let (status, refused) = script.refused("post", "maps/build", &json!({"export": {"text": "a,b\nc,d\n"}}));
+    assert_eq!((status, &refused["error"]["code"]), (400, &json!("invalid_staff_export")));
+
+    assert_eq!(script.refused("post", "workforce/survey", &json!({"organisation": FIRM, "k": 2})).0, 400);
+    let survey = script.post("workforce/survey", json!({"organisation": FIRM}));
+    let signed = script.post("workforce/map", json!({}));
+    assert_eq!(script.get("workforce/map"), signed);
+    let signed = json!({"bytes": signed["bytes"]});
+    assert_eq!(script.post("maps/show", json!({"file": signed})), hr.json(&["map", "show"]));
+    assert_eq!(
+        script.post("workforce/consent", json!({"invitation": survey["invitation"]}))["claims"][0]["label"],
+        "Rust"
+    );
+    assert_eq!(script.post("workforce/leave", json!({}))["counted"], false);
+
+    let want = json!([{"name": "Excel", "people": 12}]);
+    let plan = script.post(
+        "maps/whatif",
+        json!({"maps": [own, signed], "want": want, "catalogues": [upload("courses.csv", COURSES)]}),
+    );
+    assert_eq!(
+        (&plan["first"]["source"], &plan["second"]["source"]),
+        (&json!("employer"), &json!("consent"))
+    );
+    assert_eq!(plan["cost"], json!({"amount": 3 * 9000, "currency": "GBP"}));
+    Story::Workforce.assert_covered(&[&script]);
+}

@@ -1,0 +1,237 @@
+//! Workforce maps from HR exports and from surveys, and what `whatif` makes of them. All firms and people are sample data.
+
+use std::fs;
+
+use knackmesh::{home::Home, node::now, store::Store};
+use knackmesh_protocol::{
+    key::{Did, SecretKey},
+    signed::Signed,
+    vocabulary::{Meaning, Vocabulary},
+    workforce::{Claim, Survey},
+};
+use serde_json::{Value, json};
+
+use crate::harness::{Knack, finish, text, until};
+
+pub const FIRM: &str = "did:web:mill.example";
+pub const COURSES: &str = "Course title,Skills,Fee,Duration\nFood safety,apply HACCP,£180,3 days\nExcel,Microsoft Excel,£90,1 day\n";
+
+/// An export with a row for each person, from headcounts, departments, job titles and lists of skills.
+pub fn export(groups: &[(usize, &str, &str, &str)]) -> String {
+    let people = groups.iter().flat_map(|group| std::iter::repeat_n(group, group.0)).enumerate();
+    let rows = people.map(|(at, (_, department, title, skills))| {
+        format!("Person {at},p{at}@mill.example,{department},{title},{skills}\n")
+    });
+    "Name,Work Email,Department,Job Title,Skills\n".to_owned() + &rows.collect::<String>()
+}
+
+fn written(home: &Knack, name: &str, content: &str) -> String {
+    let file = home.file(name);
+    fs::write(&file, content).expect("written");
+    file
+}
+
+/// Puts consents into a surveyor's store, as its node does when they arrive.
+pub fn enrol(surveyor: &Knack, people: std::ops::Range<u8>, skills: &[&str]) {
+    let home = Home::find(Some(surveyor.home().to_owned())).expect("a home");
+    let (store, vocabulary) = (Store::open(&home).expect("a store"), Vocabulary::standard());
+    let claim = |name: &&str| {
+        let skill = match vocabulary.meaning(name) {
+            Some(Meaning::Skill(skill)) => skill.id.clone(),
+            Some(Meaning::Occupation(occupation)) => occupation.id.clone(),
+            other => panic!("{name}: {other:?}"),
+        };
+        Claim { skill, level: 3.try_into().expect("a level") }
+    };
+    let (firm, key): (Did, _) = (FIRM.parse().expect("a DID"), home.keys().expect("keys").root.public());
+    for person in people.map(|seed| SecretKey::from_seed([seed; 32])) {
+        let (claims, end) = (skills.iter().map(claim).collect(), now().plus_ms(3_600_000));
+        let survey = Survey::join(person.public(), key, firm.clone(), claims, now(), end).expect("a consent");
+        assert!(store.teams.survey(&Signed::sign(survey, &person), end).expect("kept"));
+    }
+    store.flush().expect("flushed");
+}
+
+fn rows<'v>(list: &'v Value, fields: &[&str]) -> Vec<Vec<&'v Value>> {
+    list.as_array()
+        .expect("a list")
+        .iter()
+        .map(|row| fields.iter().map(|field| &row[*field]).collect())
+        .collect()
+}
+
+#[test]
+fn two_exports_become_a_costed_plan_in_three_commands() {
+    let hr = Knack::new("hr");
+    let dairy = export(&[
+        (8, "Kitchen", "Cook", "HACCP (Expert); Line 4 filler"),
+        (2, "Kitchen", "Cook", "HACCP (Beginner)"),
+    ]);
+    let bakery = export(&[(6, "Canteen", "Cook", "First aid"), (3, "Finance", "Accountant", "Excel")]);
+    let maps = [("dairy", dairy), ("bakery", bakery)].map(|(name, table)| {
+        let map = hr.file(&format!("{name}.json"));
+        let built = hr.json(&[
+            "map",
+            "build",
+            "--from",
+            &written(&hr, &format!("{name}.csv"), &table),
+            "--out",
+            &map,
+        ]);
+        assert_eq!((&built["source"], &built["organisation"]), (&json!("employer"), &json!(name)));
+        let file = fs::read_to_string(&map).expect("a map") + &built.to_string();
+        assert!(
+            file.contains("employer's own data") && !file.contains("Person") && !file.contains('@'),
+            "{file}"
+        );
+        map
+    });
+    let (plan, plot) = (hr.file("plan.csv"), hr.file("both.svg"));
+    let courses = written(&hr, "courses.csv", COURSES);
+    let report =
+        hr.json(&["whatif", &maps[0], &maps[1], "--offers", &courses, "--plan", &plan, "--plot", &plot]);
+    assert_eq!(
+        json!(rows(&report["lacking"], &["need", "lacking", "below_level", "course"])),
+        json!([
+            ["first aid 3", 10, 0, null],
+            ["apply HACCP 3", 8, 2, "Food safety"],
+            ["Line 4 filler 3", 8, 0, null]
+        ])
+    );
+    assert_eq!(json!(rows(&report["courses"], &["title", "places"])), json!([["Food safety", 8]]));
+    assert_eq!(report["cost"], json!({"amount": 8 * 18_000, "currency": "GBP"}));
+    assert_eq!(report["unoffered"], json!(["first aid 3", "Line 4 filler 3"]));
+    for file in [plan, plot] {
+        assert!(fs::read_to_string(file).expect("written").contains("employer's own data"));
+    }
+    assert_eq!(
+        hr.run(&["map", "export", "--out", &hr.file("signed.map")]).code,
+        Some(2),
+        "it is no survey's map"
+    );
+    let forged = fs::read_to_string(&maps[0]).expect("a map").replacen('{', "{\"source\":\"consent\",", 1);
+    assert_eq!(
+        hr.run(&["--json", "map", "show", &written(&hr, "forged.json", &forged)]).json()["error"]["code"],
+        "invalid_map"
+    );
+}
+
+#[test]
+fn overlap_does_not_depend_on_size() {
+    let hr = Knack::new("hr");
+    let firm = |name: &str, size: usize| {
+        written(
+            &hr,
+            name,
+            &export(&[
+                (3 * size, "Kitchen", "Cook", "HACCP; First aid"),
+                (size, "Finance", "Accountant", "Excel"),
+            ]),
+        )
+    };
+    assert_eq!(hr.json(&["whatif", &firm("small.csv", 2), &firm("large.csv", 40)])["overlap_percent"], 100);
+}
+
+#[test]
+fn names_are_settled_once_for_maps_and_for_badges() {
+    let hr = Knack::new("hr");
+    let table = "Employee ID,Work Email,Skill,Proficiency\n1,a@mill.example,Security,Expert\n2,b@mill.example,Stock control,Advanced\n";
+    let (file, out) = (written(&hr, "staff.csv", table), hr.file("badges"));
+    let template = written(
+        &hr,
+        "badge.toml",
+        "achievement = \"{Skill}\"\nskills = [\"{Skill}\"]\nlevel = \"{Proficiency}\"\n",
+    );
+    let issue = || hr.run(&["issue", "batch", &file, "--template", &template, "--by-email", "--out", &out]);
+    let names = |more: &[&str]| {
+        let built = hr.json(&[&["map", "build", "--from", &file], more].concat());
+        json!(rows(&built["names"], &["name", "state", "label"]))
+    };
+    assert_eq!(
+        names(&[]),
+        json!([["Security", "open", "its own name"], ["Stock control", "read", "manage inventory"]])
+    );
+    assert!(format!("{:?}", issue()).contains("`Security` is ambiguous"));
+    names(&["--skill", "security=cyber security", "--confirm"]);
+    assert_eq!(
+        names(&[]),
+        json!([["Security", "settled", "cyber security"], ["Stock control", "settled", "manage inventory"]])
+    );
+    issue().ok();
+    let issued = hr.json(&["issued"]).to_string();
+    assert!(issued.contains("a@mill.example") && issued.contains("b@mill.example"), "{issued}");
+    assert_eq!(hr.json(&["map", "names", "--forget", "SECURITY"]).as_array().map(Vec::len), Some(1));
+}
+
+#[test]
+fn fifteen_accountants_have_an_accountants_skills_in_either_kind_of_map() {
+    let hr = Knack::new("hr");
+    let titles = written(
+        &hr,
+        "titles.csv",
+        &export(&[(12, "Finance", "Accountant", ""), (3, "Finanzen", "Senior Accountant", "")]),
+    );
+    hr.json(&["map", "survey", FIRM]);
+    enrol(&hr, 0..15, &["accountant", "Microsoft Excel"]);
+    hr.json(&["map", "build"]);
+    let signed = hr.file("mill.map");
+    hr.json(&["map", "export", "--out", &signed]);
+    for (map, source, at_most) in [(&titles, "employer", 15), (&signed, "consent", 19)] {
+        let report = hr.json(&["whatif", map, "--want", "accountant=20"]);
+        assert_eq!((&report["first"]["source"], &report["roles"][0]["in_job"]), (&json!(source), &json!(15)));
+        let lacking = rows(&report["lacking"], &["had", "had_at_most", "lacking"]);
+        assert!(
+            lacking.len() > 10 && lacking.iter().all(|row| json!(row) == json!([15, at_most, 5])),
+            "{report:#}"
+        );
+    }
+    let said = finish(&mut hr.command(&["whatif", &signed, "--want", "SQL=3"])).ok().stdout;
+    assert!(said.contains("0 to 4") && said.contains("consented survey"), "{said}");
+}
+
+#[test]
+fn successive_maps_follow_learning_and_show_no_single_learner() {
+    let council = Knack::new("council");
+    council.json(&["map", "survey", FIRM]);
+    let build = || json!(rows(&council.json(&["map", "build"])["rows"], &["label", "people"]));
+    let count = |map: &Value, skill: &str| {
+        map.as_array().and_then(|rows| rows.iter().find(|row| row[0] == skill)).map(|row| row[1].clone())
+    };
+    enrol(&council, 0..9, &["German", "Rust"]);
+    enrol(&council, 9..20, &["German"]);
+    let first = build();
+    assert_eq!((count(&first, "Rust"), count(&first, "Kubernetes")), (Some(json!(5)), None));
+
+    enrol(&council, 9..10, &["German", "Rust"]);
+    enrol(&council, 10..20, &["German"]);
+    assert_eq!(
+        council.run(&["map", "build"]).code,
+        Some(5),
+        "one has learnt, and ten have only consented again"
+    );
+    enrol(&council, 15..20, &["German", "Kubernetes"]);
+    let second = build();
+    assert_eq!(count(&second, "Kubernetes"), Some(json!(5)));
+    assert_eq!(count(&second, "Rust"), Some(json!(5)), "rounding alone would show the tenth");
+
+    enrol(&council, 10..15, &["German", "Rust"]);
+    assert_eq!(count(&build(), "Rust"), Some(json!(15)));
+}
+
+#[test]
+fn a_consent_follows_what_the_employee_learns() {
+    let [mut council, mut ada] = Knack::cast(["council", "ada"]);
+    council.up(&[]);
+    let code = text(&council.json(&["map", "survey", FIRM])["invitation"]);
+    ada.json(&["profile", "--claim", "rust=3", "--claim", "nomad=3"]);
+    ada.json(&["map", "consent", &code, "--leave-out", "nomad"]);
+    ada.json(&["profile", "--claim", "kubernetes=4"]);
+    ada.up(council.listen());
+    let has = |skill: &[u8]| {
+        let files =
+            ["own.db", "own.db-wal"].map(|name| fs::read(council.home().join(name)).unwrap_or_default());
+        files.concat().windows(skill.len()).any(|bytes| bytes == skill)
+    };
+    until("the surveyor has the new skill", || has(b":kubernetes").then_some(()));
+    assert!(!has(b"urn:knackmesh:skill:nomad"));
+}

@@ -1,0 +1,91 @@
+// Two HR exports and a catalogue become a costed training plan, without a command. The firms are sample data.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { Home } from "./home.mjs";
+import { tool } from "./tools.mjs";
+import { accessible, browser, enter, shot } from "./visit.mjs";
+
+/**
+ * @param {string} name
+ * @param {string[]} lines
+ */
+const file = (name, lines) => ({ name, mimeType: "text/csv", buffer: Buffer.from(`${lines.join("\n")}\n`) });
+
+/**
+ * @param {number} count
+ * @param {(number: number) => string} line
+ */
+const times = (count, line) => Array.from({ length: count }, (_, number) => line(number));
+
+const DAIRY = file("dairy.csv", [
+  "Employee ID,Work Email,Department,Job Title,Skill,Proficiency",
+  ...times(6, (n) => `A${n},a${n}@dairy.example,Finance,Accountant,IFRS,Advanced`),
+  ...times(4, (n) => `S${n},s${n}@dairy.example,<b>IT</b>,Software Developer,Security,Expert`),
+]);
+const BAKERY = file("bakery.csv", [
+  "Personalnummer;Name;Abteilung;Stellenbezeichnung;Excel;Python;Austritt",
+  ...times(3, (n) => `${n};Erika Muster${n};Finanzen;Accountant;sehr gut;;`),
+  ...times(2, (n) => `1${n};Max Muster${n};EDV;Software Developer;;gut;`),
+  "20;Otto Muster;EDV;Software Developer;;gut;31.01.2020",
+]);
+const CATALOGUE = file("catalogue.csv", [
+  "Course title,Description,Fee,Duration,Provider",
+  "IFRS update,International Financial Reporting Standards for preparers of accounts.,£380,2 days,Sample College",
+  'Incident response,"Detect, contain and recover from cyber security incidents.",£1600,5 days,Sample College',
+]);
+
+/** @type {Home} */
+let hr;
+/** @type {import("playwright-core").Browser} */
+let chromium;
+
+before(async () => {
+  hr = await new Home().up();
+  chromium = await browser();
+});
+
+after(async () => {
+  await chromium?.close();
+  await hr?.end();
+});
+
+test("two exports become a merger analysis with a costed training plan", async () => {
+  const page = await enter(chromium, hr);
+  const show = page.getByRole("button", { name: "Show" });
+  await tool(page, "Workforce maps");
+  await page.getByLabel(/^One map file/).setInputFiles(CATALOGUE);
+  await show.click();
+  await page.locator("#maps-fault").getByText("cannot be read as a list of staff").waitFor();
+
+  await page.getByLabel(/^One map file/).setInputFiles([DAIRY, BAKERY]);
+  await page.getByLabel("Course catalogue").setInputFiles(CATALOGUE);
+  await show.click();
+  await page.getByRole("heading", { name: /^Training plan: .*1,140/ }).waitFor();
+  await page.getByText(/^No course covers: .*Security 3/).waitFor();
+  await page.getByText("bakery: leavers were not counted (1)").waitFor();
+  await page.getByText("<b>IT</b> (4)").waitFor();
+  assert.equal(await page.getByText("Employer's own data, without the staff's consent").count(), 4);
+  assert.doesNotMatch(await page.content(), /Muster|dairy\.example/);
+  await accessible(page);
+
+  await page.getByLabel("Security: Or type another").fill("cyber security");
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Save names" }).click();
+  await page.getByRole("heading", { name: "Names to check: 0" }).waitFor();
+  await page.getByRole("heading", { name: /^Training plan: .*4,340/ }).waitFor();
+  assert.equal(hr.run("workforce", "names")[0].name, "Security");
+  await accessible(page);
+  await shot(page, "merger");
+
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download the plan" }).click();
+  assert.match(readFileSync(await (await download).path(), "utf8"), /^Incident response,Sample College,Software Developer,cyber security 3,2,/m);
+
+  await page.getByRole("combobox", { name: "Planned job title" }).fill("IFRS");
+  await page.keyboard.press("Escape");
+  await show.click();
+  await page.getByRole("heading", { name: /^Training plan: .*1,520/ }).waitFor();
+  await page.getByRole("checkbox", { name: "IFRS: 10" }).waitFor();
+  await accessible(page);
+});
