@@ -29,6 +29,7 @@ mod retrieval;
 mod tables;
 mod teams;
 mod titles;
+mod trends;
 
 pub use applications::*;
 pub use backups::*;
@@ -46,6 +47,7 @@ pub use retrieval::*;
 pub use tables::*;
 pub use teams::*;
 pub use titles::*;
+pub use trends::*;
 
 limits! {
     /// A message on the request protocol, request or response.

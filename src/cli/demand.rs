@@ -1,6 +1,8 @@
 //! `knack job demand`.
 
-use std::process::ExitCode;
+mod trends;
+
+use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::terms::Region;
 
@@ -9,18 +11,23 @@ use super::{
     having::Having,
     screen::{STRONG, WEAK, counted, table, yes},
 };
-use crate::{client::jobs::DemandReport, home::Home, taxonomies};
+use crate::{api::jobs::trends::TrendSource, client::jobs::DemandReport, home::Home, taxonomies};
 
 /// Show which skills jobs require, and which one would qualify you for the most jobs
 ///
 /// A skill opens a job if it is the only one that you lack for it. Each organisation counts once, however many jobs
 /// it has; a job that names no organisation counts separately.
+///
+/// With --since, show which skills rise and fall. A running node counts postings by the week, and --import adds past
+/// ones from files.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack job demand --region DE
   knack job demand jobs/*.txt
-  knack job demand 'data analyst' 'business analyst' statistician --as accountant")]
+  knack job demand 'data analyst' 'business analyst' statistician --as accountant
+  knack job demand --import saved-jobs/
+  knack job demand --since 6months --region DE")]
 pub struct Args {
     /// Occupations, job adverts or job files [default: the posted jobs]
     #[arg(value_name = "ROLE")]
@@ -34,12 +41,43 @@ pub struct Args {
     #[arg(long, value_name = "N", default_value_t = 20)]
     top: usize,
 
+    /// Show trends since a date (YYYY-MM-DD) or over a duration (12w, 6months, 1y)
+    #[arg(long, value_name = "WHEN", conflicts_with_all = ["roles", "occupation", "have"])]
+    since: Option<String>,
+
+    /// Whose postings trends are based on: trusted, imported or anyone [default: the larger of the first two]
+    #[arg(long, value_name = "SOURCE", requires = "since")]
+    source: Option<TrendSource>,
+
+    /// Count dated schema.org JobPosting files for trends: JSON-LD, JSON Lines, saved pages, or folders of them
+    #[arg(long, value_name = "PATH", num_args = 1..)]
+    #[arg(conflicts_with_all = ["roles", "occupation", "have", "since", "region"])]
+    import: Vec<PathBuf>,
+
+    /// Delete the counts of all imported postings
+    #[arg(long, conflicts_with_all = ["roles", "occupation", "have", "since", "region", "import"])]
+    forget_imported: bool,
+
     #[command(flatten)]
     having: Having,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if !self.import.is_empty() {
+            return trends::import(&self.import, home, screen).await;
+        }
+        if self.forget_imported {
+            client(home).jobs().forget_imported_postings().await?;
+            let forgotten = serde_json::json!({ "forgotten": true });
+            screen.show(&forgotten, || data!("the counts of all imported postings are deleted"));
+            return Ok(ExitCode::SUCCESS);
+        }
+        if let Some(since) = &self.since {
+            let report = client(home).jobs().trends(since, self.region, self.source, self.top).await?;
+            trends::print(&report, screen);
+            return Ok(ExitCode::SUCCESS);
+        }
         let vocabulary = taxonomies::vocabulary(home);
         let mut roles = Vec::new();
         for named in &self.roles {

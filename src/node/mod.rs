@@ -24,17 +24,19 @@ mod requests;
 mod search;
 mod shelf;
 mod team;
+mod trends;
 mod watching;
 mod witness;
 mod workforce;
 
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::{BTreeMap, BTreeSet, VecDeque},
     time::Duration,
 };
 
 use knackmesh_protocol::{
     id::NodeId,
+    key::PublicKey,
     log::rumour,
     notice,
     peer::{
@@ -95,6 +97,8 @@ pub struct Node {
     /// Roles and offers, one's own and those of others.
     notices: Notices,
     posting_index: PostingIndex,
+    /// The keys of postings that may be missing from the weekly counts.
+    uncounted: BTreeSet<PublicKey>,
     spreading: Spreading,
     network: Option<Network>,
     inputs: VecDeque<Input>,
@@ -219,6 +223,7 @@ impl Node {
             peer,
             notices,
             posting_index: PostingIndex::default(),
+            uncounted: BTreeSet::new(),
             network: None,
             inputs: VecDeque::new(),
             waiting: BTreeMap::new(),
@@ -361,6 +366,7 @@ impl Node {
         self.own.recall_kept().await;
         self.connect_joined_hubs().await;
         self.own.enforce_retention();
+        self.resume_counting();
         let mut sweep = tokio::time::interval(SWEEP_INTERVAL);
         sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         self.tell_news();
@@ -443,7 +449,10 @@ impl Node {
                     }
                     self.inputs.push_back(Input::Wake);
                 }
-                _ = sweep.tick() => self.own.enforce_retention(),
+                _ = sweep.tick() => {
+                    self.own.enforce_retention();
+                    self.count_postings();
+                }
                 _ = stopped.changed() => break Ok(()),
             }
         };
@@ -453,6 +462,7 @@ impl Node {
         }
         let _ = std::fs::remove_file(self.own.home.socket());
         let kept = self.keep_own().map_err(NodeError::from);
+        self.count_postings();
         self.shelf.commit();
         info!("stopped");
         result.and(kept)

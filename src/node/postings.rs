@@ -279,8 +279,14 @@ impl Node {
     pub(super) async fn settle_notices(&mut self) -> Result<(), NodeError> {
         for act in self.notices.take_acts() {
             match act {
-                Act::Keep(item) => self.kept_notice(self.shelf.items.keep_notice(&item)),
-                Act::Forget(view) => self.kept_notice(self.shelf.items.forget_notice(&view)),
+                Act::Keep(item) => {
+                    self.uncounted.insert(item.view());
+                    self.kept_notice(self.shelf.items.keep_notice(&item));
+                }
+                Act::Forget(view) => {
+                    self.uncounted.remove(&view);
+                    self.kept_notice(self.shelf.items.forget_notice(&view));
+                }
                 Act::Gossip(bytes) => {
                     self.send(network::Command::Gossip { topic: TOPIC.to_owned(), bytes }).await?;
                 }

@@ -5,3 +5,4 @@ mod applications;
 pub(crate) mod holdings;
 pub(crate) mod index;
 pub(crate) mod postings;
+mod trends;

@@ -31,6 +31,7 @@ mod shortlist;
 mod sled_items;
 mod teams;
 mod trees;
+mod trends;
 
 use std::{
     io,
@@ -59,6 +60,7 @@ use self::database::{Database, Form};
 pub(crate) use self::erasure::Erasure;
 pub(crate) use self::postings::KeptPosting;
 pub(crate) use self::saved_jobs::Match;
+pub(crate) use self::trends::Origin;
 pub use self::{
     archive::{Restored, unpack},
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
@@ -275,7 +277,8 @@ impl Store {
     /// # Errors
     /// When the disk refuses.
     pub fn is_blank(&self) -> Result<bool, StoreError> {
-        let sql = "select not exists (select 1 from settings) and not exists (select 1 from credentials)
+        let sql = "select not exists (select 1 from settings where name not glob 'trends/network/*')
+            and not exists (select 1 from credentials)
             and not exists (select 1 from saved_jobs) and not exists (select 1 from disclosures) and not exists (select 1 from issued)
             and not exists (select 1 from hub_rows) and not exists (select 1 from pickups)";
         self.database.read(|c| c.query_row(sql, [], |row| row.get(0)))

@@ -30,6 +30,7 @@ mod statuses;
 mod surveys;
 mod tampering;
 mod teams;
+mod trends;
 mod vc_api;
 mod verdicts;
 mod visibility;

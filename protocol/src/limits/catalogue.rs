@@ -19,6 +19,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     super::openid::DECLARED,
     super::hubs::DECLARED,
     super::retrieval::DECLARED,
+    super::trends::DECLARED,
 ];
 
 const fn count(topics: &[&[(&str, u64)]]) -> usize {

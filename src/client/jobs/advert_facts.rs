@@ -179,7 +179,7 @@ pub(super) fn closing_date(text: &str, today: Availability) -> Option<Availabili
     )
 }
 
-fn date(words: &[&str], today: Availability) -> Option<Availability> {
+pub(super) fn date(words: &[&str], today: Availability) -> Option<Availability> {
     let word = |at: usize| words.get(at).map_or("", |word| word.trim_end_matches(['.', '!', ')']));
     let number = |text: &str| text.trim_end_matches(['s', 't', 'n', 'd', 'r', 'h']).parse::<usize>().ok();
     let month = |text: &str| Some(MONTHS.iter().position(|names| has(names, text))? + 1);

@@ -53,7 +53,7 @@ impl Jobs<'_> {
         if is_role_json(&text) {
             return Ok(Advert::of_role(&parsed(&text, &input.name, vocabulary)?.role(vocabulary)?));
         }
-        let mut advert = read(text, vocabulary);
+        let mut advert = read(text, &mut Linker::new(), vocabulary);
         advert.unread.extend(notes);
         let is_empty =
             advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty();
@@ -131,8 +131,8 @@ impl Advert {
     }
 }
 
-fn read(text: String, vocabulary: &Vocabulary) -> Advert {
-    let found = extract(&text, Genre::Advert, &mut Linker::new(), vocabulary);
+pub(super) fn read(text: String, linker: &mut Linker, vocabulary: &Vocabulary) -> Advert {
+    let found = extract(&text, Genre::Advert, linker, vocabulary);
     let (town, lower) = (place::in_text(&text), text.to_lowercase());
     let title = advert_facts::title(&found.title, town);
     let mut advert = Advert {

@@ -152,6 +152,11 @@ fn titled(title: &str, text: &str) -> String {
     format!("{title}\n{}", lines.join("\n"))
 }
 
+/// The JSON-LD scripts of a page.
+pub(super) fn linked_data(source: &str) -> Vec<String> {
+    Page::parse(source).linked_data
+}
+
 /// The text of a piece of markup.
 pub(super) fn fragment(source: &str) -> String {
     Page::parse(source).text

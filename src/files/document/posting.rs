@@ -15,9 +15,9 @@ const SECTIONS: [(&str, &[&str]); 2] = [
 ];
 
 #[derive(PartialEq, Eq)]
-struct Posting {
-    title: String,
-    body: String,
+pub(super) struct Posting {
+    pub title: String,
+    pub body: String,
 }
 
 /// The title and the text of the one posting in these JSON texts, if there is any.
@@ -54,17 +54,26 @@ fn collect(value: &Value, postings: &mut Vec<Posting>) {
 }
 
 fn schema_org(job: &Value) -> Option<Posting> {
-    let mut types = each(&job["@type"]).iter().filter_map(Value::as_str);
-    types.find(|name| name.trim().to_lowercase().rsplit(['/', ':']).next() == Some("jobposting"))?;
-    let mut parts = vec![prose(&job["description"])];
+    is_job_posting(&job["@type"]).then(|| described(&|name| &job[name]))
+}
+
+pub(super) fn is_job_posting(types: &Value) -> bool {
+    let mut types = each(types).iter().filter_map(Value::as_str);
+    types.any(|name| name.trim().to_lowercase().rsplit(['/', ':']).next() == Some("jobposting"))
+}
+
+/// The `JobPosting` whose properties `get` looks up.
+pub(super) fn described<'v>(get: &dyn Fn(&str) -> &'v Value) -> Posting {
+    let mut parts = vec![prose(get("description"))];
     for (heading, properties) in SECTIONS {
-        let texts = properties.iter().map(|property| prose(&job[property]));
+        let texts = properties.iter().map(|property| prose(get(property)));
         let texts: Vec<String> = texts.filter(|text| !parts[0].contains(text.as_str())).collect();
         if !texts.is_empty() {
             parts.push(format!("{heading}\n{}", texts.join("\n")));
         }
     }
-    Some(posting(&first(job, &["title", "name"]), parts))
+    let title = ["title", "name"].into_iter().map(|name| prose(get(name))).find(|text| !text.is_empty());
+    posting(&title.unwrap_or_default(), parts)
 }
 
 fn greenhouse(job: &Value) -> Option<Posting> {
@@ -91,7 +100,7 @@ fn posting(title: &str, mut parts: Vec<String>) -> Posting {
     Posting { title: title.replace('\n', " "), body: parts.join("\n") }
 }
 
-fn each(value: &Value) -> &[Value] {
+pub(super) fn each(value: &Value) -> &[Value] {
     value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }
 
@@ -100,7 +109,7 @@ fn first(object: &Value, members: &[&str]) -> String {
 }
 
 /// The text of a property: a string, a term with a name, or a list of these.
-fn prose(value: &Value) -> String {
+pub(super) fn prose(value: &Value) -> String {
     match value {
         Value::String(text) => without_markup(text).trim().to_owned(),
         Value::Array(items) => {

@@ -9,6 +9,8 @@ pub(super) mod facts;
 pub(super) mod growing;
 mod job;
 mod list;
+mod trend_chart;
+mod trends;
 
 use super::{admin::recognising, dates, form, inquiry, labels, parts, places, profile, sent, site, words};
 
@@ -29,4 +31,7 @@ screens! { v:
     post "/job/apply" => applying::send(&v.site, v.language, v.sent).await,
     post "/job/cancel" => applying::cancel(&v.site, &v.sent).await,
     get "/jobs" => list::show(&v.site, v.language, v.sent).await,
+    get "/trends" => trends::show(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/trends/forget" => trends::forget(&v.site).await,
+    post "/trends/import" => trends::import(&v.site, form::Form::of(v.language, v.sent)).await,
 }

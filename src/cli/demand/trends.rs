@@ -1,0 +1,145 @@
+//! `knack job demand --since` and `--import`.
+
+use std::{path::PathBuf, process::ExitCode};
+
+use knackmesh_protocol::place;
+
+use crate::{
+    api::{
+        Error, Exit,
+        jobs::trends::{EMPLOYERS_MIN, SampleSize, SkillShare, Trend, TrendPeriod, TrendReport, TrendSource},
+    },
+    cli::{
+        Outcome, Screen, announced, client,
+        screen::{STRONG, WEAK, counted, table},
+    },
+    client::jobs::posting_files::PostingFiles,
+    home::Home,
+    taxonomies,
+};
+
+pub(super) async fn import(paths: &[PathBuf], home: &Home, screen: &Screen) -> Outcome {
+    // Reading can take minutes, and is wasted on a home that is not set up.
+    home.keys()?;
+    let (vocabulary, mut files) = (taxonomies::vocabulary(home), PostingFiles::default());
+    let paths = files.find(paths)?;
+    let progress = screen.counter("reading file", paths.len());
+    for path in &paths {
+        files.add(announced::input(path), &vocabulary);
+        progress.inc(1);
+    }
+    progress.finish_and_clear();
+    let report = client(home).jobs().import_postings(files).await?;
+    report.skipped.iter().for_each(|line| screen.say(&format!("skipped {line}")));
+    if report.added + report.known == 0 {
+        let hint =
+            "name files or folders with schema.org JobPosting data: JSON-LD, JSON Lines or saved pages";
+        return Err(Error::new(Exit::Usage, "no job posting could be counted", hint));
+    }
+    screen.show(&report, || {
+        let (known, skipped) = (report.known, report.skipped.len());
+        data!("{} added, {known} already counted, {skipped} skipped", counted(report.added, "posting"));
+        if report.without_region > 0 {
+            data!("{} without a recognised place: left out with --region", report.without_region);
+        }
+        if report.without_employer > 0 {
+            data!("{} without hiringOrganization: counted as one employer", report.without_employer);
+        }
+    });
+    screen.say("see the trends: `knack job demand --since 1y --source imported`");
+    Ok(ExitCode::SUCCESS)
+}
+
+pub(super) fn print(report: &TrendReport, screen: &Screen) {
+    if report.skills.len() < report.skills_total {
+        screen.say(&format!(
+            "the first {} of {} skills; --top N lists more",
+            report.skills.len(),
+            report.skills_total
+        ));
+    }
+    screen.show(report, || {
+        let region =
+            report.region.as_ref().map(|region| format!(" in {}", place::region_name(region, false)));
+        let sample = size(report.samples.of(report.source));
+        data!("{}{} since {}: {sample}", source(report.source), region.unwrap_or_default(), report.since);
+        if let (Some(earlier), Some(later)) = (&report.earlier, &report.later) {
+            data!("earlier: {}\nlater:   {}", period(earlier), period(later));
+        }
+        if !report.skills.is_empty() {
+            print_skills(report);
+        }
+        print_conclusion(report);
+    });
+}
+
+fn print_skills(report: &TrendReport) {
+    let mut rows = table(["skill", "earlier", "later", "change", "trend"]);
+    let share =
+        |share: &SkillShare| format!("{:.1} % ({}, {})", share.percent, share.postings, share.employers);
+    for row in &report.skills {
+        let trend = match row.trend {
+            Trend::Rising => "rising",
+            Trend::Falling => "falling",
+            Trend::NoClearChange => "no clear change",
+            Trend::TooLittleData => "too little data",
+        };
+        let earlier = if report.earlier.is_some() { share(&row.earlier) } else { "-".to_owned() };
+        let change =
+            if report.has_enough_data { format!("{:+.1} points", row.change()) } else { "-".to_owned() };
+        rows.add_row([row.label.as_str(), &earlier, &share(&row.later), &change, trend]);
+    }
+    data!("{rows}");
+    data!(
+        "{WEAK}share of postings, with equal weight for each employer; in brackets: postings, employers{WEAK:#}"
+    );
+}
+
+fn print_conclusion(report: &TrendReport) {
+    if !report.has_enough_data {
+        data!(
+            "{STRONG}too little data for a trend{STRONG:#}: it takes two periods with {EMPLOYERS_MIN} employers each"
+        );
+    } else if !report.skills.is_empty() && !report.skills.iter().any(|row| row.trend.is_clear()) {
+        data!("{STRONG}no clear trend{STRONG:#}: in a sample of this size, every change could be chance");
+    }
+    if report.source == TrendSource::Anyone {
+        data!(
+            "{STRONG}unverified{STRONG:#}: each key counts as an employer, and one person can make any number of keys"
+        );
+    }
+    if report.incomplete_weeks > 0 {
+        data!(
+            "in {}, some postings were not counted for lack of room",
+            counted(report.incomplete_weeks, "week")
+        );
+    }
+    for other in TrendSource::ALL.into_iter().filter(|other| *other != report.source) {
+        let sample = report.samples.of(other);
+        if sample.postings > 0 {
+            data!("{WEAK}--source {}: {}{WEAK:#}", other.name(), size(sample));
+        }
+    }
+    if report.samples.anyone.postings + report.samples.imported.postings == 0 {
+        data!(
+            "a running node counts the jobs that it sees; add past ones with `knack job demand --import FILES`"
+        );
+    }
+}
+
+const fn source(source: TrendSource) -> &'static str {
+    match source {
+        TrendSource::Trusted => "jobs of employers on your trust list",
+        TrendSource::Imported => "imported jobs",
+        TrendSource::Anyone => "jobs of anyone on the network",
+    }
+}
+
+fn size(SampleSize { postings, employers }: SampleSize) -> String {
+    format!("{} by {}", counted(postings as usize, "posting"), counted(employers, "employer"))
+}
+
+fn period(period: &TrendPeriod) -> String {
+    let sample = SampleSize { postings: period.postings, employers: period.employers };
+    format!("{} to {}, {}", period.from, period.to, size(sample))
+}
