@@ -8,7 +8,7 @@ use std::sync::{
     atomic::{AtomicU64, Ordering},
 };
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{role::Currency, text::shown};
 use maud::{Markup, html};
 
 use super::{
@@ -79,6 +79,7 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
                     }
                 }
                 (form.field("catalogue", "maps-catalogue").kind("file").hint("maps-catalogue-hint"))
+                (form.field("currency", "grow-currency").hint("grow-currency-hint"))
                 (form.field("scale", "maps-scale").hint("maps-scale-hint"))
                 @for planned in form.sent.all("planned") {
                     label.choice {
@@ -131,7 +132,7 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
 /// What the other forms of a result repeat, so that they show the same analysis.
 fn carried(form: &Form) -> Markup {
     html! {
-        @for name in ["upload", "people", "planned"] {
+        @for name in ["upload", "people", "planned", "currency"] {
             @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); }
         }
     }
@@ -148,9 +149,12 @@ fn analysed(site: &Site, form: &mut Form, settled: &[SettledName]) -> Option<Fou
         Some((name.to_owned(), people.parse().ok()?))
     });
     let mut planned: Vec<(String, u32)> = planned.collect();
+    let currency: Option<Currency> =
+        form.sent.parsed("currency").map_err(|error| form.error("currency", &error)).ok()?;
     let answer = |planned: &[(String, u32)], catalogues: &[Input], notes: &mut Vec<String>| {
         let wanted = planned.iter().map(|(name, people)| (Wanted::Named(name.clone()), *people)).collect();
-        let question = Question { wanted, catalogues: catalogues.to_vec(), ..Question::default() };
+        let question =
+            Question { wanted, catalogues: catalogues.to_vec(), currency: currency.clone(), level: None };
         question.answer(&maps, settled, vocabulary, |note| notes.push(note.to_owned()))
     };
     let typed = form.sent.get("role").to_owned();
