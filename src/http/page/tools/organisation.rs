@@ -79,7 +79,7 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
                     }
                 }
                 (form.field("catalogue", "maps-catalogue").kind("file").hint("maps-catalogue-hint"))
-                (form.field("currency", "grow-currency").hint("grow-currency-hint"))
+                (form.field("currency", "job-currency").hint("grow-currency-hint"))
                 (form.field("scale", "maps-scale").hint("maps-scale-hint"))
                 @for planned in form.sent.all("planned") {
                     label.choice {
