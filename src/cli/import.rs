@@ -23,7 +23,8 @@ use crate::{
 /// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
 /// nothing, and contacts no server without --fetch. A badge that is bound to an e-mail address (give it with
 /// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
-/// are taken, and only after you confirm them.
+/// are taken, and only after you confirm them. A photo or a scan of a certificate on paper becomes the draft of a
+/// self-declared claim; that needs the program `tesseract`.
 ///
 /// In place of files, give a collection code, or the link that an issuer sent for a wallet (OpenID4VCI). Either
 /// contacts the issuer.
@@ -34,10 +35,11 @@ Examples:
   knack import badge.png --fetch --email ada@example.org
   knack import badges.zip
   knack import resume.pdf --claim-all
+  knack import first-aid.jpg
   knack import 'openid-credential-offer://?credential_offer_uri=https://school.example/offers/1' --pin 493536")]
 pub struct Args {
     /// Credentials and badges in any format: single, or in a list, wallet backup or zip; CVs as JSON Resume, Europass,
-    /// LinkedIn export, PDF, .docx, .odt or text
+    /// LinkedIn export, PDF, .docx, .odt or text; photos and scans of certificates
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
 

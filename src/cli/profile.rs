@@ -17,6 +17,7 @@ use crate::{
         Error, Exit, ProfileReport,
         place::{self, Place, PlaceReport},
         publication::certified::ChooseLevel,
+        wallet::paper::{PaperCertificate, PaperRow},
     },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
@@ -72,6 +73,18 @@ pub struct Args {
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
     claim: Vec<(String, Option<Level>)>,
 
+    /// The title of a certificate on paper, claimed without proof; `knack import PHOTO` drafts it
+    #[arg(long, value_name = "TITLE")]
+    certificate: Option<String>,
+
+    /// Who issued that certificate, which is not published
+    #[arg(long, value_name = "NAME", requires = "certificate")]
+    issuer: Option<String>,
+
+    /// Its last valid day, YYYY-MM-DD; later publications leave it out
+    #[arg(long, value_name = "DAY", requires = "certificate")]
+    expires: Option<Availability>,
+
     /// A claim to drop; may be repeated
     #[arg(long, value_name = "NAME")]
     drop: Vec<String>,
@@ -110,6 +123,8 @@ struct Report<'a> {
     profile: &'a ProfileReport,
     #[serde(skip_serializing_if = "Option::is_none")]
     place: Option<PlaceReport>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    paper_certificates: &'a [PaperRow],
 }
 
 impl Args {
@@ -151,15 +166,23 @@ impl Args {
                 screen.say(&format!("if you hold the credential, too: `knack profile --claim \"{label}\"`"));
             }
         };
+        if let Some(title) = self.certificate {
+            let expires = self.expires.map(|day| day.to_string());
+            session.wallet().declare(vec![PaperCertificate { title, issuer: self.issuer, expires }]).await?;
+        }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
+        let papers = session.wallet().declare(Vec::new()).await?;
         for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
             for skill in skills {
                 session.publication().choose_level(ChooseLevel { skill, own }).await?;
             }
         }
         let place = if place == before { place } else { session.wallet().set_place(place).await? };
-        let report =
-            Report { profile: &profile, place: (place != Place::default()).then(|| (&place).into()) };
+        let report = Report {
+            profile: &profile,
+            place: (place != Place::default()).then(|| (&place).into()),
+            paper_certificates: &papers,
+        };
         screen.show(&report, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
             let terms = &profile.terms;
@@ -175,6 +198,13 @@ impl Args {
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
+            for PaperRow { certificate: PaperCertificate { title, issuer, expires }, expired, .. } in &papers
+            {
+                let by = issuer.as_ref().map(|name| format!(", by {name}")).unwrap_or_default();
+                let verb = if *expired { "expired on" } else { "valid until" };
+                let until = expires.as_ref().map(|day| format!(", {verb} {day}")).unwrap_or_default();
+                data!("on paper   {title}{by}{until} (self-declared)");
+            }
         });
         let publication = session.publication().state().await?;
         if let Some(notice) = super::lease::draft_notice(&session, &publication).await {

@@ -5,6 +5,7 @@ mod claims;
 pub(crate) mod draft;
 mod import;
 pub(crate) mod openid;
+mod paper;
 pub(crate) mod profile;
 pub(crate) mod source;
 
@@ -21,10 +22,12 @@ use super::{Client, mismatch};
 pub use crate::api::wallet::import::{
     Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver,
 };
+pub use crate::api::wallet::paper::PaperCertificate;
 use crate::{
     api::{
         Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
         ProfileOrder, ProfileReport, Reply, Request, ShowOrder, ShownRow,
+        wallet::paper::{DeclarePapers, PaperRow},
     },
     service::wallet::export::GetCredentialText,
 };
@@ -151,6 +154,15 @@ impl Wallet<'_> {
     /// When a skill is unknown, or the profile has no room for a claim.
     pub async fn profile(&self, order: ProfileOrder) -> Result<ProfileReport, Error> {
         reply!(self, Request::Profile(order), Reply::Profile(profile) => profile)
+    }
+
+    /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
+    pub(crate) async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
+        let is_listing = certificates.is_empty();
+        match self.client.call(&DeclarePapers { certificates }).await {
+            Err(error) if is_listing && error.code == Code::VERSION_MISMATCH => Ok(Vec::new()),
+            rows => rows,
+        }
     }
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.

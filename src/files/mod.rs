@@ -7,6 +7,7 @@ mod archive;
 mod bundle;
 pub mod document;
 pub mod encoding;
+pub(crate) mod ocr;
 pub mod pieces;
 mod quota;
 pub(crate) mod table;

@@ -14,8 +14,8 @@ use crate::api::{
     openid4vci, openid4vp, place,
     publication::{certified, state},
     trust::{anchors, witnesses},
-    workforce,
     wallet::paper,
+    workforce,
 };
 
 /// Pairs each method with its handler, which must return the method's output.

@@ -4,5 +4,6 @@ pub(crate) mod digests;
 pub(crate) mod export;
 pub(crate) mod import;
 mod openid;
+mod paper;
 pub(crate) mod presentation;
 pub(crate) mod signing;

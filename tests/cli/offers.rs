@@ -141,6 +141,22 @@ fn the_web_ui_names_what_was_skipped_or_assumed() {
     for note in ["above the headings: row 1", "were read as EUR", "B: `¥900` fits several currencies"] {
         assert!(page.contains(note), "{note}: {page}");
     }
+    let dollars = "Course,Skills,Fee,Days\nA,SQL,$450,2\n";
+    let page =
+        Visitor::of(&school).upload("/announce/courses/draft", &[("currency", "CAD")], ("courses", dollars));
+    assert!(page.contains("450 CAD"), "{page}");
+}
+
+#[test]
+fn a_catalogue_of_descriptions_gives_a_path_once_its_guesses_are_confirmed() {
+    let home = Knack::new("home");
+    let (role, courses) = (home.file("role.json"), home.file("courses.csv"));
+    fs::write(&role, r#"{"title": "Treasurer", "must": [{"skill": "manage budgets"}]}"#).expect("written");
+    let table = "Course title,Description,Fee,Duration\nBudgeting,Build and manage budgets.,£420,2 days\n";
+    fs::write(&courses, table).expect("written");
+    assert!(home.run(&["path", &role, "--offers", &courses]).stderr.contains("--confirm"));
+    let path = home.json(&["path", &role, "--offers", &courses, "--confirm"]);
+    assert_eq!(path["cost"], serde_json::json!({"amount": 42000, "currency": "GBP"}));
 }
 
 #[test]

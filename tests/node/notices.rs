@@ -116,3 +116,28 @@ fn what_was_announced_outlives_a_crash_and_is_announced_again() {
         other.talk().contains("a job fits you: Night ward 7").then_some(())
     });
 }
+
+#[test]
+fn a_path_uses_a_school_only_within_the_scope_of_trust() {
+    let [mut learner, mut school] = Knack::cast(["learner", "school"]);
+    let (role, courses) = (learner.file("role.json"), school.file("courses.csv"));
+    let both = r#"{"title": "Analyst", "must": [{"skill": "manage budgets"}, {"skill": "SQL"}]}"#;
+    fs::write(&role, both).expect("written");
+    fs::write(&courses, format!("{COURSES}Both,manage budgets; SQL,950 EUR,5\n")).expect("written");
+    school.json(&["offer", "publish", &courses, "--register", "https://college.example/b"]);
+    learner.up(&[]);
+    school.up(learner.listen());
+    until("both courses are known", || (titles(&learner, "offer").len() == 2).then_some(()));
+    let path = |more: &[&str]| {
+        let path = learner.json(&[&["path", role.as_str()], more].concat());
+        json!([path["steps"][0]["title"], path["unoffered"][0]["label"]])
+    };
+
+    learner.json(&["trust", "add", &school.did()]);
+    assert_eq!(path(&[]), json!(["Both", null]));
+    learner.json(&["trust", "add", &school.did(), "--skill", "manage budgets"]);
+    assert_eq!(path(&[]), json!(["Budgets", "SQL"]));
+    assert_eq!(path(&["--any-issuer"]), json!(["Both", null]));
+    learner.json(&["trust", "add", &school.did(), "--distrust"]);
+    assert!(learner.run(&["path", &role, "--any-issuer"]).stderr.contains("no usable course"));
+}

@@ -35,6 +35,4 @@ limits! {
     OCR_PICTURES_MAX: usize = 20;
     /// How long the recognition of one picture may take.
     OCR_TIME_MAX_MS: u64 = 120 * 1000;
-    /// A paper certificate's title, and likewise its issuer.
-    PAPER_TEXT_BYTES_MAX: usize = 400;
 }

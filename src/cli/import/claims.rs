@@ -5,6 +5,7 @@ use knackmesh_protocol::{
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place,
     skill::{Level, SkillId},
+    terms::Availability,
     text::shown,
     vocabulary::licence,
 };
@@ -12,18 +13,20 @@ use knackmesh_protocol::{
 use crate::{
     api::skills::language_note,
     cli::screen::{GOOD, STRONG, WEAK},
-    client::wallet::{Claim, ClaimOutcome, Claims},
+    client::wallet::{Claim, ClaimOutcome, Claims, PaperCertificate},
+    clock::now,
 };
 
 impl Claims {
     pub(super) fn print(&self, all: bool) {
         let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
             self.skills.iter().partition(|claim| claim.skill.is_some());
-        if self.claimed {
-            self.print_claimed(&known);
-        } else {
-            self.print_proposed(&known, all);
+        match (&self.certificate, self.claimed) {
+            (Some(certificate), _) => self.print_certificate(certificate, &known),
+            (None, true) => self.print_claimed(&known),
+            (None, false) => self.print_proposed(&known, all),
         }
+        self.notes.iter().for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
         self.print_circumstances();
         if self.format == "text" && self.language == "de" {
             data!(
@@ -47,6 +50,38 @@ impl Claims {
                 "  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}",
                 self.dropped.join(", ")
             );
+        }
+    }
+
+    fn print_certificate(&self, certificate: &PaperCertificate, skills: &[&Claim]) {
+        let PaperCertificate { title, issuer, expires } = certificate;
+        let state =
+            if self.claimed { "it is in your profile" } else { "nothing was added to your profile yet" };
+        data!("{STRONG}certificate{STRONG:#} {}: self-declared, not verified; {state}", shown(&self.file));
+        data!("  title    {}", if title.is_empty() { "not recognised" } else { title });
+        data!("  issuer   {}", issuer.as_deref().unwrap_or("not recognised"));
+        let today = Availability::from_now(now()).to_string();
+        let expired = if expires.as_ref().is_some_and(|day| *day < today) {
+            " (expired: it is not published)"
+        } else {
+            ""
+        };
+        data!("  expires  {}{expired}", expires.as_deref().unwrap_or("no date was found"));
+        if self.claimed {
+            if !skills.is_empty() {
+                self.print_claimed(skills);
+            }
+            return;
+        }
+        data!("  compare it with the paper; add it with --claim-all, or correct it and run:");
+        let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''").trim_start_matches('-'));
+        let title = quoted(if title.is_empty() { "TITLE" } else { title });
+        let issuer = issuer.as_ref().map(|name| format!(" --issuer {}", quoted(name))).unwrap_or_default();
+        let expires = expires.as_ref().map(|day| format!(" --expires {day}")).unwrap_or_default();
+        data!("    knack profile --certificate {title}{issuer}{expires}");
+        for (claim, skill) in skills.iter().filter_map(|claim| Some((claim, claim.skill.as_ref()?))) {
+            let name = if claim.is_label_unique { claim.title() } else { skill.as_str() };
+            data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.level), claim.source());
         }
     }
 

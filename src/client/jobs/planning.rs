@@ -75,7 +75,8 @@ impl Jobs<'_> {
             catalogue.offers = posted;
             if unlisted > 0 {
                 let courses = if unlisted == 1 { "course" } else { "courses" };
-                let why = "from issuers that are not on your trust list for their skills; --any-issuer counts them";
+                let why =
+                    "from issuers that are not on your trust list for their skills; --any-issuer counts them";
                 catalogue.left_out.push(format!("{unlisted} {courses} {why}"));
             }
         }

@@ -5,13 +5,17 @@ use knackmesh_protocol::{
     extraction::Merged,
     limits::{CV_SKILLS_MAX, EXTRACTION_BYTES_MAX, LANGUAGES_MAX},
     place,
-    skill::Level,
+    skill::{Level, SkillId},
     terms::Language,
     text::shown,
-    vocabulary::{Kind, Vocabulary},
+    vocabulary::{Kind, Vocabulary, licence},
 };
 
-use super::{Claim, ClaimOutcome, Claims, circumstances::Circumstances};
+use super::{
+    Claim, ClaimOutcome, Claims,
+    circumstances::Circumstances,
+    paper::{self, Reading, Source},
+};
 use crate::{
     api::{Code, Error, Exit, Label, ProfileOrder, ProfileReport, skills::language_note},
     service::names,
@@ -53,6 +57,21 @@ impl Claims {
         Ok(claims)
     }
 
+    /// The draft of a certificate on paper, with the skills that its subject names. `None` if the text is none.
+    pub(super) fn of_paper(file: &str, text: &str, source: Source, vocabulary: &Vocabulary) -> Option<Self> {
+        let Reading { certificate, subject, notes } = paper::read(text, source)?;
+        let mut review = cv::review(CvFormat::Text, &format!("Skills\n{subject}"), vocabulary).ok()?;
+        add_german(&mut review, &subject);
+        // A certificate is no work history, and a licence beside its title would outlive it.
+        let is_skill = |id: &SkillId| !id.is_occupation() && !licence::is_exact(id);
+        review.curriculum.skills.retain(|claim| claim.skill.as_ref().is_some_and(is_skill));
+        review.curriculum.skills.iter_mut().for_each(|claim| "certificate".clone_into(&mut claim.place));
+        review.curriculum.dropped.clear();
+        review.unread.clear();
+        review.language = "en";
+        Some(Claims { certificate: Some(certificate), notes, ..Claims::new(file, review, vocabulary) })
+    }
+
     fn new(file: &str, review: Review, vocabulary: &Vocabulary) -> Self {
         let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
         let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
@@ -92,6 +111,8 @@ impl Claims {
             travel_km: None,
             hours: None,
             languages: Vec::new(),
+            certificate: None,
+            notes: Vec::new(),
         }
     }
 

@@ -71,6 +71,7 @@ impl ProfileDraft {
         let mut draft = ProfileDraft::default();
         for row in &report.rows {
             match row {
+                ImportOutcome::Claims(Claims { certificate: Some(_), .. }) => {}
                 ImportOutcome::Claims(claims) => draft.add_cv(claims, vocabulary),
                 ImportOutcome::Imported(imported) => {
                     for suggestion in &imported.row.suggestions {

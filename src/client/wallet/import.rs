@@ -6,7 +6,12 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    credential::{Credential, import::Form},
+    credential::{
+        Credential,
+        baked::{self, BakedError},
+        cv::CvFormat,
+        import::Form,
+    },
     limits::STATUS_AGE_DEFAULT_MS,
     pickup::has_code,
     vocabulary::Vocabulary,
@@ -14,6 +19,7 @@ use knackmesh_protocol::{
 
 use super::{
     Claims, File, ImportOutcome, ImportReport, Imported, PassedOver, Wallet,
+    paper::Source,
     source::{self, Fetching},
 };
 use crate::{
@@ -22,6 +28,7 @@ use crate::{
     fetch::Fetcher,
     files::{
         Found,
+        ocr::{self, OcrError},
         pieces::{Piece, pieces},
     },
     home::Home,
@@ -29,6 +36,11 @@ use crate::{
     taxonomies,
     verify::Logs,
 };
+
+/// A picture that yields fewer claims is not taken for a CV.
+const CV_CLAIMS_MIN: usize = 4;
+const RETAKE: &str =
+    "photograph it flat and in even light as a JPEG, or type it: `knack profile --certificate TITLE`";
 
 /// The options of an import. By default nobody is asked, and the profile does not change.
 #[derive(Clone, Debug, Default)]
@@ -197,6 +209,12 @@ impl<'a> Importer<'a> {
     }
 
     async fn claim(&self, claims: &mut Claims) -> Result<(), Error> {
+        if let Some(certificate) = &claims.certificate {
+            self.wallet
+                .declare(vec![certificate.clone()])
+                .await
+                .map_err(|error| Error { message: format!("{}: {}", claims.file, error.message), ..error })?;
+        }
         let profile = self.wallet.profile(ProfileOrder::default()).await?;
         self.wallet.profile(claims.order(&profile)).await?;
         claims.claimed = true;
@@ -220,6 +238,63 @@ struct Reader {
 impl Reader {
     /// What a file holds, and what of it is passed over.
     fn read(&self, file: &File) -> Result<(Vec<Held>, Vec<String>), Error> {
+        let read = self.read_data(file);
+        let is_unread = read.as_ref().ok().is_none_or(|(held, scanned_pages)| match held[..] {
+            [Held::Refused(..)] => true,
+            // The text may be no more than a scanner's stamp.
+            [Held::Claims(_)] => !scanned_pages.is_empty(),
+            _ => false,
+        });
+        let (is_plain, is_image) = match baked::extract(&file.bytes) {
+            Ok(baked) => (baked.is_none(), false),
+            Err(error) => (error == BakedError::NothingBaked, true),
+        };
+        if !is_unread || !is_plain {
+            return read;
+        }
+        let held = match ocr::texts(&file.bytes) {
+            Ok(texts) if texts.is_empty() => return read,
+            Ok(texts) => self.read_pictures(&file.name, &texts),
+            Err(error) => Err(not_recognised(&file.name, &error)),
+        };
+        // A PNG may as well be a badge that has lost its credential.
+        held.map_err(|error| match read {
+            Err(baked) if is_image => {
+                let hint = format!("{}. If it shows a certificate on paper: {}", baked.hint, error.hint);
+                Error { hint, code: error.code, ..baked }
+            }
+            _ => error,
+        })
+    }
+
+    /// Each page that is a certificate, or else all pages as one CV.
+    fn read_pictures(&self, name: &str, texts: &[String]) -> Result<(Vec<Held>, Vec<String>), Error> {
+        let (mut held, mut passed_over) = (Vec::new(), Vec::new());
+        for (text, number) in texts.iter().zip(1..) {
+            let page = if texts.len() == 1 { name.to_owned() } else { format!("{name}#{number}") };
+            match Claims::of_paper(&page, text, Source::Picture, self.vocabulary()) {
+                Some(claims) => held.push(Held::Claims(claims)),
+                None => passed_over.push(format!("picture {number} (no certificate was recognised)")),
+            }
+        }
+        if !held.is_empty() {
+            return Ok((held, passed_over));
+        }
+        let text = texts.join("\n");
+        let cv = Claims::read(name, CvFormat::Text, &text, self.vocabulary()).ok();
+        let Some(mut claims) = cv.filter(|cv| cv.skills.len() >= CV_CLAIMS_MIN) else {
+            let message = format!("{name}: neither a certificate nor a CV was recognised in the picture");
+            return Err(Error::new(Exit::NotVerified, message, RETAKE).with_code(Code::PICTURE_UNREADABLE));
+        };
+        claims.notes.push("it was read as a CV by text recognition, which misses words".to_owned());
+        Ok((vec![Held::Claims(claims)], Vec::new()))
+    }
+
+    fn vocabulary(&self) -> &Vocabulary {
+        self.vocabulary.get_or_init(|| taxonomies::vocabulary(&self.home))
+    }
+
+    fn read_data(&self, file: &File) -> Result<(Vec<Held>, Vec<String>), Error> {
         let Found { parts, passed_over } = file.open()?;
         let mut held = Vec::new();
         for part in parts {
@@ -243,8 +318,11 @@ impl Reader {
                     held.push(Held::Refused(name, error.with_code(Code::CERTIFICATE_TO_COLLECT)));
                     continue;
                 }
-                let vocabulary = self.vocabulary.get_or_init(|| taxonomies::vocabulary(&self.home));
-                held.push(match Claims::read(&name, format, &opened.text, vocabulary) {
+                let vocabulary = self.vocabulary();
+                let paper = (format == CvFormat::Text)
+                    .then(|| Claims::of_paper(&name, &opened.text, Source::Document, vocabulary));
+                let cv = || Claims::read(&name, format, &opened.text, vocabulary);
+                held.push(match paper.flatten().map_or_else(cv, Ok) {
                     Ok(claims) => Held::Claims(claims),
                     Err(reason) => Held::Refused(name, reason),
                 });
@@ -259,4 +337,12 @@ impl Reader {
         }
         Ok((held, passed_over))
     }
+}
+
+fn not_recognised(name: &str, error: &OcrError) -> Error {
+    let (hint, code) = match error {
+        OcrError::NotInstalled => (ocr::INSTALL, Code::OCR_MISSING),
+        _ => (RETAKE, Code::PICTURE_UNREADABLE),
+    };
+    Error::new(Exit::NotVerified, format!("{name}: {error}"), hint).with_code(code)
 }

@@ -120,7 +120,7 @@ impl Census {
         let (mut namer, mut own_names) = (Namer::new(settled, vocabulary), BTreeMap::new());
         // Departments and titles are spelt as in their first row.
         let mut departments = BTreeMap::new();
-        let mut groups: BTreeMap<(String, String), (Group, Vec<Vec<Claim>>)> = BTreeMap::new();
+        let mut groups: BTreeMap<_, (Group, Vec<Vec<Claim>>)> = BTreeMap::new();
         for person in &export.people {
             let mut claims = Vec::new();
             for (name, rating) in &person.skills {

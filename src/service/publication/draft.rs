@@ -183,6 +183,7 @@ impl OpenHome {
         let (mut profile, place) = (self.kept_profile()?, self.place()?);
         profile.terms.region = profile.terms.region.or_else(|| place.country());
         let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
+        unusable.extend(self.remove_expired(&mut profile.claims)?);
         let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let Contenders { entries, unusable: others, outranked } = match proofs.attach {
@@ -328,7 +329,9 @@ impl OpenHome {
 
     /// The skills that the holder claims with nothing behind them.
     pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Level>, StoreError> {
-        Ok(self.kept_profile()?.claims)
+        let mut claims = self.kept_profile()?.claims;
+        self.remove_expired(&mut claims)?;
+        Ok(claims)
     }
 
     pub(crate) fn profile(&self, order: &ProfileOrder) -> Answer {
@@ -349,6 +352,7 @@ impl OpenHome {
         for name in &order.drop {
             let id = self.own_claim(name, |id| profile.claims.contains_key(id))?;
             profile.claims.remove(&id);
+            self.forget_paper(&id)?;
             changed = true;
         }
         let occupations: Vec<SkillId> =

@@ -10,6 +10,7 @@ mod glyph_names;
 mod loader;
 mod metrics;
 mod paragraphs;
+pub(in crate::files) mod pictures;
 mod spans;
 #[cfg(test)]
 mod tests;
@@ -33,6 +34,13 @@ pub(in crate::files) fn is_one(bytes: &[u8]) -> bool {
     // Some programs write a line of their own before the header.
     let is_prefixed = || has(&bytes[..bytes.len().min(1024)], b"%PDF-") && has(bytes, b"endobj");
     bytes.starts_with(b"%PDF-") || (!bytes.starts_with(b"PK\x03\x04") && is_prefixed())
+}
+
+/// The date in a document's information dictionary (ISO 32000-1, 14.3.3).
+pub(super) fn saved(bytes: &[u8]) -> Option<String> {
+    let pdf = Pdf::load(bytes).ok()?;
+    let info = pdf.dictionary(&pdf.file.trailer, "Info")?;
+    ["CreationDate", "ModDate"].iter().find_map(|key| lopdf::decode_text_string(pdf.get(info, key)?).ok())
 }
 
 /// A file attached to a document.

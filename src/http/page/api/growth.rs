@@ -129,6 +129,9 @@ pub(super) struct FindPath {
     /// Include the posted courses of any issuer.
     #[serde(default)]
     any_issuer: bool,
+    /// Count the skills that are guessed from the descriptions in `catalogues`.
+    #[serde(default)]
+    confirm: bool,
     /// What to minimise first. Default: `cost`.
     by: Option<Minimised>,
     /// Use only courses in this currency; it also applies to amounts without one.
@@ -258,6 +261,7 @@ pub(super) async fn path(
     let request = PathRequest {
         catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, _>>()?,
         any_issuer: body.any_issuer,
+        confirm: body.confirm,
         by: match body.by {
             None | Some(Minimised::Cost) => By::Cost,
             Some(Minimised::Days) => By::Days,

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     place::Town,
-    role::{Cost, Offer},
+    role::{Cost, Currency, Offer},
     skill::Level,
     summary::Terms,
     text::shown,
@@ -136,9 +136,9 @@ fn review(site: &Site, form: &Form, file: &OfferFile, said: &Markup) -> Outcome 
 
 /// The courses in the files of a form.
 fn uploaded(sent: &Sent, vocabulary: &Vocabulary) -> Result<OfferDrafts, Error> {
-    let mut all = OfferDrafts::default();
+    let (mut all, currency) = (OfferDrafts::default(), sent.parsed::<Currency>("currency")?);
     for file in sent.files.iter().filter(|file| file.field == "courses") {
-        let read = OfferDrafts::read_complete(&growing::input(file)?, None, vocabulary)?;
+        let read = OfferDrafts::read_complete(&growing::input(file)?, currency.as_ref(), vocabulary)?;
         all.offers.extend(read.offers);
         all.left_out.extend(read.left_out);
         all.notes.extend(read.notes);

@@ -176,7 +176,7 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> 
     let mut catalogue = Catalogue::default();
     let files: Vec<_> = form.sent.files.iter().filter(|file| file.field == "courses").map(input).collect();
     for file in files {
-        let added = file.and_then(|file| catalogue.add(&file, currency.as_ref(), vocabulary));
+        let added = file.and_then(|file| catalogue.add_with_guesses(&file, currency.as_ref(), vocabulary));
         notes.extend(checked(form, "courses", added)?);
     }
     let courses = checked(form, "currency", Comparable::new(catalogue.offers, currency.as_ref()))?;

@@ -6,6 +6,7 @@ mod editor;
 mod levels;
 pub(super) mod memory;
 pub(super) mod overview;
+mod paper;
 mod review;
 mod seen_by;
 mod steps;
@@ -29,6 +30,8 @@ screens! { v:
     post "/others-see/level" => levels::choose(&v.site, &v.sent).await,
     get "/profile" => overview::show(&v.site, v.language, &v.sent).await,
     post "/profile" => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/profile/paper" => paper::show(&v.site, &form::Form::new(v.language)),
+    post "/profile/paper" => paper::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/profile/upload" => upload::show(v.language),
     post "/profile/upload" => upload::add(&v.site, v.language, v.sent).await,
     get "/seen-by" => seen_by::show(&v.site, v.language, &v.sent).await,

@@ -8,7 +8,7 @@ use super::{
     form::Form,
     frame,
     labels::Labels,
-    overview,
+    overview, paper,
     parts::{Names, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
-    client::wallet::{File, Import, ImportOutcome, ImportReport, draft::ProfileDraft},
+    client::wallet::{Claims, File, Import, ImportOutcome, ImportReport, draft::ProfileDraft},
 };
 
 /// What became of an upload.
@@ -119,7 +119,7 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
 /// Goes on to the draft if there was nothing but CVs, and otherwise says what became of each file.
 pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Outcome {
     let Received { report: ImportReport { rows, passed_over }, draft } = received;
-    let is_cv = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(_));
+    let is_cv = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(Claims { certificate: None, .. }));
     if draft.is_some() && passed_over.is_empty() && rows.iter().all(is_cv) {
         return Ok(Answer::Go("/start/check".to_owned()));
     }
@@ -131,14 +131,21 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
             asking.fault("email", language.say("upload-email-other"));
         }
     }
+    let (mut papers, mut others) = (Vec::new(), Vec::new());
+    for row in rows {
+        match row {
+            ImportOutcome::Claims(claims) if claims.certificate.is_some() => papers.push(claims),
+            other => others.push(other),
+        }
+    }
     let has_new = rows.iter().any(|row| matches!(row, ImportOutcome::Imported(_)));
     let results = html! {
         section.narrow aria-labelledby="results" {
             h2 #results { (language.say("upload-results")) }
             @if rows.is_empty() { p { (language.say("upload-nothing-read")) } }
-            @if !rows.is_empty() || !passed_over.is_empty() {
+            @if !others.is_empty() || !passed_over.is_empty() {
                 ul.panel.ruled-list {
-                    @for outcome in rows { li { (row(site, language, outcome, &names)) } }
+                    @for outcome in &others { li { (row(site, language, outcome, &names)) } }
                     @for left in passed_over {
                         li {
                             div.row-head { h3 { (left.file) } (tag("care", &language.say("upload-skipped"))) }
@@ -153,6 +160,8 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
                     (asking.field("email", "upload-email").hint("upload-email-hint").kind("email").required())
                     button.main-action { (language.say("upload-email-add")) }
                 }
+            } @else if !papers.is_empty() {
+                (paper::drafts(site, language, &papers))
             } @else if draft.is_some() {
                 p { a.button.main-action href="/start/check" { (language.say("upload-check")) } }
             } @else if has_new {
@@ -160,7 +169,7 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
             }
         }
     };
-    draw(form, &results, !received.needs_email() && draft.is_none() && !has_new)
+    draw(form, &results, !received.needs_email() && draft.is_none() && !has_new && papers.is_empty())
 }
 
 pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {

@@ -1,0 +1,336 @@
+//! The title, issuer and expiry of a certificate on paper, from its text in English or German.
+
+#[cfg(test)]
+mod tests;
+
+use std::ops::Range;
+
+use jiff::{ToSpan, civil::Date};
+use knackmesh_protocol::{text::shown, vocabulary::licence};
+
+use super::PaperCertificate;
+use crate::batch::readings;
+
+/// A longer text is a letter, a transcript or a CV.
+const WORDS_MAX: usize = 300;
+const HEADING_WORDS_MAX: usize = 12;
+
+const KINDS: &str = "certificate|certification|certified|diploma|licence|license|award|card|permit|degree";
+const KIND_ENDINGS: &str = "zertifikat|zeugnis|urkunde|bescheinigung|nachweis|diplom|ausweis|schein|brief";
+/// Words of headings that say nothing about the subject.
+const GENERIC: &str = "of|a|the|and|for|completion|achievement|attendance|participation|training|course|competence|\
+    competency|excellence|qualification|professional|verified|official|specialization|zertifikat|zeugnis|urkunde|\
+    bescheinigung|teilnahmebescheinigung|teilnahmezertifikat|prüfungszeugnis|nachweis|teilnahmenachweis";
+const NUMBERS: &str = "no|nr|number|id|code|verify|valid|expires|this|is|has|date|nummer";
+/// What stands before the holder's name.
+const TO_HOLDER: &str = "certify that|certifies that|confirm that|confirms that|awarded to|presented to|issued to|\
+    conferred upon|conferred on|granted to|hiermit wird|wir bestätigen|bescheinigen wir";
+/// What stands before the subject.
+const TO_SUBJECT: &str = "has successfully completed|have successfully completed|has satisfactorily completed|\
+    has completed|successfully completing|for completing|successful completion of|has successfully passed|has passed|\
+    has achieved|has attended|has been awarded|has earned|is certified as|is hereby certified as|is qualified as|\
+    is licensed as|recognized as|recognised as|the degree of|has met the requirements|am lehrgang|an dem lehrgang|\
+    den lehrgang|am kurs|den kurs|am seminar|an dem seminar|an der schulung|an der fortbildung|an der ausbildung|\
+    an der weiterbildung|im ausbildungsberuf|die prüfung|die ausbildung|die weiterbildung";
+const FILLERS: &str = "the|a|an|all|course|courses|training|programme|program|online|in|of|on|for|as|requirements|test|\
+    examination|exam|assessment|following|entitled|titled|and|passed|study|qualification|zum|zur|als|für|erfolgreich";
+const ENDS: &str = "held|offered|issued|provided|delivered|authorized|authorised|presented|awarded|is|was|dated|valid|\
+    teilgenommen|bestanden|erfolgreich|absolviert|abgeschlossen|gültig";
+const CONNECTIVES: &str = "of|in|and|for|&|at|with|und|für";
+const TO_ISSUER: &str = "issued by|awarded by|offered by|authorized by|authorised by|provided by|delivered by|\
+    awarding body|training provider|ausgestellt von|ausgestellt durch|veranstalter";
+const ORGANISATIONS: &str = "institute|institut|college|university|universität|hochschule|academy|akademie|school|\
+    schule|association|council|board|society|centre|center|department|authority|ambulance|cross|kreuz|guilds|ltd|\
+    limited|inc|llc|plc|gmbh|e.v|tüv|dekra|ihk|handelskammer|handwerkskammer|johanniter|malteser";
+const TO_EXPIRY: &str = "valid until|valid till|valid through|valid thru|valid to|expires|expire|expiry|expiration|exp|\
+    renew by|renewal date|renewal due|refresher due|gültig bis|ablaufdatum";
+const TO_DURATION: &str = "valid for|gültig für|gültigkeit|gültigkeitsdauer";
+const TO_BIRTH: &str = "born|birth|dob|geboren|geb|geburtsdatum";
+const CV_HEADINGS: &str = "curriculum vitae|resume|résumé|cv|lebenslauf|experience|work experience|employment|\
+    education|skills|profile|berufserfahrung|kenntnisse";
+const NUMERALS: &str = "one|two|three|four|five|ein|zwei|drei|vier|fünf";
+
+/// Where a text came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Source {
+    Picture,
+    /// Most documents are CVs, which also list certificates.
+    Document,
+}
+
+#[derive(Debug)]
+pub(super) struct Reading {
+    pub certificate: PaperCertificate,
+    /// What it certifies, without the holder's name.
+    pub subject: String,
+    pub notes: Vec<String>,
+}
+
+/// `None` if the text is not that of a certificate.
+pub(super) fn read(text: &str, source: Source) -> Option<Reading> {
+    let text = Text::of(text)?;
+    let (heading, subject) = (text.heading(), text.subject());
+    let has_kind = text.lines.iter().any(|line| text.is_heading(line));
+    let is_awarded = text.find(TO_HOLDER).is_some() || (subject.is_some() && has_kind);
+    let is_likely = subject.is_some() || (has_kind && text.find(TO_EXPIRY).is_some());
+    let is_cv = text.lines.iter().any(|line| has(CV_HEADINGS, &text.joined(line.clone()).to_lowercase()));
+    if is_cv || !(is_awarded || (source == Source::Picture && is_likely)) {
+        return None;
+    }
+    let title = heading.clone().or_else(|| subject.clone());
+    let mut notes = Vec::new();
+    let certificate = PaperCertificate {
+        title: title.clone().map(|words| text.joined(words)).unwrap_or_default(),
+        issuer: text.issuer(title.as_ref()).map(|words| text.joined(words)),
+        expires: text.expiry(&mut notes).map(|day| day.to_string()),
+    };
+    let subject: Vec<String> = heading.into_iter().chain(subject).map(|words| text.joined(words)).collect();
+    Some(Reading { certificate, subject: subject.join("\n"), notes })
+}
+
+fn has(list: &str, word: &str) -> bool {
+    list.split('|').any(|one| one == word)
+}
+
+struct Word<'t> {
+    text: &'t str,
+    /// In lower case, without punctuation at its ends.
+    key: String,
+    line: usize,
+}
+
+/// A date in the text.
+struct Mention {
+    at: usize,
+    /// The earlier first, if the day and the month can be swapped.
+    days: Vec<Date>,
+}
+
+struct Text<'t> {
+    words: Vec<Word<'t>>,
+    lines: Vec<Range<usize>>,
+}
+
+impl<'t> Text<'t> {
+    fn of(text: &'t str) -> Option<Self> {
+        let (mut words, mut lines) = (Vec::new(), Vec::new());
+        for line in text.lines() {
+            let start = words.len();
+            for text in line.split_whitespace() {
+                let key = text.trim_matches(|c: char| !c.is_alphanumeric() && c != '&').to_lowercase();
+                // Borders and seals are recognised as stray signs.
+                if !key.is_empty() {
+                    words.push(Word { text, key, line: lines.len() });
+                }
+                if words.len() > WORDS_MAX {
+                    return None;
+                }
+            }
+            lines.extend((words.len() > start).then_some(start..words.len()));
+        }
+        Some(Text { words, lines })
+    }
+
+    fn key(&self, at: usize) -> &str {
+        self.words.get(at).map_or("", |word| &word.key)
+    }
+
+    fn joined(&self, words: Range<usize>) -> String {
+        let words: Vec<&str> = self.words[words].iter().map(|word| word.text).collect();
+        shown(words.join(" ").trim_matches(|c| ".,:;\"“”„‘’'|".contains(c)))
+    }
+
+    /// Every occurrence of one of the phrases, which may wrap.
+    fn all<'s>(&'s self, phrases: &'s str) -> impl Iterator<Item = Range<usize>> + 's {
+        (0..self.words.len()).filter_map(move |at| {
+            let is_here = |phrase: &&str| phrase.split(' ').zip(at..).all(|(word, at)| self.key(at) == word);
+            phrases
+                .split('|')
+                .filter(is_here)
+                .map(|phrase| phrase.split(' ').count())
+                .max()
+                .map(|n| at..at + n)
+        })
+    }
+
+    fn find(&self, phrases: &str) -> Option<Range<usize>> {
+        self.all(phrases).next()
+    }
+
+    fn any(&self, line: &Range<usize>, list: &str) -> bool {
+        line.clone().any(|at| has(list, self.key(at)))
+    }
+
+    fn is_prose(&self, line: &Range<usize>) -> bool {
+        let mut cues =
+            [TO_HOLDER, TO_SUBJECT, TO_ISSUER, TO_EXPIRY].into_iter().flat_map(|list| self.all(list));
+        line.len() > HEADING_WORDS_MAX || cues.any(|cue| cue.start < line.end && line.start < cue.end)
+    }
+
+    /// Whether a line names the kind of document.
+    fn is_heading(&self, line: &Range<usize>) -> bool {
+        let is_german = |at| KIND_ENDINGS.split('|').any(|ending| self.key(at).ends_with(ending));
+        (self.any(line, KINDS) || line.clone().any(is_german))
+            && !self.any(line, NUMBERS)
+            && !self.is_prose(line)
+    }
+
+    /// The first line that is a known licence, or a heading with a subject.
+    fn heading(&self) -> Option<Range<usize>> {
+        let is_specific =
+            |at| !has(GENERIC, self.key(at)) && !has(KINDS, self.key(at)) && self.key(at).len() > 2;
+        let is_title = |line: &&Range<usize>| {
+            let line = (*line).clone();
+            let is_known = line.len() > 1 && licence::named(&self.joined(line.clone())).is_some();
+            is_known
+                || (self.is_heading(&line)
+                    && !self.any(&line, ORGANISATIONS)
+                    && line.clone().any(is_specific))
+        };
+        self.lines.iter().find(is_title).map(|line| self.continued(line.clone()))
+    }
+
+    /// The words with the next line, if they end in a connective.
+    fn continued(&self, words: Range<usize>) -> Range<usize> {
+        let next = self.words.get(words.end).map(|word| &self.lines[word.line]);
+        match next.filter(|next| next.start == words.end && has(CONNECTIVES, self.key(words.end - 1))) {
+            Some(next) => words.start..next.end,
+            None => words,
+        }
+    }
+
+    /// The words from `start` to the end of their line, a verb or a date.
+    fn phrase(&self, start: usize) -> Option<Range<usize>> {
+        let line = self.continued(start..self.lines[self.words.get(start)?.line].end);
+        let is_date = |at: usize| {
+            self.date(at).is_some() || (has("on|am|vom|from", self.key(at)) && self.date(at + 1).is_some())
+        };
+        let mut end = line.clone().find(|at| has(ENDS, self.key(*at)) || is_date(*at)).unwrap_or(line.end);
+        while end > start
+            && (has(CONNECTIVES, self.key(end - 1)) || has("course|on|mit", self.words[end - 1].text))
+        {
+            end -= 1;
+        }
+        (end > start).then_some(start..end)
+    }
+
+    fn subject(&self) -> Option<Range<usize>> {
+        self.all(TO_SUBJECT).filter(|cue| !has("to|by", self.key(cue.end))).find_map(|cue| {
+            let is_filler =
+                |word: &Word<'_>| has(FILLERS, &word.key) && word.text.starts_with(char::is_lowercase);
+            self.phrase((cue.end..self.words.len()).find(|at| !is_filler(&self.words[*at]))?)
+        })
+    }
+
+    fn issuer(&self, title: Option<&Range<usize>>) -> Option<Range<usize>> {
+        let is_free = |line: &&Range<usize>| {
+            !self.is_prose(line)
+                && title.is_none_or(|title| line.end <= title.start || title.end <= line.start)
+        };
+        let stated = self
+            .find(TO_ISSUER)
+            .and_then(|cue| self.phrase(cue.end + usize::from(self.key(cue.end) == "the")));
+        let named = || self.lines.iter().filter(is_free).find(|line| self.any(line, ORGANISATIONS));
+        // A letterhead stands above the heading.
+        let first = || {
+            let is_above = self.lines.iter().skip(1).take(2).any(|line| self.is_heading(line));
+            self.lines.first().filter(|line| is_above && is_free(line) && !self.is_heading(line))
+        };
+        stated.or_else(|| named().or_else(first).map(|line| self.continued(line.clone())))
+    }
+
+    /// The full date that starts at a word, and its number of words.
+    fn date(&self, at: usize) -> Option<(Vec<Date>, usize)> {
+        let days = |text: &str| -> Option<Vec<Date>> {
+            let days: Vec<Date> =
+                readings(text).iter().filter_map(|day| day.to_string().parse().ok()).collect();
+            (!days.is_empty()).then_some(days)
+        };
+        if self.key(at).matches(['.', '/', '-']).count() == 2 {
+            return Some((days(self.key(at))?, 1));
+        }
+        // 14th day of March, 2025.
+        let parts: Vec<usize> =
+            (at..at + 5).filter(|i| *i == at || !has("day|of", self.key(*i))).take(3).collect();
+        let plain = |at: &usize| match self.key(*at) {
+            key if key.starts_with(|c: char| c.is_ascii_digit()) => key.trim_end_matches(char::is_alphabetic),
+            key => key,
+        };
+        let year = *parts.get(2).filter(|year| self.key(**year).len() == 4)?;
+        Some((days(&parts.iter().map(plain).collect::<Vec<_>>().join(" "))?, year + 1 - at))
+    }
+
+    /// The last day of a month that is written as `03/2027` or `March 2027`.
+    fn month(&self, at: usize) -> Option<Date> {
+        let text = match self.key(at).split_once(['/', '.']) {
+            Some((month, year)) if year.len() == 4 => format!("1.{month}.{year}"),
+            _ if self.key(at + 1).len() == 4 => format!("1 {} {}", self.key(at), self.key(at + 1)),
+            _ => return None,
+        };
+        readings(&text).first()?.to_string().parse().ok().map(Date::last_of_month)
+    }
+
+    /// Every date but that of the holder's birth.
+    fn dates(&self, with_months: bool) -> Vec<Mention> {
+        let (mut found, mut at) = (Vec::new(), 0);
+        while at < self.words.len() {
+            let month = || self.month(at).filter(|_| with_months).map(|day| (vec![day], 1));
+            let (days, count) = self.date(at).or_else(month).unwrap_or((Vec::new(), 1));
+            if !days.is_empty() && !self.any(&(at.saturating_sub(2)..at), TO_BIRTH) {
+                found.push(Mention { at, days });
+            }
+            at += count;
+        }
+        found
+    }
+
+    fn expiry(&self, notes: &mut Vec<String>) -> Option<Date> {
+        let dates = self.dates(true);
+        let stated = self.all(TO_EXPIRY).find_map(|cue| {
+            let line = self.words[cue.end - 1].line;
+            // A label may stand above or below its date, beside that of the issue.
+            let latest = |line: usize| {
+                dates.iter().filter(|date| self.words[date.at].line == line).max_by_key(|date| date.days[0])
+            };
+            let behind = dates.iter().find(|date| date.at >= cue.end && self.words[date.at].line == line);
+            behind.or_else(|| {
+                latest(line + 1)
+                    .into_iter()
+                    .chain(line.checked_sub(1).and_then(latest))
+                    .max_by_key(|date| date.days[0])
+            })
+        });
+        let days = match stated {
+            Some(date) => date.days.clone(),
+            None => self.counted_expiry(notes)?,
+        };
+        if let [early, late] = days[..] {
+            notes.push(format!(
+                "the expiry is {early} or {late}, depending on the country; the earlier was taken"
+            ));
+        }
+        days.first().copied()
+    }
+
+    /// The end of "valid for three years", from the latest date on the paper.
+    fn counted_expiry(&self, notes: &mut Vec<String>) -> Option<Vec<Date>> {
+        let months = self.all(TO_DURATION).find_map(|cue| {
+            (cue.end..cue.end + 4).find_map(|at| {
+                let numeral =
+                    NUMERALS.split('|').position(|word| word == self.key(at)).map(|n| n as u8 % 5 + 1);
+                let count = i32::from(self.key(at).parse::<u8>().ok().or(numeral)?);
+                let unit = |names| self.any(&(at + 1..at + 3), names);
+                unit("year|years|jahr|jahre").then_some(count * 12).or(unit("months|monate").then_some(count))
+            })
+        });
+        let issued = self.dates(false).into_iter().max_by_key(|date| date.days[0]);
+        let Some((months, issued)) = months.zip(issued) else {
+            if months.is_some() || self.find(TO_EXPIRY).is_some() {
+                notes.push("it mentions an expiry, whose date was not recognised".to_owned());
+            }
+            return None;
+        };
+        notes.push(format!("the expiry was calculated: {months} months from {}", issued.days[0]));
+        issued.days.iter().map(|day| day.checked_add(months.months()).ok()?.yesterday().ok()).collect()
+    }
+}

@@ -1,0 +1,104 @@
+//! All certificates and people are sample data.
+
+#![allow(clippy::unwrap_used)]
+
+use proptest::prelude::*;
+
+use super::*;
+
+const SAMPLES: [(&str, &str, &str, &str); 8] = [
+    (
+        "Wharfe Institute of Joining\nWelder Qualification Certificate\nJo Sample\nhas passed the test in tungsten \
+         inert gas welding\nto ISO 9606-1 on 14 March 2025\nValid until 13 March 2028 No. WQ-20417",
+        "Welder Qualification Certificate",
+        "Wharfe Institute of Joining",
+        "2028-03-13",
+    ),
+    (
+        "| CERTIFICATE OF COMPLETION |\nThis is to certify that\nJo Sample\nhas successfully completed the course\n\
+         Food Safety for Supervisors\nissued by Sample Training Ltd on 2 May 2026\nThis certificate is valid for \
+         three (3) years",
+        "Food Safety for Supervisors",
+        "Sample Training Ltd",
+        "2029-05-01",
+    ),
+    (
+        "Sample Heart Association\nBasic Life Support\nJo Sample\nhas successfully completed the evaluations\n\
+         Issue Date Renew By\n03/14/2025 03/2027",
+        "Basic Life Support",
+        "Sample Heart Association",
+        "2027-03-31",
+    ),
+    (
+        "Musterakademie GmbH\nTeilnahmebescheinigung\nJo Muster, geboren am 01.02.1990,\nhat am Lehrgang\n\
+         Ladungssicherung im Straßenverkehr\nam 12.09.2026 erfolgreich teilgenommen.\nGültig bis: 11.09.2031",
+        "Ladungssicherung im Straßenverkehr",
+        "Musterakademie GmbH",
+        "2031-09-11",
+    ),
+    (
+        "University of Sampleton\nhas conferred upon\nJo Sample\nthe degree of\nBachelor of Science in\nNursing\n\
+         on the 14th day of June, 2019",
+        "Bachelor of Science in Nursing",
+        "University of Sampleton",
+        "",
+    ),
+    (
+        "Liftwell\nCertificate of Training\nAwarded to Jo Sample\nfor successfully completing Counterbalance \
+         Forklift Operation on June 3rd, 2026\n3 June 2026 June 2nd, 2029\nDate Expiry date",
+        "Counterbalance Forklift Operation",
+        "Liftwell",
+        "2029-06-02",
+    ),
+    (
+        "Diploma in Bookkeeping\nThis certifies that Jo Sample\nCertificate number 40123\nExpires 03/04/2027",
+        "Diploma in Bookkeeping",
+        "",
+        "2027-03-04",
+    ),
+    ("Certificate of Achievement\nhas been awarded to\nJo Sample", "", "", ""),
+];
+
+#[test]
+fn title_issuer_and_expiry_are_read_and_the_holder_is_not() {
+    for (text, title, issuer, expires) in SAMPLES {
+        let Reading { certificate: read, subject, .. } = read(text, Source::Picture).unwrap();
+        let found = [read.title, read.issuer.unwrap_or_default(), read.expires.unwrap_or_default()];
+        assert_eq!(found, [title, issuer, expires], "{text}");
+        assert!(!subject.contains("Jo "), "{subject}");
+    }
+}
+
+#[test]
+fn a_guessed_or_missing_expiry_is_reported() {
+    let notes = |text| read(text, Source::Picture).unwrap().notes.concat();
+    assert_eq!(notes(SAMPLES[0].0), "");
+    assert!(notes(SAMPLES[1].0).contains("36 months from 2026-05-02"));
+    assert!(notes(SAMPLES[6].0).contains("2027-03-04 or 2027-04-03"));
+    assert!(notes("First Aid Certificate\nValid until l3 Mrch").contains("not recognised"));
+}
+
+#[test]
+fn a_cv_that_lists_certificates_is_none() {
+    for text in [
+        "Jo Sample\nExperience\nJo has completed an apprenticeship\nFirst Aid Certificate\nvalid until 3 May 2027",
+        "Welder\nForklift licence\nvalid until 3 May 2027",
+        "Jo has completed many projects in Rust and SQL.",
+    ] {
+        assert!(read(text, Source::Document).is_none(), "{text}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), cases: 128, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_order_of_words_gives_a_valid_draft_or_none(picks in prop::collection::vec(any::<prop::sample::Index>(), 0..40)) {
+        let pieces: Vec<&str> = SAMPLES.iter().flat_map(|one| one.0.split_inclusive([' ', '\n'])).collect();
+        let text: String = picks.iter().map(|pick| *pick.get(&pieces)).collect();
+        if let Some(Reading { certificate, .. }) = read(&text, Source::Picture) {
+            prop_assert!(certificate.title.split_whitespace().all(|word| text.contains(word)));
+            prop_assert!(certificate.expires.is_none_or(|day| day.parse::<Date>().is_ok()));
+        }
+    }
+}
