@@ -147,7 +147,7 @@ fn print_staff(report: &Analysis) {
         (None, None) => {}
     }
     print_counts("job", &report.jobs, report);
-    print_counts(&format!("skill at level {} or above", report.level), &report.skills, report);
+    print_counts(&format!("skill at level {} or above", report.level), report.only_skills(), report);
     if report.sides().iter().any(|side| side.source == Source::Consent) {
         data!(
             "{WEAK}the counts of a consented survey are rounded down: `<5` is up to four people, or none{WEAK:#}"

@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    census::{Census, Side, label},
+    census::{Census, Side, Source, label},
     chart,
     maps::{SkillRow, csv},
     shortfall::{self, JobRow, Shortfall, Want, in_words},
@@ -35,6 +35,7 @@ pub(crate) struct Analysis {
     pub overlap_percent: Option<u64>,
     /// Whether job titles were compared, because a map has no skills.
     pub is_overlap_of_jobs: bool,
+    /// Of consented maps, the occupations of `jobs` follow.
     pub skills: Vec<SkillRow>,
     /// The people in each occupation.
     pub jobs: Vec<SkillRow>,
@@ -64,10 +65,13 @@ impl Analysis {
         vocabulary: &Vocabulary,
     ) -> Analysis {
         let maps: Vec<&Census> = std::iter::once(first).chain(second).collect();
-        let skills = side_by_side(&maps, |map| map.skills(vocabulary), level, vocabulary);
+        let mut skills = side_by_side(&maps, |map| map.skills(vocabulary), level, vocabulary);
         let jobs = side_by_side(&maps, Census::jobs, level, vocabulary);
         let overlap = |rows| overlap(rows, [&first.side, &second?.side], vocabulary);
         let (of_skills, of_jobs) = (overlap(&skills), overlap(&jobs));
+        if maps.iter().all(|map| map.side.source == Source::Consent) {
+            skills.extend_from_slice(&jobs);
+        }
         let mut findings = match wants {
             [] => shortfall::usual(&maps, level, vocabulary),
             wants => wants.iter().map(|want| shortfall::planned(want, &maps, vocabulary)).collect(),
@@ -99,6 +103,11 @@ impl Analysis {
         std::iter::once(&self.first).chain(&self.second).collect()
     }
 
+    /// `skills` without the occupations.
+    pub fn only_skills(&self) -> &[SkillRow] {
+        &self.skills[..self.skills.partition_point(|row| !row.skill.is_occupation())]
+    }
+
     /// The skills that most people have, or the jobs where no skill is recorded.
     pub fn svg(&self) -> String {
         let legend: Vec<String> = self
@@ -115,7 +124,7 @@ impl Analysis {
             .map(|side| side.map_or("", |side| side.source.words()).to_owned());
         let row = |row: &SkillRow| [row.cells(), sources.to_vec()].concat();
         let columns = ["skill", "uri", "first_at_least", "second_at_least", "first_source", "second_source"];
-        csv(&columns, self.skills.iter().chain(&self.jobs).map(row))
+        csv(&columns, self.only_skills().iter().chain(&self.jobs).map(row))
     }
 
     /// The training plan as a table: the courses, then what none of them teaches.

@@ -128,7 +128,7 @@ pub(super) fn skills(language: Language, labels: Labels<'_>, analysis: &Analysis
     let count = |count: u32, side: &Side| {
         if count == 0 && side.k > 1 { format!("< {}", side.k) } else { count.to_string() }
     };
-    let rows = analysis.skills.iter().chain(&analysis.jobs);
+    let rows = analysis.only_skills().iter().chain(&analysis.jobs);
     let rows = rows
         .map(|row| [labels.named(&row.label), count(row.first, &analysis.first), count(row.second, second)]);
     html! {
