@@ -235,3 +235,17 @@ fn a_consent_follows_what_the_employee_learns() {
     until("the surveyor has the new skill", || has(b":kubernetes").then_some(()));
     assert!(!has(b"urn:knackmesh:skill:nomad"));
 }
+
+#[test]
+fn a_licence_counts_as_its_skill_and_a_course_below_the_level_is_named() {
+    let hr = Knack::new("hr");
+    let (staff, courses) = (hr.file("staff.csv"), hr.file("courses.csv"));
+    std::fs::write(&staff, "ID,Skills\n1,forklift licence\n2,Forklift\n3,SQL\n").expect("written");
+    std::fs::write(&courses, "Course,Skills,Fee,Days\nTaster,operate forklift=1,£650,5\n").expect("written");
+    let report = hr.json(&["whatif", &staff, "--want", "operate forklift=3", "--offers", &courses]);
+    assert_eq!(report["lacking"][0]["had"], 2);
+    assert_eq!(
+        report["unoffered"],
+        json!(["operate forklift 3 (Taster reaches level 1, at 650 GBP a place)"])
+    );
+}

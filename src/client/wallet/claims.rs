@@ -59,9 +59,13 @@ impl Claims {
 
     /// The draft of a certificate on paper, with the skills that its subject names. `None` if the text is none.
     pub(super) fn of_paper(file: &str, text: &str, source: Source, vocabulary: &Vocabulary) -> Option<Self> {
-        let Reading { certificate, subject, notes } = paper::read(text, source)?;
+        let Reading { certificate, subject, mut notes } = paper::read(text, source)?;
         let mut review = cv::review(CvFormat::Text, &format!("Skills\n{subject}"), vocabulary).ok()?;
         add_german(&mut review, &subject);
+        let own = licence::credential_id(&certificate.title).filter(|id| licence::get(id).is_some());
+        if let Some((named, _)) = licence::find_in(&subject).first().filter(|_| own.is_none()) {
+            notes.push(format!("if it is this, use the title that employers search for: {}", named.label));
+        }
         // A certificate is no work history, and a licence beside its title would outlive it.
         let is_skill = |id: &SkillId| !id.is_occupation() && !licence::is_exact(id);
         review.curriculum.skills.retain(|claim| claim.skill.as_ref().is_some_and(is_skill));

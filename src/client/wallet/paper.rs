@@ -18,7 +18,7 @@ const HEADING_WORDS_MAX: usize = 12;
 const KINDS: &str = "certificate|certification|certified|diploma|licence|license|award|card|permit|degree";
 const KIND_ENDINGS: &str = "zertifikat|zeugnis|urkunde|bescheinigung|nachweis|diplom|ausweis|schein|brief";
 /// Words of headings that say nothing about the subject.
-const GENERIC: &str = "of|a|the|and|for|completion|achievement|attendance|participation|training|course|competence|\
+const GENERIC: &str = "of|a|the|and|for|completion|achievement|attendance|participation|training|course|competence|provider|basic|refresher|\
     competency|excellence|qualification|professional|verified|official|specialization|zertifikat|zeugnis|urkunde|\
     bescheinigung|teilnahmebescheinigung|teilnahmezertifikat|prüfungszeugnis|nachweis|teilnahmenachweis";
 const NUMBERS: &str = "no|nr|number|id|code|verify|valid|expires|this|is|has|date|nummer";
@@ -27,23 +27,23 @@ const TO_HOLDER: &str = "certify that|certifies that|confirm that|confirms that|
     conferred upon|conferred on|granted to|hiermit wird|wir bestätigen|bescheinigen wir";
 /// What stands before the subject.
 const TO_SUBJECT: &str = "has successfully completed|have successfully completed|has satisfactorily completed|\
-    has completed|successfully completing|for completing|successful completion of|has successfully passed|has passed|\
+    successfully completed|attended|has completed|successfully completing|for completing|successful completion of|has successfully passed|has passed|\
     has achieved|has attended|has been awarded|has earned|is certified as|is hereby certified as|is qualified as|\
     is licensed as|recognized as|recognised as|the degree of|has met the requirements|am lehrgang|an dem lehrgang|\
     den lehrgang|am kurs|den kurs|am seminar|an dem seminar|an der schulung|an der fortbildung|an der ausbildung|\
     an der weiterbildung|im ausbildungsberuf|die prüfung|die ausbildung|die weiterbildung";
 const FILLERS: &str = "the|a|an|all|course|courses|training|programme|program|online|in|of|on|for|as|requirements|test|\
-    examination|exam|assessment|following|entitled|titled|and|passed|study|qualification|zum|zur|als|für|erfolgreich";
+    examination|exam|assessment|following|entitled|titled|and|passed|study|day|workshop|seminar|qualification|zum|zur|als|für|erfolgreich";
 const ENDS: &str = "held|offered|issued|provided|delivered|authorized|authorised|presented|awarded|is|was|dated|valid|\
     teilgenommen|bestanden|erfolgreich|absolviert|abgeschlossen|gültig";
 const CONNECTIVES: &str = "of|in|and|for|&|at|with|und|für";
 const TO_ISSUER: &str = "issued by|awarded by|offered by|authorized by|authorised by|provided by|delivered by|\
     awarding body|training provider|ausgestellt von|ausgestellt durch|veranstalter";
 const ORGANISATIONS: &str = "institute|institut|college|university|universität|hochschule|academy|akademie|school|\
-    schule|association|council|board|society|centre|center|department|authority|ambulance|cross|kreuz|guilds|ltd|\
+    schule|association|council|board|society|centre|center|department|authority|ambulance|trust|hospital|hospitals|cross|kreuz|guilds|ltd|\
     limited|inc|llc|plc|gmbh|e.v|tüv|dekra|ihk|handelskammer|handwerkskammer|johanniter|malteser";
 const TO_EXPIRY: &str = "valid until|valid till|valid through|valid thru|valid to|expires|expire|expiry|expiration|exp|\
-    renew by|renewal date|renewal due|refresher due|gültig bis|ablaufdatum";
+    renew by|renewal date|renewal due|refresher due|refresher by|refresher recommended|retest due|retest by|gültig bis|ablaufdatum";
 const TO_DURATION: &str = "valid for|gültig für|gültigkeit|gültigkeitsdauer";
 const TO_BIRTH: &str = "born|birth|dob|geboren|geb|geburtsdatum";
 const CV_HEADINGS: &str = "curriculum vitae|resume|résumé|cv|lebenslauf|experience|work experience|employment|\
@@ -71,12 +71,15 @@ pub(super) fn read(text: &str, source: Source) -> Option<Reading> {
     let text = Text::of(text)?;
     let (heading, subject) = (text.heading(), text.subject());
     let has_kind = text.lines.iter().any(|line| text.is_heading(line));
-    let is_awarded = text.find(TO_HOLDER).is_some() || (subject.is_some() && has_kind);
-    let is_likely = subject.is_some() || (has_kind && text.find(TO_EXPIRY).is_some());
+    let is_headed = text.lines.iter().take(3).any(|line| text.is_heading(line));
+    let is_awarded = text.find(TO_HOLDER).is_some() || (subject.is_some() && is_headed);
+    let has_cue = [TO_SUBJECT, TO_EXPIRY, TO_DURATION].iter().any(|cues| text.find(cues).is_some());
+    let is_likely = subject.is_some() || (has_kind && has_cue);
     let is_cv = text.lines.iter().any(|line| has(CV_HEADINGS, &text.joined(line.clone()).to_lowercase()));
     if is_cv || !(is_awarded || (source == Source::Picture && is_likely)) {
         return None;
     }
+    let heading = heading.or_else(|| text.above_heading().filter(|_| subject.is_none()));
     let title = heading.clone().or_else(|| subject.clone());
     let mut notes = Vec::new();
     let certificate = PaperCertificate {
@@ -190,6 +193,12 @@ impl<'t> Text<'t> {
         self.lines.iter().find(is_title).map(|line| self.continued(line.clone()))
     }
 
+    /// The line between the letterhead and a heading without a subject.
+    fn above_heading(&self) -> Option<Range<usize>> {
+        let at = self.lines.iter().position(|line| self.is_heading(line)).filter(|at| *at == 2)?;
+        Some(self.lines[at - 1].clone()).filter(|line| !self.is_prose(line) && !self.any(line, ORGANISATIONS))
+    }
+
     /// The words with the next line, if they end in a connective.
     fn continued(&self, words: Range<usize>) -> Range<usize> {
         let next = self.words.get(words.end).map(|word| &self.lines[word.line]);
@@ -218,7 +227,16 @@ impl<'t> Text<'t> {
         self.all(TO_SUBJECT).filter(|cue| !has("to|by", self.key(cue.end))).find_map(|cue| {
             let is_filler =
                 |word: &Word<'_>| has(FILLERS, &word.key) && word.text.starts_with(char::is_lowercase);
-            self.phrase((cue.end..self.words.len()).find(|at| !is_filler(&self.words[*at]))?)
+            let start = (cue.end..self.words.len()).find(|at| !is_filler(&self.words[*at]))?;
+            // Prose may lead up to a title on the next line.
+            let next = self.lines[self.words[start].line].end;
+            let starts_with = |at: usize, is: fn(char) -> bool| {
+                self.words.get(at).is_some_and(|word| word.text.starts_with(is))
+            };
+            let is_lead_in = has("on|in|of|for", self.key(next - 1))
+                && starts_with(start, char::is_lowercase)
+                && starts_with(next, char::is_uppercase);
+            is_lead_in.then(|| self.phrase(next)).flatten().or_else(|| self.phrase(start))
         })
     }
 

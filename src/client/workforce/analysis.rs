@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
+    growth::Need,
     role::Cost,
     skill::{Level, SkillId},
+    text::shown,
     vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
@@ -82,6 +84,22 @@ impl Analysis {
             findings.iter().flat_map(|finding| &finding.open).filter(|(_, row)| row.course.is_none());
         let mut seen = BTreeSet::new();
         let untaught = untaught.filter(|(need, _)| !offers.is_empty() && seen.insert(need));
+        let with_nearest = |need: &Need| {
+            let gains =
+                offers.iter().flat_map(|one| one.offer.gains().iter().map(move |gain| (gain, &one.offer)));
+            let nearest = gains
+                .filter(|(gain, _)| need.any_of().contains(&gain.skill))
+                .max_by_key(|(gain, _)| gain.level);
+            let lower = nearest.filter(|(gain, _)| gain.level < need.level()).map(|(gain, offer)| {
+                format!(
+                    " ({} reaches level {}, at {} a place)",
+                    shown(offer.title()),
+                    gain.level,
+                    offer.cost()
+                )
+            });
+            in_words(need, &maps, vocabulary) + &lower.unwrap_or_default()
+        };
         Analysis {
             first: first.side.clone(),
             second: second.map(|map| map.side.clone()),
@@ -89,7 +107,7 @@ impl Analysis {
             overlap_percent: of_skills.or(of_jobs),
             is_overlap_of_jobs: of_skills.is_none() && of_jobs.is_some(),
             is_planned: !wants.is_empty(),
-            unoffered: untaught.map(|(need, _)| in_words(need, &maps, vocabulary)).collect(),
+            unoffered: untaught.map(|(need, _)| with_nearest(need)).collect(),
             roles: findings.iter().map(|finding| finding.job.clone()).collect(),
             lacking: findings.iter().flat_map(|finding| &finding.open).map(|(_, row)| row.clone()).collect(),
             cost: (!offers.is_empty()).then_some(Cost { amount, ..nothing }),

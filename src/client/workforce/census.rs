@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
-    vocabulary::{Kind, Vocabulary},
+    vocabulary::{Kind, Vocabulary, licence},
     workforce::{Claim, Map},
 };
 use schemars::JsonSchema;
@@ -122,7 +122,7 @@ impl Census {
         let mut departments = BTreeMap::new();
         let mut groups: BTreeMap<_, (Group, Vec<Vec<Claim>>)> = BTreeMap::new();
         for person in &export.people {
-            let mut claims = Vec::new();
+            let mut claims = Vec::<Claim>::new();
             for (name, rating) in &person.skills {
                 let level = match rating {
                     Rating::Level(level) => *level,
@@ -134,6 +134,14 @@ impl Census {
                 };
                 let skill = concept(namer.read(NameKind::Skill, name), &mut own_names);
                 claims.extend(skill.map(|skill| Claim { skill, level }));
+            }
+            // A forklift licence in one firm is the skill "forklift" in another.
+            let licences = claims.iter().filter_map(|claim| licence::get(&claim.skill));
+            let implied: Vec<&SkillId> = licences.flat_map(|licence| &licence.skills).collect();
+            for skill in implied {
+                if claims.iter().all(|claim| claim.skill != *skill) {
+                    claims.push(Claim { skill: skill.clone(), level: Level::UNSTATED });
+                }
             }
             let job = Some(&person.title).filter(|title| !title.is_empty());
             let job = job.and_then(|title| concept(namer.read(NameKind::Title, title), &mut own_names));

@@ -21,6 +21,8 @@ use crate::{
 const LEFT: &str = "inactive|terminated|left|leaver|former|resigned|retired|dismissed|separated|withdrawn|exited|deceased|\
     inaktiv|ausgeschieden|ausgetreten|ehemalig";
 const ACTIVE: &str = "active|current|employed|aktiv|beschäftigt";
+/// With so many columns about the person, unknown columns of numbers are more of the same, and no skills.
+const MASTER_FILE_COLUMNS: usize = 6;
 
 /// The current staff of an export. It holds no name, address or personnel number.
 #[derive(Clone, Debug, Default)]
@@ -190,7 +192,10 @@ impl Layout {
         let rated = unknown().filter_map(|at| Some((at, is_skill_column(table, at, vocabulary)?)));
         let (known, others): (Vec<_>, Vec<_>) = rated.partition(|(_, is_known)| *is_known);
         if levels.is_empty() || skills.is_empty() {
-            let takes_others = !known.is_empty() || (skills.is_empty() && others.len() > 1);
+            let is_master_file =
+                unknown().filter(|at| headings::is_personal(&columns[*at])).count() >= MASTER_FILE_COLUMNS;
+            let takes_others =
+                !is_master_file && (!known.is_empty() || (skills.is_empty() && others.len() > 1));
             layout.matrix = known
                 .into_iter()
                 .chain(others.into_iter().filter(|_| takes_others))
@@ -289,9 +294,14 @@ impl Layout {
                 _ => None,
             };
             let status = cell(self.status).to_lowercase();
-            let first =
-                status.split(|c: char| !c.is_alphabetic()).find(|word| !word.is_empty()).unwrap_or_default();
-            let stated = is_among(LEFT, first).then_some(true).or(is_among(ACTIVE, first).then_some(false));
+            // The first word that says anything decides: `Voluntarily terminated`, `Active (resigned)`, `Not active`.
+            let words = || status.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
+            let is_denied = words().next().is_some_and(|word| is_among("not|no|nicht", word));
+            let stated = words()
+                .find_map(|word| {
+                    is_among(LEFT, word).then_some(true).or(is_among(ACTIVE, word).then_some(false))
+                })
+                .map(|has_left| has_left != is_denied);
             if stated.is_none() && !status.is_empty() {
                 findings.add(
                     &format!("the status `{}` was counted as current staff", shown(&status)),
@@ -388,7 +398,8 @@ impl<'t> Cells<'t> {
             for ((at, level), has_commas) in self.layout.lists.iter().zip(&self.has_commas) {
                 let shared = level.map_or(Rating::Blank, |level| Rating::read(self.table.cell(row, level)));
                 for item in self.items(self.table.cell(row, *at), *has_commas) {
-                    let (name, rating) = rated(item).unwrap_or((item, shared.clone()));
+                    let (name, rating) =
+                        rated(item).or_else(|| self.prefixed(item)).unwrap_or((item, shared.clone()));
                     let is_skill = !matches!(Rating::read(name), Rating::Blank | Rating::Absent);
                     if let Some(name) = self.text(name, row, findings).filter(|_| is_skill) {
                         skills.push((name, self.rating(rating, row, findings)));
@@ -403,6 +414,14 @@ impl<'t> Cells<'t> {
             }
         }
         Person { department, title, skills }
+    }
+
+    /// `Advanced Excel`, but not `Advanced Life Support`.
+    fn prefixed<'c>(&self, item: &'c str) -> Option<(&'c str, Rating)> {
+        let (word, name) = item.split_once(' ')?;
+        let rating = Some(Rating::read(word)).filter(|rating| matches!(rating, Rating::Level(_)))?;
+        let is_skill = |name| naming::sure_skill(name, self.vocabulary).is_some();
+        (is_skill(name) && !is_skill(item)).then_some((name, rating))
     }
 
     /// The rating of a skill that is named for a person.
@@ -527,6 +546,27 @@ mod tests {
         let titles: Vec<&str> = export.people.iter().map(|person| person.title.as_str()).collect();
         assert_eq!((titles, export.leavers), (vec!["Cook", "Chef", "Cook"], 1));
         assert_eq!(export.notes, ["the status `on leave` was counted as current staff: line 6"]);
+    }
+
+    #[test]
+    fn a_master_file_gives_job_titles_and_no_personal_trait() {
+        let text = "EmpID,GenderID,MarriedID,HispanicLatino,Absences,Salary,Age,Termd,Projects,Position,EmploymentStatus\n\
+            1,1,0,Yes,3,50000,30,0,2,Cook,Active\n2,0,1,No,1,50000,40,1,3,Cook,Voluntarily Terminated\n\
+            3,0,1,No,1,50000,40,1,3,Cook,Not active\n";
+        let export = read(text).unwrap();
+        assert_eq!(
+            (export.people, export.leavers),
+            (vec![Person { title: "Cook".to_owned(), ..Person::default() }], 2)
+        );
+    }
+
+    #[test]
+    fn a_joined_heading_and_a_level_before_the_name_are_read() {
+        let export =
+            read("Name,Skills & Qualifications\nAda Li,Advanced Excel; Advanced Life Support\n").unwrap();
+        let skills = &export.people[0].skills;
+        assert_eq!(skills[0], ("Excel".to_owned(), Rating::read("Advanced")));
+        assert_eq!(skills[1].0, "Advanced Life Support");
     }
 
     #[test]

@@ -41,7 +41,7 @@ const HEADINGS: [(Field, &str); 9] = [
     ),
     (
         Field::Skill,
-        "skill|skills|skillname|skillset|keyskills|technicalskills|competency|competencies|competence|competences|competencyname|\
+        "skill|skills|skillname|skillsheld|coreskills|skillset|keyskills|technicalskills|competency|competencies|competence|competences|competencyname|\
          qualification|qualifications|certification|certifications|certificate|certificates|licences|licenses|languages|\
          kompetenz|kompetenzen|fähigkeit|fähigkeiten|kenntnis|kenntnisse|fertigkeit|fertigkeiten|qualifikation|qualifikationen|\
          zertifikate|sprachen|sprachkenntnisse",
@@ -58,7 +58,7 @@ const HEADINGS: [(Field, &str); 9] = [
     (Field::Active, "active|isactive|aktiv"),
     (
         Field::Left,
-        "leavingdate|leavedate|terminationdate|exitdate|dateleft|dateofleaving|lastday|lastworkingday|employmentenddate|\
+        "leavingdate|leavedate|terminationdate|dateoftermination|termdate|exitdate|dateleft|dateofleaving|lastday|lastworkingday|employmentenddate|\
          austrittsdatum|austritt|leaver|terminated|ausgeschieden|enddate",
     ),
 ];
@@ -66,6 +66,8 @@ const HEADINGS: [(Field, &str); 9] = [
 /// Words of headings that describe a person or a contract. Their numbers and ticks must not pass for skills.
 const PERSONAL: &str = "age|salary|pay|bonus|fte|grade|band|year|years|tenure|hours|days|time|gender|sex|date|birth|dob|phone|\
     manager|supervisor|performance|potential|risk|disability|disabled|union|religion|ethnicity|married|children|pension|location|\
+    id|race|racial|ethnic|hispanic|latino|marital|nationality|citizen|citizenship|veteran|diversity|pregnant|sick|sickness|\
+    absence|absences|satisfaction|engagement|attrition|overtime|income|zip|\
     site|floor|shift|remote|permanent|temporary|total|sum|average|count|no|nr|number|notes|comment|comments|alter|gehalt|\
     entgeltgruppe|jahre|stunden|wochenstunden|geschlecht|datum|eintritt|eintrittsdatum|geburtsdatum|telefon|vorgesetzter|\
     schwerbehindert|schwerbehinderung|gdb|kinder|steuerklasse|standort|schicht|teilzeit|vollzeit|befristet|summe|gesamt";
@@ -78,7 +80,14 @@ pub(super) fn field(heading: &str) -> Option<(Field, usize)> {
         .iter()
         .find_map(|(field, names)| Some((*field, names.split('|').position(|name| name == plain)?)));
     let is_address = ["mail", "mailaddress", "mailadresse"].iter().any(|end| plain.ends_with(end));
-    known.or_else(|| (is_address && !is_personal(heading)).then_some((Field::Email, 0)))
+    // `Skills & Qualifications`.
+    let joined = || {
+        let name = name.to_lowercase().replace(" and ", "&").replace(" und ", "&");
+        let parts: Vec<&str> = name.split(['&', '/', ',', '+']).collect();
+        let is_skill = |part: &&str| field(part).is_some_and(|(field, _)| field == Field::Skill);
+        (parts.len() > 1 && parts.iter().any(is_skill) && !is_personal(&name)).then_some((Field::Skill, 0))
+    };
+    known.or_else(joined).or_else(|| (is_address && !is_personal(heading)).then_some((Field::Email, 0)))
 }
 
 /// How many fields a row names.
@@ -91,5 +100,13 @@ pub(super) fn fits(row: &[&str]) -> usize {
 }
 
 pub(super) fn is_personal(heading: &str) -> bool {
-    heading.to_lowercase().split(|c: char| !c.is_alphabetic()).any(|word| is_among(PERSONAL, word))
+    // `GenderID` is two words.
+    let mut spaced = String::new();
+    for c in heading.chars() {
+        if c.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(c);
+    }
+    spaced.to_lowercase().split(|c: char| !c.is_alphabetic()).any(|word| is_among(PERSONAL, word))
 }

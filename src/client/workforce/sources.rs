@@ -205,6 +205,12 @@ impl Question {
             ));
         };
         maps.iter().flat_map(|map| map.view.notes()).for_each(|note| on_note(&note));
+        for Mapped { census, .. } in maps.iter().filter(|map| map.census.skills(vocabulary).0.is_empty()) {
+            let name = &census.side.organisation;
+            on_note(&format!(
+                "{name}: it records no skills, so only wanted headcounts can plan training for its staff"
+            ));
+        }
         let level = self.level.unwrap_or(Level::UNSTATED);
         let mut wants = Vec::new();
         for (wanted, people) in &self.wanted {

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use super::*;
 
-const SAMPLES: [(&str, &str, &str, &str); 8] = [
+const SAMPLES: [(&str, &str, &str, &str); 11] = [
     (
         "Wharfe Institute of Joining\nWelder Qualification Certificate\nJo Sample\nhas passed the test in tungsten \
          inert gas welding\nto ISO 9606-1 on 14 March 2025\nValid until 13 March 2028 No. WQ-20417",
@@ -57,6 +57,28 @@ const SAMPLES: [(&str, &str, &str, &str); 8] = [
         "2027-03-04",
     ),
     ("Certificate of Achievement\nhas been awarded to\nJo Sample", "", "", ""),
+    (
+        "Sample Council\nImmediate Life Support (ILS)\nProvider Certificate\nJo Sample RN\nsuccessfully completed the \
+         course held at\nSampleton Infirmary on 9th June 2026\nThis certificate is valid for one year",
+        "Immediate Life Support (ILS)",
+        "Sample Council",
+        "2027-06-08",
+    ),
+    (
+        "Sample Hospitals Trust\nCertificate of Attendance\nJo Sample\nattended the study day\nVenepuncture and \
+         Cannulation\non 21 September 2026\nRenewal due: September 2029",
+        "Venepuncture and Cannulation",
+        "Sample Hospitals Trust",
+        "2029-09-30",
+    ),
+    (
+        "Sample Training Ltd\nCERTIFICATE OF BASIC TRAINING\nThis is to certify that\nJo Sample\nhas attended a \
+         course and passed the test of basic operating skills on\nCounterbalance Lift Truck B1\nDate of test: \
+         14/03/2025\nRefresher recommended by: 14/03/2028",
+        "Counterbalance Lift Truck B1",
+        "Sample Training Ltd",
+        "2028-03-14",
+    ),
 ];
 
 #[test]
