@@ -155,7 +155,7 @@ fn a_catalogue_of_descriptions_gives_a_path_once_its_guesses_are_confirmed() {
     let table = "Course title,Description,Fee,Duration\nBudgeting,Build and manage budgets.,£420,2 days\n";
     fs::write(&courses, table).expect("written");
     assert!(home.run(&["path", &role, "--offers", &courses]).stderr.contains("--confirm"));
-    let path = home.json(&["path", &role, "--offers", &courses, "--confirm"]);
+    let path = home.json(&["path", &role, "--offers", &courses, "--confirm", "--have", "SQL=3"]);
     assert_eq!(path["cost"], serde_json::json!({"amount": 42000, "currency": "GBP"}));
 }
 

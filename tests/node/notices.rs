@@ -129,7 +129,7 @@ fn a_path_uses_a_school_only_within_the_scope_of_trust() {
     school.up(learner.listen());
     until("both courses are known", || (titles(&learner, "offer").len() == 2).then_some(()));
     let path = |more: &[&str]| {
-        let path = learner.json(&[&["path", role.as_str()], more].concat());
+        let path = learner.json(&[&["path", role.as_str(), "--have", "first aid=3"], more].concat());
         json!([path["steps"][0]["title"], path["unoffered"][0]["label"]])
     };
 

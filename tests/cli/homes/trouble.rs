@@ -256,9 +256,12 @@ fn a_node_without_free_descriptors_rests_and_answers_again() {
     let node = home.command(&["up", "--listen", "/ip4/127.0.0.1/tcp/0"]);
     let mut command = Command::new("sh");
     command.args(["-c", &format!("ulimit -n {ALLOWED}; exec \"$0\" \"$@\"")]);
-    command.arg(node.get_program()).args(node.get_args()).stdout(Stdio::null()).env("RUST_LOG", "warn");
-    let mut node = command.stderr(fs::File::create(&log).expect("a log")).spawn().expect("a shell");
-    until("the node runs", || (home.status()["running"] == true).then_some(()));
+    command.arg(node.get_program()).args(node.get_args()).env("RUST_LOG", "warn");
+    let file = fs::File::create(&log).expect("a log");
+    let mut node = command.stdout(file.try_clone().expect("a copy")).stderr(file).spawn().expect("a shell");
+    // The socket answers before the start is complete, which needs descriptors too.
+    let is_ready = || fs::read_to_string(&log).expect("a log").lines().any(|line| line == "ready");
+    until("the node is ready", || is_ready().then_some(()));
     let begun = std::time::Instant::now();
     let streams: Vec<_> = (0..ALLOWED).map_while(|_| UnixStream::connect(&socket).ok()).collect();
     let refusals = || fs::read_to_string(&log).expect("a log").matches("the control socket").count();
