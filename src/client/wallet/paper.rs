@@ -72,8 +72,11 @@ pub(super) fn read(text: &str, source: Source) -> Option<Reading> {
     let (heading, subject) = (text.heading(), text.subject());
     let has_kind = text.lines.iter().any(|line| text.is_heading(line));
     let is_headed = text.lines.iter().take(3).any(|line| text.is_heading(line));
-    let is_awarded = text.find(TO_HOLDER).is_some() || (subject.is_some() && is_headed);
-    let has_cue = [TO_SUBJECT, TO_EXPIRY, TO_DURATION].iter().any(|cues| text.find(cues).is_some());
+    // A CV's prose may say "presented to the board" or "attended".
+    let is_awarded = is_headed && (subject.is_some() || text.find(TO_HOLDER).is_some());
+    let is_awarded = is_awarded || (subject.is_some() && text.find("certify that|certifies that").is_some());
+    let has_cue =
+        [TO_HOLDER, TO_SUBJECT, TO_EXPIRY, TO_DURATION].iter().any(|cues| text.find(cues).is_some());
     let is_likely = subject.is_some() || (has_kind && has_cue);
     let is_cv = text.lines.iter().any(|line| has(CV_HEADINGS, &text.joined(line.clone()).to_lowercase()));
     if is_cv || !(is_awarded || (source == Source::Picture && is_likely)) {

@@ -105,6 +105,7 @@ fn a_cv_that_lists_certificates_is_none() {
     for text in [
         "Jo Sample\nExperience\nJo has completed an apprenticeship\nFirst Aid Certificate\nvalid until 3 May 2027",
         "Welder\nForklift licence\nvalid until 3 May 2027",
+        "Jo Sample\nAnalyst\nBuilt SQL reports, which I presented to the board.",
         "Jo has completed many projects in Rust and SQL.",
     ] {
         assert!(read(text, Source::Document).is_none(), "{text}");
