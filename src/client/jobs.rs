@@ -22,6 +22,7 @@ pub(crate) mod roles;
 mod selection;
 mod trends;
 
+pub(crate) use self::advert_facts::MONTHS;
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
 pub use self::{

@@ -33,7 +33,8 @@ const CLOSING_WORDS: &str =
     "by before until closing close closes deadline bis bewerbungsfrist bewerbungsschluss";
 /// Words after those among which the date begins.
 const DATE_WORDS: usize = 7;
-const MONTHS: [&str; 12] = [
+/// The names of each month in English and German, separated by spaces.
+pub(crate) const MONTHS: [&str; 12] = [
     "january jan januar",
     "february feb februar",
     "march mar märz",

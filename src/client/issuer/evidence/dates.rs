@@ -2,25 +2,13 @@
 
 use knackmesh_protocol::time::Timestamp;
 
+use crate::client::jobs::MONTHS;
+
 const DAY_MS: u64 = 86_400_000;
 /// A document's own date is in so many first lines, on a line of at most so many words.
 const HEAD_LINES: usize = 8;
 const HEAD_WORDS: usize = 12;
 
-const MONTHS: [&str; 12] = [
-    "january jan januar",
-    "february feb februar",
-    "march mar märz",
-    "april apr",
-    "may mai",
-    "june jun juni",
-    "july jul juli",
-    "august aug",
-    "september sep sept",
-    "october oct oktober okt",
-    "november nov",
-    "december dec dezember dez",
-];
 /// Words that may stand before the date of a log entry.
 const OPENERS: &str = "on date dated datum am monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun";
 /// Words that mark a date as that of something else.

@@ -285,16 +285,3 @@ fn noise_is_not_called_a_trend() {
     let (found, false_alarms) = simulate(60, 50, [0.3, 0.3]);
     assert!(found + false_alarms <= 3, "{found} + {false_alarms} of 60");
 }
-
-#[test]
-#[ignore = "prints how often changes of several sizes are found"]
-fn detection_rates() {
-    for employers in [20, 50, 200, 500] {
-        for later in [0.1, 0.2, 0.3, 0.6] {
-            println!(
-                "{employers} employers, 0.1 to {later}: {:?} of 100",
-                simulate(100, employers, [0.1, later])
-            );
-        }
-    }
-}
