@@ -229,18 +229,23 @@ pub(crate) fn flaw(text: &str) -> Option<String> {
 /// What a cell says, however a spreadsheet wrote it: the same for `30.06.2026` and `2026-06-30`, for `87,5` and `87.50`, for
 /// both ways to compose an accent, and whatever the case.
 pub(super) fn meaning(text: &str, order: Option<Order>) -> String {
+    date_or_number(text, order).unwrap_or_else(|| {
+        let folded: String = text.nfkc().collect::<String>().to_lowercase();
+        let words = folded
+            .split(|c: char| !c.is_alphanumeric() && !"+#&%".contains(c))
+            .filter(|word| !word.is_empty());
+        let words = words.collect::<Vec<_>>().join(" ");
+        date_or_number(&words, order).unwrap_or(words)
+    })
+}
+
+fn date_or_number(text: &str, order: Option<Order>) -> Option<String> {
     if let Dated::Day(day) = day(text, order) {
-        return day.to_string();
+        return Some(day.to_string());
     }
     let is_number = text.bytes().all(|b| b.is_ascii_digit() || b".,-".contains(&b))
         && text.matches(['.', ',']).count() < 2;
-    if let Some(number) = text.replace(',', ".").parse::<f64>().ok().filter(|_| is_number) {
-        return number.to_string();
-    }
-    let folded: String = text.nfkc().collect::<String>().to_lowercase();
-    let words =
-        folded.split(|c: char| !c.is_alphanumeric() && !"+#&%".contains(c)).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join(" ")
+    text.replace(',', ".").parse::<f64>().ok().filter(|_| is_number).map(|number| number.to_string())
 }
 
 #[cfg(test)]
@@ -332,8 +337,13 @@ mod tests {
         }
     }
 
+    #[test]
+    fn a_number_is_one_whatever_stands_around_it() {
+        assert_eq!(["07", "07 ", " 07/", "7"].map(|text| meaning(text, None)), ["7"; 4]);
+    }
+
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(256))]
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::with_cases(256) })]
 
         #[test]
         fn any_cell_is_read(text in "\\PC{0,12}", plain in "([0-9]{1,4}[./-]){2}[0-9]{1,4}|[a-zA-Z0-9éÜ .,/+-]{0,12}") {

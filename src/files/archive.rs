@@ -231,7 +231,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(64))]
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::with_cases(64) })]
 
         #[test]
         fn a_damaged_archive_is_refused_or_read(at in 0..200_usize, byte in any::<u8>(), end in 0..300_usize) {

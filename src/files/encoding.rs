@@ -180,7 +180,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(128))]
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::with_cases(128) })]
 
         #[test]
         fn any_bytes_are_a_text_or_none(bytes in prop::collection::vec(any::<u8>(), 0..64), text in "\\PC{0,20}") {

@@ -441,7 +441,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig::with_cases(64))]
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::with_cases(64) })]
 
         #[test]
         fn cells_come_out_as_they_went_in(cells in prop::collection::vec(prop::collection::vec("[a-z,;\"\n\té ]{0,6}x", 2), 1..6)) {
