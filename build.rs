@@ -21,6 +21,7 @@ const SOURCES: [&str; 9] = [
 ];
 
 fn main() {
+    reserve_stack();
     println!("cargo::rerun-if-env-changed=KNACK_COMMIT");
     // A file that is missing would have this run for every build.
     let sources = SOURCES.iter().map(PathBuf::from);
@@ -29,6 +30,15 @@ fn main() {
     }
     if let Some(commit) = env::var("KNACK_COMMIT").ok().filter(|given| !given.is_empty()).or_else(commit) {
         println!("cargo::rustc-env=KNACK_COMMIT={commit}");
+    }
+}
+
+/// Windows gives the main thread 1 or 2 MiB of stack. The program gets the 8 MiB that it has on Linux and macOS.
+fn reserve_stack() {
+    const BYTES: usize = 8 << 20;
+    if env::var_os("CARGO_CFG_WINDOWS").is_some() {
+        let is_msvc = env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|name| name == "msvc");
+        println!("cargo::rustc-link-arg-bins={}{BYTES}", if is_msvc { "/STACK:" } else { "-Wl,--stack," });
     }
 }
 

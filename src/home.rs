@@ -6,7 +6,7 @@
 //! own.db        what its owner did, which must not be lost
 //! log/          keys of a log and of a cosigner, and the last state that the log signed, which no backup has
 //! network/      what other nodes publish   index/   made of it   cache/   what was fetched: all of it comes back by itself
-//! control.sock  the running node's socket, open to the owner only
+//! control.sock  the running node's socket, open to the owner only; on Windows the name and secret of its pipe
 //! ```
 
 mod config;
@@ -15,7 +15,6 @@ use std::{
     collections::BTreeMap,
     fs,
     io::{self, Write},
-    os::unix::fs::{DirBuilderExt, OpenOptionsExt},
     path::{Path, PathBuf},
 };
 
@@ -27,12 +26,10 @@ pub use self::config::{
     ReplicaSetting, free_port, listen_at,
 };
 use self::config::{ConfigFile, first_settings};
+use crate::system;
 
 /// The variable that names the home.
 pub const VARIABLE: &str = "KNACK_HOME";
-
-/// The longest path that a Unix socket can have on every system we run on, with room.
-const SOCKET_PATH_MAX: usize = 100;
 
 /// The names of the keys.
 const KEYS: [&str; 3] = ["root", "view", "node"];
@@ -75,7 +72,7 @@ pub struct Keys {
 #[derive(Debug, thiserror::Error)]
 pub enum HomeError {
     /// No folder was named and none can be guessed.
-    #[error("no home folder: HOME is not set")]
+    #[error("no home folder: {} is not set", system::USER_FOLDER_VARIABLE)]
     Nowhere,
     /// Nothing was set up there.
     #[error("{0} is not set up")]
@@ -139,13 +136,16 @@ impl HomeError {
 }
 
 impl Home {
-    /// The folder named, else the one in `KNACK_HOME`, else `~/.knackmesh`.
+    /// The folder named, else the one in `KNACK_HOME`, else `~/.knackmesh` (on Windows `%LOCALAPPDATA%\Knackmesh`).
     ///
     /// # Errors
     /// [`HomeError::Nowhere`] when none of them is known.
     pub fn find(named: Option<PathBuf>) -> Result<Self, HomeError> {
         let variable = || std::env::var_os(VARIABLE).filter(|v| !v.is_empty()).map(PathBuf::from);
-        let usual = || std::env::var_os("HOME").map(|home| PathBuf::from(home).join(".knackmesh"));
+        let usual = || {
+            std::env::var_os(system::USER_FOLDER_VARIABLE)
+                .map(|user| PathBuf::from(user).join(system::HOME_NAME))
+        };
         let dir = named.or_else(variable).or_else(usual).ok_or(HomeError::Nowhere)?;
         Ok(Home { dir: std::path::absolute(&dir).map_err(|e| HomeError::Io(dir, e))? })
     }
@@ -194,7 +194,7 @@ impl Home {
     /// in a folder of its own that only the owner can open.
     pub fn socket(&self) -> PathBuf {
         let here = self.dir.join("control.sock");
-        if here.as_os_str().len() <= SOCKET_PATH_MAX {
+        if system::control::PATH_MAX.is_none_or(|max| here.as_os_str().len() <= max) {
             return here;
         }
         let hash = knackmesh_protocol::id::Id::of(self.dir.as_os_str().as_encoded_bytes()).short();
@@ -422,19 +422,14 @@ fn dids(keys: &Keys) -> String {
 
 /// Makes a folder that only its owner can open.
 pub(crate) fn private_dir(dir: &Path) -> Result<(), HomeError> {
-    fs::DirBuilder::new()
-        .recursive(true)
-        .mode(0o700)
-        .create(dir)
-        .map_err(|e| HomeError::Io(dir.to_owned(), e))
+    system::create_private_dir(dir).map_err(|e| HomeError::Io(dir.to_owned(), e))
 }
 
 /// Writes a file that only its owner can read; whole, or not at all.
 pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), HomeError> {
     let write = || {
         let partial = path.with_extension("partial");
-        let mut file =
-            fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial)?;
+        let mut file = system::private_file().truncate(true).open(&partial)?;
         file.write_all(bytes)?;
         file.sync_all()?;
         fs::rename(&partial, path)

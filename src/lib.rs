@@ -26,6 +26,8 @@
 //! `docs/library.md` is the guide, and `docs/examples/` has whole programs.
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+mod system;
+
 pub mod backup;
 mod clock;
 pub mod descriptors;

@@ -1,15 +1,14 @@
 //! The control socket: how a client reaches a running node.
 //!
-//! A Unix socket in the home that only its owner can open. One JSON object a line: a request in, then an answer out.
+//! A Unix socket, or a named pipe on Windows, that only the home's owner can use. One JSON object a line: a request in, then an answer out.
 
-use std::{io, os::unix::fs::PermissionsExt, path::Path, time::Duration};
+use std::{io, path::Path, time::Duration};
 
 use knackmesh_protocol::limits::CONTROL_BYTES_MAX;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use tokio::{
-    io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader},
-    net::{UnixListener, UnixStream},
+    io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader},
     sync::{mpsc, oneshot},
 };
 
@@ -18,7 +17,8 @@ use crate::{
         Code, Error, Exit, Refusal, Reply, Request,
         method::{Call, not_understood},
     },
-    home::{Home, private_dir},
+    home::Home,
+    system::control::{self, Incoming, Listener},
 };
 
 /// How long a node may leave a simple question unanswered before a command gives it up.
@@ -110,26 +110,13 @@ pub(crate) fn stopped() -> Error {
 ///
 /// # Errors
 /// When the file system refuses.
-pub fn listen(home: &Home) -> io::Result<UnixListener> {
-    let path = home.socket();
-    if let Some(dir) = path.parent() {
-        private_dir(dir).map_err(|e| io::Error::other(e.to_string()))?;
-        if dir != home.dir() && std::fs::metadata(dir)?.permissions().mode() & 0o077 != 0 {
-            return Err(io::Error::other(format!("{} is open to others", dir.display())));
-        }
-    }
-    match std::fs::remove_file(&path) {
-        Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e),
-        _ => {}
-    }
-    let listener = UnixListener::bind(&path)?;
-    std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o600))?;
-    Ok(listener)
+pub fn listen(home: &Home) -> io::Result<Listener> {
+    control::listen(&home.socket(), home.dir())
 }
 
 /// Serves one connection until it ends.
-pub async fn serve(stream: UnixStream, node: Handle) -> io::Result<()> {
-    let (read, mut write) = stream.into_split();
+pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
+    let (read, mut write) = tokio::io::split(control::authenticate(stream).await?);
     let mut lines = BufReader::new(read);
     let mut line = Vec::new();
     loop {
@@ -176,9 +163,9 @@ async fn ask_within<T: DeserializeOwned>(
     request: &impl Serialize,
     silence: Duration,
 ) -> Option<Result<T, Error>> {
-    let stream = UnixStream::connect(socket).await.ok()?;
+    let asked = async { Some(exchange(control::connect(socket).await.ok()?, request).await) };
     let answer = tokio::select! {
-        answer = exchange(stream, request) => answer,
+        answer = asked => answer?,
         () = silent(socket, silence) => return Some(Err(Error::new(
             Exit::Failed,
             "the node of this home does not answer: it was stopped, or hangs",
@@ -194,8 +181,7 @@ async fn ask_within<T: DeserializeOwned>(
 async fn silent(socket: &Path, silence: Duration) {
     loop {
         tokio::time::sleep(silence).await;
-        let answered =
-            async { exchange::<Reply>(UnixStream::connect(socket).await?, &Request::Status).await };
+        let answered = async { exchange::<Reply>(control::connect(socket).await?, &Request::Status).await };
         if tokio::time::timeout(silence, answered).await.is_err() {
             return;
         }
@@ -207,15 +193,14 @@ fn response(result: Result<impl Serialize, Error>) -> serde_json::Result<Vec<u8>
 }
 
 async fn exchange<T: DeserializeOwned>(
-    stream: UnixStream,
+    mut stream: impl AsyncRead + AsyncWrite + Unpin,
     request: &impl Serialize,
 ) -> io::Result<Result<T, Error>> {
-    let (read, mut write) = stream.into_split();
     let mut bytes = serde_json::to_vec(request)?;
     bytes.push(b'\n');
-    write.write_all(&bytes).await?;
+    stream.write_all(&bytes).await?;
     let mut line = String::new();
-    BufReader::new(read).take(CONTROL_BYTES_MAX as u64).read_line(&mut line).await?;
+    BufReader::new(stream).take(CONTROL_BYTES_MAX as u64).read_line(&mut line).await?;
     match serde_json::from_str(&line)? {
         Response::Ok(reply) => Ok(Ok(reply)),
         Response::Err(refusal) => Ok(Err(refusal)),
@@ -233,16 +218,16 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("control.sock");
         // Nobody accepts: as with a stopped process, the system takes the connection and the request.
-        let stopped = UnixListener::bind(&path).unwrap();
+        let stopped = control::listen(&path, dir.path()).unwrap();
         let brief = Duration::from_millis(20);
         let refusal = ask_within::<Reply>(&path, &Request::Peers, brief).await.unwrap().unwrap_err();
         assert!(refusal.message.contains("does not answer"), "{refusal:?}");
         drop(stopped);
         std::fs::remove_file(&path).unwrap();
-        let slow = UnixListener::bind(&path).unwrap();
+        let mut slow = control::listen(&path, dir.path()).unwrap();
         let (handle, mut errands) = Handle::new();
         tokio::spawn(async move {
-            while let Ok((stream, _)) = slow.accept().await {
+            while let Ok(stream) = control::accept(&mut slow).await {
                 tokio::spawn(serve(stream, handle.clone()));
             }
         });

@@ -10,10 +10,10 @@ use std::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    descriptors,
     home::{Home, HomeError, WALLET_SETTINGS, write_new},
     hub_settings::HttpsSettings,
     settings::SettingError,
+    system,
 };
 
 /// The file that a running wallet server keeps locked.
@@ -91,8 +91,8 @@ impl Served {
     /// `None` while another process serves.
     pub fn claim(home: &Home) -> Result<Option<Served>, HomeError> {
         let path = home.dir().join(LOCK);
-        let file = File::options().create(true).append(true).open(&path);
-        let locked = file.and_then(|file| Ok(descriptors::lock(&file)?.then_some(Served { _lock: file })));
+        let file = File::options().create(true).read(true).append(true).open(&path);
+        let locked = file.and_then(|file| Ok(system::lock(&file)?.then_some(Served { _lock: file })));
         locked.map_err(|e| HomeError::Io(path, e))
     }
 

@@ -102,7 +102,7 @@ const IMPURE_NAMES: [&str; 9] = [
 ];
 
 /// Third-party crates that one adapter alone may name.
-const OWNED: [(&str, &str); 24] = [
+const OWNED: [(&str, &str); 31] = [
     ("lettre", "mail"),
     ("rustls_acme", "http"),
     ("age", "backup"),
@@ -111,7 +111,14 @@ const OWNED: [(&str, &str); 24] = [
     ("sled", "store"),
     ("tantivy", "index"),
     ("libp2p", "network"),
-    ("rustix", "descriptors"),
+    ("rustix", "system"),
+    ("libc", "system"),
+    ("fs4", "system"),
+    ("crossterm_winapi", "system"),
+    ("junction", "system"),
+    ("rpassword", "system"),
+    ("wild", "system"),
+    ("windows_registry", "system"),
     ("ssfmt", "files"),
     ("chardetng", "files"),
     ("lopdf", "files"),
@@ -128,6 +135,11 @@ const OWNED: [(&str, &str); 24] = [
     ("png", "sim"),
     ("knackmesh_simulations", "sim"),
 ];
+
+/// The names of platforms, in conditions and as modules of `std::os` and tokio.
+const PLATFORMS: [&str; 5] = ["unix", "windows", "linux", "macos", "fd"];
+/// What tokio has on Unix alone, outside such a module.
+const UNIX_TYPES: [&str; 4] = ["UnixListener", "UnixStream", "UnixSocket", "UnixDatagram"];
 
 /// Modules, and the modules and types of this crate that they may not name.
 const UNNAMED: [(&str, &[&str], &[&str]); 3] = [
@@ -193,6 +205,36 @@ fn foreign_names(sources: &[Source]) -> Vec<String> {
                 broken.push(format!("{}: names `{name}`, which only `{owner}` may", source.file));
             }
         }
+    }
+    broken
+}
+
+/// Only `system` has conditions on the platform, or uses a module that exists on one platform alone.
+fn platform_names(sources: &[Source]) -> Vec<String> {
+    let mut broken = Vec::new();
+    for source in sources.iter().filter(|s| s.module.first().is_none_or(|m| m != "system")) {
+        // How many parentheses are open in a condition.
+        let mut depth = 0;
+        for pair in source.tokens.windows(2) {
+            let (before, token) = (pair[0].as_str(), pair[1].as_str());
+            match token {
+                "(" if depth > 0 || ["cfg", "cfg_attr"].contains(&before) => depth += 1,
+                "!" if before == "cfg" => depth = -1,
+                "(" if depth == -1 => depth = 1,
+                ")" if depth > 0 => depth -= 1,
+                _ => {}
+            }
+            let is_condition = depth > 0 && (PLATFORMS.contains(&token) || token.starts_with("target_"));
+            let is_module = token == "::" && PLATFORMS.contains(&before);
+            if is_condition || is_module {
+                let name = if is_module { before } else { token };
+                broken.push(format!("{}: names `{name}`, which only `system` may", source.file));
+            }
+        }
+        let unix_only = |token: &&String| UNIX_TYPES.contains(&token.as_str());
+        broken.extend(
+            source.tokens.iter().filter(unix_only).map(|name| format!("{}: names `{name}`", source.file)),
+        );
     }
     broken
 }
@@ -336,6 +378,37 @@ fn in_the_protocol_dependencies_point_upwards() {
 #[test]
 fn each_library_is_named_by_its_adapter_alone() {
     none(foreign_names(&source::load(&root().join("src"))));
+}
+
+#[test]
+fn the_platform_is_named_by_its_adapter_alone() {
+    for dir in ["src", "protocol/src", "simulations/src"] {
+        none(platform_names(&source::load(&root().join(dir))));
+    }
+}
+
+#[test]
+fn platform_code_outside_its_adapter_is_caught() {
+    let check = |file: &str, text: &str| platform_names(&made_up(&[(file, text)]));
+    caught(check("home.rs", "use std::{fs, os::unix::fs::PermissionsExt};"), "`unix`");
+    caught(check("cli/up.rs", "use tokio::signal::windows::ctrl_c;"), "`windows`");
+    caught(check("socket.rs", "use tokio::net::UnixStream;"), "`UnixStream`");
+    caught(check("home.rs", "#[cfg(not(windows))] fn f() {}"), "`windows`");
+    caught(check("cli/open.rs", "fn f() -> bool { cfg!(target_os = \"macos\") }"), "`target_os`");
+    none(check("system/unix/mod.rs", "#[cfg(unix)] use std::os::unix::fs::symlink;"));
+    none(check("index/mod.rs", "fn f() { if cfg!(test) { g(windows.windows(2), target_level) } }"));
+}
+
+/// Git for Windows checks a symbolic link out as a text file with its target's name.
+#[test]
+fn each_crate_has_real_copies_of_the_licence_files() {
+    for package in ["protocol", "protocol/occupations", "protocol/words", "simulations"] {
+        for name in ["LICENSE", "NOTICE"] {
+            let copy = format!("{package}/{name}");
+            assert!(!root().join(&copy).is_symlink(), "{copy} is a symbolic link");
+            assert!(read(&copy) == read(name), "out of date: cp {name} {copy}");
+        }
+    }
 }
 
 #[test]

@@ -1,8 +1,10 @@
 //! What this process has taken of the machine so far, where the system says so (Linux).
 
-use std::{fs, time::Instant};
+use std::time::Instant;
 
 use serde::Serialize;
+
+use crate::system;
 
 /// Ticks of the clock in which Linux counts the time of processors, in a second.
 const TICKS_PER_SECOND: f64 = 100.0;
@@ -29,7 +31,7 @@ impl Taken {
             at: Instant::now(),
             cpu_seconds: cpu_seconds(),
             resident_bytes: resident_bytes(),
-            descriptors: fs::read_dir("/proc/self/fd").ok().map(Iterator::count),
+            descriptors: system::open_descriptors(),
             loopback_bytes: loopback_bytes(),
         }
     }
@@ -57,21 +59,21 @@ impl Memory {
     /// Of this machine.
     pub fn this() -> Self {
         let kib = |line: &str| line.split_whitespace().nth(1)?.parse::<u64>().ok();
-        let total = fs::read_to_string("/proc/meminfo").ok();
+        let total = system::kernel_report("meminfo");
         let total = total.and_then(|text| text.lines().find(|l| l.starts_with("MemTotal:")).and_then(kib));
-        let limits = fs::read_to_string("/proc/self/limits").ok();
+        let limits = system::kernel_report("self/limits");
         let open = limits.and_then(|text| {
             let line = text.lines().find(|line| line.starts_with("Max open files"))?;
             line.split_whitespace().nth(3)?.parse().ok()
         });
-        let load = fs::read_to_string("/proc/loadavg").ok();
+        let load = system::kernel_report("loadavg");
         let load = load.and_then(|text| text.split_whitespace().next()?.parse().ok());
         Memory { total_bytes: total.map(|kib| kib * 1024), descriptors_max: open, load }
     }
 }
 
 fn cpu_seconds() -> Option<f64> {
-    let text = fs::read_to_string("/proc/self/stat").ok()?;
+    let text = system::kernel_report("self/stat")?;
     // The second field is the program's name, which may hold spaces and ends with the last parenthesis.
     let (_, rest) = text.rsplit_once(')')?;
     let mut fields = rest.split_whitespace().skip(11);
@@ -82,19 +84,20 @@ fn cpu_seconds() -> Option<f64> {
 
 /// Memory that is resident, in bytes.
 pub fn resident_bytes() -> Option<u64> {
-    let text = fs::read_to_string("/proc/self/status").ok()?;
+    let text = system::kernel_report("self/status")?;
     let line = text.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
     let kib: u64 = line.split_whitespace().next()?.parse().ok()?;
     kib.checked_mul(1024)
 }
 
 fn loopback_bytes() -> Option<u64> {
-    let text = fs::read_to_string("/proc/self/net/dev").ok()?;
+    let text = system::kernel_report("self/net/dev")?;
     let line = text.lines().find_map(|line| line.trim_start().strip_prefix("lo:"))?;
     line.split_whitespace().next()?.parse().ok()
 }
 
-#[cfg(all(test, target_os = "linux"))]
+#[cfg(test)]
+#[cfg(target_os = "linux")]
 mod tests {
     #![allow(clippy::unwrap_used)]
 

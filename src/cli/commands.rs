@@ -250,6 +250,7 @@ commands! {
                 "backup" (backup::Args, async home),
                 "restore" (restore::Args, async home),
                 "config" (config::Args, sync home),
+                "autostart" (autostart::Args, sync home),
                 "peers" (peers::Args, async home),
                 "token" (token::Args, sync home),
                 "serve" (serve::Args, async home),

@@ -10,6 +10,7 @@ mod applications;
 mod apply;
 mod ask;
 mod attest;
+mod autostart;
 mod backup;
 mod bench;
 mod collect;
@@ -92,7 +93,7 @@ mod why;
 mod withdraw;
 mod writing;
 
-use std::{path::PathBuf, process::ExitCode};
+use std::{ffi::OsString, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, FromArgMatches, Parser};
 use knackmesh_protocol::key::{Did, NotADid};
@@ -103,6 +104,7 @@ use crate::{
     client::Client,
     descriptors,
     home::Home,
+    system,
 };
 
 /// Find people by skills that can be checked, with no operator in the middle.
@@ -126,8 +128,8 @@ Exit codes: 0 ok, 1 failed, 2 usage, 3 not verified or stale, 4 no consent, 5 re
 )]
 pub struct Cli {
     // The variable is read where a home is looked for: clap would refuse an empty one, and show the flag as required.
-    /// The home folder, with keys and store [env: KNACK_HOME] [default: ~/.knackmesh]
     #[arg(long, global = true, value_name = "DIR")]
+    #[arg(help = format!("The home folder, with keys and store [env: KNACK_HOME] [default: {}]", system::HOME_SHOWN))]
     home: Option<PathBuf>,
 
     /// Print one JSON object (or array) on stdout
@@ -147,11 +149,24 @@ type Outcome = Result<ExitCode, Error>;
 
 /// Runs the command line.
 pub fn main() -> ExitCode {
-    if std::env::args_os().len() == 1 {
+    let mut arguments: Vec<OsString> = system::arguments().collect();
+    if arguments.len() > 1 {
+        return execute(arguments);
+    }
+    if !system::is_double_clicked() {
         open::greet();
         return ExitCode::SUCCESS;
     }
-    let read = groups::grouped(Cli::command()).try_get_matches();
+    arguments.push("open".into());
+    let code = execute(arguments);
+    if code != ExitCode::SUCCESS {
+        open::keep_window_open();
+    }
+    code
+}
+
+fn execute(arguments: Vec<OsString>) -> ExitCode {
+    let read = groups::grouped(Cli::command()).try_get_matches_from(arguments);
     let cli = match read.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(e) => return misunderstood(&e),

@@ -1,8 +1,6 @@
 //! `knack open`.
 
 use std::{
-    fs::OpenOptions,
-    os::unix::{fs::OpenOptionsExt, process::CommandExt},
     process::{Command, ExitCode, Stdio},
     time::{Duration, Instant},
 };
@@ -15,6 +13,7 @@ use crate::{
     client::PATIENCE,
     home::{Home, HomeError},
     http::page::Door,
+    system,
 };
 
 /// Open the web UI in your browser
@@ -37,6 +36,12 @@ pub(super) fn greet() {
     data!("knack --help    every command");
 }
 
+/// After a double click the console closes with the program, before anybody has read it.
+pub(super) fn keep_window_open() {
+    Screen { json: false }.say("press Enter to close this window");
+    let _ = std::io::stdin().read_line(&mut String::new());
+}
+
 #[derive(Serialize)]
 struct Report {
     url: String,
@@ -53,7 +58,8 @@ impl Args {
         let started = if is_up(home).await? { None } else { Some(start(home, screen).await?) };
         if let Some(process) = started {
             screen.say(&format!(
-                "started a node, which keeps running after this command; `knack down` or `kill {process}` stops it"
+                "started a node, which keeps running after this command; `knack down` or `{} {process}` stops it",
+                system::KILL
             ));
         }
         let door = Door::of(home).ok_or_else(|| {
@@ -65,6 +71,9 @@ impl Args {
         screen.show(&report, || data!("{}", report.url));
         if !self.print && !screen.json && !browse(&report.url) {
             screen.say("no browser could be started: open the address above in one");
+            if std::env::args_os().len() == 1 {
+                keep_window_open();
+            }
         }
         Ok(ExitCode::SUCCESS)
     }
@@ -83,17 +92,14 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
     let failed = |e: std::io::Error| {
         Error::new(Exit::Failed, format!("no node could be started: {e}"), "start one with `knack up`")
     };
-    let file =
-        OpenOptions::new().create(true).write(true).truncate(true).mode(0o600).open(&log).map_err(failed)?;
-    let mut node = Command::new(std::env::current_exe().map_err(failed)?)
+    let file = system::private_file().truncate(true).open(&log).map_err(failed)?;
+    let mut node = system::detach(&mut Command::new(std::env::current_exe().map_err(failed)?))
         .arg("--home")
         .arg(home.dir())
         .arg("up")
         .stdin(Stdio::null())
         .stdout(file.try_clone().map_err(failed)?)
         .stderr(file)
-        // Ctrl-C in this terminal is not meant for it.
-        .process_group(0)
         .spawn()
         .map_err(failed)?;
     let bar = screen.progress("starting a node");
@@ -117,8 +123,5 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
 
 /// Asks the system to show an address; says whether there is a program for it.
 pub(super) fn browse(url: &str) -> bool {
-    let program = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
-    let mut command = Command::new(program);
-    command.arg(url).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
-    command.process_group(0).spawn().is_ok()
+    system::open_url(url).is_ok()
 }

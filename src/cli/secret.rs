@@ -1,8 +1,8 @@
 //! Passphrases and recovery words: from a file, from the environment, or typed unseen.
 
 use std::{
-    fs::{self, File},
-    io::{self, BufRead, BufReader, IsTerminal, Read, Write},
+    fs,
+    io::{self, IsTerminal, Read},
     path::Path,
 };
 
@@ -10,8 +10,9 @@ use knackmesh_protocol::key::SecretKey;
 
 use crate::{
     api::{Error, Exit},
-    backup, descriptors,
+    backup,
     files::encoding,
+    system,
 };
 
 /// The variable that has the passphrase, for scripts.
@@ -48,15 +49,7 @@ fn first_line(file: &Path) -> Result<String, Error> {
 
 /// A line from the terminal, unseen.
 pub(super) fn typed(prompt: &str) -> Result<String, Error> {
-    let asked = || {
-        let mut terminal = File::options().read(true).write(true).open("/dev/tty")?;
-        terminal.write_all(prompt.as_bytes())?;
-        let mut line = String::new();
-        descriptors::unseen(&terminal, || BufReader::new(&terminal).read_line(&mut line))??;
-        terminal.write_all(b"\n")?;
-        Ok::<_, std::io::Error>(line.trim_end_matches(['\r', '\n']).to_owned())
-    };
-    asked().map_err(|_| {
+    system::read_secret(prompt).map_err(|_| {
         let hint = format!("give its file with --passphrase-file, or set {VARIABLE}");
         Error::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
     })

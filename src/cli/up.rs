@@ -2,7 +2,6 @@
 
 use std::{
     net::SocketAddr,
-    os::unix::net::UnixStream,
     process::ExitCode,
     time::{Duration, Instant},
 };
@@ -25,7 +24,7 @@ use crate::{
     metrics,
     network::Network,
     node::{Node, Running},
-    webhook,
+    system, webhook,
 };
 
 /// Run your node until it is stopped
@@ -125,12 +124,8 @@ async fn tell(mut news: watch::Receiver<usize>, notify: Option<&str>, screen: &S
         if count > told {
             screen.say("you have new messages: `knack inquiry inbox` and `knack inquiry list`");
             if let Some(command) = notify {
-                let ran = tokio::process::Command::new("sh")
-                    .arg("-c")
-                    .arg(command)
-                    .kill_on_drop(true)
-                    .status()
-                    .await;
+                let ran =
+                    tokio::process::Command::from(system::shell(command)).kill_on_drop(true).status().await;
                 if let Err(error) = ran {
                     screen.say(&format!("--notify: {error}"));
                 }
@@ -203,6 +198,9 @@ impl Args {
             ));
         }
         let running = node.start(&config).await?;
+        for failure in running.network.iter().flat_map(Network::failed_listeners) {
+            screen.say(&format!("{failure}; continuing with the other transport"));
+        }
         let mut site = match HubSite::start(home, Client::of_node(home, &running)) {
             Ok(site) => site,
             Err(error) => {
@@ -327,7 +325,7 @@ async fn open(home: &Home) -> Result<Node, Error> {
     loop {
         match Node::open(home) {
             Err(e) if e.is_locked() => {
-                if Instant::now() >= end || UnixStream::connect(home.socket()).is_ok() {
+                if Instant::now() >= end || system::control::is_listening(&home.socket()) {
                     return Err(Error::new(
                         Exit::Failed,
                         "a node already runs for this home, or another command is using it",

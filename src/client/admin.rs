@@ -1,5 +1,6 @@
 //! The home and its node: status, backups and joining a network.
 
+mod autostart;
 mod backup;
 pub(crate) mod diagnosis;
 mod network;

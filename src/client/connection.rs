@@ -13,11 +13,11 @@ use tokio::sync::Mutex;
 
 use crate::{
     api::{Error, Reply, Request, method::Call},
-    descriptors,
     home::Home,
     node::{NodeError, Opened, ShelfError},
     socket::{self, Handle},
     store::StoreError,
+    system,
 };
 
 /// How long a request waits for other processes that have the home open.
@@ -48,8 +48,8 @@ pub(super) struct FolderLock {
 impl FolderLock {
     /// `None` while somebody else holds it. A folder that is missing or cannot be locked is left to the store's own checks.
     pub fn try_take(home: &Home) -> Option<FolderLock> {
-        let folder = File::open(home.dir()).ok();
-        let is_held = folder.as_ref().is_some_and(|folder| matches!(descriptors::lock(folder), Ok(false)));
+        let folder = system::lock_file(home.dir(), &home.dir().join("home.lock")).ok();
+        let is_held = folder.as_ref().is_some_and(|folder| matches!(system::lock(folder), Ok(false)));
         (!is_held).then_some(FolderLock { _folder: folder })
     }
 }

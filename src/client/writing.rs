@@ -1,15 +1,17 @@
 //! Atomic file output: a file is written whole, or not at all.
 
 use std::{
-    fs::{self, Permissions},
+    fs,
     io::{self, Seek, Write},
-    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
 };
 
 use tempfile::NamedTempFile;
 
-use crate::api::{Error, Exit};
+use crate::{
+    api::{Error, Exit},
+    system,
+};
 
 /// How the name of a file begins that is being written.
 pub(crate) const PARTIAL: &str = ".new-";
@@ -107,11 +109,8 @@ fn write(path: &Path, bytes: &[u8], durable: bool) -> io::Result<()> {
 /// A new file beside `path`, which goes unless it is put there.
 fn partial(path: &Path) -> io::Result<NamedTempFile> {
     let dir = path.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    tempfile::Builder::new()
-        .prefix(PARTIAL)
-        // As far as the user's mask allows: what is exported is for others.
-        .permissions(Permissions::from_mode(0o644))
-        .tempfile_in(dir)
+    // What is exported is for others.
+    system::shared_temporary_file(PARTIAL, dir)
 }
 
 fn refusal(path: &Path, e: &io::Error) -> Error {

@@ -15,7 +15,7 @@ use libp2p::{
     mdns, noise, ping, relay,
     request_response::{self, ProtocolSupport},
     swarm::{NetworkBehaviour, behaviour::toggle::Toggle},
-    tcp, upnp, yamux,
+    upnp, yamux,
 };
 use prometheus_client::registry::Registry;
 
@@ -31,6 +31,7 @@ use crate::network::{
     moving::Tester,
     near::Near,
     swarm::random,
+    tcp::Tcp,
     trial::{Lag, Trial},
 };
 
@@ -94,10 +95,12 @@ pub(super) fn swarm(
         return slow(key, lag, behaviour);
     }
     let transports = || {
-        SwarmBuilder::with_existing_identity(key.clone())
-            .with_tokio()
-            .with_tcp(tcp::Config::default().nodelay(true), noise::Config::new, yamux::Config::default)
-            .map(|builder| builder.with_quic())
+        SwarmBuilder::with_existing_identity(key.clone()).with_tokio().with_quic().with_other_transport(
+            |key| {
+                let secure = Tcp::new().upgrade(Version::V1Lazy).authenticate(noise::Config::new(key)?);
+                Ok::<_, Box<dyn std::error::Error + Send + Sync>>(secure.multiplex(yamux::Config::default()))
+            },
+        )
     };
     let complete = |relay_client: relay::client::Behaviour| {
         // It dials relays, wherever they are met: guarded against its panics alone.
@@ -139,8 +142,7 @@ fn connections(config: libp2p::swarm::Config) -> libp2p::swarm::Config {
 fn slow(key: Keypair, lag: Lag, behaviour: Behaviour) -> Result<Swarm<Near<Behaviour>>, NetworkError> {
     let setup = |e: &dyn std::fmt::Display| NetworkError::Setup(e.to_string());
     let transport = |key: &Keypair| {
-        let tcp = tcp::tokio::Transport::new(tcp::Config::default().nodelay(true));
-        let delayed = tcp.map(move |stream, point| lag.delay(stream, &point));
+        let delayed = Tcp::new().map(move |stream, point| lag.delay(stream, &point));
         let noise = noise::Config::new(key)?;
         let secure = delayed.upgrade(Version::V1Lazy).authenticate(noise);
         Ok::<_, Box<dyn std::error::Error + Send + Sync>>(secure.multiplex(yamux::Config::default()))

@@ -170,7 +170,7 @@ impl Driver {
         self.outbox = mem::take(&mut old.outbox);
         self.client.locator = old.client.locator.take();
         old.close().await;
-        self.listen().await
+        self.listen().await.map(drop)
     }
 }
 

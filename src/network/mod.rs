@@ -21,6 +21,7 @@ mod except;
 mod gossip;
 mod groups;
 mod guarded;
+mod listening;
 mod moving;
 mod names;
 mod near;
@@ -30,6 +31,7 @@ mod reachability;
 mod records;
 mod requests;
 mod swarm;
+mod tcp;
 #[cfg(test)]
 mod tests;
 mod trial;
@@ -564,13 +566,14 @@ pub fn check_entry(text: &str) -> Result<String, NetworkError> {
 pub struct Network {
     node: NodeId,
     orders: mpsc::Sender<Order>,
+    failed_listeners: Vec<String>,
 }
 
 impl Network {
     /// Starts listening, begins to join, and returns once every listening address is known.
     ///
     /// # Errors
-    /// When the configuration is wrong or the system refuses to listen.
+    /// When the configuration is wrong or the system refuses every transport of an IP address.
     pub async fn start(config: NetworkConfig) -> Result<(Network, mpsc::Receiver<Event>), NetworkError> {
         Network::start_as(config, &Role::Peer).await
     }
@@ -584,9 +587,14 @@ impl Network {
         let (sender, events) = mpsc::channel(limits::NETWORK_QUEUE_MAX);
         let mut driver = Driver::new(config, role)?;
         let node = driver.node().clone();
-        driver.listen().await?;
+        let failed_listeners = driver.listen().await?.iter().map(ToString::to_string).collect();
         tokio::spawn(driver.run(received, sender));
-        Ok((Network { node, orders }, events))
+        Ok((Network { node, orders, failed_listeners }, events))
+    }
+
+    /// Why the node started without some of its addresses.
+    pub(crate) fn failed_listeners(&self) -> &[String] {
+        &self.failed_listeners
     }
 
     /// This node.

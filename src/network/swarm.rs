@@ -8,7 +8,7 @@ use std::{
 use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 use knackmesh_protocol::{id::NodeId, limits, peer};
 use libp2p::{
-    Multiaddr, PeerId, StreamProtocol, Swarm, TransportError,
+    Multiaddr, PeerId, StreamProtocol, Swarm,
     core::{ConnectedPoint, transport::ListenerId},
     identify,
     identity::Keypair,
@@ -39,8 +39,6 @@ use crate::network::{
 
 /// Time between two rounds of housekeeping.
 const TICK: Duration = Duration::from_millis(500);
-/// A listener that has no address after this time has failed.
-const LISTEN_TIMEOUT: Duration = Duration::from_secs(10);
 /// Connections that have not closed after this time are dropped.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Events that may wait for room in the node's queue before the swarm rests.
@@ -92,7 +90,7 @@ pub(super) struct Driver {
     protocols: Protocols,
     kad: StreamProtocol,
     rpc: Vec<StreamProtocol>,
-    listen: Vec<Multiaddr>,
+    pub(super) listen: Vec<Multiaddr>,
     pub(super) listening: HashMap<ListenerId, Vec<Multiaddr>>,
     next_dial: Instant,
     pub(super) next_walk: Instant,
@@ -168,49 +166,6 @@ impl Driver {
     /// This node.
     pub(super) fn node(&self) -> &NodeId {
         &self.node
-    }
-
-    /// Listens on every address and waits until all are known.
-    pub(super) async fn listen(&mut self) -> Result<(), NetworkError> {
-        let mut listen = std::mem::take(&mut self.listen);
-        // A machine without IPv6 listens on the rest.
-        if listen.iter().any(|address| !address::is_any_ip6(address)) {
-            listen.retain(|address| !address::is_any_ip6(address) || address::has_ip6());
-        }
-        // All are checked before any is taken, or ours would be found in use.
-        for address in &listen {
-            address::check_free(address).map_err(|error| listen_error(address, error))?;
-        }
-        for wanted in listen {
-            let listener = self.swarm.listen_on(wanted.clone()).map_err(|error| match error {
-                TransportError::Other(error) => listen_error(&wanted, error),
-                TransportError::MultiaddrNotSupported(address) => {
-                    NetworkError::Address { address: address.to_string() }
-                }
-            })?;
-            self.listening.insert(listener, Vec::new());
-            let late = std::io::Error::from(std::io::ErrorKind::TimedOut);
-            timeout(LISTEN_TIMEOUT, self.await_address(listener))
-                .await
-                .unwrap_or(Err(late))
-                .map_err(|error| listen_error(&wanted, error))?;
-        }
-        Ok(())
-    }
-
-    async fn await_address(&mut self, listener: ListenerId) -> std::io::Result<()> {
-        while self.listening.get(&listener).is_some_and(Vec::is_empty) {
-            match self.swarm.select_next_some().await {
-                SwarmEvent::ListenerError { listener_id, error }
-                | SwarmEvent::ListenerClosed { listener_id, reason: Err(error), .. }
-                    if listener_id == listener =>
-                {
-                    return Err(error);
-                }
-                event => self.on_swarm(event),
-            }
-        }
-        Ok(())
     }
 
     /// Runs until a shutdown is ordered or nobody is left to order anything.
@@ -324,7 +279,7 @@ impl Driver {
         }
     }
 
-    fn on_swarm(&mut self, event: SwarmEvent<BehaviourEvent>) {
+    pub(super) fn on_swarm(&mut self, event: SwarmEvent<BehaviourEvent>) {
         self.count(&event);
         match event {
             SwarmEvent::Behaviour(BehaviourEvent::Gossipsub(event)) => self.on_gossip(event),
@@ -607,14 +562,6 @@ impl Driver {
 /// What a stranger says of itself, made harmless: printable ASCII, and not too much of it.
 fn shown(text: &str) -> String {
     text.chars().filter(|c| c.is_ascii_graphic() || *c == ' ').take(limits::PEER_TEXT_BYTES_MAX).collect()
-}
-
-fn listen_error(address: &Multiaddr, source: std::io::Error) -> NetworkError {
-    let address = address.to_string();
-    match source.kind() {
-        std::io::ErrorKind::AddrInUse => NetworkError::InUse { address },
-        _ => NetworkError::Listen { address, source },
-    }
 }
 
 /// Sixty-four random bits for choices that nobody gains from predicting; constant if the system has none.

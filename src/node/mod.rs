@@ -70,6 +70,7 @@ use crate::{
     service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, jobs::index::PostingIndex},
     socket::{self, Handle, Pending},
     store::{Items, Mended, Store, StoreError},
+    system::control,
 };
 pub use crate::{
     clock::now,
@@ -357,7 +358,7 @@ impl Node {
 
     async fn run(
         mut self,
-        listener: tokio::net::UnixListener,
+        mut listener: control::Listener,
         handle: Handle,
         mut pending: mpsc::Receiver<Pending>,
         mut events: mpsc::Receiver<network::Event>,
@@ -421,8 +422,8 @@ impl Node {
                         }
                     }
                 },
-                accepted = listener.accept(), if !is_pausing => match accepted {
-                    Ok((stream, _)) => {
+                accepted = control::accept(&mut listener), if !is_pausing => match accepted {
+                    Ok(stream) => {
                         let handle = handle.clone();
                         tokio::spawn(async move {
                             if let Err(e) = socket::serve(stream, handle).await {

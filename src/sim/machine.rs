@@ -1,8 +1,10 @@
 //! What ran the simulation, and what it took: figures that differ from machine to machine.
 
-use std::{fs, thread};
+use std::thread;
 
 use serde::{Deserialize, Serialize};
+
+use crate::system;
 
 /// Of which program a result is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,14 +56,14 @@ impl Machine {
 
 /// Seconds that this thread has kept a processor busy, where the system says so (Linux).
 pub fn thread_cpu_seconds() -> Option<f64> {
-    let text = fs::read_to_string("/proc/thread-self/schedstat").ok()?;
+    let text = system::kernel_report("thread-self/schedstat")?;
     let nanoseconds: u64 = text.split_whitespace().next()?.parse().ok()?;
     Some(nanoseconds as f64 / 1e9)
 }
 
 /// The most memory that this process has had at once, in bytes, where the system says so (Linux).
 pub fn peak_memory_bytes() -> Option<u64> {
-    let text = fs::read_to_string("/proc/self/status").ok()?;
+    let text = system::kernel_report("self/status")?;
     let line = text.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     let kib: u64 = line.split_whitespace().next()?.parse().ok()?;
     kib.checked_mul(1024)

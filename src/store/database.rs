@@ -5,7 +5,6 @@
 
 use std::{
     fs, io,
-    os::unix::fs::{OpenOptionsExt, PermissionsExt},
     path::{Path, PathBuf},
     sync::{Mutex, MutexGuard, PoisonError},
     time::Duration,
@@ -15,11 +14,13 @@ use rusqlite::{Connection, ErrorCode, OpenFlags, ffi};
 use tempfile::{NamedTempFile, TempDir};
 
 use super::{StoreError, trees};
+use crate::system;
 
 /// How each file is opened: by this process alone, and with a commit that is on disk once it returns. What is deleted is overwritten.
+/// On macOS only `fullfsync` flushes the drive's cache; other systems ignore it.
 const SETTINGS: &str = "
     pragma secure_delete = on; pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = full;
-    pragma trusted_schema = off; pragma journal_size_limit = 4194304; pragma cache_size = -16384;";
+    pragma fullfsync = on; pragma trusted_schema = off; pragma journal_size_limit = 4194304; pragma cache_size = -16384;";
 
 /// What a file is for.
 pub(super) struct Form {
@@ -127,9 +128,8 @@ impl Database {
             let copy = dir.path().join(COPY);
             let log = has_log.then(|| (log.as_path(), beside(&copy, "-wal")));
             for (from, to) in [(path, copy.clone())].into_iter().chain(log) {
-                fs::copy(from, &to)?;
-                // A copy of what is read-only is, too.
-                fs::set_permissions(&to, fs::Permissions::from_mode(0o600))?;
+                // `fs::copy` would make a read-only copy of what is read-only.
+                io::copy(&mut fs::File::open(from)?, &mut system::private_file().truncate(true).open(to)?)?;
             }
             Ok::<_, io::Error>(dir)
         };
@@ -244,7 +244,7 @@ fn has_locks(path: &Path) -> bool {
 
 /// Makes a file that only its owner can read, where there is none.
 fn private(path: &Path) -> io::Result<()> {
-    fs::OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(path).map(drop)
+    system::private_file().truncate(false).open(path).map(drop)
 }
 
 /// The path of a file that SQLite keeps beside `path`.

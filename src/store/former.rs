@@ -4,11 +4,7 @@
 //! it opens. The new files are made aside, compared with the old by their counts, and moved to their places, `own.db` last: with it the
 //! home is of the new format. Whatever a killed process leaves before that is made anew; after it, only the old folder is still removed.
 
-use std::{
-    fs::{self, File},
-    io,
-    path::Path,
-};
+use std::{fs, io, path::Path};
 
 use rusqlite::{Connection, params};
 use tempfile::TempDir;
@@ -22,7 +18,10 @@ use super::{
     sled_items,
     trees::{self, remove_folder as remove},
 };
-use crate::{descriptors, home::Home};
+use crate::{
+    home::Home,
+    system::{self, sync},
+};
 
 /// The folder in which the new files are made.
 const ASIDE: &str = "moving";
@@ -56,8 +55,8 @@ pub(super) fn bring(home: &Home) -> Result<Option<TempDir>, StoreError> {
         move |e: io::Error| StoreError::of_file(&path, &e)
     };
     // A program of that version has it locked while it runs.
-    let held = File::open(former.join("db")).map_err(at(&former))?;
-    if !descriptors::lock(&held).map_err(at(&former))? {
+    let held = system::lock_file(&former.join("db"), &former.with_extension("lock")).map_err(at(&former))?;
+    if !system::lock(&held).map_err(at(&former))? {
         return Err(StoreError::Locked(former));
     }
     // Another process may have done it meanwhile.
@@ -104,10 +103,6 @@ fn clear(home: &Home, former: &Path, aside: &Path) {
     if let Err(error) = cleared() {
         warn!(%error, "the folder of the former format is still there");
     }
-}
-
-fn sync(dir: &Path) -> io::Result<()> {
-    File::open(dir)?.sync_all()
 }
 
 /// Makes both files in `aside` from the old folder.

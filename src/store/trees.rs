@@ -10,10 +10,10 @@ use std::{
 use tempfile::TempDir;
 
 use super::StoreError;
-use crate::home::{HomeError, private_dir};
-
-/// Where Linux has files that take no room on a disk.
-const MEMORY: &str = "/dev/shm";
+use crate::{
+    home::{HomeError, private_dir},
+    system,
+};
 
 /// How long a process that ends, or sled's threads, may hold the folder after the store.
 const LET_GO_MAX: Duration = Duration::from_secs(5);
@@ -73,7 +73,7 @@ pub(super) fn private(dir: &Path) -> Result<(), StoreError> {
 
 /// A folder for what no disk has to keep.
 pub(super) fn elsewhere() -> io::Result<TempDir> {
-    tempfile::tempdir_in(MEMORY).or_else(|_| tempfile::tempdir())
+    system::memory_dir()
 }
 
 /// Copies the folder, without the files whose names contain one of `left_out`.

@@ -34,6 +34,7 @@ mod reissuing;
 mod revocation;
 mod running;
 mod simulating;
+mod starting;
 mod tables;
 mod trusting;
 mod verifying;

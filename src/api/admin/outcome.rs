@@ -19,6 +19,16 @@ pub(crate) struct InitReport {
     pub created: bool,
 }
 
+/// Whether a home's node starts when its owner logs in.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct AutostartReport {
+    pub enabled: bool,
+    /// Whether the entry starts a program other than the running one.
+    pub other_program: bool,
+    /// The file or registry value that holds the entry, or would.
+    pub entry: String,
+}
+
 /// A backup that was written.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]

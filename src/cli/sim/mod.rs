@@ -10,7 +10,6 @@ mod validate;
 
 use std::{
     path::PathBuf,
-    process::Command,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -125,13 +124,13 @@ fn fault(ending: &Ending, seed: u64, reached_ms: u64, duration_ms: u64, folder: 
 
 /// Opens a file with whatever opens such files here.
 fn open(path: &std::path::Path) -> Result<(), Error> {
-    let opener = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
-    let opened = Command::new(opener).arg(path).status();
-    if opened.is_ok_and(|status| status.success()) {
-        return Ok(());
-    }
-    let message = format!("{opener} does not open {}", path.display());
-    Err(Error::new(Exit::Failed, message, "open the file with a browser"))
+    crate::system::open_file(path).map_err(|e| {
+        Error::new(
+            Exit::Failed,
+            format!("cannot open {}: {e}", path.display()),
+            "open the file with a browser",
+        )
+    })
 }
 
 /// Where results go when nobody says.

@@ -3,7 +3,6 @@
 use std::{
     fs,
     io::{self, Write},
-    os::unix::net::UnixStream,
     path::Path,
     time::Instant,
 };
@@ -21,6 +20,7 @@ use crate::{
     hub_settings::HubSettings,
     node::random_number,
     store::{Store, StoreError, unpack},
+    system::control,
 };
 
 impl Admin<'_> {
@@ -215,7 +215,7 @@ fn reserve(home: &Home) -> Result<FolderLock, Error> {
 
 /// Refuses to restore into a home whose node is running.
 fn check_stopped(home: &Home) -> Result<(), Error> {
-    if UnixStream::connect(home.socket()).is_err() {
+    if !control::is_listening(&home.socket()) {
         return Ok(());
     }
     let message = format!("{}, and its node is running", HomeError::Occupied(home.dir().to_owned()));

@@ -2,9 +2,7 @@
 
 use std::{
     fs,
-    os::unix::fs::PermissionsExt,
     path::Path,
-    process::Command,
     time::{Duration, SystemTime},
 };
 
@@ -13,6 +11,7 @@ use knackmesh_protocol::limits::CLOCK_SKEW_MAX_MS;
 use crate::{
     api::{CheckRow, ClockRow, ConditionReport, NetworkReport, Refusal, State},
     home::{self, Home},
+    system::{self, Exposure},
 };
 
 /// Free space below which nothing more should be written.
@@ -61,14 +60,10 @@ fn keys(home: &Home) -> CheckRow {
     if let Err(e) = home.keys() {
         return refused("home", &e.into());
     }
-    let open = ["root", "view", "node"].map(|name| home.dir().join("keys").join(name));
-    let open = open
-        .iter()
-        .find(|path| fs::metadata(path).is_ok_and(|found| found.permissions().mode() & 0o077 != 0));
-    match open {
-        Some(path) => {
-            let (path, hint) = (path.display(), format!("chmod 600 {}", path.display()));
-            row("home", State::Wrong, format!("others can read {path}"), hint)
+    let keys = ["root", "view", "node"].map(|name| home.dir().join("keys").join(name));
+    match keys.iter().find_map(|key| system::exposure(key)) {
+        Some(Exposure { is_certain, cause, remedy }) => {
+            row("home", if is_certain { State::Wrong } else { State::Weak }, cause, remedy)
         }
         None => good("home", format!("{} has its keys", home.dir().display())),
     }
@@ -111,12 +106,8 @@ fn disk(dir: &Path) -> CheckRow {
     }
 }
 
-/// By the system's own `df`, which knows about quotas and mounts.
 pub(crate) fn free_bytes(dir: &Path) -> Option<u64> {
-    let output = Command::new("df").arg("-Pk").arg(dir).output().ok()?;
-    let text = String::from_utf8(output.stdout).ok()?;
-    let free: u64 = text.lines().nth(1)?.split_whitespace().nth(3)?.parse().ok()?;
-    Some(free.saturating_mul(1024))
+    system::disk_space(dir).map(|(free, _)| free)
 }
 
 /// A clock that is behind what was written is wrong; one that is ahead cannot be told from here.
@@ -160,7 +151,7 @@ fn index(report: &ConditionReport) -> CheckRow {
 fn in_the_network(network: &NetworkReport) -> Vec<CheckRow> {
     vec![
         listening(network),
-        datagrams(fs::read_to_string("/proc/net/snmp").ok().as_deref()),
+        datagrams(system::kernel_report("net/snmp").as_deref()),
         bootstrap(network),
         peers(network),
         versions(network),

@@ -1,9 +1,7 @@
 //! Setting a hub up with one call, and handing out its invitations.
 
 use std::{
-    fs,
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
-    os::unix::fs::MetadataExt,
     path::{self, Path, PathBuf},
     time::Duration,
 };
@@ -18,7 +16,7 @@ use crate::{
     clock::now,
     home::{self, Home, HomeError, write_new},
     hub_settings::{HttpsSettings, HubSettings, Members},
-    settings,
+    settings, system,
 };
 
 const HTTPS_PORT: u16 = 443;
@@ -54,11 +52,14 @@ impl Hubs<'_> {
         }
 
         home.init()?;
+        let owner = system::owner(home.dir()).map_err(|e| {
+            let message = format!("no systemd service can be written for {}: {e}", home.dir().display());
+            Error::new(Exit::Failed, message, "set a hub up on a Linux server")
+        })?;
         self.check_ready(earlier.as_ref(), &hub).await?;
         self.serve(&hub).await?;
         let earlier_domain = earlier.as_ref().and_then(HubSettings::domain);
         configure_node(home, &origin, earlier_domain, port, earlier_port != Some(port))?;
-        let owner = fs::metadata(home.dir()).map_err(|e| HomeError::Io(home.dir().to_owned(), e))?.uid();
         let program = options.program.as_deref().unwrap_or(Path::new("/usr/bin/knack"));
         let service_file = home.dir().join(SERVICE_FILE);
         write_new(&service_file, service(owner, program, home.dir()).as_bytes())?;

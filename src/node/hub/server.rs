@@ -33,13 +33,13 @@ use crate::{
         method::{encode, not_understood},
     },
     clock::now,
-    descriptors,
     home::{Home, HomeError},
     hub_settings::{Audience, HubSettings, Members},
     network,
     node::{Node, NodeError, methods::Sender},
     service::OpenHome,
     store::{Mailboxes, Store},
+    system,
 };
 
 /// How long deleted rows may stay in the write-ahead log.
@@ -116,7 +116,7 @@ impl Server {
     /// Keeps room on the disk for withdrawals and acknowledgements.
     pub(super) fn measure_disk(&mut self, home: &Home) {
         let is_low = |(free, total): (u64, u64)| free < HUB_DISK_RESERVE_BYTES.min(total / 20);
-        self.hub.settings_mut().is_disk_low = descriptors::disk_space(home.dir()).is_some_and(is_low);
+        self.hub.settings_mut().is_disk_low = system::disk_space(home.dir()).is_some_and(is_low);
     }
 
     /// One call of the state machine, in one transaction.

@@ -8,7 +8,6 @@ use std::{
     fmt::Display,
     fs::{self, File},
     io::{self, BufRead, BufReader, Read},
-    os::unix::fs::symlink,
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
@@ -16,7 +15,10 @@ use std::{
 use knackmesh_protocol::text::shown;
 use tempfile::TempDir;
 
-use crate::api::{Exit, Refusal};
+use crate::{
+    api::{Exit, Refusal},
+    system,
+};
 
 /// The parts of a Git directory that hold history and no settings.
 const DATA: [&str; 5] = ["objects", "refs", "packed-refs", "reftable", "shallow"];
@@ -92,7 +94,7 @@ impl Repository {
         for name in DATA {
             let source = common.join(name);
             if source.is_file() || source.is_dir() {
-                symlink(source, view.join(name))?;
+                system::link(&source, &view.join(name))?;
             }
         }
         // Archives drop the folder when all references are packed.
@@ -101,7 +103,7 @@ impl Repository {
             [(self.location.top.join(".mailmap"), "mailmap"), (common.join("config"), "foreign")]
         {
             if source.symlink_metadata().is_ok_and(|file| file.is_file()) {
-                symlink(source, view.join(name))?;
+                system::link(&source, &view.join(name))?;
             }
         }
         let mut config =
@@ -140,7 +142,7 @@ impl Repository {
     fn git(&self, arguments: &[&str]) -> Command {
         let mut git = Command::new("git");
         git.args(arguments).current_dir(self.view.path()).stdin(Stdio::null()).env_clear();
-        git.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
+        git.envs(system::ESSENTIAL_VARIABLES.iter().filter_map(|name| Some((name, std::env::var_os(name)?))));
         git.envs([
             ("GIT_DIR", "."),
             ("GIT_CONFIG_NOSYSTEM", "1"),

@@ -1,5 +1,6 @@
 //! Settings: the network, hubs, the trust list, backups, ESCO's German pack, and ending the node.
 
+mod autostart;
 mod backup;
 mod german;
 pub(super) mod hubs;
@@ -18,6 +19,7 @@ screens! { v:
     get "/restore" => restoring::show(&v.site, form::Form::new(v.language)).await,
     post "/restore" => restoring::restore(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/settings" => settings::show(&v.site, form::Form::new(v.language)).await,
+    post "/settings/autostart" => autostart::change(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/settings/hubs" => hubs::add(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/settings/hubs/confirm" => hubs::confirm(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/settings/hubs/leave" => hubs::ask_to_leave(&v.site, form::Form::of(v.language, v.sent)).await,

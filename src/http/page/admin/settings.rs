@@ -5,7 +5,7 @@ use std::time::Duration;
 use maud::{Markup, html};
 
 use super::{
-    answering, backup,
+    answering, autostart, backup,
     form::Form,
     german, hubs, joining,
     parts::{copyable, icon},
@@ -59,6 +59,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
             }
         }
         (german::section(site, &form))
+        (autostart::section(site, &form))
         section #quit {
             h2 { (language.say("quit")) }
             form.panel.flow method="post" action="/quit" {

@@ -104,7 +104,13 @@ pub(super) async fn confined(State(site): State<Site>, request: Request, next: N
         return next.run(request).await;
     }
     match request.uri().path() {
-        "/join" | "/start" | "/restore" | "/settings/hubs" | "/wallet/collect" | "/wallet/answer" => {
+        "/join"
+        | "/start"
+        | "/restore"
+        | "/settings/autostart"
+        | "/settings/hubs"
+        | "/wallet/collect"
+        | "/wallet/answer" => {
             routes::respond(site, request, |visit| Box::pin(async move { unavailable(visit.language) })).await
         }
         "/collect" => routes::respond(site, request, |visit| Box::pin(collect(visit))).await,

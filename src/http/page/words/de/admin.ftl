@@ -134,10 +134,16 @@ pack-imported = { $n ->
    *[other] { $n } deutsche Namen importiert
 }
 pack-notes = Übersprungen oder angenommen
+autostart = Bei der Anmeldung starten
+autostart-why = Knack läuft dann im Hintergrund, solange Sie an diesem Computer angemeldet sind, sodass Anfragen und Nachrichten Sie erreichen. Es öffnet sich kein Browser.
+autostart-is-on = Knack startet bei Ihrer Anmeldung
+autostart-moved = Es startet eine andere Kopie von Knack, oder Knack wurde verschoben. Schalten Sie die Einstellung erneut ein, um diese Kopie zu verwenden.
+autostart-on = Knack bei der Anmeldung starten
+autostart-off = Knack nicht bei der Anmeldung starten
 quit = Knack beenden
 quit-why = Wenn Sie nur den Browser schließen, läuft Knack weiter. Nach dem Beenden kommen bis zum nächsten Start keine Anfragen und Nachrichten an.
 quit-done = Knack wird beendet
-quit-done-why = Sie können diesen Tab schließen. Starten Sie Knack über das Anwendungsmenü, um weiterzumachen.
+quit-done-why = Sie können diesen Tab schließen. Starten Sie Knack erneut, um weiterzumachen.
 net-reach-unchecked = Erreichbarkeit: nicht geprüft
 net-reach-unchecked-why = Knack prüft das, sobald Sie verbunden sind.
 hubs-title = Hubs

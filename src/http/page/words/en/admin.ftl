@@ -134,10 +134,16 @@ pack-imported = { $n ->
    *[other] { $n } German names imported
 }
 pack-notes = Skipped or assumed
+autostart = Start when I log in
+autostart-why = Knack then runs in the background while you are logged in to this computer, so requests and messages reach you. No browser opens.
+autostart-is-on = Knack starts when you log in
+autostart-moved = Another copy of Knack is set to start, or Knack was moved. Turn this on again to use this copy.
+autostart-on = Start Knack when I log in
+autostart-off = Do not start Knack when I log in
 quit = Quit Knack
 quit-why = Closing the browser leaves Knack running. After you quit, no requests or messages arrive until you start it again.
 quit-done = Knack is shutting down
-quit-done-why = You can close this tab. To continue, start Knack from your applications menu.
+quit-done-why = You can close this tab. To continue, start Knack again.
 net-reach-unchecked = Reachability: not checked
 net-reach-unchecked-why = Knack checks this once you are connected.
 hubs-title = Hubs
