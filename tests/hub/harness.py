@@ -107,8 +107,11 @@ class Home:
         self.run("node", "config", "set", "fetch.ca", str(ca))
         self.run("node", "config", "set", "fetch.allow_loopback", "true")
 
+    def command(self, *args: str) -> list[str]:
+        return [KNACK, "--home", str(self.path), *args]
+
     def run(self, *args: str, code: int = 0) -> subprocess.CompletedProcess[str]:
-        command = [KNACK, "--home", str(self.path), *args]
+        command = self.command(*args)
         done = subprocess.run(command, check=False, input="", capture_output=True, text=True, timeout=PATIENCE_S)
         assert done.returncode == code, f"{args} ended with {done.returncode}:\n{done.stdout}{done.stderr}"
         return done
@@ -117,6 +120,6 @@ class Home:
         return dict(json.loads(self.run("--json", *args, code=code).stdout))
 
     def up(self, *args: str) -> Process:
-        node = self.case.start(self.name, [KNACK, "--home", str(self.path), "up", "--no-page", *args])
+        node = self.case.start(self.name, self.command("up", "--no-page", *args))
         node.wait_for("ready\n")
         return node
