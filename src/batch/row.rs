@@ -521,7 +521,7 @@ fn stem(did: &str, email: &str) -> String {
     let skipped = whole.chars().count().saturating_sub(STEM_BYTES_MAX);
     let name: String = whole.chars().skip(skipped).map(safe).collect();
     let name = name.trim_start_matches('.').to_owned();
-    if name.is_empty() { "credential".to_owned() } else { name }
+    if name.is_empty() { "credential".to_owned() } else { crate::system::usable_name(name) }
 }
 
 #[cfg(test)]

@@ -114,5 +114,9 @@ fn partial(path: &Path) -> io::Result<NamedTempFile> {
 }
 
 fn refusal(path: &Path, e: &io::Error) -> Error {
-    Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a place where you may write")
+    let hint = match system::is_held_open(path, e) {
+        true => "if another program has it open, such as Excel, close it there and try again",
+        false => "name a place where you may write",
+    };
+    Error::new(Exit::Failed, format!("{}: {e}", path.display()), hint)
 }

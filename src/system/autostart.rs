@@ -7,7 +7,7 @@ use std::{
 
 use knackmesh_protocol::id::Id;
 
-use super::native::login;
+use super::native::{comparable, login};
 
 /// What the system does at login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ impl Entry {
     pub(super) fn starting(program: &Path, home: &Path) -> io::Result<Self> {
         // One entry, with or without a trailing separator.
         let home = text(&home.components().collect::<PathBuf>())?;
-        let name = format!("knackmesh-{}", Id::of(home.as_bytes()).short());
+        let name = format!("knackmesh-{}", Id::of(comparable(&home).as_bytes()).short());
         Ok(Entry { name, program: text(program)?, home })
     }
 

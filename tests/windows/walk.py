@@ -206,6 +206,16 @@ class Windows(Case):
         self.assertTrue(home.json("down")["stopped"])
         self.assertEqual(again.child.wait(PATIENCE_S), 0)
 
+    def test_a_class_list_with_a_device_name_is_issued_below_the_profile(self) -> None:
+        school, table, template = WindowsHome(self, "school").init(), self.folder / "list.csv", self.folder / "course.toml"
+        subject = Home(self, "pupil").init().json("status")["did"]
+        table.write_bytes(f"did;email\r\n{subject};con.smith@example.org\r\n".encode())
+        template.write_text('achievement = "Wound care"\nskills = ["wound care"]\nlevel = 3\n')
+        batch = ["issue", "batch", on_windows(table), "--template", on_windows(template), "--out", "~/Zeugnisse März"]
+        school.run(*batch)
+        out = PROFILE / "Zeugnisse März"
+        Home(self, "verifier").init().run("verify", str(out / "_con.smith@example.org.json"), "--offline")
+
     def test_the_name_of_the_pipe_does_not_command_the_node(self) -> None:
         home, stranger = WindowsHome(self, "owner").init(), WindowsHome(self, "stranger").init()
         home.up()
@@ -249,7 +259,7 @@ class Windows(Case):
         self.assertEqual(command, f'"{on_windows(PROGRAM)}" --home "{on_windows(home.path)}" open --print')
         wine(*(word.strip('"') for word in re.findall(r'"[^"]*"|\S+', command)))
         self.assertTrue(home.json("status")["running"])
-        self.assertFalse(home.json("node", "autostart", "off")["enabled"])
+        wine(on_windows(PROGRAM), "--home", on_windows(home.path).upper(), "node", "autostart", "off")
         wine("reg", "query", RUN_KEY, "/v", name, code=1)
 
 

@@ -184,7 +184,8 @@ impl Minting {
 
 impl Minted {
     fn new(row: &EvidenceRow, level: Level, text: String, earlier: &[Minted]) -> Result<Self, Refusal> {
-        let name = row.label.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-");
+        let name =
+            crate::system::usable_name(row.label.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-"));
         let mut file = format!("{name}.json");
         if earlier.iter().any(|earlier| earlier.file == file) {
             file = format!("{name}.{}.json", earlier.len());

@@ -71,6 +71,26 @@ pub(crate) fn owner(path: &Path) -> io::Result<u32> {
     Ok(fs::metadata(path)?.uid())
 }
 
+/// A file name that the system takes for a file's.
+pub(crate) fn usable_name(name: String) -> String {
+    name
+}
+
+/// A path as the system compares it with others.
+pub(crate) fn comparable(path: &str) -> String {
+    path.to_owned()
+}
+
+/// The absolute path without links.
+pub(crate) fn real_path(path: &Path) -> io::Result<PathBuf> {
+    path.canonicalize()
+}
+
+/// Whether a file was not replaced because another program may have it open.
+pub(crate) fn is_held_open(_file: &Path, _error: &io::Error) -> bool {
+    false
+}
+
 /// Flushes a file, or a folder's entries, to the disk.
 pub(crate) fn sync(path: &Path) -> io::Result<()> {
     File::open(path)?.sync_all()
@@ -131,7 +151,7 @@ pub(crate) fn read_secret(prompt: &str) -> io::Result<String> {
     Ok(line.trim_end_matches(['\r', '\n']).to_owned())
 }
 
-/// The program's arguments, with wildcards expanded.
+/// The program's arguments, with wildcards and `~` expanded.
 pub(crate) fn arguments() -> impl Iterator<Item = OsString> {
     std::env::args_os()
 }

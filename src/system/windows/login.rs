@@ -4,6 +4,7 @@ use std::io;
 
 use windows_registry::CURRENT_USER;
 
+use super::comparable;
 use crate::system::autostart::{Entry, State};
 
 const RUN: &str = r"Software\Microsoft\Windows\CurrentVersion\Run";
@@ -21,7 +22,7 @@ pub(crate) fn state(entry: &Entry) -> io::Result<State> {
     let is_disabled = approval.is_ok_and(|value| value.first().is_some_and(|byte| byte & 1 == 1));
     Ok(match stored(entry).filter(|_| !is_disabled) {
         None => State::Off,
-        Some(stored) if stored == command(entry) => State::On,
+        Some(stored) if comparable(&stored) == comparable(&command(entry)) => State::On,
         Some(_) => State::OtherProgram,
     })
 }

@@ -9,7 +9,7 @@ use std::{
     fs::{self, File, OpenOptions},
     io::{self, IsTerminal},
     os::windows::process::CommandExt,
-    path::Path,
+    path::{Path, PathBuf},
     process::Command,
 };
 
@@ -72,6 +72,32 @@ pub(crate) fn owner(_path: &Path) -> io::Result<u32> {
     Err(io::Error::new(io::ErrorKind::Unsupported, "Windows has no user ids"))
 }
 
+/// `con.smith@example.org.json` would be the console.
+pub(crate) fn usable_name(name: String) -> String {
+    let first = name.split('.').next().unwrap_or_default().to_ascii_lowercase();
+    let is_port =
+        matches!(first.as_bytes(), [b'c', b'o', b'm', b'0'..=b'9'] | [b'l', b'p', b't', b'0'..=b'9']);
+    if is_port || ["con", "prn", "aux", "nul"].contains(&first.as_str()) { format!("_{name}") } else { name }
+}
+
+pub(crate) fn comparable(path: &str) -> String {
+    path.to_lowercase()
+}
+
+/// Without the `\\?\` before a drive, which neither people nor Git read.
+pub(crate) fn real_path(path: &Path) -> io::Result<PathBuf> {
+    let real = path.canonicalize()?;
+    let plain = real.to_str().and_then(|text| text.strip_prefix(r"\\?\")).map(PathBuf::from);
+    Ok(plain.filter(|plain| plain.is_absolute()).unwrap_or(real))
+}
+
+pub(crate) fn is_held_open(file: &Path, error: &io::Error) -> bool {
+    const SHARING_VIOLATION: i32 = 32;
+    file.is_file()
+        && (error.kind() == io::ErrorKind::PermissionDenied
+            || error.raw_os_error() == Some(SHARING_VIOLATION))
+}
+
 /// Flushes a file to the disk. A folder cannot be flushed; NTFS journals its entries.
 pub(crate) fn sync(path: &Path) -> io::Result<()> {
     if path.is_dir() { Ok(()) } else { File::options().write(true).open(path)?.sync_all() }
@@ -84,7 +110,11 @@ pub(crate) fn lock_file(_path: &Path, substitute: &Path) -> io::Result<File> {
 
 /// Makes a file or a folder readable at `link` too. A symbolic link would need administrator rights.
 pub(crate) fn link(source: &Path, link: &Path) -> io::Result<()> {
-    if source.is_dir() { junction::create(source, link) } else { fs::copy(source, link).map(drop) }
+    if !source.is_dir() {
+        return fs::copy(source, link).map(drop);
+    }
+    junction::create(source, link)
+        .map_err(|e| io::Error::other(format!("Windows links only to folders on a local NTFS drive: {e}")))
 }
 
 /// Windows has no such limit.
@@ -102,9 +132,17 @@ pub(crate) fn read_secret(prompt: &str) -> io::Result<String> {
     rpassword::prompt_password(prompt)
 }
 
-/// The program's arguments, with wildcards expanded, which no shell does here.
+/// The program's arguments, with wildcards and `~` expanded, which no shell does here.
 pub(crate) fn arguments() -> impl Iterator<Item = OsString> {
-    wild::args_os()
+    wild::args_os().map(|argument| {
+        // A bare `~welding` is a query.
+        let below =
+            argument.to_str().and_then(|text| text.strip_prefix("~/").or_else(|| text.strip_prefix(r"~\")));
+        match below.zip(env::var_os("USERPROFILE")) {
+            Some((below, profile)) => Path::new(&profile).join(below).into_os_string(),
+            None => argument,
+        }
+    })
 }
 
 /// Whether Explorer started the program. It opens a new console, whereas a shell has left a prompt above the cursor.

@@ -75,7 +75,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn name(&self, path: &Path) -> String {
-        path.strip_prefix(self.top).unwrap_or(path).to_string_lossy().into_owned()
+        path.strip_prefix(self.top).unwrap_or(path).to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
     }
 
     fn folder(&mut self, dir: &Path, depth: usize) -> io::Result<()> {

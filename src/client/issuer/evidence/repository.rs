@@ -37,7 +37,7 @@ pub(super) struct Location {
 
 impl Location {
     pub fn find(dir: &Path) -> Option<Self> {
-        let dir = dir.canonicalize().ok()?;
+        let dir = system::real_path(dir).ok()?;
         let top = dir.ancestors().find(|dir| is_working_tree(dir) || is_bare(dir))?;
         Some(Location { top: top.to_owned(), folder: dir.strip_prefix(top).ok()?.to_owned() })
     }

@@ -86,7 +86,10 @@ pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
 
 /// Counts, or marks the field that prevents it.
 fn read(site: &Site, form: &mut Form) -> Option<(Rules, Scan)> {
-    let folder = PathBuf::from(form.sent.get("folder"));
+    // Explorer's "Copy as path" adds quotes.
+    let typed = form.sent.get("folder");
+    let folder =
+        PathBuf::from(typed.strip_prefix('"').and_then(|path| path.strip_suffix('"')).unwrap_or(typed));
     // Where the node was started means nothing to whoever is at the browser.
     if !folder.is_absolute() || !folder.exists() {
         form.fault("folder", form.language.say("evidence-no-folder"));
