@@ -1,5 +1,6 @@
 //! Tells the program which commit it is built from, for the manifests of results: `KNACK_COMMIT`, from the environment of the
 //! build or else from git, with `-dirty` where sources differ from it. Where neither knows, there is none; no build fails for it.
+//! On Windows it also sets the size of the main stack.
 
 use std::{
     env,
