@@ -183,7 +183,7 @@ const OCCUPATION_KINDS: &[Kind] = &[
     ("occupation, proven only", |p| job(p, Population::occupation, |_| "tier:issuer".to_owned())),
     ("advert", |p| job(p, Population::advert, |_| String::new())),
     ("advert near a town", |p| job(p, Population::advert, Population::place)),
-    ("advert of release e268c98", |p| job(p, Population::role, |_| String::new())),
+    ("advert of release 0.2.0", |p| job(p, Population::role, |_| String::new())),
 ];
 
 fn job(
