@@ -1,7 +1,5 @@
 //! One home restored from a copy, alive twice, or with a wrong clock: what its holder did last is what others hold.
 
-#![allow(clippy::unwrap_used, missing_docs)]
-
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::LazyLock,

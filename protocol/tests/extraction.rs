@@ -1,7 +1,5 @@
 //! The skill extractor on invented CVs, adverts and course descriptions. Expected results are model-labelled.
 
-#![allow(clippy::unwrap_used)]
-
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::{LazyLock, Mutex, PoisonError},

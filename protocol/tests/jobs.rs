@@ -1,7 +1,5 @@
 //! Search by job title and advert: how titles are read, whom they find, and in which order. Expected readings are model-labelled.
 
-#![allow(clippy::unwrap_used)]
-
 use std::sync::LazyLock;
 
 use knackmesh_protocol::{

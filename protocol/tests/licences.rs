@@ -1,5 +1,4 @@
 //! Licences and named credentials: the table, names, running text and queries.
-#![allow(clippy::unwrap_used)]
 
 use knackmesh_protocol::{
     query,

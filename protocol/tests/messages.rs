@@ -1,8 +1,6 @@
 //! Every message reads back as it was written, and no other bytes stand for it: each changed bit, cut, or addition is
 //! refused or is another legal message with an encoding of its own.
 
-#![allow(clippy::unwrap_used, missing_docs)]
-
 use std::fmt::Debug;
 
 use knackmesh_protocol::{

@@ -1,7 +1,5 @@
 //! Collection codes as people paste them.
 
-#![allow(clippy::unwrap_used)]
-
 use knackmesh_protocol::{
     extension::{self, Envelope},
     id::NodeId,

@@ -1,7 +1,5 @@
 //! Towns, countries and languages by name; areas in summaries and in queries. Expected readings are model-labelled.
 
-#![allow(clippy::unwrap_used)]
-
 use std::sync::LazyLock;
 
 use knackmesh_protocol::{

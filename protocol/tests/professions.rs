@@ -6,8 +6,6 @@
 //!
 //! In `professions/` a line that begins with `>` names a skill of the line above it, by the labels that are right.
 
-#![allow(clippy::unwrap_used)]
-
 use std::{collections::BTreeSet, fs, path::Path, sync::LazyLock};
 
 use knackmesh_protocol::{

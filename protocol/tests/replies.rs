@@ -1,5 +1,4 @@
 //! Header lines and attached files: what people type stays what it is.
-#![allow(clippy::unwrap_used)]
 
 use knackmesh_protocol::{
     follow_up::{File, safe_name},

@@ -1,5 +1,4 @@
 //! Under a proof over RDF, every way of writing the same statements is read alike or refused. All people are sample data.
-#![allow(clippy::unwrap_used)]
 
 use knackmesh_protocol::{
     credential::{

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 };
 use proptest::{prelude::*, test_runner::RngSeed};
 
-use crate::rules_fixture::*;
+use super::rules_fixture::*;
 
 #[test]
 fn a_message_waits_until_it_is_acknowledged_and_a_repeat_is_not_delivered_again() {

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     limits::{MAIL_CODE_TRIES, MAIL_CODES_PER_DAY},
 };
 
-use crate::rules_fixture::*;
+use super::rules_fixture::*;
 
 #[test]
 fn each_lease_is_announced_once_when_it_is_due() {

@@ -18,7 +18,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::rules_fixture::*;
+use super::rules_fixture::*;
 
 const ROLE: &str = "Night nurse";
 

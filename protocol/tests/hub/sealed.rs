@@ -3,7 +3,7 @@
 use knackmesh_protocol::hub::sealed::{Body, SIZE_CLASSES, SealError, Sealed};
 use proptest::{prelude::*, test_runner::RngSeed};
 
-use crate::rules_fixture::key;
+use super::rules_fixture::key;
 
 fn seal(request: Vec<u8>) -> Result<Sealed, SealError> {
     Sealed::new(&key(4), key(1).public(), key(5).public(), Vec::new(), Body::Request(request))

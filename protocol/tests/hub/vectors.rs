@@ -18,7 +18,7 @@ use knackmesh_protocol::{
 };
 use serde_json::{Value, json};
 
-use crate::rules_fixture::*;
+use super::rules_fixture::*;
 
 /// Bytes as a case states them. A long run of zeros is a repetition.
 fn stated(bytes: &[u8]) -> Value {

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use crate::id;
+use super::id;
 
 fn samples(suffix: &str) -> BTreeMap<String, String> {
     let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/readiness")).unwrap();

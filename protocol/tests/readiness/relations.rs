@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::vocabulary::{Kind, Relation, Vocabulary};
 
-use crate::id;
+use super::id;
 
 fn relation(held: &str, asked: &str) -> Option<Relation> {
     Vocabulary::standard().counts_for(&id(held), &id(asked))

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use crate::id;
+use super::id;
 
 const NURSE: &str = "nurse responsible for general care";
 

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     skill::Tier,
 };
 
-use crate::{
+use super::{
     network::{Machine, NOW},
     people::person,
 };

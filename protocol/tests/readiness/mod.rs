@@ -1,7 +1,5 @@
 //! Related skills and job readiness. All CVs and adverts here are sample data, and the expected results are model-labelled.
 
-#![allow(clippy::unwrap_used)]
-
 mod jobs;
 mod relations;
 mod rules;

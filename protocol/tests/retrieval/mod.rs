@@ -1,7 +1,5 @@
 //! Ranked retrieval: what a search of shards for a job finds and costs, also among slow, released and lying replicas.
 
-#![allow(clippy::unwrap_used)]
-
 mod network;
 mod newcomer;
 mod people;

@@ -1,7 +1,5 @@
 //! Hubs, without a network.
 
-#![allow(clippy::unwrap_used)]
-
 mod audience;
 mod rules;
 mod rules_fixture;

@@ -1,0 +1,17 @@
+//! The integration tests of the protocol, as one program. The vectors are a program of their own.
+
+#![allow(clippy::unwrap_used)]
+
+mod copies;
+mod extraction;
+mod hub;
+mod jobs;
+mod licences;
+mod messages;
+mod pickup;
+mod place;
+mod professions;
+mod readiness;
+mod replies;
+mod retrieval;
+mod statements;
