@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     did::{self, Documents, Relationship},
     jose::{
         Jws,
-        jwe::{self, AgreementKey},
+        jwe::{self, EphemeralKey},
         jwt,
     },
     json,
@@ -260,7 +260,7 @@ impl Request {
             return Ok(form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish());
         };
         let (plaintext, party_info) = (Value::Object(members).to_string(), [b"", self.nonce.as_bytes()]);
-        let token = AgreementKey::from_seed(seed).encrypt(
+        let token = EphemeralKey::from_seed(seed).encrypt(
             plaintext.as_bytes(),
             (key, kid.as_deref()),
             algorithm,

@@ -41,7 +41,7 @@ pub enum JweError {
     Authentication,
 }
 
-/// A P-256 key for key agreement.
+/// A recipient's P-256 key for key agreement.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct AgreementKey(p256::SecretKey);
@@ -104,35 +104,19 @@ impl AgreementKey {
         gcm(Direction::Decrypt, &key, &iv, Payload { msg: &sealed, aad: protected.as_bytes() })
     }
 
-    /// Encrypts for `recipient`, whose key is called `kid`. This key is the ephemeral one, and is used up.
-    ///
-    /// `party_info` is `apu` and `apv`; an empty one is left out.
+    /// Encrypts with this key as the [`EphemeralKey`].
     ///
     /// # Errors
-    /// [`JweError::Unsupported`] for a key that is not P-256, or an `encryption` outside [`ENCRYPTIONS`].
+    /// As [`EphemeralKey::encrypt`].
+    #[deprecated(note = "use `EphemeralKey`, which cannot be cloned and used twice")]
     pub fn encrypt(
         self,
         plaintext: &[u8],
-        (recipient, kid): (&VerifyingKey, Option<&str>),
+        recipient: (&VerifyingKey, Option<&str>),
         encryption: &str,
         party_info: [&[u8]; 2],
     ) -> Result<String, JweError> {
-        let key = self.content_key(recipient, encryption, party_info)?;
-        let mut header = Map::new();
-        header.insert("alg".into(), json!(ALGORITHM));
-        header.insert("enc".into(), json!(encryption));
-        header.extend(kid.map(|kid| ("kid".into(), json!(kid))));
-        header.insert("epk".into(), Value::Object(self.public().to_jwk()));
-        for (name, info) in ["apu", "apv"].into_iter().zip(party_info).filter(|(_, info)| !info.is_empty()) {
-            header.insert(name.into(), json!(encode(info)));
-        }
-        let protected = encode(Value::Object(header).to_string());
-        // The content key encrypts one message, so its IV may derive from the same secret.
-        let iv = &blake3::derive_key("knackmesh/1 jwe iv", &self.0.to_bytes())[..IV_BYTES];
-        let sealed =
-            gcm(Direction::Encrypt, &key, iv, Payload { msg: plaintext, aad: protected.as_bytes() })?;
-        let (ciphertext, tag) = sealed.split_at(sealed.len() - TAG_BYTES);
-        Ok(format!("{protected}..{}.{}.{}", encode(iv), encode(ciphertext), encode(tag)))
+        EphemeralKey(self).encrypt(plaintext, recipient, encryption, party_info)
     }
 
     /// The Concat KDF of RFC 7518 section 4.6.2. One round suffices for keys of up to 256 bits.
@@ -158,6 +142,50 @@ impl AgreementKey {
             hash = hash.chain_update(length.to_be_bytes()).chain_update(field);
         }
         Ok(hash.chain_update(bits.to_be_bytes()).finalize()[..bits as usize / 8].to_vec())
+    }
+}
+
+/// A sender's P-256 key for one message. It is not `Clone`, and encrypting consumes it.
+#[non_exhaustive]
+pub struct EphemeralKey(AgreementKey);
+
+impl EphemeralKey {
+    /// The key that fresh, secret, uniformly random bytes determine.
+    pub fn from_seed(seed: [u8; 32]) -> Self {
+        EphemeralKey(AgreementKey::from_seed(seed))
+    }
+
+    /// Encrypts for `recipient`, whose key is called `kid`. This key is used up.
+    ///
+    /// `party_info` is `apu` and `apv`; an empty one is left out.
+    ///
+    /// # Errors
+    /// [`JweError::Unsupported`] for a key that is not P-256, or an `encryption` outside [`ENCRYPTIONS`].
+    pub fn encrypt(
+        self,
+        plaintext: &[u8],
+        (recipient, kid): (&VerifyingKey, Option<&str>),
+        encryption: &str,
+        party_info: [&[u8]; 2],
+    ) -> Result<String, JweError> {
+        let key = self.0.content_key(recipient, encryption, party_info)?;
+        let mut header = Map::new();
+        header.insert("alg".into(), json!(ALGORITHM));
+        header.insert("enc".into(), json!(encryption));
+        header.extend(kid.map(|kid| ("kid".into(), json!(kid))));
+        header.insert("epk".into(), Value::Object(self.0.public().to_jwk()));
+        for (name, info) in ["apu", "apv"].into_iter().zip(party_info).filter(|(_, info)| !info.is_empty()) {
+            header.insert(name.into(), json!(encode(info)));
+        }
+        let protected = encode(Value::Object(header).to_string());
+        // A synthetic IV: even a seed that is used twice never repeats an IV for different messages.
+        let mut iv = blake3::Hasher::new_derive_key("knackmesh/1 jwe iv");
+        let iv = iv.update(&key).update(protected.as_bytes()).update(b".").update(plaintext).finalize();
+        let iv = &iv.as_bytes()[..IV_BYTES];
+        let sealed =
+            gcm(Direction::Encrypt, &key, iv, Payload { msg: plaintext, aad: protected.as_bytes() })?;
+        let (ciphertext, tag) = sealed.split_at(sealed.len() - TAG_BYTES);
+        Ok(format!("{protected}..{}.{}.{}", encode(iv), encode(ciphertext), encode(tag)))
     }
 }
 
@@ -208,12 +236,26 @@ mod tests {
 
     #[test]
     fn another_key_or_algorithm_is_refused_by_name() {
-        let [sender, recipient, other] = [1, 2, 3].map(|seed| AgreementKey::from_seed([seed; 32]));
+        let [recipient, other] = [2, 3].map(|seed| AgreementKey::from_seed([seed; 32]));
+        let sender = || EphemeralKey::from_seed([1; 32]);
         let to = (&recipient.public(), None);
-        let refused = sender.clone().encrypt(b"x", to, "A128CBC-HS256", [b"", b""]);
+        let refused = sender().encrypt(b"x", to, "A128CBC-HS256", [b"", b""]);
         assert_eq!(refused, Err(JweError::Unsupported("A128CBC-HS256".to_owned())));
-        let token = sender.encrypt(b"x", to, "A128GCM", [b"", b""]).unwrap();
+        let token = sender().encrypt(b"x", to, "A128GCM", [b"", b""]).unwrap();
         assert_eq!(other.decrypt(&token), Err(JweError::Authentication));
+    }
+
+    #[test]
+    #[allow(deprecated)]
+    fn a_key_that_is_used_twice_does_not_repeat_its_iv() {
+        let [sender, recipient] = [1, 2].map(|seed| AgreementKey::from_seed([seed; 32]));
+        let [first, second] = [b"one", b"two"].map(|text| {
+            let token =
+                sender.clone().encrypt(text, (&recipient.public(), None), "A128GCM", [b"", b""]).unwrap();
+            assert_eq!(recipient.decrypt(&token).unwrap(), text);
+            token.split('.').nth(2).unwrap().to_owned()
+        });
+        assert_ne!(first, second);
     }
 
     proptest! {
@@ -223,7 +265,7 @@ mod tests {
         fn a_token_decrypts_until_a_character_changes(
             plaintext: Vec<u8>, apv: Vec<u8>, seeds: [[u8; 32]; 2], which in 0..2_usize, at: prop::sample::Index,
         ) {
-            let [sender, recipient] = seeds.map(AgreementKey::from_seed);
+            let (sender, recipient) = (EphemeralKey::from_seed(seeds[0]), AgreementKey::from_seed(seeds[1]));
             let to = (&recipient.public(), Some("k"));
             let token = sender.encrypt(&plaintext, to, ENCRYPTIONS[which], [b"", &apv]).unwrap();
             prop_assert_eq!(recipient.decrypt(&token).unwrap(), plaintext);
