@@ -25,57 +25,8 @@
 //!
 //! `docs/library.md` is the guide, and `docs/examples/` has whole programs.
 
-// Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
-mod system;
+mod facade;
 
-pub mod backup;
-mod clock;
-pub mod descriptors;
-pub mod files;
-pub mod home;
-pub mod mail;
-mod qr;
+pub use knackmesh_core::{Client, Error};
 
-mod certificates;
-pub mod taxonomies;
-
-pub mod fetch;
-pub mod index;
-pub mod network;
-pub mod settings;
-pub mod store;
-
-pub mod hub_settings;
-
-mod wallet_settings;
-
-pub mod api;
-
-pub mod batch;
-mod openid;
-mod socket;
-pub mod verify;
-
-mod service;
-
-pub mod node;
-
-pub mod client;
-
-pub mod metrics;
-pub mod webhook;
-
-pub mod demo;
-
-pub mod sim;
-
-pub mod http;
-
-pub mod bench;
-mod compat;
-
-pub mod cli;
-
-#[allow(deprecated)]
-pub use self::compat::{control, diagnosis, growth, report, shortlist, vc_api};
-pub use self::{api::Error, client::Client};
+pub use self::facade::*;

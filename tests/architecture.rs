@@ -13,6 +13,9 @@ use source::Source;
 /// Longest source file, in lines.
 const LINES_MAX: usize = 700;
 
+/// Largest private crate, in lines without its tests. Every edit pays for passes over the whole crate.
+const CRATE_LINES_MAX: usize = 75_000;
+
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
 const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 32] = [
@@ -101,16 +104,16 @@ const IMPURE_NAMES: [&str; 9] = [
     "thread_rng",
 ];
 
-/// Third-party crates that one adapter alone may name.
-const OWNED: [(&str, &str); 31] = [
+/// The private crates in `src/`. Their manifests say which of them, and which libraries, each may use.
+const CRATES: [&str; 7] = ["files", "network", "index", "core", "lab", "http", "cli"];
+
+/// Libraries that one adapter of `core` or `lab` alone may name.
+const OWNED: [(&str, &str); 17] = [
     ("lettre", "mail"),
-    ("rustls_acme", "http"),
     ("age", "backup"),
     ("bip39", "backup"),
     ("rusqlite", "store"),
     ("sled", "store"),
-    ("tantivy", "index"),
-    ("libp2p", "network"),
     ("rustix", "system"),
     ("libc", "system"),
     ("fs4", "system"),
@@ -119,18 +122,7 @@ const OWNED: [(&str, &str); 31] = [
     ("rpassword", "system"),
     ("wild", "system"),
     ("windows_registry", "system"),
-    ("ssfmt", "files"),
-    ("chardetng", "files"),
-    ("lopdf", "files"),
-    ("html5gum", "files"),
-    ("pulldown_cmark", "files"),
-    ("ttf_parser", "files"),
     ("ureq", "fetch"),
-    ("axum", "http"),
-    ("axum_server", "http"),
-    ("rcgen", "http"),
-    ("maud", "http"),
-    ("fluent_bundle", "http"),
     ("plotters", "sim"),
     ("png", "sim"),
     ("knackmesh_simulations", "sim"),
@@ -147,9 +139,6 @@ const UNNAMED: [(&str, &[&str], &[&str]); 3] = [
     ("http", &["store"], &["Reply", "Answering"]),
     ("service", &["network", "index", "node"], &[]),
 ];
-
-/// Crates of front ends, which the client may not name.
-const FRONT_END_CRATES: [&str; 5] = ["clap", "maud", "axum", "anstream", "indicatif"];
 
 /// Layers as a `lib.rs` declares them: modules between blank lines.
 fn layers(lib: &str) -> Vec<Vec<String>> {
@@ -239,7 +228,7 @@ fn platform_names(sources: &[Source]) -> Vec<String> {
     broken
 }
 
-/// Front ends reach a home through the client alone, which knows nothing of them; the service has no network.
+/// Front ends reach a home through the client alone, and the service has no network.
 fn bypasses(sources: &[Source]) -> Vec<String> {
     let mut broken = Vec::new();
     // `Keeper` is released with a method that takes a request.
@@ -253,10 +242,7 @@ fn bypasses(sources: &[Source]) -> Vec<String> {
             );
             named.extend(types.iter().copied().filter(has));
         }
-        match is_in("client") {
-            true => named.extend(FRONT_END_CRATES.iter().filter(|name| source.names_crate(name))),
-            false => named.extend(Some("mismatch").filter(has)),
-        }
+        named.extend(Some("mismatch").filter(|name| !is_in("client") && has(name)));
         broken.extend(named.into_iter().map(|name| format!("{}: names `{name}`", source.file)));
     }
     broken
@@ -342,6 +328,17 @@ fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_else(|e| panic!("{path}: {e}"))
 }
 
+/// The sources in `src/`. `core` and `lab` only group modules, so their names are left out of the paths.
+fn private_sources() -> Vec<Source> {
+    let mut sources = source::load(&root().join("src"));
+    for source in &mut sources {
+        if source.file.starts_with("core/") || source.file.starts_with("lab/") {
+            source.module.remove(0);
+        }
+    }
+    sources
+}
+
 #[track_caller]
 fn none(broken: Vec<String>) {
     assert!(broken.is_empty(), "\n{}\n", broken.join("\n"));
@@ -360,13 +357,14 @@ fn made_up(files: &[(&str, &str)]) -> Vec<Source> {
 
 #[test]
 fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
-    let layers = layers(&read("src/lib.rs"));
-    let at = |module: &str| layers.iter().position(|l| l.contains(&module.to_owned())).unwrap_or(usize::MAX);
-    let order = ["home", "store", "api", "verify", "service", "node", "client", "demo", "sim", "http", "cli"];
-    assert!(order.is_sorted_by_key(|module| at(module)), "{layers:?}");
-    let adapters = ["store", "index", "network", "fetch"];
-    assert!(adapters.iter().all(|adapter| at(adapter) == at("store")), "{layers:?}");
-    none(upward_uses(&layers, &source::load(&root().join("src")), Siblings::Unknown));
+    let core = layers(&read("src/core/lib.rs"));
+    let at = |module: &str| core.iter().position(|l| l.contains(&module.to_owned())).expect("a module");
+    let order = ["home", "store", "api", "verify", "service", "node", "client"];
+    assert!(order.is_sorted_by_key(|module| at(module)) && at("fetch") == at("store"), "{core:?}");
+    for name in ["src/core", "src/lab"] {
+        let layers = layers(&read(&format!("{name}/lib.rs")));
+        none(upward_uses(&layers, &source::load(&root().join(name)), Siblings::Unknown));
+    }
 }
 
 #[test]
@@ -377,12 +375,13 @@ fn in_the_protocol_dependencies_point_upwards() {
 
 #[test]
 fn each_library_is_named_by_its_adapter_alone() {
-    none(foreign_names(&source::load(&root().join("src"))));
+    none(foreign_names(&private_sources()));
 }
 
 #[test]
 fn the_platform_is_named_by_its_adapter_alone() {
-    for dir in ["src", "protocol/src", "simulations/src"] {
+    none(platform_names(&private_sources()));
+    for dir in ["protocol/src", "simulations/src"] {
         none(platform_names(&source::load(&root().join(dir))));
     }
 }
@@ -402,7 +401,8 @@ fn platform_code_outside_its_adapter_is_caught() {
 /// Git for Windows checks a symbolic link out as a text file with its target's name.
 #[test]
 fn each_crate_has_real_copies_of_the_licence_files() {
-    for package in ["protocol", "protocol/occupations", "protocol/words", "simulations"] {
+    let libraries = ["protocol", "protocol/occupations", "protocol/words", "simulations"].map(str::to_owned);
+    for package in libraries.into_iter().chain(CRATES.map(|name| format!("src/{name}"))) {
         for name in ["LICENSE", "NOTICE"] {
             let copy = format!("{package}/{name}");
             assert!(!root().join(&copy).is_symlink(), "{copy} is a symbolic link");
@@ -413,7 +413,7 @@ fn each_crate_has_real_copies_of_the_licence_files() {
 
 #[test]
 fn front_ends_call_the_client_and_the_service_has_no_network() {
-    none(bypasses(&source::load(&root().join("src"))));
+    none(bypasses(&private_sources()));
 }
 
 #[test]
@@ -422,7 +422,6 @@ fn a_way_around_the_client_is_caught() {
     caught(check("cli/peers.rs", "use crate::api::Request;"), "`Request`");
     caught(check("http/page/inbox.rs", "use crate::store::Askers;"), "`store`");
     caught(check("service/team.rs", "use crate::network;"), "`network`");
-    caught(check("client/wallet.rs", "use clap::Args;"), "`clap`");
     caught(check("demo.rs", "fn f() { mismatch() }"), "`mismatch`");
     none(check("client/wallet.rs", "use crate::api::Request; fn f() { mismatch() }"));
 }
@@ -457,6 +456,17 @@ fn no_source_file_is_over_long() {
 }
 
 #[test]
+fn no_crate_is_over_large() {
+    for name in CRATES {
+        let sources = source::load(&root().join("src").join(name));
+        let texts = sources.iter().map(|source| read(&format!("src/{name}/{}", source.file)));
+        let product = |text: String| text.lines().take_while(|line| *line != "mod tests {").count();
+        let lines: usize = texts.map(product).sum();
+        assert!((1_000..=CRATE_LINES_MAX).contains(&lines), "{name} has {lines} lines of product code");
+    }
+}
+
+#[test]
 fn a_dependency_that_points_the_wrong_way_is_caught() {
     let layers = layers("//! Doc.\n\npub mod home;\n\npub mod store;\npub mod index;\n\npub mod node;\n");
     let check = |file: &str, text: &str| upward_uses(&layers, &made_up(&[(file, text)]), Siblings::Unknown);
@@ -475,14 +485,14 @@ fn a_dependency_that_points_the_wrong_way_is_caught() {
 #[test]
 fn an_adapter_that_imports_another_library_is_caught() {
     let check = |file: &str, text: &str| foreign_names(&made_up(&[(file, text)]));
-    caught(check("node/mod.rs", "use libp2p::PeerId;"), "`libp2p`");
+    caught(check("node/mod.rs", "use rusqlite::Row;"), "`rusqlite`");
     caught(check("index/mod.rs", "fn f() -> sled::Db { todo!() }"), "`sled`");
-    caught(check("report.rs", "use tantivy as engine;"), "`tantivy`");
+    caught(check("report.rs", "use plotters as engine;"), "`plotters`");
     caught(check("cli/verify.rs", "fn f() { ureq::get(URL) }"), "`ureq`");
     none(check("store/mod.rs", "use sled::Db;"));
     none(check("node/mod.rs", "use crate::store::Store; // not sled::Db"));
     // A module for tests in a file of its own is no part of the adapter.
-    let with_tests = [("node/mod.rs", "#[cfg(test)]\nmod tests;"), ("node/tests.rs", "use libp2p::PeerId;")];
+    let with_tests = [("node/mod.rs", "#[cfg(test)]\nmod tests;"), ("node/tests.rs", "use sled::Db;")];
     none(foreign_names(&made_up(&with_tests)));
 }
 

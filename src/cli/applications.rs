@@ -43,6 +43,6 @@ pub(super) fn state(row: &ApplicationRow) -> String {
         ApplicationState::Waiting => "waiting to send: it is retried while your node runs".to_owned(),
         ApplicationState::Closed => "not sent: the job is no longer posted".to_owned(),
         ApplicationState::Changed => "not sent: the job's terms or your profile changed".to_owned(),
-        ApplicationState::Undeliverable => "not sent: the employer's node did not take it".to_owned(),
+        _ => "not sent: the employer's node did not take it".to_owned(),
     }
 }

@@ -152,14 +152,14 @@ impl Args {
                 input.bytes,
             )
         });
-        let reply = Acceptance {
+        let reply = update!(Acceptance {
             name: self.name.unwrap_or_default(),
             contact: self.contact.unwrap_or_default(),
             text: self.message.unwrap_or_default(),
             cv,
             bare: self.bare,
             ..Acceptance::default()
-        };
+        });
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
         let line = format!("{}: {}", shown(&row.title), applications::state(&row));
         let code = match row.state {
@@ -169,7 +169,7 @@ impl Args {
             }
             ApplicationState::Closed => Code::POSTING_CLOSED,
             ApplicationState::Changed => Code::APPLICATION_CHANGED,
-            ApplicationState::Undeliverable => Code::POSTING_EXTERNAL,
+            _ => Code::POSTING_EXTERNAL,
         };
         Err(Error::new(Exit::Refused, line, "list the posted jobs: `knack job matches`").with_code(code))
     }

@@ -2,10 +2,11 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_core::backup;
 use serde::Serialize;
 
 use super::{Outcome, Screen, client, secret::passphrase};
-use crate::{backup, client::admin::Admin, home::Home, hub_settings::HubSettings};
+use crate::{client::admin::Admin, home::Home, hub_settings::HubSettings};
 
 /// Back up the home into one encrypted file
 ///

@@ -8,12 +8,10 @@ use super::{
     Outcome, Screen,
     screen::{STRONG, print_query, print_why, short},
 };
-use crate::{
-    api::{Error, Exit},
-    demo::{
-        self, Progress, WholeReport,
-        team::{self, TeamReport},
-    },
+use crate::api::{Error, Exit};
+use knackmesh_lab::demo::{
+    self, Progress, WholeReport,
+    team::{self, TeamReport},
 };
 
 /// Run a sample network on this machine: issuers, professionals and an employer

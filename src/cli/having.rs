@@ -28,6 +28,10 @@ impl Having {
     }
 
     pub fn assumed(&self) -> Assumed {
-        Assumed { occupation: self.occupation.clone(), skills: self.have.clone() }
+        update!(Assumed {
+            occupation: self.occupation.clone(),
+            skills: self.have.clone(),
+            ..Assumed::default()
+        })
     }
 }

@@ -215,7 +215,7 @@ impl Candidates {
         if self.search {
             client.hiring().search(number).await?;
         }
-        let selection = Selection { skip: self.skip, most: self.top, ..Selection::of(self.stage) };
+        let selection = update!(Selection { skip: self.skip, most: self.top, ..Selection::of(self.stage) });
         let page = client.hiring().candidates(number, &selection).await?;
         if self.stage == Stage::Matches && page.job.counts.new > 0 {
             client.hiring().mark_seen(number).await?;
@@ -239,18 +239,18 @@ impl Contact {
             Some(most) => {
                 let page = client
                     .hiring()
-                    .candidates(number, &Selection { most, ..Selection::of(Stage::Matches) })
+                    .candidates(number, &update!(Selection { most, ..Selection::of(Stage::Matches) }))
                     .await?;
                 page.candidates.into_iter().filter(|one| one.can_be_contacted).map(|one| one.view).collect()
             }
             None => pseudonyms(&client, number, &[Stage::Matches], self.people).await?,
         };
-        let contact = hiring::Contact {
+        let contact = update!(hiring::Contact {
             message: self.message,
             reply_by_ms: self.reply_by,
             retention_days: self.retention,
             ..hiring::Contact::new(people)
-        };
+        });
         let mut rows = client.hiring().contact(number, contact).await?;
         let dispatch = client.inquiry().await_sent(&mut rows).await?;
         screen.show(&dispatch.tracked.annotate(&rows), || {
@@ -289,7 +289,7 @@ async fn pseudonyms(
         if people.iter().all(|person| person.starts_with("did:")) {
             break;
         }
-        let all = Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) };
+        let all = update!(Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) });
         for candidate in client.hiring().candidates(job, &all).await?.candidates {
             let printed = short(&candidate.view);
             people

@@ -81,7 +81,12 @@ impl Args {
                 screen,
             ));
         }
-        let options = Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all };
+        let options = update!(Import {
+            fetch: self.fetch,
+            email: self.email,
+            claim_all: self.claim_all,
+            ..Import::default()
+        });
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {
             Progress::Files { done, of } => {
@@ -108,16 +113,17 @@ fn conclude(report: &ImportReport, all: bool, screen: &Screen) -> ExitCode {
 fn print(row: &ImportOutcome, all: bool, screen: &Screen) {
     match row {
         ImportOutcome::Imported(imported) => print_imported(imported),
-        ImportOutcome::Claims(claims) => claims.print(all),
+        ImportOutcome::Claims(found) => claims::print(found, all),
         ImportOutcome::Refused { file, reason } => {
             data!("{BAD}refused{BAD:#}  {}", shown(file));
             screen.advise(reason);
         }
+        _ => {}
     }
 }
 
 fn print_imported(imported: &Imported) {
-    let Imported { file, row: ImportedRow { credential, suggestions }, dropped } = imported;
+    let Imported { file, row: ImportedRow { credential, suggestions }, dropped, .. } = imported;
     let skills = credential.skills.iter().map(ToString::to_string).collect::<Vec<_>>();
     data!(
         "{GOOD}imported{GOOD:#} {}: {} by {} ({})",

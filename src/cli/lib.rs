@@ -1,8 +1,15 @@
 //! The command line: one file a command. Data goes to stdout, diagnostics to stderr.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+
+#[macro_use(update)]
+extern crate knackmesh_core;
 
 /// Prints a line of data on stdout; see [`screen::write_line`].
 macro_rules! data {
-    ($($line:tt)*) => { $crate::cli::screen::write_line(format_args!($($line)*)) };
+    ($($line:tt)*) => { $crate::screen::write_line(format_args!($($line)*)) };
 }
 
 mod announced;
@@ -50,6 +57,7 @@ mod join;
 mod keys;
 mod lease;
 mod log;
+mod log_filter;
 mod lookup;
 mod man;
 mod map;
@@ -96,15 +104,18 @@ mod writing;
 use std::{ffi::OsString, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory, FromArgMatches, Parser};
+use knackmesh_core::{
+    api, batch, client, clock, descriptors, fetch, files, home, hub_settings, mail, network, node, openid,
+    qr, settings, system, taxonomies, wallet_settings, webhook,
+};
+use knackmesh_http::{self as http, metrics};
 use knackmesh_protocol::key::{Did, NotADid};
 
 use self::screen::Screen;
 use crate::{
     api::{Error, Exit},
     client::Client,
-    descriptors,
     home::Home,
-    system,
 };
 
 /// Find people by skills that can be checked, with no operator in the middle.
@@ -175,8 +186,7 @@ fn execute(arguments: Vec<OsString>) -> ExitCode {
         data!("{}", Cli::command().render_version().trim_end());
         return ExitCode::SUCCESS;
     }
-    let filter = tracing_subscriber::EnvFilter::try_from_default_env()
-        .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new("off"));
+    let filter = log_filter::from_environment();
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     // Before anything is opened; what it comes to matters to a node alone, which asks again.
     descriptors::raise();

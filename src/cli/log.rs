@@ -117,7 +117,12 @@ impl Args {
         let session = client(home);
         match self.action {
             Action::Start { name, cosigner, quorum, after } => {
-                start(&session, Start { name, cosigners: cosigner, quorum, after }, screen).await
+                start(
+                    &session,
+                    update!(Start { cosigners: cosigner, quorum, after, ..Start::new(name) }),
+                    screen,
+                )
+                .await
             }
             Action::Publish(args) => args.run(&session, screen).await,
             Action::Check => check(&session, screen).await,
@@ -139,7 +144,7 @@ fn observer(screen: &Screen) -> impl Fn(Progress) + Sync {
         (Progress::Warning(line), _) => screen.say(&line),
         (Progress::Asking, Ok(mut bar)) => *bar = Some(screen.progress("contacting witnesses")),
         (Progress::Asked, Ok(mut bar)) => bar.take().iter().for_each(|bar| bar.finish_and_clear()),
-        (_, Err(_)) => {}
+        _ => {}
     }
 }
 

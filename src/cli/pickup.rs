@@ -177,7 +177,12 @@ impl Args {
 
 impl Which {
     fn filter(self) -> PickupFilter {
-        PickupFilter { text: self.text, batch: self.batch, state: self.state, ..PickupFilter::default() }
+        update!(PickupFilter {
+            text: self.text,
+            batch: self.batch,
+            state: self.state,
+            ..PickupFilter::default()
+        })
     }
 }
 

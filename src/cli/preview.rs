@@ -54,8 +54,12 @@ struct Report<'a> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let proofs = ProofsOrder { attach: self.proofs, linkable: self.linkable };
-        let draft =
-            Publish { present: self.present, proofs, claims: self.claims.into(), ..Publish::default() };
+        let draft = update!(Publish {
+            present: self.present,
+            proofs,
+            claims: self.claims.into(),
+            ..Publish::default()
+        });
         let preview = client(home).publication().preview(draft).await?;
         let hubs = client(home).publication().hubs().await?;
         let report = Report { preview: &preview, hubs: hubs.iter().map(Membership::label).collect() };

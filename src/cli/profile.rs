@@ -7,7 +7,6 @@ use knackmesh_protocol::{
     skill::Level,
     terms::{Availability, Region, WorkMode},
     text::shown,
-    vocabulary::Vocabulary,
 };
 use serde::Serialize;
 
@@ -21,7 +20,6 @@ use crate::{
     },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
-    service::names,
 };
 
 /// Show or change your profile: working conditions and self-asserted skills
@@ -103,8 +101,7 @@ pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
     match optional_level(text)? {
         (name, Some(level)) => Ok((name, level)),
         (name, None) => {
-            let ids = names::requirement(&name, &Vocabulary::standard()).unwrap_or_default();
-            let found = ids.into_iter().next().and_then(|id| names::without_level(&name, id));
+            let found = crate::client::wallet::profile::claim_without_level(&name);
             found.map(|(id, level)| (id.to_string(), level)).ok_or_else(|| LEVEL_HINT.to_owned())
         }
     }
@@ -132,13 +129,14 @@ impl Args {
     fn place(&self, before: &Place) -> Result<Place, Error> {
         let invalid = |message: String| Error::new(Exit::Usage, message, "see `knack profile --help`");
         let hours = |text: &str| text.parse().map_err(|e| invalid(format!("{e}")));
-        Ok(Place {
+        Ok(update!(Place {
             town: change(self.town.as_deref(), place::town)?.unwrap_or(before.town),
             travel_km: change(self.travel.as_deref(), |text| km(text).map_err(invalid))?
                 .unwrap_or(before.travel_km),
             hours: change(self.hours.as_deref(), hours)?.unwrap_or(before.hours),
             hide_area: self.publish_area.map_or(before.hide_area, |is_published| !is_published),
-        })
+            ..Place::default()
+        }))
     }
 
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
@@ -168,7 +166,15 @@ impl Args {
         };
         if let Some(title) = self.certificate {
             let expires = self.expires.map(|day| day.to_string());
-            session.wallet().declare(vec![PaperCertificate { title, issuer: self.issuer, expires }]).await?;
+            session
+                .wallet()
+                .declare(vec![update!(PaperCertificate {
+                    title,
+                    issuer: self.issuer,
+                    expires,
+                    ..PaperCertificate::default()
+                })])
+                .await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
         let papers = session.wallet().declare(Vec::new()).await?;
@@ -198,7 +204,8 @@ impl Args {
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
-            for PaperRow { certificate: PaperCertificate { title, issuer, expires }, expired, .. } in &papers
+            for PaperRow { certificate: PaperCertificate { title, issuer, expires, .. }, expired, .. } in
+                &papers
             {
                 let by = issuer.as_ref().map(|name| format!(", by {name}")).unwrap_or_default();
                 let verb = if *expired { "expired on" } else { "valid until" };

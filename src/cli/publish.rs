@@ -81,7 +81,10 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if !self.hide_from.is_empty() {
             let hidden = self.hide_from.join(", ");
-            client(home).inquiry().rules(Rules { hide_from: self.hide_from, ..Rules::default() }).await?;
+            client(home)
+                .inquiry()
+                .rules(update!(Rules { hide_from: self.hide_from, ..Rules::default() }))
+                .await?;
             screen.say(&format!(
                 "inquiries from {hidden} are blocked; searchers there still see what you publish"
             ));
@@ -92,7 +95,13 @@ impl Args {
             Some(lease_ms) => lease_ms,
             None => session.publication().default_lease_ms().await?,
         };
-        let publish = Publish { lease_ms, present: self.present, proofs: order, claims: self.claims.into() };
+        let publish = update!(Publish {
+            lease_ms,
+            present: self.present,
+            proofs: order,
+            claims: self.claims.into(),
+            ..Publish::default()
+        });
         let bar = screen.progress("placing it on replicas");
         let published = session.publication().publish(publish).await;
         bar.finish_and_clear();

@@ -103,10 +103,9 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let JobQuery { query: role, notes } = self.read_role(home)?;
         let town = self.near.as_deref().map(place::town).transpose()?;
-        let query = Query {
+        let query = update!(Query {
             near: town.map(|town| Within::new(town, self.within.unwrap_or(Within::KM_DEFAULT))),
             hours: self.hours,
-            text: self.query.unwrap_or_default(),
             exact: self.exact,
             without: self.without,
             top: self.top,
@@ -117,7 +116,8 @@ impl Args {
             fetch: self.fetch,
             role,
             notes,
-        };
+            ..Query::new(self.query.unwrap_or_default())
+        });
         if self.explain {
             let report = client(home).search().explain(query)?;
             screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));

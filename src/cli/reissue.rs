@@ -2,6 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_core::verify::{Asker, Question};
 use knackmesh_protocol::{
     credential::Format,
     key::{Algorithm, Did},
@@ -15,11 +16,7 @@ use super::{
     sound_did, source,
     writing::{Reserved, vacant},
 };
-use crate::{
-    client::issuer::reissue::Reissue,
-    home::Home,
-    verify::{Asker, Question},
-};
+use crate::{client::issuer::reissue::Reissue, home::Home};
 
 /// Reissue a badge to a DID
 ///

@@ -258,7 +258,7 @@ impl New {
             }
             (None, occupation) => occupation.clone().unwrap_or_default(),
         };
-        let edit = RoleEdit {
+        let edit = update!(RoleEdit {
             title: self.title.clone(),
             must: self.must.clone(),
             nice: self.nice.clone(),
@@ -267,7 +267,8 @@ impl New {
             languages: self.language.clone(),
             modes: self.mode.clone(),
             apply: self.apply.clone(),
-        };
+            ..RoleEdit::default()
+        });
         edit.apply_to(announced::read_role(home, &named, vocabulary, screen)?, vocabulary)
     }
 }

@@ -6,11 +6,11 @@ use std::{
     path::Path,
 };
 
+use knackmesh_core::backup;
 use knackmesh_protocol::key::SecretKey;
 
 use crate::{
     api::{Error, Exit},
-    backup,
     files::encoding,
     system,
 };

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use knackmesh_core::verify::{Asker, Question};
 use knackmesh_protocol::credential::import::Opened;
 
 use super::Screen;
@@ -13,7 +14,6 @@ use crate::{
         source::{self, Fetching, Source},
     },
     fetch::{Fetcher, Kind},
-    verify::{Asker, Question},
 };
 
 /// Says whom a command asks, before it does.

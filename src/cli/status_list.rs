@@ -3,13 +3,14 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
+use knackmesh_core::verify::Question;
 use knackmesh_protocol::{
     credential::{Format, token_status::MEDIA_TYPE},
     limits::STATUS_LIST_VALID_MS,
 };
 
 use super::{Outcome, Screen, client, issue::formats, screen::table, source};
-use crate::{api::issuer::token_purpose, client::issuer::StatusExport, home::Home, verify::Question};
+use crate::{api::issuer::token_purpose, client::issuer::StatusExport, home::Home};
 
 /// How lists are signed.
 const LISTS: [Format; 3] = [Format::Jcs, Format::Rdfc, Format::VcJwt];
@@ -57,7 +58,7 @@ struct Published {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Action::Export { out, published: Published { from, allow_missing }, format } = self.action;
-        let export = StatusExport { out, from, allow_missing, format };
+        let export = update!(StatusExport { from, allow_missing, format, ..StatusExport::new(out) });
         let ask = |question: &Question<'_>| source::announce(question, screen);
         let bar = screen.progress("signing status lists");
         let rows =

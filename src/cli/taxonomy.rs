@@ -22,7 +22,7 @@ use crate::{
     api::{ConceptReport, ConceptRow, Error, Exit},
     clock::now,
     home::Home,
-    taxonomies::{self, Changes, Imported, TaxonomyError},
+    taxonomies::{self, Changes, Imported},
 };
 
 /// What has to stand where the taxonomy is used.
@@ -150,18 +150,6 @@ struct ChangesRow {
     renamed: usize,
     gone: usize,
     replaced: usize,
-}
-
-impl From<TaxonomyError> for Error {
-    fn from(e: TaxonomyError) -> Error {
-        Error::new(Exit::Usage, e.message, e.hint)
-    }
-}
-
-impl From<TaxonomyError> for crate::api::Refusal {
-    fn from(e: TaxonomyError) -> Self {
-        Error::from(e).into()
-    }
 }
 
 impl TaxonomyRow {

@@ -6,6 +6,7 @@ mod witnesses;
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
+use knackmesh_core::verify::Question;
 use knackmesh_protocol::{
     credential::{Format, TrustEntry},
     key::Did,
@@ -28,7 +29,6 @@ use crate::{
         wallet::source::Source,
     },
     home::Home,
-    verify::Question,
 };
 
 /// How lists are signed: their entries are plain JSON, of which RDF would say less.
@@ -153,7 +153,13 @@ impl Args {
         };
         let report = match self.action {
             Action::Add { issuer, name, skill, distrust } => {
-                client(home).trust().add(issuer, Entry { name, skills: skill, distrusted: distrust }).await?
+                client(home)
+                    .trust()
+                    .add(
+                        issuer,
+                        update!(Entry { name, skills: skill, distrusted: distrust, ..Entry::default() }),
+                    )
+                    .await?
             }
             Action::Remove { issuer: Some(issuer), .. } => client(home).trust().remove(issuer).await?,
             Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
@@ -172,7 +178,13 @@ impl Args {
                 return export(screen, &text, format, out);
             }
             Action::Import { file, from, dry_run, offline } => {
-                return follow(home, screen, file, Follow { from, dry_run, offline }).await;
+                return follow(
+                    home,
+                    screen,
+                    file,
+                    update!(Follow { from, dry_run, offline, ..Follow::default() }),
+                )
+                .await;
             }
         };
         screen.show(&report.entries, || print(&report, screen));

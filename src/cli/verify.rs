@@ -3,6 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::builder::NonEmptyStringValueParser;
+use knackmesh_core::verify::{Question, Wanted};
 use knackmesh_protocol::{
     credential::Check,
     did::{Origin, web},
@@ -29,7 +30,6 @@ use crate::{
         wallet::File,
     },
     home::Home,
-    verify::{Question, Wanted},
 };
 
 /// Verify a credential, a badge, a learner record or a presentation
@@ -123,7 +123,7 @@ impl Args {
             "the default that is shown is that of the protocol"
         );
         let read = |paths: &[PathBuf]| paths.iter().map(File::read).collect::<Result<Vec<_>, Error>>();
-        let options = Verify {
+        let options = update!(Verify {
             offline: self.offline && !self.fetch,
             status_age_max_ms: self.max_status_age,
             trust_list: self.trust.map(File::read).transpose()?,
@@ -134,7 +134,8 @@ impl Args {
             proofs: read(&self.proof)?,
             disavowals: read(&self.disavowal)?,
             logged: self.logged,
-        };
+            ..Verify::default()
+        });
         let on_ask = |question: &Question<'_>| source::announce(question, screen);
         let bundle =
             client(home).trust().verify_location(&self.file, options, &on_ask).await.map_err(|error| {
@@ -173,6 +174,7 @@ fn print_part(document: &Examined, screen: &Screen) {
             data!("{BAD}not verified{BAD:#} {}", shown(file));
             screen.advise(error);
         }
+        _ => {}
     }
 }
 

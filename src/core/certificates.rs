@@ -24,7 +24,7 @@ const PEM_BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
 #[error("{}: {reason}", .file.display())]
-pub(crate) struct CertificateError {
+pub struct CertificateError {
     file: PathBuf,
     reason: String,
 }
@@ -37,7 +37,7 @@ impl CertificateError {
 
 /// A certificate chain with its private key.
 #[derive(Clone, Debug)]
-pub(crate) struct ServerCertificate {
+pub struct ServerCertificate {
     pub key: Arc<CertifiedKey>,
     pub expires: Timestamp,
 }
@@ -62,12 +62,12 @@ impl ServerCertificate {
     }
 }
 
-pub(crate) fn provider() -> Arc<CryptoProvider> {
+pub fn provider() -> Arc<CryptoProvider> {
     Arc::new(rustls::crypto::ring::default_provider())
 }
 
 /// The authorities in a PEM file.
-pub(crate) fn read_authorities(file: &Path) -> Result<RootCertStore, CertificateError> {
+pub fn read_authorities(file: &Path) -> Result<RootCertStore, CertificateError> {
     let mut roots = RootCertStore::empty();
     for certificate in read_chain(file)? {
         roots.add(certificate).map_err(|e| CertificateError::new(file, e))?;
@@ -104,7 +104,7 @@ fn is_for(certificate: &CertificateDer<'_>, domain: &str) -> bool {
 
 /// What a home keeps of ACME for one domain and one authority. Files are private, and written whole or not at all.
 #[derive(Clone, Debug)]
-pub(crate) struct AcmeFiles {
+pub struct AcmeFiles {
     home: Home,
     domain: String,
     /// The first line of the certificate's file. A certificate for another domain, or from another authority, is not used.

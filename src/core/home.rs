@@ -20,7 +20,7 @@ use std::{
 
 use knackmesh_protocol::key::SecretKey;
 
-pub(crate) use self::config::LedgerSettings;
+pub use self::config::LedgerSettings;
 pub use self::config::{
     Config, FetchSettings, IssuerSettings, KeepingSettings, NetworkSettings, PageSettings, Reachable,
     ReplicaSetting, free_port, listen_at,
@@ -173,6 +173,12 @@ impl Home {
     /// The folder that a home of format 1 had in its place.
     pub fn former(&self) -> PathBuf {
         self.dir.join("store")
+    }
+
+    /// The store's folder in a home of format 1.
+    #[deprecated(note = "`Store::open` takes the home; `Home::former` is this folder")]
+    pub fn store(&self) -> PathBuf {
+        self.former()
     }
 
     /// The folder of what other nodes publish.
@@ -346,7 +352,8 @@ impl Home {
     ///
     /// # Errors
     /// As for [`init`](Self::init).
-    pub(crate) fn init_with_node_key(&self, key: &SecretKey) -> Result<(), HomeError> {
+    #[doc(hidden)]
+    pub fn init_with_node_key(&self, key: &SecretKey) -> Result<(), HomeError> {
         let keys = self.dir.join("keys");
         for dir in [&self.dir, &keys] {
             private_dir(dir)?;
@@ -397,7 +404,8 @@ impl Home {
     }
 
     /// What `config.toml` says under `[ledgers]`.
-    pub(crate) fn ledgers(&self) -> Result<LedgerSettings, HomeError> {
+    #[doc(hidden)]
+    pub fn ledgers(&self) -> Result<LedgerSettings, HomeError> {
         Ok(self.config_file()?.ledgers)
     }
 
@@ -426,7 +434,7 @@ pub(crate) fn private_dir(dir: &Path) -> Result<(), HomeError> {
 }
 
 /// Writes a file that only its owner can read; whole, or not at all.
-pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), HomeError> {
+pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), HomeError> {
     let write = || {
         let partial = path.with_extension("partial");
         let mut file = system::private_file().truncate(true).open(&partial)?;

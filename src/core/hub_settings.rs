@@ -151,7 +151,8 @@ impl HubSettings {
     }
 
     /// The file, for changing one key.
-    pub(crate) fn file(home: &Home) -> SettingsFile {
+    #[doc(hidden)]
+    pub fn file(home: &Home) -> SettingsFile {
         SettingsFile { path: Self::path(home), check: |text| Self::parse(text).map(drop) }
     }
 
@@ -163,7 +164,8 @@ impl HubSettings {
     }
 
     /// The same settings without the login at the mail relay, for showing.
-    pub(crate) fn redacted(mut self) -> Self {
+    #[doc(hidden)]
+    pub fn redacted(mut self) -> Self {
         if let Some(url) = self.mail.as_mut().and_then(|mail| mail.smtp.as_mut())
             && let Some((scheme, rest)) = url.split_once("://")
             && let Some((_, host)) = rest.rsplit_once('@')

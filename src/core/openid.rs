@@ -2,15 +2,15 @@
 //!
 //! `docs/wallets.md` says what is supported, and `docs/decisions/wallets.md` why.
 
-pub(crate) mod asking;
-pub(crate) mod issuing;
-pub(crate) mod link;
+pub mod asking;
+pub mod issuing;
+pub mod link;
 pub(crate) mod offer;
-pub(crate) mod request;
+pub mod request;
 #[cfg(test)]
 mod tests;
-pub(crate) mod tickets;
-pub(crate) mod vcalm;
+pub mod tickets;
+pub mod vcalm;
 
 use knackmesh_protocol::text::shown;
 use serde_json::Value;
@@ -22,11 +22,11 @@ const PRE_AUTHORIZED: &str = "urn:ietf:params:oauth:grant-type:pre-authorized_co
 
 /// The `typ` of a key proof, and of a signed request.
 pub(crate) const PROOF_TYPE: &str = "openid4vci-proof+jwt";
-pub(crate) const REQUEST_TYPE: &str = "oauth-authz-req+jwt";
+pub const REQUEST_TYPE: &str = "oauth-authz-req+jwt";
 
 /// An OAuth error response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Denial {
+pub struct Denial {
     pub error: &'static str,
     pub description: String,
 }

@@ -7,14 +7,14 @@ use qrcode::{Color, QrCode, render::unicode::Dense1x2};
 /// The light margin that scanners need, in modules.
 const QUIET_ZONE: usize = 4;
 
-pub(crate) fn terminal(text: &str) -> Option<String> {
+pub fn terminal(text: &str) -> Option<String> {
     // Terminals are dark more often than not: light modules are drawn.
     let code = QrCode::new(text).ok()?;
     Some(code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build())
 }
 
 /// An inline `<svg class="qr">`. It has no style attribute, which the pages' content security policies forbid.
-pub(crate) fn svg(text: &str) -> Option<String> {
+pub fn svg(text: &str) -> Option<String> {
     let code = QrCode::new(text).ok()?;
     let mut path = String::new();
     for (y, row) in (QUIET_ZONE..).zip(code.to_colors().chunks(code.width())) {

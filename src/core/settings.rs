@@ -73,7 +73,7 @@ fn place(settings: &mut DocumentMut, key: &str, value: Value) -> Result<(), Stri
 }
 
 /// A file of settings.
-pub(crate) struct SettingsFile {
+pub struct SettingsFile {
     pub path: PathBuf,
     /// Whether the program can read a text of it.
     pub check: fn(&str) -> Result<(), toml::de::Error>,

@@ -3,8 +3,8 @@
 //! Each version is a file, `taxonomies/NAME/VERSION.tsv` in the home: it is there whole or not at all. Earlier versions stay, so that
 //! ids which a later one dropped go on having names.
 
-pub(crate) mod german;
-pub(crate) mod german_pack;
+pub mod german;
+pub mod german_pack;
 mod source;
 
 use std::{
@@ -90,7 +90,7 @@ pub fn import(
 }
 
 /// Like [`import`], and adds to `notes` what was skipped or assumed.
-pub(crate) fn import_with_notes(
+pub fn import_with_notes(
     home: &Home,
     source: &Path,
     name: Option<&str>,

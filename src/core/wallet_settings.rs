@@ -20,12 +20,12 @@ use crate::{
 const LOCK: &str = "wallets.lock";
 
 /// The path below which the wallet server publishes status lists.
-pub(crate) const STATUS_PATH: &str = "/status-lists";
+pub const STATUS_PATH: &str = "/status-lists";
 
 /// What `wallets.toml` says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct WalletSettings {
+pub struct WalletSettings {
     /// The origin, such as `https://wallets.school.example`.
     pub url: String,
     /// The e-mail address of the ACME account; may be empty.
@@ -83,7 +83,7 @@ impl WalletSettings {
 
 /// Says to other commands, until it is dropped, that the home's wallet server runs.
 #[derive(Debug)]
-pub(crate) struct Served {
+pub struct Served {
     _lock: File,
 }
 

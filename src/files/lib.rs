@@ -2,15 +2,19 @@
 //!
 //! What a text is, the protocol tells ([`import::open`]). Here a file becomes the texts that are in it, each with a name. Whether
 //! any of them is true is not asked.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 mod archive;
 mod bundle;
 pub mod document;
 pub mod encoding;
-pub(crate) mod ocr;
+pub mod ocr;
 pub mod pieces;
 mod quota;
-pub(crate) mod table;
+pub mod table;
 mod unchecked;
 
 pub use self::archive::pack;

@@ -11,7 +11,7 @@ use knackmesh_protocol::limits::OCR_TIME_MAX_MS;
 use super::document::{self, DocumentError, pdf};
 
 /// How to get the program.
-pub(crate) const INSTALL: &str = "install Tesseract: `sudo apt install tesseract-ocr` on Debian and Ubuntu, `brew install tesseract` on \
+pub const INSTALL: &str = "install Tesseract: `sudo apt install tesseract-ocr` on Debian and Ubuntu, `brew install tesseract` on \
     macOS, `winget install UB-Mannheim.TesseractOCR` on Windows";
 
 /// The languages that are recognised if their data is installed.
@@ -35,7 +35,7 @@ const SIGNATURES: [(usize, &[u8]); 10] = [
 
 /// Why no text was recognised.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum OcrError {
+pub enum OcrError {
     #[error("it is a photo or a scan, and the text recognition program `tesseract` is not installed")]
     NotInstalled,
     #[error("it is a photo in the HEIC or AVIF format, which is not read")]
@@ -55,7 +55,7 @@ impl From<io::Error> for OcrError {
 }
 
 /// The text of a photo, or of each picture of a scanned PDF. Empty for any other file.
-pub(crate) fn texts(bytes: &[u8]) -> Result<Vec<String>, OcrError> {
+pub fn texts(bytes: &[u8]) -> Result<Vec<String>, OcrError> {
     if [b"ftyphei", b"ftypmif", b"ftypavi"].iter().any(|brand| bytes.get(4..11) == Some(&brand[..])) {
         return Err(OcrError::Heif);
     }

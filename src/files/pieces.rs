@@ -87,7 +87,7 @@ pub fn pieces(file: &str, opened: Opened) -> (Vec<Piece>, Vec<Unread>) {
 }
 
 /// Why a file, or a part of one, was not read.
-pub(crate) fn reason(e: &ImportError) -> String {
+pub fn reason(e: &ImportError) -> String {
     match e {
         ImportError::OtherFile(what) if unchecked::advice(e).is_some() => format!("it is {what}"),
         e => e.to_string(),

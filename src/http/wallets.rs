@@ -41,7 +41,7 @@ use crate::{
 
 /// What a server is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Scope {
+pub enum Scope {
     /// Pickups, status lists and presentation requests.
     All,
     /// Presentation requests, for as long as one command waits.
@@ -49,7 +49,7 @@ pub(crate) enum Scope {
 }
 
 /// A wallet server that listens by itself.
-pub(crate) struct WalletServer {
+pub struct WalletServer {
     /// Its settings, with the port that it got.
     pub settings: WalletSettings,
     server: PublicServer,

@@ -6,6 +6,10 @@
 //! Everything in it can be made again from the store. Hence a damaged or foreign index, or one made under another
 //! vocabulary (labels are text to search in), is replaced by an empty one, and [`SummaryIndex::serial`] tells the caller
 //! from which change on to put things again. Work happens in calls: when none is made, its threads sleep.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 mod best;
 mod ceiling;

@@ -9,7 +9,7 @@ mod growing;
 mod hiring;
 mod inquiries;
 mod offline;
-pub(crate) mod sample;
+pub mod sample;
 pub mod team;
 
 use std::{
@@ -238,12 +238,12 @@ impl Actor {
     }
 
     async fn publish(&self, lease_ms: u64, present: Option<Present>) -> Result<(), Refusal> {
-        let publish = Publish { lease_ms, present, ..Publish::default() };
+        let publish = update!(Publish { lease_ms, present, ..Publish::default() });
         self.named(self.client.publication().announce(publish).await).map(drop)
     }
 
     async fn trust(&self, issuer: &Actor, name: &str) -> Result<(), Refusal> {
-        let entry = Entry { name: Some(name.to_owned()), ..Entry::default() };
+        let entry = update!(Entry { name: Some(name.to_owned()), ..Entry::default() });
         self.named(self.client.trust().add(issuer.did.clone(), entry).await).map(drop)
     }
 
@@ -288,14 +288,14 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Refusal> {
 
 /// The report with the search by advert and the answer through a hub, as the command prints it.
 #[derive(Serialize)]
-pub(crate) struct WholeReport {
+pub struct WholeReport {
     #[serde(flatten)]
     pub report: Report,
     pub by_advert: hiring::AdvertSearch,
     pub through_hub: offline::OfflineAnswer,
 }
 
-pub(crate) async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
+pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
     let dir = TempDir::with_prefix("knack-demo-").map_err(|e| {
         Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
     })?;

@@ -8,7 +8,7 @@ use std::{
 use knackmesh_protocol::{id::NodeId, limits};
 use libp2p::{Multiaddr, PeerId, multiaddr::Protocol};
 
-use crate::network::NetworkError;
+use crate::NetworkError;
 
 /// How far away an address can be reached from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

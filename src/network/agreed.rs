@@ -20,7 +20,7 @@ use libp2p::{
     },
 };
 
-use crate::network::wrapping::passes_connections;
+use crate::wrapping::passes_connections;
 
 /// A behaviour, its handler, or a protocol that the handler opens, which is agreed to first.
 pub(super) struct Agreed<T>(pub(super) T);
@@ -145,7 +145,7 @@ mod tests {
     use futures::StreamExt;
     use libp2p::{Swarm, identify, relay, swarm::SwarmEvent};
 
-    use crate::network::{
+    use crate::{
         NetworkConfig,
         behaviour::{Behaviour, BehaviourEvent, swarm},
         near::Near,

@@ -19,7 +19,7 @@ use libp2p::{
 };
 use prometheus_client::registry::Registry;
 
-use crate::network::{
+use crate::{
     NetworkConfig, NetworkError, Protocols, Reach,
     address::Scope,
     agreed::Agreed,

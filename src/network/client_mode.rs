@@ -13,7 +13,7 @@ use knackmesh_protocol::{id::NodeId, limits};
 use libp2p::{Multiaddr, PeerId};
 use tokio::sync::oneshot;
 
-use crate::network::{
+use crate::{
     Contact, Event, Network, NetworkConfig, NetworkError, Reach, address,
     swarm::{Driver, Order},
 };
@@ -25,7 +25,7 @@ const STABLE: Duration = Duration::from_secs(5 * 60);
 
 /// What a node is in the network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Role {
+pub enum Role {
     /// One among equals.
     #[default]
     Peer,
@@ -40,7 +40,7 @@ pub(crate) enum Role {
 
 impl Role {
     /// What is left of a configuration in this role.
-    pub(crate) fn restrict(&self, config: NetworkConfig) -> NetworkConfig {
+    pub fn restrict(&self, config: NetworkConfig) -> NetworkConfig {
         let Role::Client { used, .. } = self else { return config };
         let named = |hub: &Contact| {
             let peer = address::peer_of(&hub.node);
@@ -183,7 +183,7 @@ pub(super) fn dialable(texts: &[String]) -> Vec<Multiaddr> {
 }
 
 /// The node that a direct multiaddress names with its `/p2p/`.
-pub(crate) fn node_at(text: &str) -> Option<NodeId> {
+pub fn node_at(text: &str) -> Option<NodeId> {
     address::node_of(&address::peer_in(&address::parse(text).ok()?)?)
 }
 
@@ -191,7 +191,8 @@ impl Network {
     /// Goes on with another configuration and role. All connections are closed; handles and events stay valid.
     ///
     /// After an error about listening it runs without those addresses.
-    pub(crate) async fn restart(&self, config: NetworkConfig, role: Role) -> Result<(), NetworkError> {
+    #[doc(hidden)]
+    pub async fn restart(&self, config: NetworkConfig, role: Role) -> Result<(), NetworkError> {
         let (reply, done) = oneshot::channel();
         self.order(RoleOrder::Restart(Box::new((config, role)), reply)).await?;
         done.await.map_err(|_| NetworkError::Stopped)?
@@ -199,19 +200,22 @@ impl Network {
 
     /// Waits until a client lacks the addresses of nodes. Each is to be answered by [`Network::located`]. A second call ends the
     /// first with an error.
-    pub(crate) async fn sought(&self) -> Result<Vec<NodeId>, NetworkError> {
+    #[doc(hidden)]
+    pub async fn sought(&self) -> Result<Vec<NodeId>, NetworkError> {
         let (reply, sought) = oneshot::channel();
         self.order(RoleOrder::Sought(reply)).await?;
         sought.await.map_err(|_| NetworkError::Stopped)
     }
 
     /// Tells what a hub knows of a node that is sought; no addresses if nothing.
-    pub(crate) async fn located(&self, found: Contact) -> Result<(), NetworkError> {
+    #[doc(hidden)]
+    pub async fn located(&self, found: Contact) -> Result<(), NetworkError> {
         self.order(RoleOrder::Located(found)).await
     }
 
     /// Connects to a node, so that it can deliver what it holds for a node that cannot be dialled.
-    pub(crate) async fn visit(&self, node: NodeId) -> Result<(), NetworkError> {
+    #[doc(hidden)]
+    pub async fn visit(&self, node: NodeId) -> Result<(), NetworkError> {
         self.order(RoleOrder::Visit(node)).await
     }
 

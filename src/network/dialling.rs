@@ -7,7 +7,7 @@ use libp2p::{
     swarm::{ConnectionId, dial_opts::DialOpts},
 };
 
-use crate::network::{
+use crate::{
     address, names,
     records::Lookup,
     swarm::{Driver, random},

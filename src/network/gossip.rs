@@ -8,7 +8,7 @@ use std::{
 use knackmesh_protocol::limits;
 use libp2p::gossipsub::{Event as GossipsubEvent, IdentTopic, MessageAcceptance, PublishError};
 
-use crate::network::{Event, GossipId, Verdict, swarm::Driver};
+use crate::{Event, GossipId, Verdict, swarm::Driver};
 
 /// Messages of our own that nobody was there to receive. The first announcement after joining is often one: peers
 /// tell their subscriptions just after the connection is made.

@@ -19,7 +19,7 @@ use libp2p::{
     },
 };
 
-use crate::network::{
+use crate::{
     address::{self, Scope},
     wrapping::{Dials, TooClose, passes_connections},
 };

@@ -10,6 +10,10 @@
 //! - No author's identity is added to what is sent: gossip is anonymous and records name no publisher.
 //! - Every queue is bounded. A node that does not drain its events slows the network down and loses nothing;
 //!   commands are accepted meanwhile, so that waiting for events and sending commands cannot deadlock.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 mod address;
 mod agreed;
@@ -43,13 +47,13 @@ use std::{io, time::Duration};
 use knackmesh_protocol::{id::NodeId, limits, peer, time::Timestamp};
 use tokio::sync::{mpsc, oneshot};
 
-pub(crate) use self::client_mode::{Role, node_at};
+pub use self::client_mode::{Role, node_at};
 pub use self::{
     address::{Audience, audience},
     groups::Crowding,
     trial::{Lag, Trial},
 };
-use crate::network::swarm::{Driver, Order};
+use crate::swarm::{Driver, Order};
 
 /// What a node needs to join a network.
 #[derive(Clone, Debug)]
@@ -579,7 +583,8 @@ impl Network {
     }
 
     /// The same in a role.
-    pub(crate) async fn start_as(
+    #[doc(hidden)]
+    pub async fn start_as(
         config: NetworkConfig,
         role: &Role,
     ) -> Result<(Network, mpsc::Receiver<Event>), NetworkError> {
@@ -593,7 +598,8 @@ impl Network {
     }
 
     /// Why the node started without some of its addresses.
-    pub(crate) fn failed_listeners(&self) -> &[String] {
+    #[doc(hidden)]
+    pub fn failed_listeners(&self) -> &[String] {
         &self.failed_listeners
     }
 

@@ -8,7 +8,7 @@ use libp2p::{
 };
 use tokio::time::timeout;
 
-use crate::network::{NetworkError, address, swarm::Driver};
+use crate::{NetworkError, address, swarm::Driver};
 
 /// A listener that has no address after this time has failed.
 const LISTEN_TIMEOUT: Duration = Duration::from_secs(10);

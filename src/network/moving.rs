@@ -23,7 +23,7 @@ use libp2p::{
     upnp,
 };
 
-use crate::network::{
+use crate::{
     Reach,
     address::{self, Scope},
     swarm::Driver,

@@ -9,7 +9,7 @@ use hickory_resolver::{TokioResolver, proto::rr::RData};
 use libp2p::{Multiaddr, multiaddr::Protocol};
 use tokio::{net::lookup_host, time::timeout};
 
-use crate::network::address;
+use crate::address;
 
 /// Names asked for one address: a domain's records may name further domains.
 const LOOK_UPS_MAX: usize = 16;

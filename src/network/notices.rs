@@ -7,9 +7,7 @@ use std::collections::HashMap;
 use knackmesh_protocol::{id::NodeId, limits};
 use libp2p::request_response::{Event as RpcEvent, Message, OutboundRequestId};
 
-use crate::network::{
-    Event, ReplyTo, RequestFailure, address, codec::Body, requests::failure, swarm::Driver,
-};
+use crate::{Event, ReplyTo, RequestFailure, address, codec::Body, requests::failure, swarm::Driver};
 
 /// Requests of this node that have no response yet, with their tokens.
 #[derive(Default)]

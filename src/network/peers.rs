@@ -13,7 +13,7 @@ use std::{
 use knackmesh_protocol::limits;
 use libp2p::{Multiaddr, PeerId, swarm::ConnectionId};
 
-use crate::network::address;
+use crate::address;
 
 // Whoever fills the room for inbound connections takes none from our own dials.
 const _: () = assert!(

@@ -16,7 +16,7 @@ use libp2p::{
     relay, upnp,
 };
 
-use crate::network::{
+use crate::{
     Reach, Reachability,
     address::{self, Scope},
     swarm::Driver,
@@ -254,7 +254,7 @@ impl Driver {
         if free.is_empty() {
             return;
         }
-        let relay = free[(crate::network::swarm::random() % free.len() as u64) as usize];
+        let relay = free[(crate::swarm::random() % free.len() as u64) as usize];
         let Some(address) = self.reached.candidates.get(&relay).cloned() else { return };
         let circuit = address.with(Protocol::P2p(relay)).with(Protocol::P2pCircuit);
         match self.swarm.listen_on(circuit) {

@@ -18,7 +18,7 @@ use libp2p::{
     },
 };
 
-use crate::network::{
+use crate::{
     Effort, Event, address, groups,
     swarm::Driver,
     whereabouts::{self, Whereabouts},

@@ -20,7 +20,7 @@ use libp2p::{
     },
 };
 
-use crate::network::{Event, ReplyTo, RequestFailure, codec::Body, records::Lookup, swarm::Driver};
+use crate::{Event, ReplyTo, RequestFailure, codec::Body, records::Lookup, swarm::Driver};
 
 /// A dial that takes longer makes the network look for other addresses.
 const SEARCH_AFTER: Duration = Duration::from_millis(700);

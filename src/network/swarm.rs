@@ -22,7 +22,7 @@ use tokio::{
     time::{MissedTickBehavior, interval, timeout},
 };
 
-use crate::network::{
+use crate::{
     Command, Contact, Event, NetworkConfig, NetworkError, PeerInfo, Protocols, Reach, ReplyTo, Snapshot,
     address,
     behaviour::{self, Behaviour, BehaviourEvent},
@@ -249,7 +249,7 @@ impl Driver {
                 }
                 Some(peer) => self.request(token, peer, address::parse_all(&addresses), bytes),
                 None => {
-                    let result = Err(crate::network::RequestFailure::Unreachable);
+                    let result = Err(crate::RequestFailure::Unreachable);
                     self.emit(Event::Response { token, result });
                 }
             },
@@ -493,7 +493,7 @@ impl Driver {
                 *meshes.entry(*peer).or_default() += 1;
             }
         }
-        let info = |(peer, connection): (&PeerId, &crate::network::peers::Connection)| {
+        let info = |(peer, connection): (&PeerId, &crate::peers::Connection)| {
             let (said, rtt) = self.peers.known(peer)?;
             Some(PeerInfo {
                 node: address::node_of(peer)?,

@@ -12,7 +12,7 @@ use libp2p::{
     core::{PeerRecord, SignedEnvelope},
 };
 
-use crate::network::{address, swarm::Driver};
+use crate::{address, swarm::Driver};
 
 /// What the keys begin with.
 const PREFIX: &str = "/knack-at/";

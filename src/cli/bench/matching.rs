@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::super::{Outcome, Screen, screen::table};
-use crate::bench::matching::{MatchingReport, measure};
+use knackmesh_lab::bench::matching::{MatchingReport, measure};
 
 /// Measure how well adverts and job titles find the right CVs
 ///

@@ -5,11 +5,13 @@ use std::{fs, path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen};
 use crate::{
     api::{Error, Exit},
+    screen::table,
+};
+use knackmesh_lab::{
     bench::network::{
         Asked, Attacked, Hostile, JobsReport, Mode, PerDeed, Report, Settings, Spread, Transport,
         measure_jobs, run,
     },
-    cli::screen::table,
     sim::Folder,
 };
 
@@ -68,7 +70,7 @@ pub struct Args {
     connections: Option<usize>,
 
     /// How long the network stays idle, to measure its idle cost
-    #[arg(long, value_name = "DURATION", default_value = "20s", value_parser = crate::cli::duration_ms)]
+    #[arg(long, value_name = "DURATION", default_value = "20s", value_parser = crate::duration_ms)]
     idle: u64,
 
     /// Seed for the skills and the queries

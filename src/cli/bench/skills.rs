@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::super::{Outcome, Screen, screen::table};
-use crate::bench::skills::measure;
+use knackmesh_lab::bench::skills::measure;
 
 /// Measure the accuracy of skill extraction
 ///

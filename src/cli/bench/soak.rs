@@ -5,11 +5,11 @@ use std::{process::ExitCode, time::Duration};
 use super::{Outcome, Screen};
 use crate::{
     api::{Error, Exit},
-    bench::network::{
-        Mode, Settings, Transport,
-        soak::{Soak, run},
-    },
-    cli::screen::table,
+    screen::table,
+};
+use knackmesh_lab::bench::network::{
+    Mode, Settings, Transport,
+    soak::{Soak, run},
 };
 
 /// Run a soak test under churn: no summary may be lost, and memory must stay flat

@@ -8,9 +8,10 @@ use knackmesh_protocol::text::shown;
 use serde_json::Value;
 
 use crate::{
+    Outcome, Screen,
     api::{Error, Exit},
-    cli::{Outcome, Screen, source},
     client::publication::{RECORD_TYPE, verify_records},
+    source,
 };
 
 pub(super) fn run(file: &Path, screen: &Screen) -> Outcome {
@@ -37,7 +38,7 @@ fn describe(record: &Value) -> String {
 }
 
 /// Points to this command when another one refused a consent export.
-pub(in crate::cli) fn redirect(file: &str, refusal: Error) -> Error {
+pub(crate) fn redirect(file: &str, refusal: Error) -> Error {
     let mut head = Vec::new();
     let is_read = Path::new(file).is_file()
         && File::open(file).and_then(|file| file.take(1024).read_to_end(&mut head)).is_ok();

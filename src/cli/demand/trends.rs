@@ -5,16 +5,15 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::place;
 
 use crate::{
+    Outcome, Screen, announced,
     api::{
         Error, Exit,
         jobs::trends::{EMPLOYERS_MIN, SampleSize, SkillShare, Trend, TrendPeriod, TrendReport, TrendSource},
     },
-    cli::{
-        Outcome, Screen, announced, client,
-        screen::{STRONG, WEAK, counted, table},
-    },
+    client,
     client::jobs::posting_files::PostingFiles,
     home::Home,
+    screen::{STRONG, WEAK, counted, table},
     taxonomies,
 };
 

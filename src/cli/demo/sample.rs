@@ -2,13 +2,15 @@
 
 use std::{path::Path, process::ExitCode};
 
+use knackmesh_lab::demo::sample::{Progress, Step};
 use serde::Serialize;
 
 use crate::{
+    Outcome, Screen,
     api::Error,
-    cli::{Outcome, Screen, ending::Ending, open::browse},
-    demo::sample::{Progress, Step},
+    ending::Ending,
     http::page::sample::{self, Entrances, Event, Role},
+    open::browse,
 };
 
 #[derive(Serialize)]

@@ -2,11 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{
-    api::hub::employer::JoinedHub,
-    cli::{Outcome, Screen, client},
-    home::Home,
-};
+use crate::{Outcome, Screen, api::hub::employer::JoinedHub, client, home::Home};
 
 /// Join a members-only hub as an employer, to find its members
 ///

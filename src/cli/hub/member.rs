@@ -3,9 +3,11 @@
 use std::process::ExitCode;
 
 use crate::{
+    Outcome, Screen,
     api::hub::membership::{HubChange, HubRole, HubRow, UseHub},
-    cli::{Outcome, Screen, client, screen::instant},
+    client,
     home::Home,
+    screen::instant,
 };
 
 /// Use a hub, so that you are found and contacted while your computer is off
@@ -88,7 +90,7 @@ impl List {
     }
 }
 
-pub(in crate::cli) async fn list(home: &Home, screen: &Screen) -> Outcome {
+pub(crate) async fn list(home: &Home, screen: &Screen) -> Outcome {
     let list = client(home).hub().list().await?;
     screen.show(&list, || {
         if list.hubs.is_empty() {
@@ -141,7 +143,7 @@ impl Leave {
 }
 
 /// A hub's line in `knack status` and `knack hub list`.
-pub(in crate::cli) fn print(hub: &HubRow) {
+pub(crate) fn print(hub: &HubRow) {
     let contact =
         hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
     let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.label);
@@ -156,7 +158,7 @@ pub(in crate::cli) fn print(hub: &HubRow) {
 }
 
 /// Exchanges messages with the hubs, and says what failed.
-pub(in crate::cli) async fn catch_up(home: &Home, screen: &Screen) {
+pub(crate) async fn catch_up(home: &Home, screen: &Screen) {
     // What the home has is shown all the same.
     let troubles = client(home).hub().catch_up().await.unwrap_or_else(|error| vec![error.message]);
     for trouble in troubles {
@@ -165,7 +167,7 @@ pub(in crate::cli) async fn catch_up(home: &Home, screen: &Screen) {
 }
 
 /// Whom a command may dial directly.
-pub(in crate::cli) fn dialled_by(command: &str) -> Option<&'static str> {
+pub(crate) fn dialled_by(command: &str) -> Option<&'static str> {
     match command {
         "contract" => Some("the other members of a team"),
         "map" => Some("whoever runs a survey that you join"),
@@ -175,7 +177,7 @@ pub(in crate::cli) fn dialled_by(command: &str) -> Option<&'static str> {
 }
 
 /// Tells a member that a command connects to other nodes itself.
-pub(in crate::cli) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
+pub(crate) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
     // The command reports a home that cannot be read.
     if client(home).hub().is_member().await.unwrap_or(false) {
         screen.say(&format!(

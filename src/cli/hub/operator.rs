@@ -6,15 +6,14 @@ use knackmesh_protocol::key::PublicKey;
 use serde_json::json;
 
 use crate::{
+    Outcome, Screen,
     api::hub::site::InvitationLink,
-    cli::{
-        Outcome, Screen, client,
-        invite::qr_code,
-        lasting_ms,
-        screen::{counted, instant},
-    },
+    client,
     home::Home,
     hub_settings::HubSettings,
+    invite::qr_code,
+    lasting_ms,
+    screen::{counted, instant},
 };
 
 /// Print an invitation link for the hub that you run

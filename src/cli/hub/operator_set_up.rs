@@ -4,9 +4,11 @@ use std::process::ExitCode;
 
 use super::operator::print_invitation;
 use crate::{
+    Outcome, Screen,
     api::hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
-    cli::{Outcome, Screen, client, https::HttpsOptions},
+    client,
     home::Home,
+    https::HttpsOptions,
     hub_settings::Audience,
     mail::MailSettings,
 };
@@ -78,7 +80,7 @@ impl Args {
     }
 
     fn options(self) -> SetUp {
-        SetUp {
+        update!(SetUp {
             domain: self.domain,
             contact: self.contact,
             name: self.name,
@@ -91,7 +93,8 @@ impl Args {
             certificate: self.https.certificate(),
             port: self.port,
             program: std::env::current_exe().ok(),
-        }
+            ..SetUp::default()
+        })
     }
 }
 
@@ -106,7 +109,7 @@ fn next_steps(report: &SetUpReport) -> Vec<String> {
             format!("starting the hub orders a certificate, and accepts the terms that {directory} names as `termsOfService`")
         }
         CertificateSource::Files { cert, .. } => format!("the hub reloads {} when it changes", cert.display()),
-        CertificateSource::Proxy => format!("have your proxy pass {url} to http://{listen} and add X-Forwarded-For"),
+        _ => format!("have your proxy pass {url} to http://{listen} and add X-Forwarded-For"),
     }];
     lines.push(match report.certificate {
         CertificateSource::Proxy => format!("open port {port} (TCP and UDP) in the firewall"),

@@ -12,185 +12,164 @@ use knackmesh_protocol::{
 
 use crate::{
     api::skills::language_note,
-    cli::screen::{GOOD, STRONG, WEAK},
     client::wallet::{Claim, ClaimOutcome, Claims, PaperCertificate},
     clock::now,
+    screen::{GOOD, STRONG, WEAK},
 };
 
-impl Claims {
-    pub(super) fn print(&self, all: bool) {
-        let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
-            self.skills.iter().partition(|claim| claim.skill.is_some());
-        match (&self.certificate, self.claimed) {
-            (Some(certificate), _) => self.print_certificate(certificate, &known),
-            (None, true) => self.print_claimed(&known),
-            (None, false) => self.print_proposed(&known, all),
-        }
-        self.notes.iter().for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
-        self.print_circumstances();
-        if self.format == "text" && self.language == "de" {
-            data!(
-                "  {WEAK}the text is not in English (de): only job titles, licences, languages, technologies and common skills were looked for{WEAK:#}"
-            );
-        } else if let Some(note) = language_note(self.language) {
-            data!("  {WEAK}{note}{WEAK:#}");
-        }
-        if !self.unread.is_empty() {
-            data!("  {WEAK}not understood: {}{WEAK:#}", self.unread.join("; "));
-        }
-        if !unknown.is_empty() {
-            let names: Vec<&str> = unknown.iter().map(|claim| claim.name.as_str()).collect();
-            data!("  {WEAK}not in the vocabulary: {}{WEAK:#}", names.join(", "));
-        }
-        if self.cut {
-            data!("  {WEAK}it may contain more skills: it is too long to be read in full{WEAK:#}");
-        }
-        if !self.dropped.is_empty() {
-            data!(
-                "  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}",
-                self.dropped.join(", ")
-            );
-        }
+pub(super) fn print(claims: &Claims, all: bool) {
+    let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
+        claims.skills.iter().partition(|claim| claim.skill.is_some());
+    match (&claims.certificate, claims.claimed) {
+        (Some(certificate), _) => print_certificate(claims, certificate, &known),
+        (None, true) => print_claimed(claims, &known),
+        (None, false) => print_proposed(claims, &known, all),
     }
-
-    fn print_certificate(&self, certificate: &PaperCertificate, skills: &[&Claim]) {
-        let PaperCertificate { title, issuer, expires } = certificate;
-        let state =
-            if self.claimed { "it is in your profile" } else { "nothing was added to your profile yet" };
-        data!("{STRONG}certificate{STRONG:#} {}: self-declared, not verified; {state}", shown(&self.file));
-        data!("  title    {}", if title.is_empty() { "not recognised" } else { title });
-        data!("  issuer   {}", issuer.as_deref().unwrap_or("not recognised"));
-        let today = Availability::from_now(now()).to_string();
-        let expired = if expires.as_ref().is_some_and(|day| *day < today) {
-            " (expired: it is not published)"
-        } else {
-            ""
-        };
-        data!("  expires  {}{expired}", expires.as_deref().unwrap_or("no date was found"));
-        if self.claimed {
-            if !skills.is_empty() {
-                self.print_claimed(skills);
-            }
-            return;
-        }
-        data!("  compare it with the paper; add it with --claim-all, or correct it and run:");
-        let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''").trim_start_matches('-'));
-        let title = quoted(if title.is_empty() { "TITLE" } else { title });
-        let issuer = issuer.as_ref().map(|name| format!(" --issuer {}", quoted(name))).unwrap_or_default();
-        let expires = expires.as_ref().map(|day| format!(" --expires {day}")).unwrap_or_default();
-        data!("    knack profile --certificate {title}{issuer}{expires}");
-        for (claim, skill) in skills.iter().filter_map(|claim| Some((claim, claim.skill.as_ref()?))) {
-            let name = if claim.is_label_unique { claim.title() } else { skill.as_str() };
-            data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.level), claim.source());
-        }
-    }
-
-    fn print_circumstances(&self) {
-        let languages: Vec<String> =
-            self.languages.iter().map(|one| place::language_name(one, false)).collect();
-        let found = [
-            self.town.map(|town| format!("town {town}")),
-            self.travel_km.map(|km| format!("travel {km} km")),
-            self.hours.map(|hours| format!("hours {hours}")),
-            (!languages.is_empty()).then(|| format!("languages {}", languages.join(", "))),
-        ];
-        let found: Vec<String> = found.into_iter().flatten().collect();
-        if !found.is_empty() {
-            data!(
-                "  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}",
-                found.join("; ")
-            );
-        }
-    }
-
-    fn print_claimed(&self, known: &[&Claim]) {
-        let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
-            known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
+    claims.notes.iter().for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
+    print_circumstances(claims);
+    if claims.format == "text" && claims.language == "de" {
         data!(
-            "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as self-asserted claims",
-            shown(&self.file),
-            taken.len()
+            "  {WEAK}the text is not in English (de): only job titles, licences, languages, technologies and common skills were looked for{WEAK:#}"
         );
-        for claim in taken {
-            let (level, why) = match (claim.outcome, &claim.unclear_level) {
-                (Some(ClaimOutcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
-                (Some(ClaimOutcome::Claimed(level)), _) if claim.level.is_some() || claim.is_licence() => {
-                    (level, String::new())
-                }
-                (_, Some(said)) => {
-                    (Level::UNSTATED, format!(", since `{said}` is not understood as a level"))
-                }
-                _ => (Level::UNSTATED, ", since no level is stated".to_owned()),
-            };
-            data!("  {} {level}{WEAK}{why}  ({}){WEAK:#}", claim.title(), claim.source());
-        }
-        if !left.is_empty() {
-            let names: Vec<&str> = left.iter().map(|claim| claim.title()).collect();
-            data!(
-                "  {} more were left out, since {CLAIMS_MAX} claims can be published, {OCCUPATIONS_MAX} of them occupations: {}",
-                left.len(),
-                names.join("; ")
-            );
-            data!("  {WEAK}`knack profile --drop NAME` makes room{WEAK:#}");
-        }
+    } else if let Some(note) = language_note(claims.language) {
+        data!("  {WEAK}{note}{WEAK:#}");
     }
-
-    fn print_proposed(&self, known: &[&Claim], all: bool) {
-        data!("{STRONG}claims{STRONG:#} {}: nothing was added to your profile yet", shown(&self.file));
-        if known.is_empty() {
-            data!("  it names no skill in the vocabulary; `knack profile --claim 'NAME=LEVEL'` claims one");
-            return;
-        }
-        data!("  claim those that you have, or all of them with --claim-all:");
-        let count = if all {
-            known.len()
-        } else {
-            SHOWN + known.iter().filter(|claim| claim.is_occupation()).count()
-        };
-        for claim in known.iter().take(count) {
-            let Some(skill) = &claim.skill else { continue };
-            let command = command(
-                if claim.is_label_unique { claim.title() } else { skill.as_str() },
-                skill,
-                claim.level,
-            );
-            let label =
-                if command.contains(claim.title()) { String::new() } else { format!("{}; ", claim.title()) };
-            data!("    {command}  {WEAK}({label}{}){WEAK:#}", claim.source());
-        }
-        if known.len() > count {
-            data!("  {} more were found; --all shows them", known.len() - count);
-        }
-        if known.iter().any(|claim| claim.level.is_none() && !claim.is_licence()) {
-            data!(
-                "  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}",
-                Level::UNSTATED
-            );
-        }
+    if !claims.unread.is_empty() {
+        data!("  {WEAK}not understood: {}{WEAK:#}", claims.unread.join("; "));
+    }
+    if !unknown.is_empty() {
+        let names: Vec<&str> = unknown.iter().map(|claim| claim.name.as_str()).collect();
+        data!("  {WEAK}not in the vocabulary: {}{WEAK:#}", names.join(", "));
+    }
+    if claims.cut {
+        data!("  {WEAK}it may contain more skills: it is too long to be read in full{WEAK:#}");
+    }
+    if !claims.dropped.is_empty() {
+        data!(
+            "  {WEAK}apart from the skills that you claim, nothing is stored from: {}{WEAK:#}",
+            claims.dropped.join(", ")
+        );
     }
 }
 
-impl Claim {
-    fn title(&self) -> &str {
-        self.label.as_deref().unwrap_or(&self.name)
-    }
-
-    fn is_occupation(&self) -> bool {
-        self.skill.as_ref().is_some_and(SkillId::is_occupation)
-    }
-
-    fn is_licence(&self) -> bool {
-        self.skill.as_ref().is_some_and(licence::is_exact)
-    }
-
-    /// Where it stands, and in which words.
-    fn source(&self) -> String {
-        let kind = if self.is_occupation() { "occupation; " } else { "" };
-        match self.sentence.as_deref().unwrap_or(&self.name) {
-            "" => format!("{kind}inferred from the whole text"),
-            text if text.eq_ignore_ascii_case(self.title()) => format!("{kind}{}", self.place),
-            text => format!("{kind}{}: {text}", self.place),
+fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[&Claim]) {
+    let PaperCertificate { title, issuer, expires, .. } = certificate;
+    let state =
+        if claims.claimed { "it is in your profile" } else { "nothing was added to your profile yet" };
+    data!("{STRONG}certificate{STRONG:#} {}: self-declared, not verified; {state}", shown(&claims.file));
+    data!("  title    {}", if title.is_empty() { "not recognised" } else { title });
+    data!("  issuer   {}", issuer.as_deref().unwrap_or("not recognised"));
+    let today = Availability::from_now(now()).to_string();
+    let expired =
+        if expires.as_ref().is_some_and(|day| *day < today) { " (expired: it is not published)" } else { "" };
+    data!("  expires  {}{expired}", expires.as_deref().unwrap_or("no date was found"));
+    if claims.claimed {
+        if !skills.is_empty() {
+            print_claimed(claims, skills);
         }
+        return;
+    }
+    data!("  compare it with the paper; add it with --claim-all, or correct it and run:");
+    let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''").trim_start_matches('-'));
+    let title = quoted(if title.is_empty() { "TITLE" } else { title });
+    let issuer = issuer.as_ref().map(|name| format!(" --issuer {}", quoted(name))).unwrap_or_default();
+    let expires = expires.as_ref().map(|day| format!(" --expires {day}")).unwrap_or_default();
+    data!("    knack profile --certificate {title}{issuer}{expires}");
+    for (claim, skill) in skills.iter().filter_map(|claim| Some((claim, claim.skill.as_ref()?))) {
+        let name = if claim.is_label_unique { title_of(claim) } else { skill.as_str() };
+        data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.level), source(claim));
+    }
+}
+
+fn print_circumstances(claims: &Claims) {
+    let languages: Vec<String> =
+        claims.languages.iter().map(|one| place::language_name(one, false)).collect();
+    let found = [
+        claims.town.map(|town| format!("town {town}")),
+        claims.travel_km.map(|km| format!("travel {km} km")),
+        claims.hours.map(|hours| format!("hours {hours}")),
+        (!languages.is_empty()).then(|| format!("languages {}", languages.join(", "))),
+    ];
+    let found: Vec<String> = found.into_iter().flatten().collect();
+    if !found.is_empty() {
+        data!("  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}", found.join("; "));
+    }
+}
+
+fn print_claimed(claims: &Claims, known: &[&Claim]) {
+    let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
+        known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
+    data!(
+        "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as self-asserted claims",
+        shown(&claims.file),
+        taken.len()
+    );
+    for claim in taken {
+        let (level, why) = match (claim.outcome, &claim.unclear_level) {
+            (Some(ClaimOutcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
+            (Some(ClaimOutcome::Claimed(level)), _) if claim.level.is_some() || is_licence(claim) => {
+                (level, String::new())
+            }
+            (_, Some(said)) => (Level::UNSTATED, format!(", since `{said}` is not understood as a level")),
+            _ => (Level::UNSTATED, ", since no level is stated".to_owned()),
+        };
+        data!("  {} {level}{WEAK}{why}  ({}){WEAK:#}", title_of(claim), source(claim));
+    }
+    if !left.is_empty() {
+        let names: Vec<&str> = left.iter().map(|claim| title_of(claim)).collect();
+        data!(
+            "  {} more were left out, since {CLAIMS_MAX} claims can be published, {OCCUPATIONS_MAX} of them occupations: {}",
+            left.len(),
+            names.join("; ")
+        );
+        data!("  {WEAK}`knack profile --drop NAME` makes room{WEAK:#}");
+    }
+}
+
+fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
+    data!("{STRONG}claims{STRONG:#} {}: nothing was added to your profile yet", shown(&claims.file));
+    if known.is_empty() {
+        data!("  it names no skill in the vocabulary; `knack profile --claim 'NAME=LEVEL'` claims one");
+        return;
+    }
+    data!("  claim those that you have, or all of them with --claim-all:");
+    let count =
+        if all { known.len() } else { SHOWN + known.iter().filter(|claim| is_occupation(claim)).count() };
+    for claim in known.iter().take(count) {
+        let Some(skill) = &claim.skill else { continue };
+        let command =
+            command(if claim.is_label_unique { title_of(claim) } else { skill.as_str() }, skill, claim.level);
+        let label =
+            if command.contains(title_of(claim)) { String::new() } else { format!("{}; ", title_of(claim)) };
+        data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
+    }
+    if known.len() > count {
+        data!("  {} more were found; --all shows them", known.len() - count);
+    }
+    if known.iter().any(|claim| claim.level.is_none() && !is_licence(claim)) {
+        data!("  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}", Level::UNSTATED);
+    }
+}
+
+fn title_of(claim: &Claim) -> &str {
+    claim.label.as_deref().unwrap_or(&claim.name)
+}
+
+fn is_occupation(claim: &Claim) -> bool {
+    claim.skill.as_ref().is_some_and(SkillId::is_occupation)
+}
+
+fn is_licence(claim: &Claim) -> bool {
+    claim.skill.as_ref().is_some_and(licence::is_exact)
+}
+
+/// Where it stands, and in which words.
+fn source(claim: &Claim) -> String {
+    let kind = if is_occupation(claim) { "occupation; " } else { "" };
+    match claim.sentence.as_deref().unwrap_or(&claim.name) {
+        "" => format!("{kind}inferred from the whole text"),
+        text if text.eq_ignore_ascii_case(title_of(claim)) => format!("{kind}{}", claim.place),
+        text => format!("{kind}{}: {text}", claim.place),
     }
 }
 

@@ -6,8 +6,9 @@ use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
 
 use super::{Unsealed, answered, attachment, written};
 use crate::{
+    Outcome, Screen,
     api::{DisclosedRow, Occasion},
-    cli::{Outcome, Screen, client},
+    client,
     client::inquiry::Acceptance,
     home::Home,
 };
@@ -62,14 +63,15 @@ impl Args {
         self.unsealed.record(home, self.number).await?;
         let Args { number, share, bare, name, cv, contact, message, .. } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
-        let reply = Acceptance {
+        let reply = update!(Acceptance {
             name: name.unwrap_or_default(),
             contact,
             text: message.unwrap_or_default(),
             cv,
             share,
             bare,
-        };
+            ..Acceptance::default()
+        });
         let before = client(home).wallet().disclosures(RECENT).await?;
         let report = client(home).inquiry().reply(number, reply).await?;
         let after = client(home).wallet().disclosures(RECENT).await?;

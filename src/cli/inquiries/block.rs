@@ -3,10 +3,7 @@
 use std::process::ExitCode;
 
 use super::print_rules;
-use crate::{
-    cli::{Outcome, Screen, client},
-    home::Home,
-};
+use crate::{Outcome, Screen, client, home::Home};
 
 /// Block a sender, and delete their inquiries
 ///

@@ -2,12 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{
-    api::Exit,
-    cli::{Outcome, Screen, client},
-    client::inquiry::WebsiteState,
-    home::Home,
-};
+use crate::{Outcome, Screen, api::Exit, client, client::inquiry::WebsiteState, home::Home};
 
 /// Check that an employer's website names the sender of an inquiry
 ///
@@ -31,7 +26,7 @@ impl Args {
         Ok(match check.state {
             WebsiteState::Verified => ExitCode::SUCCESS,
             WebsiteState::NotConfirmed => ExitCode::from(Exit::NotVerified as u8),
-            WebsiteState::NotChecked => ExitCode::from(Exit::Network as u8),
+            _ => ExitCode::from(Exit::Network as u8),
         })
     }
 }

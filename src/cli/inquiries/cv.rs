@@ -4,11 +4,7 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde_json::json;
 
-use crate::{
-    cli::{Outcome, Screen, client},
-    client::writing::write_new,
-    home::Home,
-};
+use crate::{Outcome, Screen, client, client::writing::write_new, home::Home};
 
 /// Save the CV that came with a candidate's answer
 ///

@@ -1,10 +1,7 @@
 //! `knack inquiry decline`.
 
 use super::{Unsealed, answered, written};
-use crate::{
-    cli::{Outcome, Screen, client},
-    home::Home,
-};
+use crate::{Outcome, Screen, client, home::Home};
 
 /// Decline an inquiry
 ///

@@ -1,10 +1,7 @@
 //! `knack inquiry end`.
 
 use super::{Unsealed, answered, written};
-use crate::{
-    cli::{Outcome, Screen, client},
-    home::Home,
-};
+use crate::{Outcome, Screen, client, home::Home};
 
 /// End a conversation: no more messages can be sent about the inquiry
 #[derive(Debug, clap::Args)]

@@ -1,10 +1,7 @@
 //! `knack inquiry inbox`.
 
 use super::{list, one};
-use crate::{
-    cli::{Outcome, Screen},
-    home::Home,
-};
+use crate::{Outcome, Screen, home::Home};
 
 /// List the inquiries that you received
 ///

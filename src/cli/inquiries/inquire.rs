@@ -6,10 +6,12 @@ use knackmesh_protocol::limits::ORGANISATION_BYTES_MAX;
 
 use super::{exit_code, note_pending, print_rows, written};
 use crate::{
+    Outcome, Screen,
     api::{Error, Exit, InviteOrder},
-    cli::{Outcome, Screen, client, lasting_ms},
+    client,
     client::{inquiry::JobDetails, jobs::inputs::Input},
     home::Home,
+    lasting_ms,
 };
 
 // The help states the client's default as text.
@@ -87,7 +89,7 @@ impl Args {
             organisation,
         };
         let [place, hours, pay] = [self.place, self.hours, self.pay].map(Option::unwrap_or_default);
-        let job = JobDetails { place, hours, pay, ..JobDetails::default() };
+        let job = update!(JobDetails { place, hours, pay, ..JobDetails::default() });
         let mut rows = client(home).inquiry().send_job(invite, job).await?;
         let dispatch = client(home).inquiry().await_sent(&mut rows).await?;
         note_pending(&dispatch, screen);

@@ -1,10 +1,7 @@
 //! `knack inquiry message`.
 
 use super::{Unsealed, answered, written};
-use crate::{
-    cli::{Outcome, Screen, client},
-    home::Home,
-};
+use crate::{Outcome, Screen, client, home::Home};
 
 /// Send a message after an inquiry was accepted
 ///

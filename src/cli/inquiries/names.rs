@@ -4,11 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::text::shown;
 
-use crate::{
-    api::Error,
-    cli::{client, screen::short},
-    home::Home,
-};
+use crate::{api::Error, client, home::Home, screen::short};
 
 /// Names by DID.
 pub(crate) struct Names(BTreeMap<String, String>);

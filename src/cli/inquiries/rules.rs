@@ -6,7 +6,7 @@ use clap::ValueEnum;
 
 use super::print_rules;
 use crate::{
-    cli::{Outcome, Screen, client},
+    Outcome, Screen, client,
     client::inquiry::{Askers, Rules},
     home::Home,
 };
@@ -48,7 +48,13 @@ impl Args {
             From::Organisations => Askers::Organisations,
             From::Nobody => Askers::Nobody,
         });
-        let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
+        let change = update!(Rules {
+            from,
+            a_day: self.a_day,
+            hide_from: self.hide_from,
+            show_to: self.show_to,
+            ..Rules::default()
+        });
         let rules = client(home).inquiry().rules(change).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)

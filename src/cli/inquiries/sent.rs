@@ -1,11 +1,8 @@
 //! `knack inquiry list`.
 
 use super::{list, one};
-use crate::{
-    cli::{Outcome, Screen, client, source},
-    home::Home,
-    verify::Question,
-};
+use crate::{Outcome, Screen, client, home::Home, source};
+use knackmesh_core::verify::Question;
 
 /// List the inquiries that you sent
 #[derive(Debug, clap::Args)]

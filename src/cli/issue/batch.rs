@@ -133,7 +133,8 @@ impl Args {
         let (template, bytes) = (self.template()?, read(&self.people, CSV_BYTES_MAX)?);
         let (out, has_status) = (self.out(), template.has_status());
         let Args { reissue, award_revoked, by_email, encoding, .. } = self;
-        let options = BatchOptions { reissue, award_revoked, by_email, encoding };
+        let options =
+            update!(BatchOptions { reissue, award_revoked, by_email, encoding, ..BatchOptions::default() });
         let read = if self.pickup { Roster::read_for_pickup } else { Roster::read };
         let roster = match read(template, &bytes, options) {
             Ok(roster) => roster,
@@ -177,7 +178,7 @@ impl Args {
         let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
         let rows = rows
             .into_iter()
-            .map(|one| Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one })
+            .map(|one| update!(Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one }))
             .collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {

@@ -6,10 +6,13 @@ use knackmesh_protocol::{credential::Format, did, key::Did};
 
 use super::{ROOM_BYTES, Written, printed};
 use crate::{
+    Outcome, Screen,
     api::{Error, Exit},
-    cli::{Outcome, Screen, client, source, writing::Reserved},
+    client,
     client::issuer::Badge,
     home::Home,
+    source,
+    writing::Reserved,
 };
 
 /// The first `copies` keys in a file, each once.

@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::time::Timestamp;
 
 use super::observer;
-use crate::cli::{Client, Outcome, Screen, secret, writing::vacant};
+use crate::{Client, Outcome, Screen, secret, writing::vacant};
 
 /// Sign a key-compromise notice, which voids the entries after a checkpoint and closes the log
 ///

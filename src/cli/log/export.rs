@@ -4,7 +4,7 @@ use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::log::VerifierKey;
 
-use crate::cli::{Client, Outcome, Screen};
+use crate::{Client, Outcome, Screen};
 
 /// Export your mirror of another issuer's log as static files
 #[derive(Debug, clap::Args)]

@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::observer;
-use crate::cli::{Client, Outcome, Screen};
+use crate::{Client, Outcome, Screen};
 
 /// Sign a new checkpoint, have witnesses cosign it, and write the log as static files
 ///

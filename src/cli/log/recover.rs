@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::observer;
-use crate::cli::{Client, Outcome, Screen};
+use crate::{Client, Outcome, Screen};
 
 /// Fetch the entries that a restored home lacks, so that its log can continue
 ///

@@ -5,14 +5,12 @@ use std::{net::SocketAddr, process::ExitCode};
 use serde::Serialize;
 
 use crate::{
+    Outcome, Screen,
     api::{Error, Exit},
-    cli::{
-        Outcome, Screen,
-        ending::Ending,
-        serve::{ended, keeper, stop},
-    },
+    ending::Ending,
     home::Home,
     http::cosigner,
+    serve::{ended, keeper, stop},
 };
 
 /// Serve this home's witness over HTTP

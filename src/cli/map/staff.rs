@@ -5,23 +5,22 @@ use std::path::PathBuf;
 use knackmesh_protocol::{skill::Level, text::shown, vocabulary::Vocabulary};
 
 use crate::{
+    Screen, announced,
     api::{
         Error,
         workforce::{NameKind, SettledName},
     },
     batch::proficiency::Scale,
-    cli::{
-        Screen, announced, client,
-        screen::{STRONG, WEAK, instant, table},
-        writing::write_whole,
-    },
+    client,
     client::workforce::{
         departments::StaffReport,
         naming::{self, NameRow, NameState},
         sources::{MapView, Mapped, StaffFile},
     },
     home::Home,
+    screen::{STRONG, WEAK, instant, table},
     taxonomies,
+    writing::write_whole,
 };
 
 /// Skills that are printed for a department, and names of one state.

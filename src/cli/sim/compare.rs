@@ -3,10 +3,8 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::{Outcome, Screen, run::number};
-use crate::{
-    cli::screen::table,
-    sim::{Difference, Explained, Folder, compare_explained},
-};
+use crate::screen::table;
+use knackmesh_lab::sim::{Difference, Explained, Folder, compare_explained};
 
 /// Compare two results, metric by metric
 ///

@@ -17,12 +17,10 @@ use std::{
 };
 
 use clap::Subcommand;
+use knackmesh_lab::sim::{Assignment, Duration, Ending, Folder};
 
 use super::{Outcome, Screen};
-use crate::{
-    api::{Error, Exit},
-    sim::{Assignment, Duration, Ending, Folder},
-};
+use crate::api::{Error, Exit};
 
 /// Simulate networks of peers: scenarios, runs, sweeps, reports
 ///

@@ -6,15 +6,13 @@ use std::{
     process::ExitCode,
 };
 
+use knackmesh_lab::sim::{Plan, SHIPPED, ScenarioError, Shipped, find};
 use serde::Serialize;
 
 use super::{Outcome, Screen};
 use crate::{
-    cli::{
-        screen::table,
-        writing::{Written, vacant, write_new},
-    },
-    sim::{Plan, SHIPPED, ScenarioError, Shipped, find},
+    screen::table,
+    writing::{Written, vacant, write_new},
 };
 
 /// Copy a bundled scenario for editing; without a name, list them

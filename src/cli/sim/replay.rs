@@ -5,9 +5,9 @@ use std::{path::Path, process::ExitCode};
 use super::{Outcome, Screen, Source};
 use crate::{
     api::{Error, Exit},
-    cli::screen::{short, table, yes},
-    sim::{Duration, Ending, File, Folder, Replayed, replay, scenario},
+    screen::{short, table, yes},
 };
+use knackmesh_lab::sim::{Duration, Ending, File, Folder, Replayed, replay, scenario};
 
 /// Replay a scenario or a result up to a given time, and inspect its nodes
 ///

@@ -3,10 +3,8 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::{Outcome, Screen, open};
-use crate::{
-    cli::writing::Written,
-    sim::{Folder, write_report},
-};
+use crate::writing::Written;
+use knackmesh_lab::sim::{Folder, write_report};
 
 /// Redraw a result's plots, and write its report as one self-contained file
 #[derive(Debug, clap::Args)]

@@ -3,13 +3,11 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use indicatif::ProgressStyle;
+use knackmesh_lab::sim::{self, Duration, Folder, METRICS, Progress, Record, scenario, write_report};
 use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, stop_on_interrupt};
-use crate::{
-    api::Error,
-    sim::{self, Duration, Folder, METRICS, Progress, Record, scenario, write_report},
-};
+use crate::api::Error;
 
 /// Run a scenario with one seed
 #[derive(Debug, clap::Args)]

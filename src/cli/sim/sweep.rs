@@ -7,13 +7,13 @@ use std::{
 };
 
 use indicatif::ProgressStyle;
+use knackmesh_lab::sim::{Folder, Seeds, Swept, jobs, scenario, sweep, write_report};
 use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, run::number, stop_on_interrupt};
 use crate::{
     api::{Error, Exit},
-    cli::screen::{counted, table},
-    sim::{Folder, Seeds, Swept, jobs, scenario, sweep, write_report},
+    screen::{counted, table},
 };
 
 /// Run a scenario with many seeds, and with each value that its `[sweep]` names
@@ -66,7 +66,7 @@ struct Report<'a> {
     out: String,
     keys: &'a [String],
     seeds: &'a [u64],
-    runs: &'a [crate::sim::SweepRow],
+    runs: &'a [knackmesh_lab::sim::SweepRow],
 }
 
 impl Args {
@@ -102,7 +102,7 @@ impl Args {
         // Interrupted runs stop because of a broken promise, if there is one: that is what to say.
         let broken = records.iter().zip(&swept.runs).find_map(|(record, run)| {
             let manifest = &record.manifest;
-            let is_broken = matches!(manifest.ending, crate::sim::Ending::Violation { .. });
+            let is_broken = matches!(manifest.ending, knackmesh_lab::sim::Ending::Violation { .. });
             let at = (manifest.reached_ms, manifest.duration_ms);
             is_broken.then(|| fault(&manifest.ending, run.seed, at.0, at.1, &folder.within(&run.folder)))?
         });

@@ -5,12 +5,12 @@ use std::{path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen, out_or, run::number};
 use crate::{
     api::{Error, Exit},
-    cli::screen::table,
-    sim::{
-        Assignment, Folder, Seeds, scenario,
-        validating::{Row, Validation, Verdict, can_be_validated, validate},
-        write_validation,
-    },
+    screen::table,
+};
+use knackmesh_lab::sim::{
+    Assignment, Folder, Seeds, scenario,
+    validating::{Row, Validation, Verdict, can_be_validated, validate},
+    write_validation,
 };
 
 /// Validate the model against real nodes on this machine

@@ -6,10 +6,8 @@ use clap::Subcommand;
 use knackmesh_protocol::x509::Name;
 
 use crate::{
-    api::trust::anchors::AnchorRow,
-    cli::{Outcome, Screen, client, screen::instant},
-    client::wallet::File,
-    home::Home,
+    Outcome, Screen, api::trust::anchors::AnchorRow, client, client::wallet::File, home::Home,
+    screen::instant,
 };
 
 /// Manage the certificate authorities that confirm the names of issuers

@@ -2,12 +2,8 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use crate::{
-    cli::{Outcome, Screen, client, verify::logged},
-    client::wallet::File,
-    home::Home,
-    verify::Wanted,
-};
+use crate::{Outcome, Screen, client, client::wallet::File, home::Home, verify::logged};
+use knackmesh_core::verify::Wanted;
 
 /// Store or show the witness policy for issuers' transparency logs
 ///

@@ -32,11 +32,14 @@ impl Code {
     /// A file is not ESCO's German pack, or is damaged.
     pub(crate) const INVALID_GERMAN_PACK: Code = Code::new("invalid_german_pack");
     /// A scenario of the web UI's simulations, or a change to it, cannot be read.
-    pub(crate) const INVALID_SCENARIO: Code = Code::new("invalid_scenario");
+    #[doc(hidden)]
+    pub const INVALID_SCENARIO: Code = Code::new("invalid_scenario");
     /// A request of the web UI is larger than it accepts.
-    pub(crate) const FORM_TOO_LARGE: Code = Code::new("form_too_large");
+    #[doc(hidden)]
+    pub const FORM_TOO_LARGE: Code = Code::new("form_too_large");
     /// A request of the web UI took too long, and goes on in the background.
-    pub(crate) const TOO_SLOW: Code = Code::new("too_slow");
+    #[doc(hidden)]
+    pub const TOO_SLOW: Code = Code::new("too_slow");
 }
 
 /// Asks a running node to shut down. Its loop answers, and then ends.

@@ -5,7 +5,7 @@ use std::{borrow::Cow, fmt};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{home::HomeError, store::StoreError};
+use crate::{home::HomeError, store::StoreError, taxonomies::TaxonomyError};
 
 /// Exit codes of the command line. They are stable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -48,6 +48,12 @@ impl Refusal {
 impl From<HomeError> for Refusal {
     fn from(e: HomeError) -> Self {
         Refusal::new(Exit::Failed, e.to_string(), e.hint())
+    }
+}
+
+impl From<TaxonomyError> for Refusal {
+    fn from(e: TaxonomyError) -> Self {
+        Refusal::new(Exit::Usage, e.message, e.hint)
     }
 }
 
@@ -132,11 +138,13 @@ struct Received {
 }
 
 impl Error {
-    pub(crate) fn new(exit: Exit, message: impl Into<String>, hint: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn new(exit: Exit, message: impl Into<String>, hint: impl Into<String>) -> Self {
         Error { exit, message: message.into(), hint: hint.into(), code: exit.into() }
     }
 
-    pub(crate) fn with_code(self, code: Code) -> Self {
+    #[doc(hidden)]
+    pub fn with_code(self, code: Code) -> Self {
         Error { code, ..self }
     }
 }
@@ -161,6 +169,7 @@ impl From<Error> for Refusal {
 }
 
 /// Converts errors to [`Error`] as they convert to [`Refusal`].
+#[macro_export]
 macro_rules! as_refusal {
     ($($source:ty),*) => {$(
         impl From<$source> for $crate::api::Error {
@@ -170,9 +179,9 @@ macro_rules! as_refusal {
         }
     )*};
 }
-pub(crate) use as_refusal;
+pub use as_refusal;
 
-as_refusal!(HomeError, StoreError);
+as_refusal!(HomeError, StoreError, TaxonomyError);
 
 #[cfg(test)]
 mod tests {

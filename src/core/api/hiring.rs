@@ -147,7 +147,8 @@ pub enum Stage {
 }
 
 impl Stage {
-    pub(crate) const ALL: [Stage; 5] =
+    #[doc(hidden)]
+    pub const ALL: [Stage; 5] =
         [Stage::Matches, Stage::Contacted, Stage::Interested, Stage::Shortlist, Stage::Closed];
 
     /// Its name in JSON and on the command line.

@@ -1,7 +1,7 @@
 //! What an employer and a holder ask of their nodes about inquiries, and what they are told.
 
-pub(crate) mod delivery;
-pub(crate) mod details;
+pub mod delivery;
+pub mod details;
 
 use std::fmt;
 

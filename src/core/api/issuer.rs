@@ -3,7 +3,7 @@
 pub(crate) mod batch;
 pub(crate) mod escrow;
 pub(crate) mod once;
-pub(crate) mod pickup;
+pub mod pickup;
 pub(crate) mod report;
 
 use knackmesh_protocol::{
@@ -92,7 +92,8 @@ impl IssueOrder {
     }
 
     /// Whom it is for, as the issuer's own table calls them.
-    pub(crate) fn recipient(&self) -> String {
+    #[doc(hidden)]
+    pub fn recipient(&self) -> String {
         let known = self.registered.name.clone().or_else(|| self.registered.email.clone());
         known.or_else(|| self.to.as_ref().map(ToString::to_string)).unwrap_or_default()
     }
@@ -222,7 +223,7 @@ pub struct StatusListRow {
 }
 
 /// The `purpose` of a Token Status List, which says both revocation and suspension of SD-JWT VCs.
-pub(crate) fn token_purpose() -> Purpose {
+pub fn token_purpose() -> Purpose {
     Purpose::Other("token".to_owned())
 }
 

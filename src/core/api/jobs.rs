@@ -2,9 +2,9 @@
 
 mod advert;
 pub(crate) mod applications;
-pub(crate) mod postings;
-pub(crate) mod selection;
-pub(crate) mod trends;
+pub mod postings;
+pub mod selection;
+pub mod trends;
 
 use knackmesh_protocol::{
     id::Id,

@@ -1,7 +1,7 @@
 //! Typed methods on the control socket.
 //!
 //! [`Request`](crate::api::Request) and [`Reply`](crate::api::Reply) are public and exhaustive, so they cannot grow without breaking
-//! programs that match on them. A new operation is a type that implements [`Method`], and a line in `service/methods.rs`.
+//! programs that match on them. A new operation is a type that implements `Method`, and a line in `service/methods.rs`.
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
@@ -44,7 +44,7 @@ impl Call {
     }
 }
 
-pub(crate) fn encode(value: &impl Serialize) -> Result<Value, Error> {
+pub fn encode(value: &impl Serialize) -> Result<Value, Error> {
     serde_json::to_value(value).map_err(not_understood)
 }
 

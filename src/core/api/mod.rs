@@ -3,29 +3,29 @@
 //! `--json` and the HTTP API print these types as they are. Each feature has a module of its noun.
 
 pub(crate) mod admin;
-pub(crate) mod error;
+pub mod error;
 pub(crate) mod exports;
 pub(crate) mod hiring;
-pub(crate) mod hub;
-pub(crate) mod inquiry;
-pub(crate) mod issuer;
-pub(crate) mod jobs;
-pub(crate) mod method;
-pub(crate) mod openid4vci;
-pub(crate) mod openid4vp;
-pub(crate) mod place;
-pub(crate) mod publication;
+pub mod hub;
+pub mod inquiry;
+pub mod issuer;
+pub mod jobs;
+pub mod method;
+pub mod openid4vci;
+pub mod openid4vp;
+pub mod place;
+pub mod publication;
 pub(crate) mod request;
-pub(crate) mod rfc3339;
-pub(crate) mod schemas;
-pub(crate) mod search;
-pub(crate) mod skills;
-pub(crate) mod team;
+pub mod rfc3339;
+pub mod schemas;
+pub mod search;
+pub mod skills;
+pub mod team;
 pub(crate) mod tlog;
-pub(crate) mod trust;
+pub mod trust;
 pub(crate) mod verification;
-pub(crate) mod wallet;
-pub(crate) mod workforce;
+pub mod wallet;
+pub mod workforce;
 
 pub use self::{
     admin::{

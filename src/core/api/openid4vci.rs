@@ -43,7 +43,7 @@ pub struct WalletLinks {
 
 /// What a pickup's link leads to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Offered {
+pub struct Offered {
     pub achievement: String,
     pub issuer_name: String,
     pub preferred: Format,
@@ -55,7 +55,7 @@ pub(crate) struct Offered {
 
 /// A wallet that has proven control of a DID.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct WalletClaim {
+pub struct WalletClaim {
     /// The last part of the pickup's link.
     pub id: String,
     pub holder: Did,
@@ -68,7 +68,7 @@ pub(crate) struct WalletClaim {
 
 /// How a key proof names the holder's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum KeyBinding {
+pub enum KeyBinding {
     Jwk,
     DidKey,
     DidJwk,

@@ -17,7 +17,7 @@ impl Code {
 
 /// A presentation request, as its verifier keeps it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Ask {
+pub struct Ask {
     /// The last part of its links. Whoever has it can answer, and cannot read the outcome.
     pub id: String,
     /// The origin of the wallet server.
@@ -51,20 +51,20 @@ impl Ask {
     }
 }
 
-pub(crate) fn closed(why: &str) -> Error {
+pub fn closed(why: &str) -> Error {
     Error::new(Exit::Refused, format!("the request {why}"), "ask for a new link").with_code(Code::ASK_CLOSED)
 }
 
 /// Who asks.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct VerifierName {
+pub struct VerifierName {
     pub client_id: String,
     pub name: Option<String>,
 }
 
 /// The holder's browser, which sees the outcome if it brings both its cookie and the response code.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Viewer {
+pub struct Viewer {
     /// The digest of the cookie.
     pub browser: String,
     /// The digest of the response code.
@@ -73,7 +73,7 @@ pub(crate) struct Viewer {
 
 /// What came of a presentation request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Outcome {
+pub struct Outcome {
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
     /// The wallet's error code, such as `access_denied`, if it sent no presentation.
@@ -87,7 +87,7 @@ pub(crate) struct Outcome {
 
 /// A presentation with its checks.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Received {
+pub struct Received {
     #[serde(flatten)]
     pub report: PresentationReport,
     /// What each credential of the report states, in the same order.
@@ -95,7 +95,7 @@ pub(crate) struct Received {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Stated {
+pub struct Stated {
     /// What the issuer calls itself.
     pub issuer_name: Option<String>,
     pub skills: Vec<SkillRow>,
@@ -121,7 +121,7 @@ pub(crate) struct ShareOrder {
 
 /// What answers a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Shared {
+pub struct Shared {
     pub rows: Vec<SharedRow>,
     /// Credentials that have expired or were revoked, each with the reason.
     pub left_out: Vec<String>,
@@ -129,7 +129,7 @@ pub(crate) struct Shared {
 
 /// One credential for one part of a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct SharedRow {
+pub struct SharedRow {
     /// The part of the DCQL query.
     pub query: String,
     pub id: String,

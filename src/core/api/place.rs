@@ -65,7 +65,7 @@ impl Place {
 /// A [`Place`] with names, as the command line and the HTTP API show it.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Place")]
-pub(crate) struct PlaceReport {
+pub struct PlaceReport {
     /// The home town. It is not published.
     pub town: Option<String>,
     /// How far a job may be from it. It is not published.
@@ -125,7 +125,7 @@ fn line<'t>(explanation: &'t [Term], start: &str) -> Option<&'t str> {
 }
 
 /// "near Bremen (grid cell 715-595)".
-pub(crate) fn described(area: Area) -> String {
+pub fn described(area: Area) -> String {
     match area.town() {
         Some(town) => format!("near {} (grid cell {area})", town.name(false)),
         None => format!("grid cell {area}"),
@@ -139,7 +139,8 @@ impl ResultRow {
     }
 
     /// "about 10 km from Bremen" if the query named a town, else "near Bremen".
-    pub(crate) fn location(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn location(&self) -> Option<&str> {
         let near = || line(&self.explanation, AREA)?.split(" (grid").next();
         line(&self.explanation, DISTANCE).or_else(near)
     }
@@ -169,19 +170,19 @@ impl Method for SetPlace {
 }
 
 /// The town with this name.
-pub(crate) fn town(name: &str) -> Result<Town, Error> {
+pub fn town(name: &str) -> Result<Town, Error> {
     one(place::find(name), "town", name, Town::to_string, "the nearest larger town")
 }
 
 /// The region with this name or code. Any well-formed code counts, because the registers change.
-pub(crate) fn region(name: &str) -> Result<Region, Error> {
+pub fn region(name: &str) -> Result<Region, Error> {
     let label = |region: &Region| format!("{} ({region})", place::region_name(region, false));
     let hint = "a country such as Germany or DE, or a subdivision such as DE-BE";
     name.parse().or_else(|_| one(place::country(name), "region", name, label, hint))
 }
 
 /// The language with this name or code. Any well-formed code counts.
-pub(crate) fn language(name: &str) -> Result<Language, Error> {
+pub fn language(name: &str) -> Result<Language, Error> {
     let label = |language: &Language| place::language_name(language, false);
     name.parse().or_else(|_| {
         one(place::language(name), "language", name, label, "a name such as German, or a code such as de")

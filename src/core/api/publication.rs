@@ -1,18 +1,18 @@
 //! Publishing a summary, and the consent behind it.
 
-pub(crate) mod certified;
+pub mod certified;
 pub(crate) mod consent;
 pub(crate) mod preview;
-pub(crate) mod report;
-pub(crate) mod state;
+pub mod report;
+pub mod state;
 
 use serde::{Deserialize, Serialize};
 
 use crate::api::Code;
-pub(crate) use crate::store::NETWORK;
+pub use crate::store::NETWORK;
 
 /// The purpose in the record of a publication whose audience is the members of a hub.
-pub(crate) const AMONG_MEMBERS: &str = "recruitment among the members of a hub";
+pub const AMONG_MEMBERS: &str = "recruitment among the members of a hub";
 
 impl Code {
     /// The number or DID names no entry in the record of consent.

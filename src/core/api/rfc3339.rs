@@ -12,7 +12,7 @@ pub fn deserialize<'de, D: Deserializer<'de>>(d: D) -> Result<Timestamp, D::Erro
 }
 
 /// The same, or null.
-pub(crate) mod optional {
+pub mod optional {
     use super::{Deserialize, Deserializer, Error, Serializer, Timestamp};
 
     pub fn serialize<S: Serializer>(t: &Option<Timestamp>, s: S) -> Result<S::Ok, S::Error> {

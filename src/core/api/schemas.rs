@@ -19,7 +19,7 @@ use crate::store;
 /// Mirrors enums of unit variants. The names come from the source's `Serialize`, and a missing variant does not compile.
 macro_rules! enums {
     ($($name:ident = $source:ty { $($variant:ident),* })*) => {$(
-        pub(crate) struct $name;
+        pub struct $name;
 
         impl JsonSchema for $name {
             fn schema_name() -> Cow<'static, str> {
@@ -58,11 +58,11 @@ enums! {
 // A timestamp that `rfc3339` serializes.
 #[derive(JsonSchema)]
 #[schemars(inline, extend("format" = "date-time"))]
-pub(crate) struct DateTime(String);
+pub struct DateTime(String);
 
 #[derive(JsonSchema)]
 #[schemars(inline, extend("minimum" = 1, "maximum" = 5))]
-pub(crate) struct Level(u8);
+pub struct Level(u8);
 
 /// The public fields of a summary.
 #[derive(JsonSchema)]

@@ -1,6 +1,6 @@
 //! Searching the network.
 
-pub(crate) mod confirmation;
+pub mod confirmation;
 pub(crate) mod explanation;
 pub(crate) mod report;
 pub(crate) mod shortlist;

@@ -116,7 +116,7 @@ impl LinkedRow {
 
 /// What the extractor found in a document.
 #[derive(Serialize)]
-pub(crate) struct ExtractionReport {
+pub struct ExtractionReport {
     /// The proposals in the form that `--lines` prints.
     #[serde(flatten)]
     linked: LinkedReport,
@@ -132,7 +132,7 @@ pub(crate) struct ExtractionReport {
 
 /// A [`Proposal`] with labels.
 #[derive(Serialize)]
-pub(crate) struct ProposalRow {
+pub struct ProposalRow {
     uri: SkillId,
     pub label: String,
     pub alternatives: Vec<ConceptRow>,
@@ -263,7 +263,7 @@ impl ConceptReport {
 }
 
 /// What to tell of a text that is not in English.
-pub(crate) fn language_note(language: &str) -> Option<String> {
+pub fn language_note(language: &str) -> Option<String> {
     let read = "only job titles, licences, languages and technologies were looked for";
     (language != "en").then(|| format!("the text is not in English ({language}): {read}"))
 }

@@ -275,7 +275,7 @@ pub struct Applicant {
 
 /// What a front end needs to show a contract in its reader's language.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Staffing {
+pub struct Staffing {
     pub seats: Vec<knackmesh_protocol::team::Seat>,
     /// By an applicant's DID, the pseudonym that proved to be theirs in answer to an inquiry of this home.
     pub views: std::collections::BTreeMap<String, String>,

@@ -1,6 +1,6 @@
 //! What a verifier says of issuers, whose lists it follows, and what it is told.
 
-pub(crate) mod anchors;
+pub mod anchors;
 pub(crate) mod report;
 pub(crate) mod witnesses;
 

@@ -1,7 +1,7 @@
 //! What a holder has its node take in, and what it is told.
 
 pub(crate) mod import;
-pub(crate) mod paper;
+pub mod paper;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub(crate) mod report;

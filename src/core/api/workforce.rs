@@ -35,7 +35,7 @@ methods! {
 /// What a name in a staff export is a name of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum NameKind {
+pub enum NameKind {
     Skill,
     Title,
     Level,
@@ -54,7 +54,7 @@ impl NameKind {
 /// What such a name is counted as.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub(crate) enum Sense {
+pub enum Sense {
     Concept(SkillId),
     Level(Level),
     /// A skill or a job of the organisation's own, which no taxonomy has.
@@ -99,7 +99,7 @@ impl From<Sense> for String {
 
 /// A name whose meaning the owner has stated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct SettledName {
+pub struct SettledName {
     pub kind: NameKind,
     pub name: String,
     /// A URI, a level, `own` or `omit`.
@@ -108,7 +108,7 @@ pub(crate) struct SettledName {
 }
 
 /// Names are equal whatever their case and spacing. Signs count: C, C++ and C# are three skills.
-pub(crate) fn name_key(name: &str) -> String {
+pub fn name_key(name: &str) -> String {
     shown(name).to_lowercase()
 }
 

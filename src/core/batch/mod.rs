@@ -6,8 +6,8 @@
 mod cell;
 mod compat;
 pub(crate) mod number;
-pub(crate) mod people;
-pub(crate) mod proficiency;
+pub mod people;
+pub mod proficiency;
 mod row;
 mod table;
 mod template;

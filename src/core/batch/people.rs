@@ -38,7 +38,7 @@ const FAILURES: &[&str] = &["nichtbestanden", "durchgefallen", "failed", "notpas
 
 /// Positions of columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Columns {
+pub struct Columns {
     /// The first name, or the whole name.
     pub name: Option<usize>,
     pub surname: Option<usize>,
@@ -49,7 +49,7 @@ pub(crate) struct Columns {
 
 /// A row as text, which may be wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Person {
+pub struct Person {
     /// The row's number in a spreadsheet.
     pub row: u64,
     pub name: String,
@@ -59,7 +59,7 @@ pub(crate) struct Person {
 }
 
 /// Reads a list. One without headings is refused: its first person would be taken for them.
-pub(crate) fn read_list(bytes: &[u8]) -> Result<Table, Fault> {
+pub fn read_list(bytes: &[u8]) -> Result<Table, Fault> {
     let mut table = Table::read(bytes, &["name", "first name", "surname", "vorname", "nachname"], None)?;
     if table.columns().iter().any(|heading| is_email(heading)) {
         return Err(Fault::of_line(table.head(), "the first row must name the columns"));
@@ -130,7 +130,7 @@ impl Columns {
 }
 
 /// The start of a day that has come.
-pub(crate) fn award_date(text: &str, now: Timestamp) -> Option<Timestamp> {
+pub fn award_date(text: &str, now: Timestamp) -> Option<Timestamp> {
     awarded_at(text, None, now).ok()
 }
 

@@ -20,7 +20,7 @@ const BLANKS: &str = "|-|–|—|n/a|na|not applicable|not rated|not assessed|k.
 
 /// What a cell says of a skill.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Rating {
+pub enum Rating {
     Blank,
     /// The person lacks it.
     Absent,
@@ -89,7 +89,7 @@ fn numbered(text: &str) -> Option<Rating> {
 
 /// The numbers for the worst and the best proficiency. `6-1` is a scale of German school marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Scale {
+pub struct Scale {
     worst: u16,
     best: u16,
 }

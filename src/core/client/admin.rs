@@ -2,7 +2,7 @@
 
 mod autostart;
 mod backup;
-pub(crate) mod diagnosis;
+pub mod diagnosis;
 mod network;
 
 use std::{
@@ -32,6 +32,7 @@ const LOCK_POLL: Duration = Duration::from_millis(20);
 /// The home and its node: status, backups and joining a network.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example() -> Result<(), knackmesh::Error> {
 /// let knack = knackmesh::Client::init("ada")?;
 /// println!("{}", knack.admin().status().await?.did);
@@ -132,12 +133,14 @@ impl Admin<'_> {
     }
 
     /// Asks the node to stop, and does not wait for it: for a caller that ends with the node.
-    pub(crate) async fn request_stop(&self) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn request_stop(&self) -> Result<(), Error> {
         self.node()?.call(&Stop).await
     }
 
     /// Imports German skill names from ESCO's pack, or from its file of skills. Returns what was skipped or assumed.
-    pub(crate) async fn import_german_pack(
+    #[doc(hidden)]
+    pub async fn import_german_pack(
         &self,
         name: String,
         bytes: impl AsRef<[u8]> + Send + 'static,
@@ -153,19 +156,22 @@ impl Admin<'_> {
     }
 
     /// Sets the home up, unless it is.
-    pub(crate) fn init(&self) -> Result<InitReport, Error> {
+    #[doc(hidden)]
+    pub fn init(&self) -> Result<InitReport, Error> {
         let home = self.client.home()?;
         let created = home.init()?;
         Ok(InitReport { home: home.dir().display().to_string(), did: did(home)?, created })
     }
 
     /// The status, and what is published.
-    pub(crate) async fn full_status(&self) -> Result<(StatusReport, PublicationState), Error> {
+    #[doc(hidden)]
+    pub async fn full_status(&self) -> Result<(StatusReport, PublicationState), Error> {
         Ok((self.status().await?, self.client.publication().state().await?))
     }
 
     /// The status as the home's node reports it; `None` without one. It does not open the home.
-    pub(crate) async fn node_status(&self) -> Result<Option<StatusReport>, Error> {
+    #[doc(hidden)]
+    pub async fn node_status(&self) -> Result<Option<StatusReport>, Error> {
         match self.node()?.admin().status().await {
             Err(error) if error.code == Code::NODE_STOPPED => Ok(None),
             status => status.map(Some),
@@ -173,7 +179,8 @@ impl Admin<'_> {
     }
 
     /// Rebuilds the index from the store. Nobody may have the home open.
-    pub(crate) fn rebuild_index(&self) -> Result<IndexReport, Error> {
+    #[doc(hidden)]
+    pub fn rebuild_index(&self) -> Result<IndexReport, Error> {
         Ok(Node::rebuild_index(self.client.home()?)?)
     }
 

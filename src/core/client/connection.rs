@@ -21,17 +21,17 @@ use crate::{
 };
 
 /// How long a request waits for other processes that have the home open.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub const PATIENCE: Duration = Duration::from_secs(60);
 
 #[derive(Clone, Debug)]
-pub(crate) enum Connection {
+pub enum Connection {
     Node(Handle),
     Socket(PathBuf),
     /// The home's node while one runs; otherwise the home, which stays open once it is opened.
     Home(Arc<Direct>),
 }
 
-pub(crate) struct Direct {
+pub struct Direct {
     home: Home,
     opened: Mutex<Option<Opened>>,
     /// Is told what had to be repaired when the home was opened.

@@ -1,6 +1,6 @@
 //! Saved jobs: their matches, and the pipeline from first contact to a filled position.
 
-pub(crate) mod finding;
+pub mod finding;
 mod upkeep;
 
 use std::collections::BTreeMap;
@@ -35,6 +35,7 @@ use crate::{
 /// While [`Client::upkeep`] runs, each open job is searched again as profiles arrive.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::hiring::{Contact, Selection, Stage};
 ///
@@ -262,12 +263,14 @@ impl Hiring<'_> {
         self.client.call(&DeleteJob { number }).await
     }
 
-    pub(crate) async fn job_of_inquiry(&self, inquiry: u64) -> Result<Option<u64>, Error> {
+    #[doc(hidden)]
+    pub async fn job_of_inquiry(&self, inquiry: u64) -> Result<Option<u64>, Error> {
         self.client.call(&JobOfInquiry { inquiry }).await
     }
 
     /// The pseudonyms of the shortlist by its numbers. An entry itself names the DID that was proven.
-    pub(crate) async fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, Error> {
+    #[doc(hidden)]
+    pub async fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, Error> {
         self.client.call(&ShortlistViews {}).await
     }
 
@@ -282,7 +285,7 @@ impl Hiring<'_> {
 }
 
 /// A greeting, followed by the advert's text if both fit into one message.
-pub(crate) fn with_advert(greeting: String, advert: &Advert) -> String {
+pub fn with_advert(greeting: String, advert: &Advert) -> String {
     let text = normalised(advert.text.trim()).replace(|c: char| c.is_control() && c != '\n', " ");
     let both = format!("{greeting}\n\n{text}");
     if text.contains('\n') && both.len() <= LETTER_TEXT_BYTES_MAX { both } else { greeting }

@@ -23,6 +23,7 @@ pub use crate::api::hub::{
 /// Using a hub, and running one.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::hub::UseHub;
 ///

@@ -5,9 +5,9 @@ mod organisation;
 
 use knackmesh_protocol::{signed::Signed, summary::Summary};
 
-pub(crate) use self::delivery::{Dispatch, Pending};
+pub use self::delivery::{Dispatch, Pending};
 use super::{Client, search::Query};
-pub(crate) use crate::api::inquiry::details::normalised;
+pub use crate::api::inquiry::details::normalised;
 pub use crate::api::{
     InviteOrder,
     inquiry::{
@@ -33,6 +33,7 @@ use crate::{
 /// Inquiries, answers and messages are queued in the outbox, and delivered while the home's node runs.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::inquiry::InviteOrder;
 ///
@@ -78,9 +79,12 @@ pub struct Rules {
 }
 
 impl InviteOrder {
-    pub(crate) const PURPOSE: &str = "hiring";
-    pub(crate) const REPLY_BY_MS: u64 = 7 * 24 * 3600 * 1000;
-    pub(crate) const RETENTION_DAYS: u32 = Query::RETENTION_DAYS;
+    #[doc(hidden)]
+    pub const PURPOSE: &str = "hiring";
+    #[doc(hidden)]
+    pub const REPLY_BY_MS: u64 = 7 * 24 * 3600 * 1000;
+    #[doc(hidden)]
+    pub const RETENTION_DAYS: u32 = Query::RETENTION_DAYS;
 
     /// An inquiry without recipients, with the defaults of `knack inquiry send`: for hiring, open for seven days, kept for 30.
     pub fn new(role: impl Into<String>, contact: impl Into<String>) -> InviteOrder {
@@ -153,11 +157,8 @@ impl Inquiries<'_> {
     }
 
     /// Ends one conversation, with a last message if there is one.
-    pub(crate) async fn end_with(
-        &self,
-        number: u64,
-        last_message: Option<&str>,
-    ) -> Result<InquiryReport, Error> {
+    #[doc(hidden)]
+    pub async fn end_with(&self, number: u64, last_message: Option<&str>) -> Result<InquiryReport, Error> {
         let Some(last_message) = last_message else { return self.end(number).await };
         if !self.close(&[number], last_message).await?.is_empty() {
             return self.show(number, false).await;

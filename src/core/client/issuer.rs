@@ -4,16 +4,16 @@ pub(crate) mod awards;
 mod badge;
 mod batch;
 mod collection;
-pub(crate) mod did;
-pub(crate) mod evidence;
+pub mod did;
+pub mod evidence;
 mod folder;
-pub(crate) mod minting;
-pub(crate) mod openid4vci;
-pub(crate) mod papers;
+pub mod minting;
+pub mod openid4vci;
+pub mod papers;
 mod pickups;
-pub(crate) mod reissue;
-pub(crate) mod revocation;
-pub(crate) mod status_lists;
+pub mod reissue;
+pub mod revocation;
+pub mod status_lists;
 
 use knackmesh_protocol::credential::Format;
 
@@ -25,7 +25,7 @@ pub use self::{
     revocation::Filter,
     status_lists::StatusExport,
 };
-pub(crate) use self::{
+pub use self::{
     badge::{is_token, printed},
     folder::MANIFEST,
 };
@@ -50,6 +50,7 @@ pub use crate::{
 /// Issuing and revoking credentials.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// use knackmesh::{Client, client::issuer::Badge};
 /// use knackmesh_protocol::{key::Did, skill::Level};
 ///
@@ -69,22 +70,26 @@ pub struct Issuer<'a> {
 
 impl Issuer<'_> {
     /// Signs an achievement credential, and returns its text.
-    pub(crate) async fn sign_badge(&self, order: IssueOrder) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn sign_badge(&self, order: IssueOrder) -> Result<String, Error> {
         reply!(self, Request::Issue(Box::new(order)), Reply::Issued(text) => text)
     }
 
     /// Signs any document of the data model, and returns its text.
-    pub(crate) async fn sign(&self, order: SignOrder) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn sign(&self, order: SignOrder) -> Result<String, Error> {
         reply!(self, Request::Sign(order), Reply::Issued(text) => text)
     }
 
     /// One page of the register.
-    pub(crate) async fn issued_page(&self, from: u64) -> Result<IssuedPage, Error> {
+    #[doc(hidden)]
+    pub async fn issued_page(&self, from: u64) -> Result<IssuedPage, Error> {
         reply!(self, Request::Issued { from }, Reply::IssuedList(page) => page)
     }
 
     /// Every status list, signed now.
-    pub(crate) async fn status_lists(
+    #[doc(hidden)]
+    pub async fn status_lists(
         &self,
         format: Format,
         published: Vec<PublishedList>,
@@ -95,17 +100,20 @@ impl Issuer<'_> {
     }
 
     /// One status list, signed now.
-    pub(crate) async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
         reply!(self, Request::StatusList { name, format }, Reply::StatusList(text) => text)
     }
 
     /// Signs a presentation that somebody else put together, and returns its text.
-    pub(crate) async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
         reply!(self, Request::Present(order), Reply::Presented(text) => text)
     }
 
     /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
-    pub(crate) async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
+    #[doc(hidden)]
+    pub async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
         reply!(self, Request::Attest(AttestOrder { promise, passed }), Reply::Attested(key) => key)
     }
 

@@ -3,22 +3,22 @@
 mod advert_facts;
 mod advert_reader;
 mod advert_text;
-pub(crate) mod adverts;
+pub mod adverts;
 mod applications;
 pub(crate) mod catalogue;
 pub(crate) mod courses;
-pub(crate) mod inputs;
-pub(crate) mod job_list;
+pub mod inputs;
+pub mod job_list;
 mod matching;
 pub(crate) mod money;
-pub(crate) mod offer_drafts;
-pub(crate) mod offers;
+pub mod offer_drafts;
+pub mod offers;
 mod own_postings;
 mod planning;
-pub(crate) mod posting_files;
-pub(crate) mod postings;
-pub(crate) mod report;
-pub(crate) mod roles;
+pub mod posting_files;
+pub mod postings;
+pub mod report;
+pub mod roles;
 mod selection;
 mod trends;
 
@@ -35,7 +35,7 @@ pub use self::{
     report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices},
     roles::{NeedLine, Noted, RoleEdit, RoleFile},
 };
-pub(crate) use self::{advert_facts::stated_pay, planning::PathRequest};
+pub use self::{advert_facts::stated_pay, planning::PathRequest};
 use super::Client;
 pub use crate::api::jobs::{
     Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,
@@ -49,6 +49,7 @@ use crate::api::{
 /// Job and course postings, and how the holder fits them.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example() -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::{Client, client::jobs::Assumed};
 /// use knackmesh_protocol::vocabulary::Vocabulary;
@@ -165,7 +166,8 @@ impl Jobs<'_> {
     }
 
     /// The role that was `read` under a name. If that failed or is a guess, a posted job of that title or id takes precedence.
-    pub(crate) async fn role_or_posted(
+    #[doc(hidden)]
+    pub async fn role_or_posted(
         &self,
         name: &str,
         read: Result<Noted, Error>,

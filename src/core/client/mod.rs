@@ -19,7 +19,7 @@ pub mod hub;
 pub mod inquiry;
 pub mod issuer;
 pub mod jobs;
-pub(crate) mod openid4vp;
+pub mod openid4vp;
 pub mod publication;
 pub mod search;
 pub mod team;
@@ -28,7 +28,7 @@ pub mod trust;
 mod upkeep;
 pub mod wallet;
 pub mod workforce;
-pub(crate) mod writing;
+pub mod writing;
 
 use std::path::PathBuf;
 
@@ -39,7 +39,7 @@ use knackmesh_protocol::{
     wire,
 };
 
-pub(crate) use self::connection::{Connection, PATIENCE};
+pub use self::connection::{Connection, PATIENCE};
 use crate::{
     api::{
         Code, Error, Exit, Reply, Request,
@@ -79,16 +79,19 @@ impl Client {
     }
 
     /// A client that touches the home at its first request. `on_repair` is told what had to be repaired then.
-    pub(crate) fn lazy(home: &Home, on_repair: fn(&str)) -> Client {
+    #[doc(hidden)]
+    pub fn lazy(home: &Home, on_repair: fn(&str)) -> Client {
         Client::connected(Some(home), Connection::to_home(home, on_repair))
     }
 
     /// A client that asks the home's running node alone: without one, requests fail with [`Code::NODE_STOPPED`].
-    pub(crate) fn of_socket(home: &Home) -> Client {
+    #[doc(hidden)]
+    pub fn of_socket(home: &Home) -> Client {
         Client::connected(Some(home), Connection::Socket(home.socket()))
     }
 
-    pub(crate) fn connected(home: Option<&Home>, connection: Connection) -> Client {
+    #[doc(hidden)]
+    pub fn connected(home: Option<&Home>, connection: Connection) -> Client {
         Client { home: home.cloned(), connection }
     }
 
@@ -171,13 +174,15 @@ impl Client {
         workforce::Workforce { client: self }
     }
 
-    pub(crate) fn home(&self) -> Result<&Home, Error> {
+    #[doc(hidden)]
+    pub fn home(&self) -> Result<&Home, Error> {
         self.home
             .as_ref()
             .ok_or_else(|| Error::new(Exit::Failed, "this server was started without a home", "report this"))
     }
 
-    pub(crate) async fn request(&self, request: Request) -> Result<Reply, Error> {
+    #[doc(hidden)]
+    pub async fn request(&self, request: Request) -> Result<Reply, Error> {
         self.connection.request(request).await
     }
 
@@ -228,7 +233,7 @@ fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
 }
 
 /// Secret random bytes.
-pub(crate) fn random<const N: usize>() -> Result<[u8; N], Error> {
+pub fn random<const N: usize>() -> Result<[u8; N], Error> {
     let mut bytes = [0; N];
     getrandom::fill(&mut bytes).map_err(crate::home::HomeError::Random)?;
     Ok(bytes)

@@ -37,7 +37,7 @@ use crate::{
 
 /// What is asked of a wallet.
 #[derive(Clone, Debug)]
-pub(crate) enum Wanted {
+pub enum Wanted {
     /// Skills in the query language.
     Text(String),
     /// All of these, each at this level or above.
@@ -48,7 +48,7 @@ pub(crate) enum Wanted {
 
 /// A request that was checked, and has no link yet.
 #[derive(Clone, Debug)]
-pub(crate) struct Question {
+pub struct Question {
     description: String,
     skills: Option<Query>,
     dcql: Value,
@@ -107,12 +107,13 @@ impl Question {
 
 /// The home's presentation requests.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Asks<'a> {
+pub struct Asks<'a> {
     client: &'a Client,
 }
 
 impl Client {
-    pub(crate) fn asks(&self) -> Asks<'_> {
+    #[doc(hidden)]
+    pub fn asks(&self) -> Asks<'_> {
         Asks { client: self }
     }
 }

@@ -2,7 +2,7 @@
 
 mod certified;
 mod consent;
-pub(crate) mod review;
+pub mod review;
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
 };
 
-pub(crate) use self::consent::RECORD_TYPE;
+pub use self::consent::RECORD_TYPE;
 pub use self::consent::verify_records;
 use super::Client;
 pub use crate::api::{
@@ -36,6 +36,7 @@ const SOON_MS: u64 = 2000;
 /// Publishing and withdrawing the holder's summary, and the records of consent.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::publication::Publish;
 ///
@@ -95,7 +96,8 @@ impl Publication<'_> {
     }
 
     /// The hubs that a publication would go to.
-    pub(crate) async fn hubs(&self) -> Result<Vec<Membership>, Error> {
+    #[doc(hidden)]
+    pub async fn hubs(&self) -> Result<Vec<Membership>, Error> {
         Ok(publishing_hubs(self.client.call_if_known(&ListMemberships {}).await?))
     }
 
@@ -114,7 +116,8 @@ impl Publication<'_> {
     }
 
     /// Publishes without waiting for replicas.
-    pub(crate) async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
+    #[doc(hidden)]
+    pub async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
         let mut report = self.sign(publish).await?;
         if self.hubs().await?.is_empty() {
             return Ok(report);
@@ -231,12 +234,14 @@ impl Publication<'_> {
     }
 
     /// What is published now, and the state of its lease.
-    pub(crate) async fn state(&self) -> Result<PublicationState, Error> {
+    #[doc(hidden)]
+    pub async fn state(&self) -> Result<PublicationState, Error> {
         self.client.call_if_known(&GetPublication).await
     }
 
     /// Whether the profile or its credentials have changed since they were published.
-    pub(crate) async fn is_outdated(&self, state: &PublicationState) -> bool {
+    #[doc(hidden)]
+    pub async fn is_outdated(&self, state: &PublicationState) -> bool {
         // A preview without proofs would lack the claims of single-use copies.
         if state.published.as_ref().is_none_or(|published| !published.proofs().is_empty()) {
             return false;

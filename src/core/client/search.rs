@@ -1,6 +1,6 @@
 //! Searching for people, and the shortlist.
 
-pub(crate) mod export;
+pub mod export;
 mod place;
 mod score;
 mod shortlist;
@@ -22,6 +22,7 @@ use crate::{
 /// Searching for people, and the shortlist.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::search::Query;
 ///
@@ -63,16 +64,22 @@ pub struct Query {
     /// Fetch missing status lists and keys. Their servers learn that somebody verifies.
     pub fetch: bool,
     /// The query for a job advert or a role, which `text` narrows.
-    pub(crate) role: String,
+    #[doc(hidden)]
+    pub role: String,
     /// How that advert was read.
-    pub(crate) notes: Vec<String>,
+    #[doc(hidden)]
+    pub notes: Vec<String>,
 }
 
 impl Query {
-    pub(crate) const TOP: usize = 10;
-    pub(crate) const DEADLINE_MS: u64 = 5_000;
-    pub(crate) const PURPOSE: &str = "recruitment";
-    pub(crate) const RETENTION_DAYS: u32 = 30;
+    #[doc(hidden)]
+    pub const TOP: usize = 10;
+    #[doc(hidden)]
+    pub const DEADLINE_MS: u64 = 5_000;
+    #[doc(hidden)]
+    pub const PURPOSE: &str = "recruitment";
+    #[doc(hidden)]
+    pub const RETENTION_DAYS: u32 = 30;
 
     /// A query with the defaults of `knack query`: ten results within five seconds, kept for 30 days for recruitment.
     pub fn new(text: impl Into<String>) -> Query {
@@ -122,7 +129,8 @@ impl Search<'_> {
     }
 
     /// Runs a query with every setting given.
-    pub(crate) async fn run(&self, order: QueryOrder) -> Result<QueryReport, Error> {
+    #[doc(hidden)]
+    pub async fn run(&self, order: QueryOrder) -> Result<QueryReport, Error> {
         reply!(self, Request::Query(order), Reply::Found(report) => *report)
     }
 

@@ -1,7 +1,7 @@
 //! Team contracts.
 
-pub(crate) mod issuers;
-pub(crate) mod proposal;
+pub mod issuers;
+pub mod proposal;
 
 use std::time::{Duration, Instant};
 
@@ -25,6 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 /// A contract is named by its id, a prefix of it, or its invitation. The empty name means the only one that the home holds.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(invitation: &str) -> Result<(), knackmesh::api::Error> {
 /// let knack = knackmesh::Client::open("home")?;
 /// let contract = knack.team().fetch(invitation, || eprintln!("waiting for the sponsor")).await?;
@@ -171,7 +172,8 @@ impl Team<'_> {
     }
 
     /// The seats of a contract that has arrived, and the pseudonyms of its applicants.
-    pub(crate) async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
+    #[doc(hidden)]
+    pub async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
         self.client.call(&GetStaffing { contract }).await
     }
 
@@ -190,13 +192,13 @@ impl Team<'_> {
 }
 
 /// Parses `ID@PEER`.
-pub(crate) fn invitation(text: &str) -> Result<Invitation, Error> {
+pub fn invitation(text: &str) -> Result<Invitation, Error> {
     text.parse()
         .map_err(|e: NotAnInvitation| Error::new(Exit::Usage, e.to_string(), "copy the line once more"))
 }
 
 /// The first invitation in a text, such as a whole e-mail.
-pub(crate) fn invitation_in(text: &str) -> Option<Invitation> {
+pub fn invitation_in(text: &str) -> Option<Invitation> {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '@').find_map(|word| word.parse().ok())
 }
 

@@ -13,7 +13,7 @@ use knackmesh_protocol::log::{
     call::{Answer, Call},
 };
 
-pub(crate) use self::cosigners::Place;
+pub use self::cosigners::Place;
 use self::{cosigners::Cosigners, entries::Entries};
 use super::{Client, mismatch};
 pub use crate::api::tlog::outcome::{
@@ -24,6 +24,7 @@ use crate::api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request};
 /// The issuer's transparency log, and witnessing the logs of others.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example(knack: knackmesh::Client) -> Result<(), knackmesh::Error> {
 /// use knackmesh::client::tlog::Start;
 ///
@@ -139,7 +140,8 @@ impl Tlog<'_> {
     }
 
     /// Answers the call of a log, as its witness.
-    pub(crate) async fn answer(&self, call: Call) -> Result<Answer, Error> {
+    #[doc(hidden)]
+    pub async fn answer(&self, call: Call) -> Result<Answer, Error> {
         self.answered(LogOrder::Answer(call)).await
     }
 

@@ -34,6 +34,7 @@ use crate::{
 /// The trust list, and verifying credentials against it.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// use knackmesh::client::{trust::Verify, wallet::File};
 ///
 /// # async fn example() -> Result<(), knackmesh::Error> {
@@ -115,7 +116,8 @@ impl Trust<'_> {
         self.change(TrustOrder::Unfollow { keeper: signer }).await
     }
 
-    pub(crate) async fn follow_source(
+    #[doc(hidden)]
+    pub async fn follow_source(
         &self,
         list: &Source,
         options: Follow,
@@ -141,7 +143,8 @@ impl Trust<'_> {
     }
 
     /// Signs the owner's entries as a list that others can follow.
-    pub(crate) async fn export(
+    #[doc(hidden)]
+    pub async fn export(
         &self,
         name: Option<String>,
         format: Format,
@@ -152,7 +155,8 @@ impl Trust<'_> {
     }
 
     /// The stored witness policy.
-    pub(crate) async fn witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
+    #[doc(hidden)]
+    pub async fn witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(&Witnesses::Get).await
     }
 
@@ -162,7 +166,8 @@ impl Trust<'_> {
     }
 
     /// Stores a witness policy, with the issuers whose credentials need an inclusion proof.
-    pub(crate) async fn set_witness_policy(
+    #[doc(hidden)]
+    pub async fn set_witness_policy(
         &self,
         file: &File,
         logged: &[Wanted],
@@ -178,7 +183,8 @@ impl Trust<'_> {
         self.client.call(&Witnesses::Set(Some(policy))).await
     }
 
-    pub(crate) async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
+    #[doc(hidden)]
+    pub async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(&Witnesses::Set(None)).await
     }
 

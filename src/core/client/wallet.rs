@@ -2,12 +2,12 @@
 
 mod circumstances;
 mod claims;
-pub(crate) mod draft;
+pub mod draft;
 mod import;
-pub(crate) mod openid;
+pub mod openid;
 mod paper;
-pub(crate) mod profile;
-pub(crate) mod source;
+pub mod profile;
+pub mod source;
 
 use knackmesh_protocol::{
     key::Did,
@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     wire,
 };
 
-pub(crate) use self::import::Progress;
+pub use self::import::Progress;
 use self::source::Fetching;
 pub use self::{import::Import, source::File};
 use super::{Client, mismatch};
@@ -38,6 +38,7 @@ const AT_ONCE: usize = 256;
 /// The holder's credentials and profile.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// use knackmesh::client::wallet::{File, Import};
 ///
 /// # async fn example() -> Result<(), knackmesh::Error> {
@@ -103,7 +104,8 @@ impl Wallet<'_> {
     }
 
     /// Asks the issuers of all stored credentials for their current status.
-    pub(crate) async fn refresh(&self, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn refresh(&self, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) -> Result<(), Error> {
         let fetcher = source::fetcher(Some(self.client.home()?), false)?;
         let mut skip = 0;
         loop {
@@ -117,12 +119,8 @@ impl Wallet<'_> {
     }
 
     /// Opens an escrowed credential with its assessor's key, in hexadecimal, and stores it. `name` is its file's.
-    pub(crate) async fn redeem(
-        &self,
-        name: String,
-        promise: &Promise,
-        key: &str,
-    ) -> Result<ImportedRow, Error> {
+    #[doc(hidden)]
+    pub async fn redeem(&self, name: String, promise: &Promise, key: &str) -> Result<ImportedRow, Error> {
         let key: Option<[u8; 32]> = wire::unhex(key.trim()).and_then(|key| key.try_into().ok());
         let key = key.ok_or_else(|| {
             Error::new(
@@ -144,7 +142,8 @@ impl Wallet<'_> {
     }
 
     /// Stores one credential.
-    pub(crate) async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
+    #[doc(hidden)]
+    pub async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
         reply!(self, Request::Import(order), Reply::Imported(row) => *row)
     }
 
@@ -157,7 +156,8 @@ impl Wallet<'_> {
     }
 
     /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
-    pub(crate) async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
+    #[doc(hidden)]
+    pub async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
         let is_listing = certificates.is_empty();
         match self.client.call(&DeclarePapers { certificates }).await {
             Err(error) if is_listing && error.code == Code::VERSION_MISMATCH => Ok(Vec::new()),
@@ -166,12 +166,14 @@ impl Wallet<'_> {
     }
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.
-    pub(crate) async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
+    #[doc(hidden)]
+    pub async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
         reply!(self, Request::Show(order), Reply::Shown { rows, left_out } => (rows, left_out))
     }
 
     /// One page of the stored credentials, or those with these ids.
-    pub(crate) async fn credentials_page(
+    #[doc(hidden)]
+    pub async fn credentials_page(
         &self,
         names: Vec<String>,
         skip: usize,
@@ -181,7 +183,8 @@ impl Wallet<'_> {
     }
 
     /// One page of their texts.
-    pub(crate) async fn texts_page(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn texts_page(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
         reply!(self, Request::Texts { skip, most }, Reply::Texts(texts) => texts)
     }
 

@@ -1,15 +1,15 @@
 //! Workforce surveys and maps.
 
-pub(crate) mod analysis;
-pub(crate) mod census;
+pub mod analysis;
+pub mod census;
 mod chart;
-pub(crate) mod departments;
+pub mod departments;
 mod export;
 mod headings;
-pub(crate) mod maps;
-pub(crate) mod naming;
+pub mod maps;
+pub mod naming;
 mod shortfall;
-pub(crate) mod sources;
+pub mod sources;
 mod training;
 
 use std::time::Duration;
@@ -38,6 +38,7 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 /// Where the organisation is optional, `None` means that of the home's only survey.
 ///
 /// ```no_run
+/// # use knackmesh_core as knackmesh;
 /// # async fn example() -> Result<(), knackmesh::api::Error> {
 /// let knack = knackmesh::Client::open("home")?;
 /// let map = knack.workforce().build(None).await?;

@@ -17,22 +17,22 @@ use crate::{
 pub(crate) const PARTIAL: &str = ".new-";
 
 /// Makes a folder, and those above it.
-pub(crate) fn folder(dir: &Path) -> Result<(), Error> {
+pub fn folder(dir: &Path) -> Result<(), Error> {
     fs::create_dir_all(dir).map_err(|e| refusal(dir, &e))
 }
 
 /// Writes a file, in place of what there was, and waits until it is on the disk.
-pub(crate) fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), Error> {
+pub fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     write(path, bytes, true).map_err(|e| refusal(path, &e))
 }
 
 /// Writes a file that can be written again from what is kept elsewhere, and does not wait for the disk.
-pub(crate) fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), Error> {
+pub fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     write(path, bytes, false).map_err(|e| refusal(path, &e))
 }
 
 /// Writes a file in which there must be nothing yet.
-pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
+pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
     vacant(path)?;
     // What is there is empty, or a device, and stays what it is.
     if path.exists() {
@@ -43,7 +43,7 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<(), Error> {
 }
 
 /// A file that will be written once something was done that cannot be undone: room is taken for it before.
-pub(crate) struct Reserved {
+pub struct Reserved {
     path: PathBuf,
     /// `None` for what is there and stays what it is.
     file: Option<NamedTempFile>,
@@ -81,7 +81,7 @@ impl Reserved {
 }
 
 /// Whether [`write_new`] would find nothing in the file, for commands that must know before they act.
-pub(crate) fn vacant(path: &Path) -> Result<(), Error> {
+pub fn vacant(path: &Path) -> Result<(), Error> {
     match fs::metadata(path) {
         Ok(found) if found.is_file() && found.len() > 0 => {
             let message = format!("{} is there already", path.display());

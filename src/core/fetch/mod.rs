@@ -212,7 +212,8 @@ impl Fetcher {
     }
 
     /// The same fetcher, with the servers that are asked about ledgers.
-    pub(crate) fn with_ledgers(self, ledgers: LedgerSettings) -> Self {
+    #[doc(hidden)]
+    pub fn with_ledgers(self, ledgers: LedgerSettings) -> Self {
         Fetcher { ledgers: Arc::new(ledgers), ..self }
     }
 

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 #[allow(dead_code, reason = "other tests use the rest")]
-#[path = "../../tests/harness/https.rs"]
+#[path = "../../../tests/harness/https.rs"]
 mod https;
 
 use std::{

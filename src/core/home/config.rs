@@ -69,7 +69,7 @@ impl From<ConfigFile> for Config {
 /// What `config.toml` says under `[ledgers]`: the servers that are believed about ledgers. There are no defaults.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, PartialEq, Eq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct LedgerSettings {
+pub struct LedgerSettings {
     /// Base URLs of Esplora APIs.
     pub bitcoin: Option<String>,
     pub bitcoin_testnet: Option<String>,
@@ -82,7 +82,7 @@ pub(crate) struct LedgerSettings {
 }
 
 impl LedgerSettings {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         *self == LedgerSettings::default()
     }
 }

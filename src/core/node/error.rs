@@ -28,7 +28,8 @@ pub enum NodeError {
 
 impl NodeError {
     /// Whether another process has the home open.
-    pub(crate) fn is_locked(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_locked(&self) -> bool {
         matches!(self, NodeError::Shelf(ShelfError::Store(StoreError::Locked(_))))
     }
 }

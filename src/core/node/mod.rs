@@ -168,7 +168,8 @@ impl Running {
     }
 
     /// Resolves when the node has ended: at a client's request, or by an error.
-    pub(crate) async fn ended(&self) {
+    #[doc(hidden)]
+    pub async fn ended(&self) {
         self.stop.closed().await;
     }
 
@@ -268,7 +269,8 @@ impl Node {
     }
 
     /// The same node, which dials only addresses that it is given.
-    pub(crate) fn without_discovery(self) -> Self {
+    #[doc(hidden)]
+    pub fn without_discovery(self) -> Self {
         Node { discovery: false, ..self }
     }
 

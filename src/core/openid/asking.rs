@@ -210,12 +210,12 @@ pub(crate) fn is_met(ask: &Ask, presented: &[(&str, &Credential)], vocabulary: &
 }
 
 /// Whether a VCALM exchange may answer too. It has neither DCQL nor encryption.
-pub(crate) fn allows_exchange(ask: &Ask) -> bool {
+pub fn allows_exchange(ask: &Ask) -> bool {
     ask.skills.is_some() && ask.encryption.is_none()
 }
 
 /// The link that a wallet opens. With `browser`, the digest of a cookie, the wallet is sent back to that browser afterwards.
-pub(crate) fn request_link(ask: &Ask, browser: Option<&str>) -> String {
+pub fn request_link(ask: &Ask, browser: Option<&str>) -> String {
     let uri = format!("{}/requests/{}", ask.url, state(ask, browser));
     link::request(&[("client_id", &ask.verifier.client_id), ("request_uri", &uri)])
 }
@@ -225,7 +225,7 @@ fn state(ask: &Ask, browser: Option<&str>) -> String {
 }
 
 /// The id of a request and the digest of a cookie, from a `state` or the end of a request URI.
-pub(crate) fn split_state(state: &str) -> (&str, Option<&str>) {
+pub fn split_state(state: &str) -> (&str, Option<&str>) {
     state.split_once('.').map_or((state, None), |(id, browser)| (id, Some(browser)))
 }
 
@@ -269,7 +269,7 @@ pub(crate) fn request_object(ask: &Ask, browser: Option<&str>, now: Timestamp) -
 
 /// A wallet's response, whose presentations are not verified yet.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct Response {
+pub struct Response {
     /// The wallet's error code, in place of presentations.
     pub declined: Option<String>,
     /// Each with the part of the query that it is for.

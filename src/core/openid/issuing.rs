@@ -17,19 +17,19 @@ use super::{
 };
 
 /// The credential configurations, by their identifiers.
-pub(crate) const SD_JWT: &str = "certificate-sd-jwt";
-pub(crate) const LDP: &str = "certificate-open-badge";
+pub const SD_JWT: &str = "certificate-sd-jwt";
+pub const LDP: &str = "certificate-open-badge";
 
 /// Digits of a transaction code.
 pub(crate) const PIN_DIGITS: usize = 6;
 
 /// The link to a pickup's offer: of one configuration, or of both for a wallet that chooses.
-pub(crate) fn offer_link(url: &str, id: &str, configuration: Option<&str>) -> String {
+pub fn offer_link(url: &str, id: &str, configuration: Option<&str>) -> String {
     let which = configuration.map(|one| format!("/{one}")).unwrap_or_default();
     link::offer(&[("credential_offer_uri", &format!("{url}/offers/{id}{which}"))])
 }
 
-pub(crate) fn offer(url: &str, configurations: &[&str], code: &str, has_pin: bool) -> Value {
+pub fn offer(url: &str, configurations: &[&str], code: &str, has_pin: bool) -> Value {
     let mut grant = json!({"pre-authorized_code": code});
     if has_pin {
         let description = "The PIN that the issuer gave you separately";
@@ -38,7 +38,7 @@ pub(crate) fn offer(url: &str, configurations: &[&str], code: &str, has_pin: boo
     json!({"credential_issuer": url, "credential_configuration_ids": configurations, "grants": {PRE_AUTHORIZED: grant}})
 }
 
-pub(crate) fn issuer_metadata(url: &str, name: Option<&str>) -> Value {
+pub fn issuer_metadata(url: &str, name: Option<&str>) -> Value {
     let names = |english: &str, german: &str| json!([{"name": english, "locale": "en"}, {"name": german, "locale": "de"}]);
     let claims = |within: &[&str]| {
         let claim = |name: &str, display: Value| json!({"path": ([within, &["achievement", name]].concat()), "display": display});
@@ -83,7 +83,7 @@ pub(crate) fn issuer_metadata(url: &str, name: Option<&str>) -> Value {
     metadata
 }
 
-pub(crate) fn server_metadata(url: &str) -> Value {
+pub fn server_metadata(url: &str) -> Value {
     json!({
         "issuer": url,
         "token_endpoint": format!("{url}/token"),
@@ -95,7 +95,7 @@ pub(crate) fn server_metadata(url: &str) -> Value {
 
 /// A request to the token endpoint. Parameters of earlier drafts are ignored.
 #[derive(Debug)]
-pub(crate) struct TokenRequest {
+pub struct TokenRequest {
     pub code: String,
     pub pin: Option<String>,
 }
@@ -114,13 +114,13 @@ impl TokenRequest {
     }
 }
 
-pub(crate) fn token_response(access_token: &str) -> Value {
+pub fn token_response(access_token: &str) -> Value {
     json!({"access_token": access_token, "token_type": "Bearer", "expires_in": WALLET_TICKET_TTL_MS / 1000})
 }
 
 /// A request to the credential endpoint whose key proof holds. The caller checks the nonce.
 #[derive(Debug)]
-pub(crate) struct CredentialRequest {
+pub struct CredentialRequest {
     pub format: Format,
     pub holder: Did,
     pub nonce: String,

@@ -13,7 +13,7 @@ const INTERACTION_SCHEME: &str = "interaction:";
 
 /// The parameters of a query or a form, each of which may occur once (RFC 6749 section 3.1).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Parameters(BTreeMap<String, String>);
+pub struct Parameters(BTreeMap<String, String>);
 
 impl Parameters {
     /// The error is the name of a repeated parameter.
@@ -39,7 +39,7 @@ impl Parameters {
 
 /// What a link asks of a wallet. Wallets register schemes of their own, so the parameters decide.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Link {
+pub enum Link {
     Offer(Parameters),
     Request(Parameters),
     /// A URL that names the protocols which its server speaks.
@@ -123,22 +123,22 @@ pub(crate) fn request(pairs: &[(&str, &str)]) -> String {
 }
 
 /// The one URL of a pickup or a presentation request.
-pub(crate) fn interaction(url: &str, id: &str) -> String {
+pub fn interaction(url: &str, id: &str) -> String {
     format!("{url}/interactions/{id}?iuv=1")
 }
 
 /// Random bytes as a part of a URL.
-pub(crate) fn token(random: impl AsRef<[u8]>) -> String {
+pub fn token(random: impl AsRef<[u8]>) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(random)
 }
 
 /// What may be stored or shown in place of a secret.
-pub(crate) fn digest(secret: &str) -> String {
+pub fn digest(secret: &str) -> String {
     token(&blake3::derive_key("knackmesh/1 wallet server secret", secret.as_bytes())[..16])
 }
 
 /// The secret in the link of a pickup.
-pub(crate) fn secret(id: &str) -> Option<Secret> {
+pub fn secret(id: &str) -> Option<Secret> {
     Some(Secret::new(BASE64_URL_SAFE_NO_PAD.decode(id).ok()?.try_into().ok()?))
 }
 

@@ -14,7 +14,7 @@ const CLIENT_ID: &str = "knackmesh";
 
 /// A credential offer with a pre-authorized code.
 #[derive(Clone, Debug)]
-pub(crate) struct Offer {
+pub struct Offer {
     pub issuer: String,
     /// The host of the issuer, which TLS authenticates.
     pub host: String,
@@ -82,7 +82,7 @@ pub(crate) fn well_known(identifier: &str, names: &[&str]) -> Vec<String> {
 
 /// What an issuer's metadata says of an offer.
 #[derive(Clone, Debug)]
-pub(crate) struct Issuer {
+pub struct Issuer {
     /// What it calls itself.
     pub name: Option<String>,
     pub credential_endpoint: String,
@@ -96,7 +96,7 @@ pub(crate) struct Issuer {
 
 /// A credential that can be collected.
 #[derive(Clone, Debug)]
-pub(crate) struct Configuration {
+pub struct Configuration {
     pub name: String,
     /// The key that it is bound to; `None` if the issuer binds it to none.
     pub key: Option<(Algorithm, KeyBinding)>,
@@ -213,7 +213,7 @@ fn choose_key(configuration: &Value, format: &str) -> Result<Option<(Algorithm, 
 
 /// An authorization server.
 #[derive(Clone, Debug)]
-pub(crate) struct Server {
+pub struct Server {
     pub token_endpoint: String,
     pub client_id: Option<&'static str>,
 }

@@ -195,7 +195,7 @@ fn not_authentic(why: &str) -> Error {
 
 /// A request that may be put to the holder.
 #[derive(Clone, Debug)]
-pub(crate) struct Request {
+pub struct Request {
     /// Where the answer goes. TLS authenticates it, so it is what the holder is shown.
     pub host: String,
     /// What the verifier calls itself.

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 use super::{Denial, link};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     Code,
     AccessToken,
     Nonce,
@@ -32,7 +32,7 @@ impl Kind {
 
 /// A valid ticket that was not used.
 #[derive(Clone, Debug)]
-pub(crate) struct Ticket {
+pub struct Ticket {
     kind: Kind,
     expires: Timestamp,
     number: u64,
@@ -41,7 +41,7 @@ pub(crate) struct Ticket {
 }
 
 /// The tickets of one run of a server.
-pub(crate) struct Tickets {
+pub struct Tickets {
     key: [u8; 32],
     minted: u64,
     used: BTreeSet<(Timestamp, u64)>,

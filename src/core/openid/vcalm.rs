@@ -13,15 +13,15 @@ use super::{Denial, link, unsupported};
 use crate::api::Error;
 
 /// The names of each protocol in an interaction's response: the current one, and the one before.
-pub(crate) const OFFER_PROTOCOLS: [&str; 2] = ["oid4vci-1.0", "OID4VCI"];
-pub(crate) const REQUEST_PROTOCOLS: [&str; 2] = ["oid4vp-1.0", "OID4VP"];
+pub const OFFER_PROTOCOLS: [&str; 2] = ["oid4vci-1.0", "OID4VCI"];
+pub const REQUEST_PROTOCOLS: [&str; 2] = ["oid4vp-1.0", "OID4VP"];
 
-pub(crate) fn exchange_url(url: &str, id: &str) -> String {
+pub fn exchange_url(url: &str, id: &str) -> String {
     format!("{url}/exchanges/{id}")
 }
 
 /// The response to an interaction URL.
-pub(crate) fn protocols(exchange: Option<String>, openid: Option<([&str; 2], String)>) -> Value {
+pub fn protocols(exchange: Option<String>, openid: Option<([&str; 2], String)>) -> Value {
     let openid =
         openid.into_iter().flat_map(|(names, link)| names.map(|name| (name.to_owned(), json!(link))));
     let exchange = exchange.map(|url| ("vcapi".to_owned(), json!(url)));
@@ -37,13 +37,13 @@ pub(crate) fn openid_link(response: &Value) -> Result<&str, Error> {
 }
 
 /// The deep link of the Learner Credential Wallet.
-pub(crate) fn deep_link(url: &str, id: &str) -> String {
+pub fn deep_link(url: &str, id: &str) -> String {
     let invitation = json!({"credentialRequestOrigin": url, "protocols": {"vcapi": exchange_url(url, id)}});
     format!("dccrequest://?{}", link::form(&[("request", &invitation.to_string())]))
 }
 
 /// Asks for the holder's DID, and with a `reason` for Open Badges too.
-pub(crate) fn presentation_request(challenge: &str, domain: &str, reason: Option<&str>) -> Value {
+pub fn presentation_request(challenge: &str, domain: &str, reason: Option<&str>) -> Value {
     let badges = reason.map(|reason| {
         let query = json!({"reason": reason, "example": {"type": "OpenBadgeCredential"}});
         json!({"type": "QueryByExample", "credentialQuery": query})
@@ -54,7 +54,7 @@ pub(crate) fn presentation_request(challenge: &str, domain: &str, reason: Option
 }
 
 /// Hands over a credential with a Data Integrity proof.
-pub(crate) fn delivery(credential: &str) -> Value {
+pub fn delivery(credential: &str) -> Value {
     json!({"verifiablePresentation": {
         "@context": ["https://www.w3.org/ns/credentials/v2"],
         "type": ["VerifiablePresentation"],
@@ -63,7 +63,7 @@ pub(crate) fn delivery(credential: &str) -> Value {
 }
 
 /// The presentation in a wallet's message; `None` in the message that begins an exchange.
-pub(crate) fn presented(body: &[u8]) -> Result<Option<Value>, Denial> {
+pub fn presented(body: &[u8]) -> Result<Option<Value>, Denial> {
     if body.trim_ascii().is_empty() {
         return Ok(None);
     }
@@ -72,7 +72,7 @@ pub(crate) fn presented(body: &[u8]) -> Result<Option<Value>, Denial> {
 }
 
 /// The DID that signed a presentation for `domain`, and the challenge that it answers, which the caller checks.
-pub(crate) fn authenticate(shown: &Value, domain: &str, now: Timestamp) -> Result<(Did, String), Denial> {
+pub fn authenticate(shown: &Value, domain: &str, now: Timestamp) -> Result<(Did, String), Denial> {
     let challenge = shown["proof"]["challenge"].as_str().or(shown["proof"][0]["challenge"].as_str());
     let challenge =
         challenge.ok_or_else(|| Denial::new("invalid_proof", "the presentation is not signed"))?;

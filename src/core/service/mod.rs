@@ -10,7 +10,7 @@ pub(crate) mod issuer;
 pub(crate) mod jobs;
 pub(crate) mod knowledge;
 pub(crate) mod methods;
-pub(crate) mod names;
+pub mod names;
 pub(crate) mod open_home;
 mod openid4vp;
 pub(crate) mod place;

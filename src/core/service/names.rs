@@ -150,7 +150,7 @@ pub(crate) fn is_loose(name: &str, skill: &Skill, vocabulary: &Vocabulary) -> bo
 }
 
 /// The id and level for a `name`, read as `id`, that came without a level. `None` for a skill, which needs one.
-pub(crate) fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
+pub fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
     if id.is_occupation() {
         Some((id, Level::try_from(3).ok()?))
     } else if licence::is_exact(&id) {
@@ -162,7 +162,7 @@ pub(crate) fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)>
 
 /// The claims that meet a role's or a seat's need for `name`, the named one first. An unknown name is a credential only if
 /// it is written like one and resembles no skill.
-pub(crate) fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Refusal> {
+pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Refusal> {
     let certificate = licence::named(name).map(|licence| licence.id.clone());
     let is_credential = || {
         vocabulary.meaning(name).is_none()

@@ -39,12 +39,12 @@ fn procfs(name: &str) -> Option<String> {
 }
 
 /// The text of a file below Linux's `/proc`, such as `self/status`; `None` on other systems.
-pub(crate) fn kernel_report(name: &str) -> Option<String> {
+pub fn kernel_report(name: &str) -> Option<String> {
     fs::read_to_string(procfs(name)?).ok()
 }
 
 /// How many files and sockets this process has open; `None` where the system does not say.
-pub(crate) fn open_descriptors() -> Option<usize> {
+pub fn open_descriptors() -> Option<usize> {
     fs::read_dir(procfs("self/fd")?).ok().map(Iterator::count)
 }
 

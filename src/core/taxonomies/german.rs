@@ -13,7 +13,7 @@ const NAME_WORDS_MAX: usize = 5;
 
 /// Names and what they stand for. Of two equal names, the one added first counts.
 #[derive(Debug, Default)]
-pub(crate) struct Glossary {
+pub struct Glossary {
     labels: HashMap<SkillId, String>,
     /// The folded name, the name as it is written, and its meaning.
     names: Vec<(String, String, SkillId)>,
@@ -28,7 +28,7 @@ pub(crate) struct Mention {
     pub words: String,
 }
 
-pub(crate) static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
+pub static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
     let vocabulary = Vocabulary::standard();
     let read = |line: &'static str| {
         let (english, names) = line.split_once('\t')?;
@@ -45,7 +45,7 @@ pub(crate) static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
     Glossary::of(&rows(include_str!("german/skills.tsv")).filter_map(read).collect::<Vec<_>>())
 });
 
-pub(crate) static OCCUPATIONS: LazyLock<Glossary> = LazyLock::new(|| {
+pub static OCCUPATIONS: LazyLock<Glossary> = LazyLock::new(|| {
     let read = |line: &'static str| {
         let mut cells = line.split('\t');
         let id: SkillId = format!("http://data.europa.eu/esco/occupation/{}", cells.next()?).parse().ok()?;
@@ -77,21 +77,21 @@ impl Glossary {
     }
 
     /// How many skills or occupations have a label.
-    pub(crate) fn count(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.labels.len()
     }
 
-    pub(crate) fn label(&self, id: &SkillId) -> Option<&str> {
+    pub fn label(&self, id: &SkillId) -> Option<&str> {
         self.labels.get(id).map(String::as_str)
     }
 
     /// What a name means, whatever its case, punctuation and spelling of umlauts.
-    pub(crate) fn find(&self, name: &str) -> Option<&SkillId> {
+    pub fn find(&self, name: &str) -> Option<&SkillId> {
         self.positions.get(&fold(name)).map(|at| &self.names[*at].2)
     }
 
     /// Names that hold a text, with their meanings: first those that begin with it. A short text must begin a word.
-    pub(crate) fn holding(&self, text: &str, most: usize) -> Vec<(&str, &SkillId)> {
+    pub fn holding(&self, text: &str, most: usize) -> Vec<(&str, &SkillId)> {
         let wanted = fold(text);
         let inner = if wanted.len() < 5 { format!(" {wanted}") } else { wanted.clone() };
         let names = || self.names.iter().filter(|_| !wanted.is_empty());
@@ -110,12 +110,12 @@ impl Glossary {
 }
 
 /// The skill of a German name.
-pub(crate) fn skill(name: &str) -> Option<&'static SkillId> {
+pub fn skill(name: &str) -> Option<&'static SkillId> {
     SKILLS.find(name)
 }
 
 /// The occupation of a German job title, in either gender, with or without marks such as `*in` and `(m/w/d)`.
-pub(crate) fn occupation(name: &str) -> Option<&'static SkillId> {
+pub fn occupation(name: &str) -> Option<&'static SkillId> {
     OCCUPATIONS.find(name).or_else(|| {
         let folded = fold(name);
         let words = folded.split(' ').filter(|word| !["in", "r", "m", "w", "d", "f"].contains(word));
@@ -125,7 +125,7 @@ pub(crate) fn occupation(name: &str) -> Option<&'static SkillId> {
 }
 
 /// The German name of a skill or an occupation.
-pub(crate) fn label(id: &SkillId) -> Option<&'static str> {
+pub fn label(id: &SkillId) -> Option<&'static str> {
     if id.as_str().contains("/esco/occupation/") { OCCUPATIONS.label(id) } else { SKILLS.label(id) }
 }
 

@@ -28,12 +28,12 @@ pub(crate) fn import(
 }
 
 /// When the pack was last imported; `None` without one.
-pub(crate) fn changed(home: &Home) -> Option<SystemTime> {
+pub fn changed(home: &Home) -> Option<SystemTime> {
     fs::metadata(folder(home).join(NAME)).and_then(|folder| folder.modified()).ok()
 }
 
 /// The skill names of the newest version; none without a pack.
-pub(crate) fn names(home: &Home) -> Glossary {
+pub fn names(home: &Home) -> Glossary {
     let newest =
         kept(home).into_iter().find(|(path, _)| path.parent().is_some_and(|dir| dir.ends_with(NAME)));
     let skills = newest.map(|(_, text)| Taxonomy::from_text(&text).skills).unwrap_or_default();

@@ -46,7 +46,8 @@ pub struct Question<'a> {
 
 impl Question<'_> {
     /// Whether a ledger's server is asked for a transaction, which the URL's fragment then names.
-    pub(crate) fn is_of_transaction(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_of_transaction(&self) -> bool {
         self.kind == Kind::Keys && self.url.contains("#blink:")
     }
 

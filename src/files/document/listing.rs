@@ -21,7 +21,7 @@ const ALIASES: [(&str, &str); 5] = [
 
 /// A posting as its file states it. What it does not state is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ListedPosting {
+pub struct ListedPosting {
     pub title: String,
     /// As [`super::read`] returns it: the title, then the description.
     pub text: String,
@@ -31,7 +31,7 @@ pub(crate) struct ListedPosting {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Address {
+pub struct Address {
     pub country: String,
     pub region: String,
     /// A town, or a whole address that is not divided.
@@ -40,7 +40,7 @@ pub(crate) struct Address {
 
 /// The postings of a file, and its parts that could not be read.
 #[derive(Debug, Default)]
-pub(crate) struct Listing {
+pub struct Listing {
     pub postings: Vec<ListedPosting>,
     pub faults: Vec<String>,
 }

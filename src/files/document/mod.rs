@@ -5,7 +5,7 @@
 
 mod html;
 mod lines;
-pub(crate) mod listing;
+pub mod listing;
 mod markdown;
 mod office;
 pub(super) mod pdf;
@@ -38,7 +38,8 @@ pub struct Document {
 
 impl Document {
     /// The pages whose text is missing, as a noun phrase.
-    pub(crate) fn omission(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn omission(&self) -> Option<String> {
         let pages: Vec<String> = self.unread_pages.iter().map(usize::to_string).collect();
         let noun = if pages.len() == 1 { "page" } else { "pages" };
         (!pages.is_empty())
@@ -159,7 +160,7 @@ pub fn read(bytes: &[u8]) -> Result<Document, DocumentError> {
 }
 
 /// The start of the day on which a PDF was made or an office document last saved, by its own metadata.
-pub(crate) fn saved(bytes: &[u8]) -> Option<Timestamp> {
+pub fn saved(bytes: &[u8]) -> Option<Timestamp> {
     let stated = if pdf::is_one(bytes) { pdf::saved(bytes) } else { office::saved(bytes) }?;
     // `D:20260630…` in a PDF, `2026-06-30T…` elsewhere.
     let digits: String = stated.chars().filter(char::is_ascii_digit).take(8).collect();
@@ -167,7 +168,7 @@ pub(crate) fn saved(bytes: &[u8]) -> Option<Timestamp> {
 }
 
 /// Whether the first bytes of a stream are plain UTF-8 text, which can be read line by line without this reader.
-pub(crate) fn starts_as_text(start: &[u8]) -> bool {
+pub fn starts_as_text(start: &[u8]) -> bool {
     let is_utf_8 = str::from_utf8(start).err().is_none_or(|error| error.error_len().is_none());
     let is_marked_up =
         pdf::is_one(start) || rtf::is_one(start) || html::is_page(&String::from_utf8_lossy(start));

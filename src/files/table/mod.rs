@@ -21,11 +21,11 @@ pub(crate) use self::row_set::RowSet;
 use super::encoding;
 
 /// Says how many of the wanted columns a row names.
-pub(crate) type Fits<'f> = &'f dyn Fn(&[&str]) -> usize;
+pub type Fits<'f> = &'f dyn Fn(&[&str]) -> usize;
 
 /// Why a file gives no table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum TableError {
+pub enum TableError {
     #[error("it is neither a text in a known encoding nor a workbook; save it as CSV UTF-8")]
     NotText,
     #[error("a workbook that is damaged or protected; save it anew, or as CSV UTF-8")]
@@ -43,12 +43,12 @@ pub(crate) enum TableError {
 }
 
 /// Whether a file starts like a workbook: as a zip archive or a compound file.
-pub(crate) fn is_workbook(bytes: &[u8]) -> bool {
+pub fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
 /// Whether a text is what spreadsheets show instead of a value: `#N/A`, `#BEZUG!`, `########`, `Err:502`.
-pub(crate) fn is_error(text: &str) -> bool {
+pub fn is_error(text: &str) -> bool {
     let is_code = |c: char| c.is_uppercase() || c.is_ascii_digit() || "/!?¡¿#".contains(c);
     let of_excel = text.strip_prefix('#').is_some_and(|rest| {
         let is_named = rest.ends_with(['!', '?', '#']) || ["N/A", "NV", "N/D", "N/V", "ND"].contains(&rest);
@@ -61,14 +61,14 @@ pub(crate) fn is_error(text: &str) -> bool {
 }
 
 /// Rows that may stand above the names of the columns.
-pub(crate) const ABOVE_MAX: usize = 20;
+pub const ABOVE_MAX: usize = 20;
 
 /// What may separate cells; of equals the first.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// Rows of cells. Rows without content are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Grid {
+pub struct Grid {
     texts: Strings,
     /// The stored numbers and dates of a workbook, and the index of each one's cell.
     values: Strings,

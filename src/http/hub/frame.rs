@@ -4,8 +4,8 @@ use axum::response::Response;
 use maud::{Markup, html};
 
 use super::State;
-pub(super) use crate::http::public::frame::{Language, stylesheet};
-use crate::{http::public::frame::document, hub_settings::HubSettings};
+pub(super) use crate::public::frame::{Language, stylesheet};
+use crate::{hub_settings::HubSettings, public::frame::document};
 
 /// What the hub is called.
 pub(super) fn name(settings: &HubSettings) -> &str {

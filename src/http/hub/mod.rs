@@ -37,7 +37,7 @@ struct State {
 }
 
 /// The web site of a home, which has one if its `hub.toml` has `[https]`.
-pub(crate) struct HubSite(Option<Running>);
+pub struct HubSite(Option<Running>);
 
 struct Running {
     server: PublicServer,

@@ -10,7 +10,7 @@ use axum::{
 use knackmesh_protocol::{hub::request, limits::MESSAGE_BYTES_MAX, wire};
 
 use super::State;
-use crate::{api::hub::site::WellKnown, http::public::ClientAddress};
+use crate::{api::hub::site::WellKnown, public::ClientAddress};
 
 /// A body up to this size needs no share of the buffer, so that large uploads cannot keep a withdrawal or a fetch out.
 const SMALL_BODY_BYTES: u64 = 32 * 1024;

@@ -7,7 +7,10 @@ use axum::{
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::{dates, navigation::Role, site::Screen, words::Language};
-use crate::api::{Code, Error, StatusReport};
+use crate::{
+    api::{Code, Error, StatusReport},
+    client::issuer::papers::CERTIFICATE_STYLE,
+};
 
 const STYLE: &str = concat!(
     include_str!("assets/style.css"),
@@ -17,9 +20,8 @@ const STYLE: &str = concat!(
     include_str!("assets/jobs.css"),
     include_str!("assets/hiring.css"),
     include_str!("assets/issuer.css"),
-    include_str!("../../client/issuer/certificate.css"),
-    include_str!("assets/sample.css"),
 );
+const SAMPLE_STYLE: &str = include_str!("assets/sample.css");
 
 /// Pictures that several places of a screen use.
 const ICONS: &str = include_str!("assets/icons.svg");
@@ -27,7 +29,10 @@ const ICONS: &str = include_str!("assets/icons.svg");
 /// A file of the page.
 pub(super) fn asset(name: &str) -> Option<Response> {
     let (kind, text) = match name {
-        "style.css" => ("text/css; charset=utf-8", STYLE),
+        "style.css" => {
+            let text = [STYLE, CERTIFICATE_STYLE, SAMPLE_STYLE].concat();
+            return Some(([(header::CONTENT_TYPE, "text/css; charset=utf-8")], text).into_response());
+        }
         "page.js" => ("text/javascript; charset=utf-8", include_str!("assets/page.js")),
         "icon.svg" => ("image/svg+xml", include_str!("assets/icon.svg")),
         "icon-off.svg" => ("image/svg+xml", include_str!("assets/icon-off.svg")),

@@ -27,7 +27,7 @@ mod parts;
 mod places;
 mod preferences;
 mod profile;
-pub(crate) mod sample;
+pub mod sample;
 mod sent;
 mod site;
 mod suggesting;
@@ -45,8 +45,9 @@ use tokio::sync::{mpsc, watch};
 
 pub use self::door::Door;
 use crate::{
+    Keeper,
     home::{Home, HomeError},
-    http::{Keeper, listener::Serving},
+    listener::Serving,
 };
 
 /// Why there is no page.

@@ -14,7 +14,7 @@ use super::{
 /// What the owner uses Knack for. It selects a menu, and restricts nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Role {
+pub enum Role {
     Work,
     Hire,
     Issue,

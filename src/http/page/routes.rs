@@ -34,7 +34,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     clock::now,
-    http::guard::{Hosts, seal},
+    guard::{Hosts, seal},
     openid::link::digest,
 };
 
@@ -67,9 +67,9 @@ impl Visit {
 /// Declares a feature's routes as `screens()`.
 macro_rules! screens {
     ($visit:ident: $($method:ident $path:literal => $screen:expr,)*) => {
-        pub(super) fn screens() -> axum::Router<$crate::http::page::site::Site> {
+        pub(super) fn screens() -> axum::Router<$crate::page::site::Site> {
             axum::Router::new()$(.route($path, axum::routing::$method(|axum::extract::State(site), request: axum::extract::Request| {
-                $crate::http::page::routes::respond(site, request, |$visit| Box::pin(async move { $screen }))
+                $crate::page::routes::respond(site, request, |$visit| Box::pin(async move { $screen }))
             })))*
         }
     };

@@ -23,10 +23,10 @@ use super::{
     tools::{organisation, simulating},
 };
 use crate::{
+    Keeper,
     api::{Error, Exit, StatusReport},
     client::Client,
     home::Home,
-    http::Keeper,
     taxonomies,
 };
 

@@ -47,18 +47,18 @@ macro_rules! permissions {
         ///
         /// A new kind of power gets a new permission, so that existing tokens never gain it.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-        pub(crate) enum Permission {
+        pub enum Permission {
             $(#[serde(rename = $name)] $variant,)*
         }
 
         impl Permission {
-            pub(crate) const ALL: &[Self] = &[$(Self::$variant),*];
+            pub const ALL: &[Self] = &[$(Self::$variant),*];
 
-            pub(crate) fn name(self) -> &'static str {
+            pub fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
 
-            pub(crate) fn allows(self) -> &'static str {
+            pub fn allows(self) -> &'static str {
                 match self { $(Self::$variant => $allows,)* }
             }
         }
@@ -81,7 +81,7 @@ permissions! {
 }
 
 impl Permission {
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|permission| permission.name() == name)
     }
 
@@ -118,7 +118,8 @@ pub struct Token {
 }
 
 impl Token {
-    pub(crate) fn permissions(&self) -> Vec<Permission> {
+    #[doc(hidden)]
+    pub fn permissions(&self) -> Vec<Permission> {
         self.may
             .iter()
             .copied()
@@ -152,7 +153,7 @@ pub fn make(home: &Home, name: &str, may: &[May]) -> Result<String, HomeError> {
 }
 
 /// As [`make`], with any permission.
-pub(crate) fn grant(home: &Home, name: &str, permissions: &[Permission]) -> Result<String, HomeError> {
+pub fn grant(home: &Home, name: &str, permissions: &[Permission]) -> Result<String, HomeError> {
     let mut bytes = [0; 32];
     getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
     let text = format!("knack_{}", hex(&bytes));

@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 
 use super::words::Language;
 
-/// The texts of the files below a folder of the repository that end so.
+/// The texts of the files below a folder, relative to this crate, that end so.
 fn texts(folder: &str, ending: &str) -> Vec<String> {
     let (mut paths, mut found) = (vec![Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)], Vec::new());
     while let Some(path) = paths.pop() {
@@ -20,7 +20,7 @@ fn texts(folder: &str, ending: &str) -> Vec<String> {
 
 #[test]
 fn every_error_code_has_a_sentence_in_each_language() {
-    let sources = texts("src", "rs");
+    let sources = texts("..", "rs");
     let codes = sources.iter().flat_map(|text| text.split("= Code::new(\"").skip(1));
     let names: Vec<String> =
         codes.map(|rest| format!("error-{}", rest.split('"').next().unwrap().replace('_', "-"))).collect();
@@ -31,7 +31,7 @@ fn every_error_code_has_a_sentence_in_each_language() {
 
 #[test]
 fn no_message_names_a_command_or_a_flag() {
-    let files = texts("src/http/page/words", "ftl");
+    let files = texts("page/words", "ftl");
     let lines = files.iter().flat_map(|text| text.lines()).filter(|line| !line.starts_with('#'));
     let found: Vec<&str> =
         lines.filter(|line| ["`", " --", "knack ", "^^^"].iter().any(|mark| line.contains(mark))).collect();

@@ -11,13 +11,13 @@ use maud::{DOCTYPE, Markup, html};
 
 /// The reader's language, by `Accept-Language`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::http) enum Language {
+pub(crate) enum Language {
     English,
     German,
 }
 
 impl Language {
-    pub(in crate::http) fn pick<T>(self, english: T, german: T) -> T {
+    pub(crate) fn pick<T>(self, english: T, german: T) -> T {
         match self {
             Language::English => english,
             Language::German => german,
@@ -44,7 +44,7 @@ impl<S: Sync> FromRequestParts<S> for Language {
 }
 
 /// A whole page of the site called `site`, with `title` as its heading.
-pub(in crate::http) fn document(
+pub(crate) fn document(
     language: Language,
     site: &str,
     title: &str,
@@ -72,7 +72,7 @@ pub(in crate::http) fn document(
     ([(header::VARY, "Accept-Language")], Html(document.into_string())).into_response()
 }
 
-pub(in crate::http) async fn stylesheet() -> Response {
+pub(crate) async fn stylesheet() -> Response {
     let headers =
         [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=3600")];
     (headers, include_str!("style.css")).into_response()

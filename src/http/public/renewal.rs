@@ -75,7 +75,7 @@ impl Renewal {
                         .with_no_client_auth();
                     config = config.client_tls_config(Arc::new(client));
                 }
-                let state = config.cache(AcmeFiles::new(home, domain, directory)).state();
+                let state = config.cache(Cache(AcmeFiles::new(home, domain, directory))).state();
                 let tls = tls(state.resolver(), Some(ACME_TLS_ALPN_NAME))?;
                 let renewal = match source.obstacle(domain) {
                     Some(reason) => Renewal::Idle(Some(reason)),
@@ -83,6 +83,11 @@ impl Renewal {
                 };
                 Ok((renewal, Some(tls)))
             }
+            _ => Err(Error::new(
+                Exit::Failed,
+                "this source of certificates is not supported",
+                "choose another in hub.toml",
+            )),
         }
     }
 
@@ -146,29 +151,32 @@ impl Orders {
     }
 }
 
+/// The files as rustls-acme's cache.
+struct Cache(AcmeFiles);
+
 #[async_trait]
-impl CertCache for AcmeFiles {
+impl CertCache for Cache {
     type EC = io::Error;
 
     async fn load_cert(&self, _domains: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
-        self.pem()
+        self.0.pem()
     }
 
     async fn store_cert(&self, _domains: &[String], _directory: &str, pem: &[u8]) -> io::Result<()> {
-        self.save_pem(pem)
+        self.0.save_pem(pem)
     }
 }
 
 #[async_trait]
-impl AccountCache for AcmeFiles {
+impl AccountCache for Cache {
     type EA = io::Error;
 
     async fn load_account(&self, _contact: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
-        self.account()
+        self.0.account()
     }
 
     async fn store_account(&self, _contact: &[String], _directory: &str, key: &[u8]) -> io::Result<()> {
-        self.save_account(key)
+        self.0.save_account(key)
     }
 }
 

@@ -13,9 +13,9 @@ use knackmesh_protocol::{
 use tracing::{debug, info};
 
 use crate::{
+    Keeper,
     clock::now,
     fetch::Fetcher,
-    http::Keeper,
     verify::{Asker, Question, gather, signers},
 };
 

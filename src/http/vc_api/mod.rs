@@ -42,12 +42,10 @@ use self::{
     work::Work,
 };
 use crate::{
+    Keeper,
     fetch::Fetcher,
-    http::{
-        Keeper,
-        guard::Hosts,
-        listener::{self, Serving},
-    },
+    guard::Hosts,
+    listener::{self, Serving},
 };
 
 /// How to serve.

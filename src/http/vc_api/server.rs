@@ -22,7 +22,7 @@ use super::{
     identifiers, issuing, knowledge::Sources, problem::Problem, status_lists::status_list, verifying,
     work::Work,
 };
-use crate::http::guard::{Hosts, seal};
+use crate::guard::{Hosts, seal};
 
 /// Where this server's status lists are, below its public URL.
 pub(super) const STATUS_LISTS: &str = "/status-lists";

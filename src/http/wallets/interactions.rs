@@ -18,12 +18,12 @@ use crate::{
         openid4vp::{Ask, closed},
     },
     clock::now,
-    http::public::frame::Language,
     openid::{
         Denial, asking, issuing,
         tickets::Kind,
         vcalm::{self, OFFER_PROTOCOLS, REQUEST_PROTOCOLS},
     },
+    public::frame::Language,
 };
 
 enum Interaction {

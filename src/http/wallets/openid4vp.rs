@@ -14,12 +14,12 @@ use crate::{
     api::{Error, openid4vp::Ask},
     client::random,
     clock::now,
-    http::public::frame::Language,
     openid::{
         Denial, REQUEST_TYPE,
         asking::{self, split_state},
         link::{self, Parameters},
     },
+    public::frame::Language,
 };
 
 const COOKIE: &str = "knack-request";

@@ -14,12 +14,12 @@ use crate::{
         openid4vci::Offered,
         openid4vp::{Ask, Outcome},
     },
-    http::public::frame::{Language, document},
     openid::{
         asking,
         issuing::{LDP, SD_JWT, offer_link},
         link, vcalm,
     },
+    public::frame::{Language, document},
     qr,
 };
 

@@ -18,7 +18,7 @@ use tantivy::{
 };
 
 use super::*;
-use crate::index::{IndexError, SummaryIndex};
+use crate::{IndexError, SummaryIndex};
 
 fn open(dir: &Path) -> SummaryIndex {
     SummaryIndex::open(dir, vocabulary()).unwrap()

@@ -17,7 +17,7 @@ use proptest::{
 };
 
 use super::*;
-use crate::index::SummaryIndex;
+use crate::SummaryIndex;
 
 const SKILLS: [&str; 7] = ["urn:s:a", "urn:s:b", "urn:s:c", "urn:s:d", "urn:s:e", "urn:x:systems", "urn:x:7"];
 const ISSUERS: [&str; 3] = ["did:web:a.example", "did:web:b.example", "did:key:z6Mk"];

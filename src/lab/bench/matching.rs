@@ -47,14 +47,14 @@ struct Collection {
 }
 
 #[derive(Default, Serialize)]
-pub(crate) struct MatchingReport {
+pub struct MatchingReport {
     pub searches: Vec<SearchRow>,
     pub titles: Vec<TitleRow>,
 }
 
 /// One collection, searched by `advert` or by `title`.
 #[derive(Serialize)]
-pub(crate) struct SearchRow {
+pub struct SearchRow {
     pub file: String,
     pub asked_by: &'static str,
     pub cvs: usize,
@@ -70,7 +70,7 @@ pub(crate) struct SearchRow {
 
 /// How often a right occupation is the first reading of a title, and among all readings.
 #[derive(Serialize)]
-pub(crate) struct TitleRow {
+pub struct TitleRow {
     pub file: String,
     pub titles: usize,
     pub first: f64,
@@ -78,7 +78,7 @@ pub(crate) struct TitleRow {
 }
 
 /// Measures every `*.json` in `folder` and every `*.tsv` in its subfolder `titles`.
-pub(crate) fn measure(folder: &Path) -> Result<MatchingReport, Refusal> {
+pub fn measure(folder: &Path) -> Result<MatchingReport, Refusal> {
     let (vocabulary, mut report) = (Vocabulary::standard(), MatchingReport::default());
     for file in files(folder, "json")? {
         report.searches.extend(searches(&file, &vocabulary)?);

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 /// The quality of one ranking, or the mean over several.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub(crate) struct Quality {
+pub struct Quality {
     pub ndcg_at_10: f64,
     pub map: f64,
 }

@@ -47,7 +47,7 @@ pub(super) const CVS: [(&str, &str); 3] = [
 
 /// The search by advert.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct AdvertSearch {
+pub struct AdvertSearch {
     pub advert: &'static str,
     #[serde(flatten)]
     pub found: QueryReport,

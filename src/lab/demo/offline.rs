@@ -17,7 +17,7 @@ const SKILL: &str = "welding";
 
 /// Who answered after being offline.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct OfflineAnswer {
+pub struct OfflineAnswer {
     pub who: &'static str,
     pub answer: String,
 }
@@ -52,7 +52,8 @@ pub(super) async fn answered(
     let member = Actor::start(dir, NAME, &[]).await?;
     let answering = async {
         let received = inquiries::arrived(&member).await?;
-        let accept = Accept { text: "I just saw this. Yes, gladly.".to_owned(), ..Accept::default() };
+        let accept =
+            update!(Accept { text: "I just saw this. Yes, gladly.".to_owned(), ..Accept::default() });
         member.named(member.client.inquiry().accept(received, accept).await)?;
         let fetching = async {
             loop {

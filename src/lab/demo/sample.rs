@@ -24,7 +24,7 @@ use crate::{
 
 /// A step of the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
+pub enum Step {
     Nodes,
     Certificates,
     Profiles,
@@ -33,7 +33,7 @@ pub(crate) enum Step {
 
 /// How far the start is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Progress {
+pub struct Progress {
     pub step: Step,
     pub done: usize,
     pub parts: usize,
@@ -42,14 +42,14 @@ pub(crate) struct Progress {
 type Report<'a> = &'a (dyn Fn(Progress) + Sync);
 
 /// A home that the visitor acts for.
-pub(crate) struct Persona {
+pub struct Persona {
     pub home: Home,
     pub handle: Handle,
     pub news: watch::Receiver<usize>,
 }
 
 /// The visitor's homes.
-pub(crate) struct Personas {
+pub struct Personas {
     pub nurse: Persona,
     pub recruiter: Persona,
     pub school: Persona,
@@ -58,7 +58,7 @@ pub(crate) struct Personas {
 }
 
 /// The nodes and their temporary homes.
-pub(crate) struct SampleNetwork {
+pub struct SampleNetwork {
     tasks: JoinSet<()>,
     /// The employers, then the school.
     organisations: Vec<Actor>,
@@ -68,7 +68,7 @@ pub(crate) struct SampleNetwork {
 
 impl SampleNetwork {
     /// A network without nodes.
-    pub(crate) fn new() -> Result<SampleNetwork, Error> {
+    pub fn new() -> Result<SampleNetwork, Error> {
         let folder = TempDir::with_prefix("knack-sample-").map_err(|e| {
             Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
         })?;
@@ -77,7 +77,7 @@ impl SampleNetwork {
     }
 
     /// Starts the nodes and fills their homes. Call [`SampleNetwork::stop`] also if this fails or is cancelled.
-    pub(crate) async fn start(&mut self, report: Report<'_>) -> Result<Personas, Error> {
+    pub async fn start(&mut self, report: Report<'_>) -> Result<Personas, Error> {
         let (people, data::Organisations { employers, school }) = (data::people()?, data::organisations()?);
         let mut names: Vec<&str> = employers.iter().map(|employer| employer.name.as_str()).collect();
         names.push(&school.name);
@@ -156,7 +156,7 @@ impl SampleNetwork {
     }
 
     /// Resolves when a node has ended, as it does when the visitor quits. The network must have been started.
-    pub(crate) async fn ended(&self) {
+    pub async fn ended(&self) {
         let actors = self.organisations.iter().chain(self.people.iter().map(|(actor, _)| actor));
         let mut endings = Vec::new();
         for actor in actors {
@@ -166,7 +166,7 @@ impl SampleNetwork {
     }
 
     /// Stops the nodes and removes their homes.
-    pub(crate) async fn stop(self) -> Result<(), Error> {
+    pub async fn stop(self) -> Result<(), Error> {
         let SampleNetwork { mut tasks, mut organisations, people, folder } = self;
         tasks.shutdown().await;
         organisations.extend(people.into_iter().map(|(actor, _)| actor));

@@ -44,7 +44,7 @@ pub struct Difference {
 
 /// A comparison, and how its sides were paired.
 #[derive(Debug, Serialize)]
-pub(crate) struct Explained {
+pub struct Explained {
     #[serde(flatten)]
     pub comparison: Comparison,
     /// Whether both sides of each difference have the same values of the same keys.
@@ -73,7 +73,7 @@ pub fn compare(a: &Folder, b: &Folder) -> Result<Comparison, FolderError> {
 }
 
 /// [`compare`], with notes for a reader.
-pub(crate) fn compare_explained(a: &Folder, b: &Folder) -> Result<Explained, FolderError> {
+pub fn compare_explained(a: &Folder, b: &Folder) -> Result<Explained, FolderError> {
     let (left, right) = (Side::read('A', a)?, Side::read('B', b)?);
     let shared: Vec<&String> = left.keys.iter().filter(|key| right.keys.contains(key)).collect();
     let agreeing = pairs(&left, &right, &shared);

@@ -1,10 +1,17 @@
 //! What ran the simulation, and what it took: figures that differ from machine to machine.
 
-use std::thread;
+use std::{sync::OnceLock, thread};
 
 use serde::{Deserialize, Serialize};
 
 use crate::system;
+
+static COMMIT: OnceLock<&str> = OnceLock::new();
+
+/// Names the commit that [`Program::this`] reports. The first call counts.
+pub fn set_commit(commit: &'static str) {
+    COMMIT.get_or_init(|| commit);
+}
 
 /// Of which program a result is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,7 +19,7 @@ pub struct Program {
     /// Its version.
     pub version: String,
     /// The commit it was built from, with `-dirty` where its sources differ from that; null where the build could not know
-    /// (see `build.rs`).
+    /// (see `build.rs`), and in programs other than `knack`.
     pub commit: Option<String>,
     /// BLAKE3 of its `Cargo.lock`, in hexadecimal.
     pub cargo_lock: String,
@@ -25,8 +32,8 @@ impl Program {
     pub fn this() -> Self {
         Program {
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            commit: option_env!("KNACK_COMMIT").map(str::to_owned),
-            cargo_lock: blake3::hash(include_bytes!("../../Cargo.lock")).to_hex().to_string(),
+            commit: COMMIT.get().map(|commit| (*commit).to_owned()),
+            cargo_lock: blake3::hash(include_bytes!(env!("KNACK_CARGO_LOCK"))).to_hex().to_string(),
             debug_build: cfg!(debug_assertions),
         }
     }

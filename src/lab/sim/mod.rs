@@ -22,7 +22,7 @@ pub mod validating;
 
 pub(crate) use knackmesh_simulations::{population::Population, scenario::Scenario};
 
-pub(crate) use self::comparing::{Explained, compare_explained};
+pub use self::comparing::{Explained, compare_explained};
 pub use self::{
     comparing::{Comparison, Difference, compare},
     folder::{Folder, FolderError, Plot},

@@ -10,7 +10,7 @@ use crate::{
 
 /// A home that is set up.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct InitReport {
+pub struct InitReport {
     /// Its folder.
     pub home: String,
     /// Its DID.
@@ -21,7 +21,7 @@ pub(crate) struct InitReport {
 
 /// Whether a home's node starts when its owner logs in.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct AutostartReport {
+pub struct AutostartReport {
     pub enabled: bool,
     /// Whether the entry starts a program other than the running one.
     pub other_program: bool,
@@ -95,7 +95,8 @@ impl InviteReport {
     pub(crate) const COMMAND: &str = "knack join ";
 
     /// `None` when the node has no address that others could dial.
-    pub(crate) fn of(network: &NetworkReport) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn of(network: &NetworkReport) -> Option<Self> {
         let (audience, addresses) = network.invitation()?;
         let works_for = match audience {
             Audience::Machine => "machine",

@@ -64,7 +64,7 @@ impl From<Denial> for Error {
 
 /// A hub that the home uses, or has left lately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Membership {
+pub struct Membership {
     pub hub: HubAddress,
     pub name: String,
     pub contact: String,

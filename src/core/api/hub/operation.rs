@@ -76,7 +76,7 @@ pub(crate) enum MailKind {
 
 /// What a "Hide me" token stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum HideState {
+pub enum HideState {
     Unknown,
     Findable,
     Hidden,

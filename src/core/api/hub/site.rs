@@ -14,18 +14,18 @@ use crate::{
 };
 
 /// Where a hub describes itself, as [`WellKnown`].
-pub(crate) const WELL_KNOWN_PATH: &str = "/.well-known/knack";
+pub const WELL_KNOWN_PATH: &str = "/.well-known/knack";
 /// Where a hub takes requests.
-pub(crate) const REQUEST_PATH: &str = "/hub/1";
+pub const REQUEST_PATH: &str = "/hub/1";
 /// The path of an invitation link. The code is its fragment, which browsers do not send.
-pub(crate) const JOIN_PATH: &str = "/join";
+pub const JOIN_PATH: &str = "/join";
 
 /// The ACME directory of Let's Encrypt.
-pub(crate) const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
+pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
 
 /// The document at `/.well-known/knack`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct WellKnown {
+pub struct WellKnown {
     pub peer_id: String,
     pub addresses: Vec<String>,
     #[serde(default)]
@@ -64,7 +64,8 @@ impl CertificateSource {
     }
 
     /// The one source that `[https]` names. There is no default, since an order accepts somebody's terms.
-    pub(crate) fn of(https: &HttpsSettings) -> Result<Self, Error> {
+    #[doc(hidden)]
+    pub fn of(https: &HttpsSettings) -> Result<Self, Error> {
         let invalid = |reason: &str| {
             let hint = "run `knack hub set-up` again, or correct [https] in hub.toml";
             Err(Error::new(Exit::Usage, format!("the HTTPS settings are invalid: {reason}"), hint))
@@ -102,7 +103,8 @@ impl CertificateSource {
     }
 
     /// Why no certificate is ordered for `domain`, if none is: Let's Encrypt refuses names that are not on the public internet.
-    pub(crate) fn obstacle(&self, domain: &str) -> Option<String> {
+    #[doc(hidden)]
+    pub fn obstacle(&self, domain: &str) -> Option<String> {
         const RESERVED: [&str; 10] = [
             "example",
             "example.com",
@@ -206,7 +208,7 @@ pub struct InvitationLink {
 /// What a running public server tells `knack doctor`, through a file in the home.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct SiteCondition {
+pub struct SiteCondition {
     /// Why the last order or reload of the certificate failed.
     pub certificate_error: Option<String>,
     /// Connections and requests that found no room since the start.

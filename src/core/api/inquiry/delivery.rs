@@ -17,7 +17,7 @@ use crate::api::{
 /// The delivery state of an outgoing item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "state", rename_all = "snake_case")]
-pub(crate) enum Delivery {
+pub enum Delivery {
     /// It is on this machine alone.
     Queued,
     /// A hub keeps it until the other party fetches it.
@@ -50,7 +50,7 @@ impl fmt::Display for Delivery {
 
 /// When a hub last took an erasure request, by the node that is asked.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
+pub struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
 
 methods! {
     ListErasuresAtHub "list_erasures_at_hub" {} -> ErasuresAtHub;
@@ -66,7 +66,8 @@ impl Code {
 }
 
 impl DeletionRow {
-    pub(crate) fn delivery(&self, at_hub: &ErasuresAtHub) -> Delivery {
+    #[doc(hidden)]
+    pub fn delivery(&self, at_hub: &ErasuresAtHub) -> Delivery {
         let at_hub = at_hub.0.get(&self.node).filter(|at| self.what == "presented" && **at >= self.since);
         match (self.confirmed, &self.trouble) {
             (at @ Some(_), _) => Delivery::Delivered { at },
@@ -78,7 +79,7 @@ impl DeletionRow {
 
 /// The outgoing items of one inquiry.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Tracking {
+pub struct Tracking {
     /// The last item sent. Items leave in order, so none is queued unless this one is.
     pub latest: Option<Delivery>,
     /// One entry for each letter; `None` for those of the other party.
@@ -91,7 +92,7 @@ pub(crate) struct Tracking {
 
 /// What the parties state about themselves and the job.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct Details {
+pub struct Details {
     /// The name that the other party states; nobody has verified it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -111,7 +112,7 @@ pub(crate) struct Details {
 
 /// A CV that was sent or received.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct Cv {
+pub struct Cv {
     pub name: String,
     /// In bytes.
     pub size: usize,
@@ -151,7 +152,7 @@ impl Tracking {
 }
 
 /// An [`InquiryRow`] or an inquiry's report, which is serialized with its delivery state.
-pub(crate) struct TrackedInquiry<T> {
+pub struct TrackedInquiry<T> {
     inquiry: T,
     tracking: Tracking,
 }
@@ -172,7 +173,7 @@ impl Method for Track {
 }
 
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Tracked(pub BTreeMap<u64, Tracking>);
+pub struct Tracked(pub BTreeMap<u64, Tracking>);
 
 impl Tracked {
     pub fn of(&self, number: u64) -> &Tracking {

@@ -29,8 +29,8 @@ impl Code {
 }
 
 /// How a consent record begins the entries for a name and a CV. Stored records are recognised by these texts.
-pub(crate) const SHOWN_NAME: &str = "name: ";
-pub(crate) const SHOWN_CV: &str = "CV: ";
+pub const SHOWN_NAME: &str = "name: ";
+pub const SHOWN_CV: &str = "CV: ";
 
 /// How an employer or a school presents itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -143,7 +143,8 @@ pub struct Acceptance {
 
 impl Acceptance {
     /// The name of each field that is out of bounds, with its limit in bytes.
-    pub(crate) fn faults(&self) -> Vec<(&'static str, usize)> {
+    #[doc(hidden)]
+    pub fn faults(&self) -> Vec<(&'static str, usize)> {
         let has_control = |text: &str| text.chars().any(|c| c.is_control() && !c.is_whitespace());
         let text_max = LETTER_TEXT_BYTES_MAX - HEADER_VALUE_BYTES_MAX - "Name: \n\n".len();
         let text = self.letter_text().unwrap_or_default();
@@ -177,7 +178,7 @@ impl Acceptance {
 }
 
 /// A message without the control characters that forms and editors add.
-pub(crate) fn normalised(text: &str) -> String {
+pub fn normalised(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\t', " ")
 }
 
@@ -237,7 +238,8 @@ pub enum WebsiteState {
 
 impl WebsiteCheck {
     /// The domain, if it is verified.
-    pub(crate) fn verified(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn verified(&self) -> Option<&str> {
         (self.state == WebsiteState::Verified).then_some(&self.domain)
     }
 }
@@ -265,7 +267,7 @@ pub struct VerificationFile {
 }
 
 /// The origin of a website as people type it: with or without a scheme or a path.
-pub(crate) fn origin_of(website: &str) -> Result<Origin, Error> {
+pub fn origin_of(website: &str) -> Result<Origin, Error> {
     let typed = website.trim().to_ascii_lowercase();
     let rest = typed.strip_prefix("https://").or(typed.strip_prefix("http://")).unwrap_or(&typed);
     let host = rest.split(['/', '?', '#']).next().filter(|host| host.contains(['.', ':']));
@@ -275,13 +277,13 @@ pub(crate) fn origin_of(website: &str) -> Result<Origin, Error> {
     })
 }
 
-pub(crate) fn domain_of(origin: &Origin) -> &str {
+pub fn domain_of(origin: &Origin) -> &str {
     origin.as_str().trim_start_matches("https://")
 }
 
 /// The names that others state, and the checks of their websites, by DID or pseudonym.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Directory {
+pub struct Directory {
     pub names: BTreeMap<String, String>,
     pub websites: BTreeMap<String, WebsiteCheck>,
 }

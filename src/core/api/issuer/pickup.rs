@@ -133,10 +133,11 @@ pub enum PickupState {
 }
 
 impl PickupState {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Waiting, Self::Expired, Self::Restored, Self::Collected, Self::Revoked];
+    #[doc(hidden)]
+    pub const ALL: [Self; 5] = [Self::Waiting, Self::Expired, Self::Restored, Self::Collected, Self::Revoked];
 
-    pub(crate) const fn name(self) -> &'static str {
+    #[doc(hidden)]
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Waiting => "waiting",
             Self::Expired => "expired",
@@ -147,7 +148,8 @@ impl PickupState {
     }
 
     /// Whether it can get a new code.
-    pub(crate) const fn is_open(self) -> bool {
+    #[doc(hidden)]
+    pub const fn is_open(self) -> bool {
         matches!(self, Self::Waiting | Self::Expired | Self::Restored)
     }
 }
@@ -249,7 +251,7 @@ pub struct PickupPage {
 
 /// The pickups of one achievement in one batch.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Class {
+pub struct Class {
     pub newest: PickupRow,
     pub issued: u64,
     pub collected: u64,

@@ -129,7 +129,7 @@ struct PaySchema {
 
 /// A posting with what [`NoticeRow`] has no field for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Listing {
+pub struct Listing {
     pub row: NoticeRow,
     pub key: PublicKey,
     pub issued: Timestamp,

@@ -48,7 +48,7 @@ pub(crate) struct Seeker {
 
 /// A text to find in a job's title, organisation or town.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Words {
+pub struct Words {
     /// In lower case; empty for all jobs.
     pub text: String,
     /// Whether towns have their German names.

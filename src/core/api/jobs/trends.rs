@@ -12,12 +12,12 @@ use serde::{Deserialize, Serialize};
 use crate::api::method::methods;
 
 /// Each of the two periods needs this many employers before any change is judged.
-pub(crate) const EMPLOYERS_MIN: usize = 20;
+pub const EMPLOYERS_MIN: usize = 20;
 
 /// Whose postings are compared. Sources are never mixed, since a change of source would look like a trend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum TrendSource {
+pub enum TrendSource {
     /// The network's postings by employers on the trust list, and the home's own.
     Trusted,
     /// Imported files.
@@ -49,7 +49,7 @@ impl FromStr for TrendSource {
 /// What the sample shows of a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Trend {
+pub enum Trend {
     Rising,
     Falling,
     /// The change could be chance, or the work of one employer.
@@ -65,14 +65,14 @@ impl Trend {
 
 /// The size of a sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct SampleSize {
+pub struct SampleSize {
     pub postings: u64,
     pub employers: usize,
 }
 
 /// Some weeks, and the size of their sample.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct TrendPeriod {
+pub struct TrendPeriod {
     /// The first day, as `YYYY-MM-DD`.
     pub from: String,
     /// The last day.
@@ -83,7 +83,7 @@ pub(crate) struct TrendPeriod {
 
 /// How much a skill was asked for in a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct SkillShare {
+pub struct SkillShare {
     /// The share of an employer's postings that ask for it, averaged over all employers.
     pub percent: f64,
     /// Postings that ask for it.
@@ -94,7 +94,7 @@ pub(crate) struct SkillShare {
 
 /// A skill, a licence or an occupation over time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct TrendRow {
+pub struct TrendRow {
     #[schemars(with = "String")]
     pub skill: SkillId,
     pub label: String,
@@ -114,7 +114,7 @@ impl TrendRow {
 
 /// What each source has for the same weeks and region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct TrendSamples {
+pub struct TrendSamples {
     pub trusted: SampleSize,
     pub imported: SampleSize,
     pub anyone: SampleSize,
@@ -132,7 +132,7 @@ impl TrendSamples {
 
 /// Which skills rise and fall.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct TrendReport {
+pub struct TrendReport {
     /// The Monday of the first week that was asked for.
     pub since: String,
     #[schemars(with = "Option<String>")]
@@ -180,7 +180,7 @@ pub(crate) enum Counted {
 
 /// The result of importing job postings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
-pub(crate) struct PostingImport {
+pub struct PostingImport {
     /// Postings that were counted now.
     pub added: usize,
     /// Postings that had been counted before.

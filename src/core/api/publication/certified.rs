@@ -41,7 +41,7 @@ impl Method for GetOwnLevels {
 /// Which level of a skill is published where its credential states a lower one than the profile.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ChooseLevel {
+pub struct ChooseLevel {
     /// A skill of the profile, by name or URI.
     pub skill: String,
     /// The self-declared level, without proof; otherwise the credential's.
@@ -55,7 +55,7 @@ impl Method for ChooseLevel {
 
 /// A skill whose credential states a lower level than the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct LevelChoice {
+pub struct LevelChoice {
     /// Its URI.
     #[schemars(with = "String")]
     pub skill: SkillId,

@@ -20,7 +20,7 @@ impl Method for GetPublication {
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct PublicationState {
+pub struct PublicationState {
     /// What others can read now.
     #[schemars(with = "Option<schemas::Content>")]
     pub published: Option<Content>,
@@ -47,7 +47,7 @@ pub(crate) struct PublicationState {
 
 /// A difference between the draft and what is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Change {
+pub enum Change {
     Added(SkillId),
     Removed(SkillId),
     /// Its level, or the credential behind it.
@@ -94,7 +94,7 @@ impl PublicationState {
 /// The state of the node and of its publication.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "Status")]
-pub(crate) struct FullStatus<N = StatusReport, P = PublicationState> {
+pub struct FullStatus<N = StatusReport, P = PublicationState> {
     #[serde(flatten)]
     pub node: N,
     #[serde(flatten)]

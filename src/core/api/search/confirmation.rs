@@ -13,12 +13,12 @@ pub(crate) fn of(summary: &Summary) -> Option<Timestamp> {
     series::hub_of(summary).map(|_| series::signed_at(summary))
 }
 
-pub(crate) fn days_since(at: Timestamp) -> usize {
+pub fn days_since(at: Timestamp) -> usize {
     usize::try_from(now().since_ms(at) / DAY_MS).unwrap_or(usize::MAX)
 }
 
 /// "confirmed 12 days ago".
-pub(crate) fn age(at: Timestamp) -> String {
+pub fn age(at: Timestamp) -> String {
     match days_since(at) {
         0 => format!("{CONFIRMED}today"),
         1 => format!("{CONFIRMED}1 day ago"),

@@ -92,7 +92,7 @@ pub struct ExportReport {
 
 /// What a disavowal leaves standing.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct DisavowReport {
+pub struct DisavowReport {
     /// The log's name.
     pub log: String,
     /// The first entry that falls.

@@ -11,7 +11,7 @@ use crate::api::{Error, Exit, method::Method, rfc3339};
 
 /// A trust anchor, as it is stored and listed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct AnchorRow {
+pub struct AnchorRow {
     /// The certificate's SHA-256 fingerprint, in hexadecimal.
     pub fingerprint: String,
     /// The certificate's subject.

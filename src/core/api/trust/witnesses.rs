@@ -7,7 +7,7 @@ use crate::api::{PresentedReport, method::Method};
 
 /// The witnesses that count wherever this home verifies a credential.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct WitnessPolicy {
+pub struct WitnessPolicy {
     /// In the C2SP tlog-policy format.
     pub policy: String,
     /// Whether every credential needs a cosigned inclusion proof.
@@ -41,7 +41,8 @@ impl Method for GetPresented {
 
 impl PresentedReport {
     /// The date of the oldest status list, where only the age of such lists keeps the presentation from verifying.
-    pub(crate) fn unrevoked_as_of(&self) -> Option<Timestamp> {
+    #[doc(hidden)]
+    pub fn unrevoked_as_of(&self) -> Option<Timestamp> {
         self.checks.iter().filter(|row| !row.verified).map(|row| row.unrevoked_as_of()).min()?
     }
 }

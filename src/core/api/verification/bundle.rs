@@ -19,7 +19,8 @@ pub struct VerifyReport {
     pub passed_over: Vec<String>,
     /// Whether there was one file, which is a document as a whole.
     #[serde(skip)]
-    pub(crate) is_single: bool,
+    #[doc(hidden)]
+    pub is_single: bool,
 }
 
 impl VerifyReport {

@@ -11,13 +11,15 @@ use crate::api::ChecksRow;
 
 impl ChecksRow {
     /// Whether a check failed, as opposed to being open or out of date. A distrusted issuer's credential still verifies.
-    pub(crate) fn has_failed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_failed(&self) -> bool {
         [self.untampered, self.trusted_holder, self.unrevoked, self.unexpired, self.fresh]
             .contains(&Check::Fail)
     }
 
     /// The date of its status list, where only the age of that list keeps it from verifying.
-    pub(crate) fn unrevoked_as_of(&self) -> Option<Timestamp> {
+    #[doc(hidden)]
+    pub fn unrevoked_as_of(&self) -> Option<Timestamp> {
         let is_only_stale =
             self.unrevoked == Check::Stale && self.untampered == Check::Pass && !self.has_failed();
         let reason = self.reasons.iter().find(|reason| is_only_stale && reason.check == "unrevoked")?;
@@ -25,21 +27,24 @@ impl ChecksRow {
     }
 
     /// The name in its issuer's certificate, if a trust anchor confirms it.
-    pub(crate) fn confirmed_name(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn confirmed_name(&self) -> Option<String> {
         let subject: Name = self.issuer.strip_prefix(CERTIFIED_ISSUER_PREFIX)?.parse().ok()?;
         let is_unlisted = self.reasons.iter().any(|reason| reason.code == "certificate-subject-unlisted");
         (self.trusted_issuer == Check::Pass || is_unlisted).then(|| subject.short())
     }
 
     /// What the witness policy holds against it.
-    pub(crate) fn log_objection(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn log_objection(&self) -> Option<&str> {
         let found =
             self.reasons.iter().find(|r| [Objection::DOUBT, Objection::REJECTION].contains(&r.code.as_str()));
         found.map(|reason| reason.reason.as_str())
     }
 
     /// The caveat in a line; `None` for a credential that verifies without one.
-    pub(crate) fn caveat(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn caveat(&self) -> Option<String> {
         let status = match self.unrevoked_as_of() {
             Some(at) => Some(format!("not revoked as of {}; check again", at.to_rfc3339_seconds())),
             None if self.verified => None,

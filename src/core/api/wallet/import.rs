@@ -145,7 +145,8 @@ pub struct Claim {
     pub sentence: Option<String>,
     /// Whether a claim by its label means this very skill.
     #[serde(skip)]
-    pub(crate) is_label_unique: bool,
+    #[doc(hidden)]
+    pub is_label_unique: bool,
     /// What became of it, if the claims were taken into the profile.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<ClaimOutcome>,

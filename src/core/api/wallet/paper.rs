@@ -30,7 +30,7 @@ pub struct PaperCertificate {
 
 /// A certificate on paper in the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct PaperRow {
+pub struct PaperRow {
     pub certificate: PaperCertificate,
     /// The licence or named credential that it claims, without proof.
     #[schemars(with = "String")]

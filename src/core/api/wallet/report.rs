@@ -61,7 +61,8 @@ impl SkillRow {
     }
 
     /// The level to display: a licence has none.
-    pub(crate) fn shown_level(&self) -> Option<Level> {
+    #[doc(hidden)]
+    pub fn shown_level(&self) -> Option<Level> {
         self.level.filter(|_| !knackmesh_protocol::vocabulary::licence::is_exact(&self.skill))
     }
 }

@@ -38,7 +38,8 @@ impl Admin<'_> {
     }
 
     /// Refuses to overwrite anything but an empty file or an age file. Returns whether `file` is an earlier backup.
-    pub(crate) fn check_backup_target(file: &Path) -> Result<bool, Error> {
+    #[doc(hidden)]
+    pub fn check_backup_target(file: &Path) -> Result<bool, Error> {
         if !fs::metadata(file).is_ok_and(|found| found.is_file() && found.len() > 0) {
             return Ok(false);
         }
@@ -52,7 +53,8 @@ impl Admin<'_> {
     }
 
     /// The same backup in memory, for a download. A hub's may be larger than the memory, or than the web UI can restore.
-    pub(crate) async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
+    #[doc(hidden)]
+    pub async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
         if is_hub(self.client.home()?) && self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64 {
             let message =
                 format!("this hub holds more than the {} MiB of a download", PAGE_BODY_BYTES_MAX >> 20);
@@ -137,7 +139,8 @@ impl Admin<'_> {
     }
 
     /// Makes a home with the DID of this root key, and nothing else.
-    pub(crate) fn restore_key(&self, root: &SecretKey) -> Result<RestoreReport, Error> {
+    #[doc(hidden)]
+    pub fn restore_key(&self, root: &SecretKey) -> Result<RestoreReport, Error> {
         let home = self.client.home()?;
         vacate(home)?;
         home.init_with_root_key(root)?;
@@ -145,12 +148,14 @@ impl Admin<'_> {
     }
 
     /// The first step of restoring, for callers who want its error before they ask for a secret.
-    pub(crate) fn vacate(&self) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub fn vacate(&self) -> Result<(), Error> {
         vacate(self.client.home()?)
     }
 
     /// Decrypts a backup into the folder of an unused home whose node runs. [`Admin::adopt`] takes it once the node has stopped.
-    pub(crate) async fn stage(
+    #[doc(hidden)]
+    pub async fn stage(
         &self,
         sealed: impl AsRef<[u8]> + Send + 'static,
         passphrase: &str,
@@ -170,7 +175,8 @@ impl Admin<'_> {
     }
 
     /// Replaces an unused home with a staged backup. Blocks while commands are at work in the home.
-    pub(crate) fn adopt(&self, staged: NamedTempFile) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub fn adopt(&self, staged: NamedTempFile) -> Result<(), Error> {
         let home = self.client.home()?;
         let _lock = reserve(home)?;
         vacate(home)?;

@@ -18,11 +18,11 @@ use crate::{
 };
 
 /// The most results of one search.
-pub(crate) const TOP: usize = 200;
+pub const TOP: usize = 200;
 
 /// What is searched for.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Find {
+pub struct Find {
     /// The occupation and the skills.
     pub advert: Advert,
     /// Words that name neither. They are looked for in the text of profiles.
@@ -34,7 +34,7 @@ pub(crate) struct Find {
 
 /// A part of a search that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Filter {
+pub enum Filter {
     Distance,
     Country,
     Languages,
@@ -42,7 +42,7 @@ pub(crate) enum Filter {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Findings {
+pub struct Findings {
     /// Without the results that are no match.
     pub report: QueryReport,
     /// One for each result.
@@ -97,7 +97,8 @@ impl Find {
 
 impl Hiring<'_> {
     /// Searches as `knack query` does, with presentations, and becomes the last query.
-    pub(crate) async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
+    #[doc(hidden)]
+    pub async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
         let mut report =
             self.client.search().query(Query { top: TOP, ..Query::new(find.text(vocabulary)) }).await?;
         let criteria = Criteria::new(&find.advert, vocabulary);

@@ -45,14 +45,16 @@ const FETCHES_IN_A_ROW: usize = 64;
 
 impl Hubs<'_> {
     /// Fetches at all hubs now, and waits briefly for that. Without a running node it does nothing.
-    pub(crate) async fn fetch_soon(&self) {
+    #[doc(hidden)]
+    pub async fn fetch_soon(&self) {
         // What comes later is shown the next time.
         let _ = timeout(FETCH_WAIT, self.fetch_now(true)).await;
     }
 
     /// Fetches and sends now. A member whose node is stopped gets one for as long as that takes.
     /// Returns what could not be done.
-    pub(crate) async fn catch_up(&self) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn catch_up(&self) -> Result<Vec<String>, Error> {
         let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
         let Some(node) = temporary else {
             self.fetch_soon().await;
@@ -78,7 +80,8 @@ impl Hubs<'_> {
     }
 
     /// Starts a fetch without waiting for it.
-    pub(crate) async fn start_fetching(&self) {
+    #[doc(hidden)]
+    pub async fn start_fetching(&self) {
         self.fetch_now(false).await;
     }
 
@@ -90,7 +93,8 @@ impl Hubs<'_> {
     }
 
     /// Sends and fetches for as long as it is polled. Each hub is visited for one channel at a time.
-    pub(crate) async fn exchange_messages(self) {
+    #[doc(hidden)]
+    pub async fn exchange_messages(self) {
         let (mut schedule, mut visits) = (Schedule::default(), FuturesUnordered::new());
         let (mut signals, mut reported, mut list_at) = (Signals::default(), 0, Instant::now());
         let mut next_signals = Box::pin(self.signals_after(signals));

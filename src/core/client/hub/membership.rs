@@ -148,22 +148,26 @@ impl Hubs<'_> {
     }
 
     /// Whether the home uses a hub.
-    pub(crate) async fn is_member(&self) -> Result<bool, Error> {
+    #[doc(hidden)]
+    pub async fn is_member(&self) -> Result<bool, Error> {
         Ok(self.memberships().await?.iter().any(Membership::is_used))
     }
 
     /// Whether a pasted text is a hub's invitation, and not a network's.
-    pub(crate) fn is_invitation(text: &str) -> bool {
+    #[doc(hidden)]
+    pub fn is_invitation(text: &str) -> bool {
         Location::is_invitation(text)
     }
 
     /// Whether it is a hub's invitation for employers.
-    pub(crate) fn is_for_employers(text: &str) -> bool {
+    #[doc(hidden)]
+    pub fn is_for_employers(text: &str) -> bool {
         Location::parse(text).is_some_and(|location| is_employer_code(&location.code))
     }
 
     /// Accepts a hub's invitation, for members or for employers. Returns the first step that failed afterwards.
-    pub(crate) async fn accept_invitation(&self, text: &str) -> Result<Option<Error>, Error> {
+    #[doc(hidden)]
+    pub async fn accept_invitation(&self, text: &str) -> Result<Option<Error>, Error> {
         if Hubs::is_for_employers(text) {
             return Box::pin(self.join(text)).await.map(|_| None);
         }

@@ -30,7 +30,8 @@ impl Hubs<'_> {
     }
 
     /// Makes this home a hub with the default settings from the next start of its node, unless it is one.
-    pub(crate) async fn serve_by_default(&self) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn serve_by_default(&self) -> Result<(), Error> {
         let home = self.client.home()?;
         if HubSettings::load(home)?.is_none() {
             self.require_no_membership().await?;
@@ -79,7 +80,8 @@ impl Hubs<'_> {
     }
 
     /// The response to the body of `POST /hub/1`.
-    pub(crate) async fn answer(&self, request: &[u8], from: IpAddr) -> Result<Vec<u8>, Error> {
+    #[doc(hidden)]
+    pub async fn answer(&self, request: &[u8], from: IpAddr) -> Result<Vec<u8>, Error> {
         let response = self.client.call(&AnswerRequest { request_hex: wire::hex(request), from }).await?;
         wire::unhex(&response).ok_or_else(mismatch)
     }
@@ -98,12 +100,14 @@ impl Hubs<'_> {
         self.client.call(&SettleMail { number: mail.number, is_sent: false }).await
     }
 
-    pub(crate) async fn check_hide_token(&self, token: &str) -> Result<HideState, Error> {
+    #[doc(hidden)]
+    pub async fn check_hide_token(&self, token: &str) -> Result<HideState, Error> {
         self.client.call(&CheckHideToken { token: token.to_owned() }).await
     }
 
     /// Withdraws the leases of the member whose e-mail had this token.
-    pub(crate) async fn hide(&self, token: &str) -> Result<HideState, Error> {
+    #[doc(hidden)]
+    pub async fn hide(&self, token: &str) -> Result<HideState, Error> {
         self.client.call(&UseHideToken { token: token.to_owned() }).await
     }
 }

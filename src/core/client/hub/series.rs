@@ -86,7 +86,8 @@ impl Hubs<'_> {
     }
 
     /// The hubs that have not confirmed a withdrawal, and so may still announce the profile. Nobody is asked.
-    pub(crate) async fn unconfirmed_withdrawal(&self) -> Result<Vec<HubReceipt>, Error> {
+    #[doc(hidden)]
+    pub async fn unconfirmed_withdrawal(&self) -> Result<Vec<HubReceipt>, Error> {
         let mut duties = self.client.call_if_known(&GetDuties {}).await?;
         duties.withdrawal.take_if(|_| duties.series.is_some());
         let mut receipts = Delivery { duties, ..Delivery::default() }.of_withdrawal();

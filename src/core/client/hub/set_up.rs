@@ -30,7 +30,7 @@ const FIRST_INVITATION_USES: u32 = 500;
 const FIRST_INVITATION_TIME: Duration = Duration::from_secs(30 * 86_400);
 
 const SERVICE_FILE: &str = "knackmesh-hub.service";
-const SERVICE_TEMPLATE: &str = include_str!("../../../docs/packaging/knackmesh-hub.service.in");
+const SERVICE_TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
 
 impl Hubs<'_> {
     /// Makes this home a hub with a web site, creating the home if need be. It contacts nobody: the certificate is ordered when

@@ -18,26 +18,28 @@ const DELIVERY_WAIT: Duration = Duration::from_secs(3);
 
 /// The delivery state of what was just sent, after a short wait for the other node.
 #[derive(Default)]
-pub(crate) struct Dispatch {
+pub struct Dispatch {
     pub tracked: Tracked,
     pub pending: Option<Pending>,
 }
 
 /// Why an item is still queued.
 #[derive(Clone, Copy)]
-pub(crate) enum Pending {
+pub enum Pending {
     Unconfirmed,
     NoNode,
 }
 
 impl Inquiries<'_> {
     /// The delivery state of inquiries, by number.
-    pub(crate) async fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
+    #[doc(hidden)]
+    pub async fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
         self.client.call_if_known(&Track(numbers)).await
     }
 
     /// Which erasure requests wait at a hub.
-    pub(crate) async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
+    #[doc(hidden)]
+    pub async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
         self.client.call_if_known(&ListErasuresAtHub {}).await
     }
 
@@ -51,12 +53,14 @@ impl Inquiries<'_> {
     }
 
     /// The same, if the owner has said so.
-    pub(crate) async fn allow_unsealed_if(&self, is_allowed: bool, number: u64) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn allow_unsealed_if(&self, is_allowed: bool, number: u64) -> Result<(), Error> {
         if is_allowed { self.allow_unsealed(number).await } else { Ok(()) }
     }
 
     /// Waits for the delivery of inquiries that were just sent, and updates their states.
-    pub(crate) async fn await_sent(&self, rows: &mut [InquiryRow]) -> Result<Dispatch, Error> {
+    #[doc(hidden)]
+    pub async fn await_sent(&self, rows: &mut [InquiryRow]) -> Result<Dispatch, Error> {
         let dispatch = self.await_delivery(rows.iter().map(|row| row.number).collect()).await?;
         for row in rows {
             row.state = match dispatch.tracked.of(row.number).latest {
@@ -69,7 +73,8 @@ impl Inquiries<'_> {
     }
 
     /// Waits for the delivery of an answer or a message. `None` after declining without a reason, which sends nothing.
-    pub(crate) async fn await_answer(&self, report: &InquiryReport) -> Result<Option<Dispatch>, Error> {
+    #[doc(hidden)]
+    pub async fn await_answer(&self, report: &InquiryReport) -> Result<Option<Dispatch>, Error> {
         let kind = report.letters.last().map(|letter| letter.kind.as_str());
         if report.row.state == InquiryState::Declined && kind != Some("declined") {
             return Ok(None);

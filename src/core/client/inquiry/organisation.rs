@@ -43,7 +43,8 @@ impl Inquiries<'_> {
     }
 
     /// Its name alone.
-    pub(crate) async fn organisation_name(&self) -> Result<Option<String>, Error> {
+    #[doc(hidden)]
+    pub async fn organisation_name(&self) -> Result<Option<String>, Error> {
         let profile = self.client.call_if_known(&GetOrganisation { with_logo: false }).await?;
         Ok(profile.map(|profile| profile.name))
     }
@@ -128,12 +129,14 @@ impl Inquiries<'_> {
     }
 
     /// The names that others state, and the checks of their websites.
-    pub(crate) async fn directory(&self) -> Result<Directory, Error> {
+    #[doc(hidden)]
+    pub async fn directory(&self) -> Result<Directory, Error> {
         self.client.call_if_known(&GetDirectory {}).await
     }
 
     /// The names that the credentials presented for an inquiry state for their issuers.
-    pub(crate) async fn issuer_names(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
+    #[doc(hidden)]
+    pub async fn issuer_names(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
         self.client.call_if_known(&GetIssuerNames { number }).await
     }
 

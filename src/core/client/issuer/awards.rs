@@ -57,7 +57,8 @@ impl SkipReason {
     }
 
     /// What happened to the badge, and what to do about it.
-    pub(crate) fn explain(self) -> (&'static str, &'static str) {
+    #[doc(hidden)]
+    pub fn explain(self) -> (&'static str, &'static str) {
         let again = "--award-revoked awards a new one";
         match self {
             Self::Revoked => ("the badge was revoked", again),

@@ -53,7 +53,8 @@ impl Issuer<'_> {
     }
 
     /// Issues a badge, and the same to each single-use key. The original comes first.
-    pub(crate) async fn issue_with_copies(&self, badge: Badge, keys: &[Did]) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn issue_with_copies(&self, badge: Badge, keys: &[Did]) -> Result<Vec<String>, Error> {
         let order = badge.order(self.client)?;
         let copy = |(to, n): (&Did, usize)| IssueOrder {
             to: Some(to.clone()),
@@ -65,7 +66,8 @@ impl Issuer<'_> {
     }
 
     /// Signs a badge and seals it until `assessor` attests it. Returns the escrowed credential as hexadecimal CBOR.
-    pub(crate) async fn escrow(
+    #[doc(hidden)]
+    pub async fn escrow(
         &self,
         badge: Badge,
         assessor: Did,
@@ -89,7 +91,8 @@ impl Badge {
         Badge { achievement: Some(name.to_owned()), ..Badge::blank(to) }
     }
 
-    fn blank(to: Did) -> Self {
+    #[doc(hidden)]
+    pub fn blank(to: Did) -> Self {
         Badge {
             to,
             skills: Vec::new(),
@@ -105,7 +108,8 @@ impl Badge {
     }
 
     /// `FILE` for the original, which is copy 0, then `FILE.1` and so on.
-    pub(crate) fn file_of_copy(&self, n: usize) -> Option<PathBuf> {
+    #[doc(hidden)]
+    pub fn file_of_copy(&self, n: usize) -> Option<PathBuf> {
         let numbered = |path: &Path| match n {
             0 => path.to_owned(),
             n => PathBuf::from(format!("{}.{n}", path.display())),
@@ -157,7 +161,7 @@ pub(super) fn awarded(
 }
 
 /// A credential as it is written into a file: JSON in lines, a token as it is.
-pub(crate) fn printed(text: &str) -> Result<String, Error> {
+pub fn printed(text: &str) -> Result<String, Error> {
     if is_token(text) {
         return Ok(text.to_owned());
     }
@@ -165,6 +169,6 @@ pub(crate) fn printed(text: &str) -> Result<String, Error> {
     serde_json::to_string_pretty(&value).map_err(|_| mismatch())
 }
 
-pub(crate) fn is_token(text: &str) -> bool {
+pub fn is_token(text: &str) -> bool {
     !text.starts_with('{')
 }

@@ -39,7 +39,8 @@ pub struct BatchOptions {
     /// Bind the badge to the e-mail address of whoever has no DID.
     pub by_email: bool,
     /// The table's encoding, where it cannot be detected.
-    pub(crate) encoding: Option<&'static Encoding>,
+    #[doc(hidden)]
+    pub encoding: Option<&'static Encoding>,
 }
 
 /// A table of people, read by a template. Next: [`Issuer::check_batch`].
@@ -136,7 +137,8 @@ impl Issuer<'_> {
     }
 
     /// The first new badge of a plan, unsigned.
-    pub(crate) async fn sample(&self, plan: &BatchPlan) -> Result<Option<Map<String, Value>>, Error> {
+    #[doc(hidden)]
+    pub async fn sample(&self, plan: &BatchPlan) -> Result<Option<Map<String, Value>>, Error> {
         plan.awards.first_new(*self, &plan.batch).await
     }
 
@@ -185,11 +187,8 @@ impl Roster {
     }
 
     /// Reads a table of names and e-mail addresses. Next: [`Roster::certificates`].
-    pub(crate) fn read_for_pickup(
-        template: Template,
-        bytes: &[u8],
-        options: BatchOptions,
-    ) -> Result<Self, Fault> {
+    #[doc(hidden)]
+    pub fn read_for_pickup(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
         let wanted: Vec<&str> = template.columns().into_iter().collect();
         let table = Table::read(bytes, &wanted, options.encoding)?;
         let (batch, rows, faults) = Batch::for_pickup(table, template, now());
@@ -197,7 +196,8 @@ impl Roster {
     }
 
     /// The certificate of each good row with its line, and the faults of the other rows.
-    pub(crate) fn certificates(&self) -> (Vec<(u64, Certificate)>, Vec<Fault>) {
+    #[doc(hidden)]
+    pub fn certificates(&self) -> (Vec<(u64, Certificate)>, Vec<Fault>) {
         let good = self.rows.iter().filter_map(|row| Some((row.line, self.batch.certificate(row)?)));
         (good.collect(), self.faults.clone())
     }
@@ -240,23 +240,27 @@ impl BatchPlan {
         Ok(FolderPlan { plan: self, out: out.to_owned(), folder, names })
     }
 
-    pub(crate) fn outdated(&self) -> impl Iterator<Item = String> {
+    #[doc(hidden)]
+    pub fn outdated(&self) -> impl Iterator<Item = String> {
         self.awards.outdated()
     }
 
     /// What each granted row gets, and whether it was issued before.
-    pub(crate) fn badges(&self) -> impl Iterator<Item = (IssueOrder, bool)> {
+    #[doc(hidden)]
+    pub fn badges(&self) -> impl Iterator<Item = (IssueOrder, bool)> {
         self.awards.granted.iter().map(|(row, award)| (award.order(&self.batch, row), award.is_held))
     }
 
     /// The names that [`Issuer::issue_batch`] gives the badges.
-    pub(crate) fn file_names(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn file_names(&self) -> Vec<String> {
         let extension = extension(self.batch.template().format());
         self.awards.granted.iter().map(|(row, _)| format!("{}-{}.{extension}", row.line, row.stem)).collect()
     }
 
     /// What is issued or would be, with a file name for each granted row, and no folder.
-    pub(crate) fn report(&self, files: Vec<String>, dry_run: bool) -> BatchReport {
+    #[doc(hidden)]
+    pub fn report(&self, files: Vec<String>, dry_run: bool) -> BatchReport {
         let BatchPlan { batch, awards, .. } = self;
         let line = |((row, award), file): (&(Row, Award), String)| {
             let order = batch.order(row, 0, false)?;
@@ -291,7 +295,8 @@ impl BatchPlan {
     }
 
     /// How many badges are new, and how many were issued before.
-    pub(crate) fn counts(&self) -> (usize, usize) {
+    #[doc(hidden)]
+    pub fn counts(&self) -> (usize, usize) {
         let before = self.awards.granted.iter().filter(|(_, award)| award.is_held).count();
         (self.awards.granted.len() - before, before)
     }
@@ -303,12 +308,14 @@ impl FolderPlan {
         self.report(true)
     }
 
-    pub(crate) fn plan(&self) -> &BatchPlan {
+    #[doc(hidden)]
+    pub fn plan(&self) -> &BatchPlan {
         &self.plan
     }
 
     /// Files whose name has a number, because a credential of an earlier run has the name without it.
-    pub(crate) fn renamed(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn renamed(&self) -> Vec<String> {
         self.names.iter().filter(|name| name.is_evaded).map(|name| name.file.clone()).collect()
     }
 

@@ -30,7 +30,7 @@ use crate::{
 const LINKAGE_MS: u64 = 365 * 24 * 3600 * 1000;
 
 #[derive(Serialize)]
-pub(crate) struct Identifiers {
+pub struct Identifiers {
     /// As whom this home issues.
     pub issuer: String,
     /// The `did:key` of the Ed25519 key.
@@ -40,7 +40,7 @@ pub(crate) struct Identifiers {
 }
 
 #[derive(Serialize)]
-pub(crate) struct Web {
+pub struct Web {
     pub did: Did,
     /// Whether the home's settings name this DID.
     #[serde(skip)]
@@ -54,7 +54,7 @@ pub(crate) struct Web {
 
 /// A document, and where it must appear.
 #[derive(Serialize)]
-pub(crate) struct Place {
+pub struct Place {
     pub url: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
@@ -63,7 +63,8 @@ pub(crate) struct Place {
 
 impl Issuer<'_> {
     /// The DIDs that this home issues with.
-    pub(crate) fn identifiers(&self) -> Result<Identifiers, Error> {
+    #[doc(hidden)]
+    pub fn identifiers(&self) -> Result<Identifiers, Error> {
         let home = self.client.home()?;
         let (root, settings) = (home.keys()?.root, home.config()?.issuer);
         let as_key = |algorithm| signer(&root, &IssuerSettings::default(), None, algorithm);
@@ -75,7 +76,8 @@ impl Issuer<'_> {
     }
 
     /// The DID document and the DID configuration for `domain`. With `out`, both are merged into the files there, or `replace` them.
-    pub(crate) fn did_web(&self, domain: &str, out: Option<&Path>, replace: bool) -> Result<Web, Error> {
+    #[doc(hidden)]
+    pub fn did_web(&self, domain: &str, out: Option<&Path>, replace: bool) -> Result<Web, Error> {
         let home = self.client.home()?;
         let (root, settings) = (home.keys()?.root, home.config()?.issuer);
         let did = did_of(domain)?;
@@ -253,6 +255,6 @@ fn rename(value: &mut Value, from: &str, to: &str) {
     }
 }
 
-pub(crate) fn pretty(document: &Map<String, Value>) -> String {
+pub fn pretty(document: &Map<String, Value>) -> String {
     serde_json::to_string_pretty(document).unwrap_or_default()
 }

@@ -28,7 +28,7 @@ use self::{
     findings::Findings,
     repository::{Location, Repository},
 };
-pub(crate) use self::{
+pub use self::{
     findings::{Passage, Unrated},
     rules::Rules,
 };
@@ -95,7 +95,7 @@ pub fn scan(
 
 /// A report, with its quotations and everything that was skipped, cut or assumed for it.
 #[derive(Clone, Debug)]
-pub(crate) struct Scan {
+pub struct Scan {
     pub report: EvidenceReport,
     pub unrated: Vec<Unrated>,
     pub notes: Vec<String>,

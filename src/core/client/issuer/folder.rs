@@ -27,7 +27,7 @@ use crate::{
 const JOURNAL: &str = "batch.json";
 
 /// The list of what a batch issued.
-pub(crate) const MANIFEST: &str = "issued.csv";
+pub const MANIFEST: &str = "issued.csv";
 
 /// The columns of the list.
 const COLUMNS: [&str; 4] = ["line", "did", "id", "file"];

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 };
 use serde_json::{Map, Value, json};
 
-pub(crate) use self::folder::{MintedFile, Repeat};
+pub use self::folder::{MintedFile, Repeat};
 use super::{
     Issuer,
     evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, names_did},
@@ -65,12 +65,8 @@ impl Minting {
     }
 
     /// [`Minting::new`], with error codes.
-    pub(crate) fn select(
-        report: EvidenceReport,
-        dir: &Path,
-        to: Did,
-        skills: &[String],
-    ) -> Result<Self, Error> {
+    #[doc(hidden)]
+    pub fn select(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
         if let Some(author) = &report.author
             && !names_did(dir, author, to.as_str())
         {
@@ -95,7 +91,8 @@ impl Minting {
     }
 
     /// Puts the passages of `scan` into the credentials.
-    pub(crate) fn quote(&mut self, scan: &Scan) {
+    #[doc(hidden)]
+    pub fn quote(&mut self, scan: &Scan) {
         for (row, _) in &self.ticked {
             let lines: Vec<String> = scan.passages(row).iter().map(ToString::to_string).collect();
             self.quotations.insert(row.skill.clone(), lines.join("\n"));
@@ -197,7 +194,8 @@ impl Minted {
 
 impl Issuer<'_> {
     /// Signs a credential for each skill of `minting`, whether or not it was signed before.
-    pub(crate) async fn mint(&self, minting: &Minting) -> Result<Vec<Minted>, Error> {
+    #[doc(hidden)]
+    pub async fn mint(&self, minting: &Minting) -> Result<Vec<Minted>, Error> {
         let mut client = self.client;
         let attestor = attestor(&mut client).await?;
         let mut minted = Vec::new();

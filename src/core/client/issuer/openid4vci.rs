@@ -16,7 +16,7 @@ use crate::{
 
 /// How to serve wallets. An option that is `None` keeps its value from `wallets.toml`, or has its default.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct WalletSetUp {
+pub struct WalletSetUp {
     pub url: Option<String>,
     pub contact: Option<String>,
     pub certificate: Option<CertificateSource>,
@@ -25,7 +25,8 @@ pub(crate) struct WalletSetUp {
 
 impl Issuer<'_> {
     /// The settings of a wallet server, checked. Nothing is written.
-    pub(crate) fn plan_wallet_server(&self, options: WalletSetUp) -> Result<WalletSettings, Error> {
+    #[doc(hidden)]
+    pub fn plan_wallet_server(&self, options: WalletSetUp) -> Result<WalletSettings, Error> {
         let home = self.client.home()?;
         home.keys()?;
         let (earlier, usage) =
@@ -71,17 +72,20 @@ impl Issuer<'_> {
     }
 
     /// What the link with this id leads to.
-    pub(crate) async fn offered(&self, id: &str) -> Result<Offered, Error> {
+    #[doc(hidden)]
+    pub async fn offered(&self, id: &str) -> Result<Offered, Error> {
         self.client.call(&GetOffered { id: id.to_owned() }).await
     }
 
     /// Checks that the pickup waits, and that `pin` is its transaction code or it has none.
-    pub(crate) async fn check_pin(&self, id: &str, pin: Option<String>) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn check_pin(&self, id: &str, pin: Option<String>) -> Result<(), Error> {
         self.client.call(&CheckPin { id: id.to_owned(), pin }).await?
     }
 
     /// Issues a pickup's credential, once.
-    pub(crate) async fn hand_over(&self, claim: WalletClaim) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn hand_over(&self, claim: WalletClaim) -> Result<String, Error> {
         self.client.call(&HandOverToWallet { claim }).await
     }
 }

@@ -23,8 +23,11 @@ use crate::{
     qr,
 };
 
+/// The style sheet of [`Papers::sheet`].
+pub const CERTIFICATE_STYLE: &str = include_str!("certificate.css");
+
 /// The name of the table for mail merge.
-pub(crate) const MAIL_MERGE: &str = "mail-merge.csv";
+pub const MAIL_MERGE: &str = "mail-merge.csv";
 /// The name of the table of transaction codes.
 pub(crate) const PINS: &str = "pins.csv";
 
@@ -70,17 +73,19 @@ impl Papers {
              <style>\n@page {{ margin: 18mm; }}\n{}</style>\n<main>\n{}</main>\n</html>\n",
             self.say("en", "de"),
             escaped(&format!("{}: {}", pickup.row.name, pickup.row.achievement)),
-            include_str!("certificate.css"),
+            CERTIFICATE_STYLE,
             self.sheet(pickup, "h1", logo.as_deref()),
         )
     }
 
-    pub(crate) fn has_logo(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_logo(&self) -> bool {
         self.organisation.logo.is_some()
     }
 
     /// The certificate's markup, for `certificate.css`. `heading` is the element of its title, and `logo` a URL.
-    pub(crate) fn sheet(&self, pickup: &Pickup, heading: &'static str, logo: Option<&str>) -> String {
+    #[doc(hidden)]
+    pub fn sheet(&self, pickup: &Pickup, heading: &'static str, logo: Option<&str>) -> String {
         let row = &pickup.row;
         let line = |text: &str| format!("<p>{}</p>\n", escaped(text));
         let styled =
@@ -219,7 +224,8 @@ impl Papers {
     }
 
     /// The tables of a class by name: that for mail merge, and the PINs if there are any, which no e-mail holds.
-    pub(crate) fn tables(&self, pickups: &[Pickup]) -> Result<Vec<(String, String)>, Error> {
+    #[doc(hidden)]
+    pub fn tables(&self, pickups: &[Pickup]) -> Result<Vec<(String, String)>, Error> {
         let mut tables = vec![(MAIL_MERGE.to_owned(), self.mail_merge(pickups)?)];
         let row = |Pickup { row, wallet, .. }: &Pickup| {
             Some(vec![
@@ -238,7 +244,8 @@ impl Papers {
     }
 
     /// A recipient's files by name: the certificate, and the e-mail if there is a code to send.
-    pub(crate) fn files(&self, pickup: &Pickup) -> Result<Vec<(String, String)>, Error> {
+    #[doc(hidden)]
+    pub fn files(&self, pickup: &Pickup) -> Result<Vec<(String, String)>, Error> {
         let stem = stem(&pickup.row);
         let mut files = vec![(format!("{stem}.html"), self.certificate(pickup))];
         if pickup.is_mailed() {
@@ -248,7 +255,8 @@ impl Papers {
     }
 
     /// Writes every recipient's files into a private folder, and the tables if asked.
-    pub(crate) fn write(&self, dir: &Path, pickups: &[Pickup], with_table: bool) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub fn write(&self, dir: &Path, pickups: &[Pickup], with_table: bool) -> Result<(), Error> {
         private_dir(dir)?;
         for pickup in pickups {
             for (name, text) in self.files(pickup)? {
@@ -294,12 +302,14 @@ impl Papers {
 
 impl Pickup {
     /// Whether it has a valid code or link.
-    pub(crate) fn is_collectable(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_collectable(&self) -> bool {
         self.code.is_some() || self.wallet.is_some()
     }
 
     /// Whether there is an address to send that to.
-    pub(crate) fn is_mailed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_mailed(&self) -> bool {
         self.is_collectable() && !self.row.email.is_empty()
     }
 }
@@ -347,7 +357,7 @@ fn encoded(text: &str) -> Option<String> {
 }
 
 /// The name of a recipient's files without the extension, safe in any file system and header.
-pub(crate) fn stem(row: &PickupRow) -> String {
+pub fn stem(row: &PickupRow) -> String {
     let safe = |c: char| if c.is_ascii_alphanumeric() || "@.-_".contains(c) { c } else { '-' };
     let person = if row.email.is_empty() { &row.name } else { &row.email };
     format!("{}-{}", row.number, person.chars().take(100).map(safe).collect::<String>())

@@ -157,21 +157,24 @@ impl Issuer<'_> {
         self.client.call(&RevokePickup { number, reason }).await
     }
 
-    pub(crate) async fn pickup_row(&self, number: u64) -> Result<PickupRow, Error> {
+    #[doc(hidden)]
+    pub async fn pickup_row(&self, number: u64) -> Result<PickupRow, Error> {
         let mut found =
             self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
         Ok(found.pop().ok_or_else(mismatch)?.row)
     }
 
     /// The links of a waiting pickup, if the home has a wallet server.
-    pub(crate) async fn wallet_links(&self, number: u64) -> Result<Option<WalletLinks>, Error> {
+    #[doc(hidden)]
+    pub async fn wallet_links(&self, number: u64) -> Result<Option<WalletLinks>, Error> {
         let mut found =
             self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
         Ok(found.pop().ok_or_else(mismatch)?.wallet)
     }
 
     /// Every pickup that matches, oldest first.
-    pub(crate) async fn all_pickups(&self, filter: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
+    #[doc(hidden)]
+    pub async fn all_pickups(&self, filter: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
         let mut rows = Vec::new();
         loop {
             let page =
@@ -185,7 +188,8 @@ impl Issuer<'_> {
         }
     }
 
-    pub(crate) async fn with_codes(&self, rows: &[PickupRow]) -> Result<Vec<Pickup>, Error> {
+    #[doc(hidden)]
+    pub async fn with_codes(&self, rows: &[PickupRow]) -> Result<Vec<Pickup>, Error> {
         let addresses = match rows.iter().any(|row| row.state == PickupState::Waiting) {
             true => self.code_addresses().await?,
             false => Vec::new(),
@@ -198,12 +202,14 @@ impl Issuer<'_> {
         Ok(pickups)
     }
 
-    pub(crate) async fn classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
+    #[doc(hidden)]
+    pub async fn classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
         self.client.call(&ListClasses { skip, most }).await
     }
 
     /// Credentials that were issued without a pickup and mention `text`, newest first.
-    pub(crate) async fn issued_directly(
+    #[doc(hidden)]
+    pub async fn issued_directly(
         &self,
         text: &str,
         before: Option<u64>,
@@ -227,7 +233,8 @@ impl Issuer<'_> {
     }
 
     /// The addresses that codes name, and for whom they work.
-    pub(crate) async fn pickup_reach(&self) -> Result<InviteReport, Error> {
+    #[doc(hidden)]
+    pub async fn pickup_reach(&self) -> Result<InviteReport, Error> {
         let network = self.client.admin().condition().await?.network;
         network.as_ref().and_then(InviteReport::of).ok_or_else(|| {
             let message = "a collection code names your node's address, and no node with an address runs";
@@ -243,7 +250,8 @@ impl Issuer<'_> {
 
 impl Prepared {
     /// The pickup, or why the person gets none.
-    pub(crate) fn granted(self) -> Result<Pickup, Error> {
+    #[doc(hidden)]
+    pub fn granted(self) -> Result<Pickup, Error> {
         let (why, advice) = match self.verdict {
             Verdict::New | Verdict::Existing => return Ok(self.pickup),
             Verdict::Held => ("the badge was issued before, without a code", "another batch awards it again"),

@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// To whom a badge is issued again, and how.
-pub(crate) struct Reissue {
+pub struct Reissue {
     pub to: Did,
     /// The holder's address, to be compared with the one that the badge was awarded to.
     pub email: Option<String>,
@@ -32,7 +32,7 @@ pub(crate) struct Reissue {
 }
 
 /// A badge that was checked, and is ready to be signed.
-pub(crate) struct ReissuePlan {
+pub struct ReissuePlan {
     order: SignOrder,
     /// The achievement's name.
     pub name: String,
@@ -47,7 +47,8 @@ pub(crate) struct ReissuePlan {
 
 impl Issuer<'_> {
     /// Verifies the original and drafts the new badge. Signs nothing.
-    pub(crate) async fn check_reissue(
+    #[doc(hidden)]
+    pub async fn check_reissue(
         &self,
         opened: &Opened,
         reissue: &Reissue,
@@ -94,7 +95,8 @@ impl Issuer<'_> {
     }
 
     /// Signs the new badge. The old one is revoked only after `deliver` has taken the text.
-    pub(crate) async fn reissue(
+    #[doc(hidden)]
+    pub async fn reissue(
         &self,
         plan: &ReissuePlan,
         deliver: impl FnOnce(&str) -> Result<(), Error>,

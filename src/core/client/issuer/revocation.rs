@@ -29,7 +29,7 @@ pub struct Filter {
 }
 
 /// Credentials that this home issued, named by id, file, table, holder or batch.
-pub(crate) struct Selection {
+pub struct Selection {
     named: Vec<Named>,
     batch: Option<String>,
     /// Whether a holder may stand for several credentials.
@@ -84,7 +84,8 @@ impl Issuer<'_> {
         self.change_status(id, (Purpose::Suspension, false), None).await
     }
 
-    pub(crate) async fn change_status(
+    #[doc(hidden)]
+    pub async fn change_status(
         &self,
         id: &str,
         (purpose, set): (Purpose, bool),
@@ -95,7 +96,8 @@ impl Issuer<'_> {
     }
 
     /// The ids of a selection, each once. Fails when one is not this home's, or it is unclear which is meant.
-    pub(crate) async fn select(&self, selection: &Selection) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn select(&self, selection: &Selection) -> Result<Vec<String>, Error> {
         let Selection { named, batch, all } = selection;
         if let ([Named::Id(id)], None) = (named.as_slice(), batch) {
             return Ok(vec![id.clone()]);
@@ -109,7 +111,8 @@ impl Issuer<'_> {
     }
 
     /// Refuses while a restored home may not know of revocations: replacing a badge would undo them.
-    pub(crate) async fn require_current_status(&self) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn require_current_status(&self) -> Result<(), Error> {
         if self.status_lists(Format::Jcs, Vec::new()).await?.iter().any(|list| list.outdated) {
             return Err(Error::new(
                 Exit::Refused,
@@ -123,7 +126,8 @@ impl Issuer<'_> {
 }
 
 impl Filter {
-    pub(crate) fn matches(&self, row: &IssuedRow) -> bool {
+    #[doc(hidden)]
+    pub fn matches(&self, row: &IssuedRow) -> bool {
         let is_text = |text: &String| {
             row.registered
                 .mentions([Some(row.id.as_str()), row.name.as_deref(), row.subject.as_deref()], text)

@@ -55,7 +55,7 @@ impl StatusExport {
 
 /// How a list is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Health {
+pub enum Health {
     /// As it is here, until then.
     Good(Option<Timestamp>),
     /// As it is here, and about to end, or ended.
@@ -89,7 +89,8 @@ impl Issuer<'_> {
     }
 
     /// The same. `ask` is called before a server is asked, and `note` for each list that is exported although it was not found.
-    pub(crate) async fn export_status_lists_with(
+    #[doc(hidden)]
+    pub async fn export_status_lists_with(
         &self,
         export: &StatusExport,
         ask: &(dyn Fn(&Question<'_>) + Sync),
@@ -119,7 +120,8 @@ impl Issuer<'_> {
     }
 
     /// Exports one list for a download, and returns its text.
-    pub(crate) async fn export_status_list(&self, name: &str) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub async fn export_status_list(&self, name: &str) -> Result<String, Error> {
         let text = self.status_list(name.to_owned(), Format::Jcs).await?;
         let list = document(&text).unwrap_or_default();
         let url = list["id"].as_str().or(list["sub"].as_str()).ok_or_else(mismatch)?;
@@ -128,7 +130,8 @@ impl Issuer<'_> {
     }
 
     /// Exports every list for a caller that publishes the texts itself.
-    pub(crate) async fn export_status_texts(&self) -> Result<Vec<StatusListRow>, Error> {
+    #[doc(hidden)]
+    pub async fn export_status_texts(&self) -> Result<Vec<StatusListRow>, Error> {
         self.require_current_status().await?;
         let lists = self.status_lists(Format::Jcs, Vec::new()).await?;
         for list in &lists {
@@ -148,7 +151,8 @@ impl Issuer<'_> {
     }
 
     /// Asks the issuer's website for each of its lists, in the order of [`Issuer::status_lists`].
-    pub(crate) async fn check_published(&self) -> Result<Vec<Health>, Error> {
+    #[doc(hidden)]
+    pub async fn check_published(&self) -> Result<Vec<Health>, Error> {
         let lists = self.status_lists(Format::Jcs, Vec::new()).await?;
         let fetcher = fetcher(self.client.home()?)?;
         let mut found = Vec::new();
@@ -163,7 +167,8 @@ impl Issuer<'_> {
     }
 
     /// The state of the issuer's transparency log.
-    pub(crate) async fn log_state(&self) -> Result<LogState, Error> {
+    #[doc(hidden)]
+    pub async fn log_state(&self) -> Result<LogState, Error> {
         reply!(self, Request::Log(LogOrder::State), Reply::Log(LogReply::State(state)) => *state)
     }
 

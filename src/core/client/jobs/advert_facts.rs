@@ -87,7 +87,7 @@ pub fn read_pay(text: &str) -> Option<Pay> {
 }
 
 /// The pay in a request, if the client worded it. What a person typed may say more than a [`Pay`] holds.
-pub(crate) fn stated_pay(text: &str) -> Option<Pay> {
+pub fn stated_pay(text: &str) -> Option<Pay> {
     read_pay(text).filter(|pay| pay_text(pay) == text)
 }
 

@@ -61,7 +61,8 @@ impl Jobs<'_> {
     }
 
     /// As [`Jobs::read_advert`], as a job file with its details. A job file stays as it is, with its page and issuers.
-    pub(crate) fn draft_posting(
+    #[doc(hidden)]
+    pub fn draft_posting(
         &self,
         input: &Input,
         vocabulary: &Vocabulary,

@@ -51,7 +51,8 @@ impl Jobs<'_> {
     }
 
     /// The text with this digest, if the home has it. Nobody is asked.
-    pub(crate) async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
+    #[doc(hidden)]
+    pub async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
         self.client.call_if_known(&GetStoredAdvert(digest)).await
     }
 }

@@ -15,7 +15,7 @@ use super::{
 use crate::api::{Exit, Refusal};
 
 /// The query for the people who fit a job best, and what the searcher must know of how it was read.
-pub(crate) struct JobQuery {
+pub struct JobQuery {
     pub query: String,
     pub notes: Vec<String>,
 }

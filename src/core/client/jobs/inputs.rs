@@ -46,8 +46,10 @@ pub(crate) fn mismatch() -> Refusal {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Input {
-    pub(crate) name: PathBuf,
-    pub(crate) bytes: Vec<u8>,
+    #[doc(hidden)]
+    pub name: PathBuf,
+    #[doc(hidden)]
+    pub bytes: Vec<u8>,
 }
 
 impl Input {
@@ -78,14 +80,16 @@ impl Input {
     }
 
     /// The text of the document, and a note on the pages that were not read.
-    pub(crate) fn text(&self) -> Result<(String, Vec<String>), Refusal> {
+    #[doc(hidden)]
+    pub fn text(&self) -> Result<(String, Vec<String>), Refusal> {
         let document = document_of(&self.bytes, &self.name)?;
         let notes = Vec::from_iter(document.omission().map(|pages| format!("skipped: {pages}")));
         Ok((document.text, notes))
     }
 
     /// A text file as it was written, with its markup and line breaks; of any other document, its text.
-    pub(crate) fn source(&self, mut on_note: impl FnMut(&str)) -> Result<String, Refusal> {
+    #[doc(hidden)]
+    pub fn source(&self, mut on_note: impl FnMut(&str)) -> Result<String, Refusal> {
         if let Ok(decoded) = encoding::decode(&self.bytes, None) {
             return Ok(decoded.text);
         }

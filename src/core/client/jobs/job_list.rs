@@ -23,7 +23,7 @@ use crate::{
 const NEW_MS: u64 = 3 * 24 * 3600 * 1000;
 
 /// Some postings, and all of the holder that they are compared with.
-pub(crate) struct Market {
+pub struct Market {
     pub board: Board,
     pub holdings: Vec<Holding>,
     pub place: Place,
@@ -31,7 +31,7 @@ pub(crate) struct Market {
 }
 
 /// A part of the holder's list of jobs.
-pub(crate) struct ListPart {
+pub struct ListPart {
     pub rows: Vec<JobRow>,
     /// The length of the whole list.
     pub total: usize,
@@ -49,7 +49,8 @@ impl Jobs<'_> {
     }
 
     /// A part of the list of the jobs that have the words.
-    pub(crate) async fn list_part(
+    #[doc(hidden)]
+    pub async fn list_part(
         &self,
         (region, words): (Option<&Region>, &Words),
         skip: usize,
@@ -90,7 +91,8 @@ impl Jobs<'_> {
     }
 
     /// The holder's side, with the jobs of `board` and all courses.
-    pub(crate) async fn market_with(&self, mut board: Board) -> Result<Market, Error> {
+    #[doc(hidden)]
+    pub async fn market_with(&self, mut board: Board) -> Result<Market, Error> {
         self.select(&mut board, Selection::Kind { are_jobs: false, only_own: false }, 0, usize::MAX).await?;
         Ok(Market { board, ..self.market().await? })
     }

@@ -167,7 +167,8 @@ impl Jobs<'_> {
     }
 
     /// As [`Board::demand`], without reading the jobs.
-    pub(crate) async fn demand_for(
+    #[doc(hidden)]
+    pub async fn demand_for(
         &self,
         region: Option<&Region>,
         holdings: &[Holding],
@@ -184,7 +185,8 @@ impl Jobs<'_> {
     }
 
     /// The titles of others' jobs that match the holder and are not `seen` yet.
-    pub(crate) async fn new_matches(&self, seen: &mut BTreeSet<u64>) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn new_matches(&self, seen: &mut BTreeSet<u64>) -> Result<Vec<String>, Error> {
         let alive = BTreeSet::from_iter(self.client.call(&ListJobDigests {}).await?);
         if alive.is_subset(seen) {
             return Ok(Vec::new());

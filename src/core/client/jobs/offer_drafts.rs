@@ -33,7 +33,7 @@ use crate::{
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "CourseDrafts")]
-pub(crate) struct OfferDrafts {
+pub struct OfferDrafts {
     pub offers: Vec<OfferLine>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub incomplete: Vec<Draft>,
@@ -49,7 +49,7 @@ pub(crate) struct OfferDrafts {
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "IncompleteCourse")]
-pub(crate) struct Draft {
+pub struct Draft {
     pub title: String,
     provider: Option<String>,
     pub gains: Vec<GainLine>,
@@ -64,7 +64,7 @@ pub(crate) struct Draft {
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
 #[schemars(rename = "StatedAmount")]
-pub(crate) enum Stated {
+pub enum Stated {
     Text(String),
     Number(f64),
     Cost(#[schemars(with = "schemas::Cost")] Cost),

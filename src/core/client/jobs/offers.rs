@@ -115,7 +115,8 @@ impl OfferFile {
     }
 
     /// As [`OfferFile::announced`], but at least one course must be left.
-    pub(crate) fn to_post(
+    #[doc(hidden)]
+    pub fn to_post(
         &self,
         register: Option<&str>,
         vocabulary: &Vocabulary,

@@ -23,7 +23,8 @@ const RENEWAL_CHECK: Duration = Duration::from_secs(30);
 
 impl PostingOptions {
     /// Thirty days from today.
-    pub(crate) fn usual_closing_date() -> Availability {
+    #[doc(hidden)]
+    pub fn usual_closing_date() -> Availability {
         Availability::from_now(now().plus_ms(OPEN_MS))
     }
 }
@@ -111,7 +112,8 @@ impl Jobs<'_> {
         Ok(self.own_listings().await?.into_iter().map(Listing::into_own).collect())
     }
 
-    pub(crate) async fn own_listings(&self) -> Result<Vec<Listing>, Error> {
+    #[doc(hidden)]
+    pub async fn own_listings(&self) -> Result<Vec<Listing>, Error> {
         self.client.call(&ListOwnPostings).await
     }
 

@@ -40,7 +40,7 @@ pub struct Comparable {
 
 /// The options of a learning path.
 #[derive(Debug)]
-pub(crate) struct PathRequest {
+pub struct PathRequest {
     /// Files with courses. Without any, the courses posted by issuers on the trust list count.
     pub catalogues: Vec<Input>,
     /// Count the posted courses of any issuer.
@@ -56,7 +56,8 @@ pub(crate) struct PathRequest {
 
 impl Jobs<'_> {
     /// The courses that close the holder's gap to a role. `on_note` is told what was left out or assumed.
-    pub(crate) async fn learning_path(
+    #[doc(hidden)]
+    pub async fn learning_path(
         &self,
         role: &Role,
         request: &PathRequest,
@@ -123,7 +124,8 @@ impl Catalogue {
     }
 
     /// As [`Catalogue::add`], for a buyer's estimate: skills that were guessed from descriptions count, with a note.
-    pub(crate) fn add_with_guesses(
+    #[doc(hidden)]
+    pub fn add_with_guesses(
         &mut self,
         input: &Input,
         currency: Option<&Currency>,
@@ -161,7 +163,8 @@ impl Comparable {
         Ok(Comparable { offers, currency, others })
     }
 
-    pub(crate) fn currency_of(offers: &[Offered], chosen: Option<&Currency>) -> Result<Currency, Error> {
+    #[doc(hidden)]
+    pub fn currency_of(offers: &[Offered], chosen: Option<&Currency>) -> Result<Currency, Error> {
         let mut currencies = offers.iter().map(|offered| &offered.offer.cost().currency);
         let common = currencies.next().filter(|first| currencies.all(|other| other == *first));
         currency_or_default(chosen.or(common))

@@ -41,7 +41,7 @@ const TIME_ZONES: &str = "utc gmt cet cest bst est edt cst cdt pst pdt";
 
 /// The postings of some files.
 #[derive(Default)]
-pub(crate) struct PostingFiles {
+pub struct PostingFiles {
     /// Each with the name by which a report refers to it.
     pub(super) jobs: Vec<(String, DatedJob)>,
     pub(super) skipped: Vec<String>,

@@ -342,7 +342,7 @@ impl Application {
     }
 }
 
-pub(crate) fn closed() -> Error {
+pub fn closed() -> Error {
     Error::new(Exit::Refused, "this job is no longer posted", "list the posted jobs: `knack job matches`")
         .with_code(Code::POSTING_CLOSED)
 }

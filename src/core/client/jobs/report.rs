@@ -134,12 +134,14 @@ pub fn readiness(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> 
 
 impl GapRow {
     /// Whether it asks for a licence or certificate that is not held.
-    pub(crate) fn is_missing_licence(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_missing_licence(&self) -> bool {
         self.because.starts_with(REQUIRED)
     }
 
     /// Whether it earns points through something other than the skill that it names.
-    pub(crate) fn is_indirect(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_indirect(&self) -> bool {
         self.points > 0 && self.held.as_ref().is_none_or(|held| held.skill != self.skill)
     }
 

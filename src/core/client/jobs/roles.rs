@@ -81,7 +81,7 @@ pub struct NeedLine {
     pub because: Option<String>,
 }
 
-pub(crate) fn usual_level() -> Level {
+pub fn usual_level() -> Level {
     Level::try_from(3).unwrap_or(Level::MIN)
 }
 
@@ -115,7 +115,8 @@ impl NeedLine {
     }
 
     /// Whether its level matters.
-    pub(crate) fn has_level(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_level(&self) -> bool {
         self.skill.parse().ok().is_none_or(|skill| has_levels(&skill))
     }
 
@@ -273,7 +274,7 @@ pub struct Noted {
 }
 
 /// Titles have dots and slashes too: `Sr. Accountant`, `Nurse (m/f/d)`.
-pub(crate) fn is_file_name(named: &str) -> bool {
+pub fn is_file_name(named: &str) -> bool {
     let file = Path::new(named);
     let extension = file.extension().and_then(|end| end.to_str()).unwrap_or_default();
     let has_extension =
@@ -283,7 +284,7 @@ pub(crate) fn is_file_name(named: &str) -> bool {
 }
 
 /// The role in a file, or one that is drafted from the job's text in it.
-pub(crate) fn role_in(input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
+pub fn role_in(input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
     let (file, (text, notes)) = (&input.name, input.text()?);
     if is_role_json(&text) {
         return Ok(Noted { role: parsed(&text, file, vocabulary)?, notes: Vec::new(), is_guess: false });

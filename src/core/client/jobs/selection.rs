@@ -20,27 +20,27 @@ impl Jobs<'_> {
     }
 
     /// Exactly those postings.
-    pub(crate) async fn postings_of_kind(
-        &self,
-        are_jobs: bool,
-        only_own: bool,
-    ) -> Result<Vec<NoticeRow>, Error> {
+    #[doc(hidden)]
+    pub async fn postings_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Vec<NoticeRow>, Error> {
         let mut rows = self.board_of_kind(are_jobs, only_own).await?.notices;
         rows.retain(|row| row.content.is_role() == are_jobs && (row.own || !only_own));
         Ok(rows)
     }
 
-    pub(crate) async fn board_of_courses(&self) -> Result<Board, Error> {
+    #[doc(hidden)]
+    pub async fn board_of_courses(&self) -> Result<Board, Error> {
         self.board_of_kind(false, false).await
     }
 
     /// A board for [`Board::job_by_key`].
-    pub(crate) async fn board_of_key(&self, key: PublicKey) -> Result<Board, Error> {
+    #[doc(hidden)]
+    pub async fn board_of_key(&self, key: PublicKey) -> Result<Board, Error> {
         self.board_of(Selection::Key(key)).await
     }
 
     /// A board for [`Board::job`].
-    pub(crate) async fn board_of_name(&self, name: &str) -> Result<Board, Error> {
+    #[doc(hidden)]
+    pub async fn board_of_name(&self, name: &str) -> Result<Board, Error> {
         self.board_of(Selection::Named(name.to_owned())).await
     }
 

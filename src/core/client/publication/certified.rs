@@ -12,33 +12,35 @@ use crate::api::{
 
 impl Publication<'_> {
     /// The titles of the owner's credentials that `claims` name, as their issuers wrote them.
-    pub(crate) async fn titles(&self, claims: Vec<SkillId>) -> Result<BTreeMap<SkillId, String>, Error> {
+    #[doc(hidden)]
+    pub async fn titles(&self, claims: Vec<SkillId>) -> Result<BTreeMap<SkillId, String>, Error> {
         let names: BTreeSet<SkillId> = claims.into_iter().filter(licence::is_named_credential).collect();
         if names.is_empty() { Ok(BTreeMap::new()) } else { self.client.call(&GetTitles(names)).await }
     }
 
     /// The same for all claims of these summaries.
-    pub(crate) async fn titles_in(
-        &self,
-        contents: &[Option<&Content>],
-    ) -> Result<BTreeMap<SkillId, String>, Error> {
+    #[doc(hidden)]
+    pub async fn titles_in(&self, contents: &[Option<&Content>]) -> Result<BTreeMap<SkillId, String>, Error> {
         let claims = contents.iter().flatten().flat_map(|content| content.claims());
         let claims: Vec<SkillId> = claims.map(|claim| claim.skill().clone()).collect();
         self.titles(claims).await
     }
 
     /// The skills whose credential states a lower level than the profile.
-    pub(crate) async fn level_choices(&self) -> Result<Vec<LevelChoice>, Error> {
+    #[doc(hidden)]
+    pub async fn level_choices(&self) -> Result<Vec<LevelChoice>, Error> {
         self.client.call(&GetLevelChoices).await
     }
 
     /// The skills whose self-declared level the owner prefers.
-    pub(crate) async fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
+    #[doc(hidden)]
+    pub async fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
         self.client.call(&GetOwnLevels).await
     }
 
     /// Chooses the level for later publications.
-    pub(crate) async fn choose_level(&self, choice: ChooseLevel) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn choose_level(&self, choice: ChooseLevel) -> Result<(), Error> {
         self.client.call(&choice).await
     }
 }

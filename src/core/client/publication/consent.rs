@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The JSON-LD type of a consent record.
-pub(crate) const RECORD_TYPE: &str = "dpv:ConsentRecord";
+pub const RECORD_TYPE: &str = "dpv:ConsentRecord";
 
 impl Publication<'_> {
     /// At most `most` entries of the record of consent, newest first. With `shown`, only presentations to a named recipient.
@@ -92,7 +92,8 @@ impl Publication<'_> {
     }
 
     /// The date of the backup that this home was restored from, while recipients unknown to it may hold data.
-    pub(crate) async fn unrecorded_since(&self) -> Result<Option<Timestamp>, Error> {
+    #[doc(hidden)]
+    pub async fn unrecorded_since(&self) -> Result<Option<Timestamp>, Error> {
         self.client.call_if_known(&GetRecordGap).await
     }
 }

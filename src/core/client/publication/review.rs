@@ -10,7 +10,7 @@ use crate::api::{
 
 /// The owner's answer to a preview.
 #[derive(Clone, Debug)]
-pub(crate) struct Approval {
+pub struct Approval {
     /// The [`digest`] of the preview with everything in it.
     pub seen: String,
     /// Claims that the preview left out.
@@ -23,7 +23,7 @@ pub(crate) struct Approval {
 
 /// What became of an [`Approval`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Approved {
+pub enum Approved {
     Published,
     /// The draft has changed, or more was chosen than the preview showed. Nothing is published.
     Unseen,
@@ -31,7 +31,7 @@ pub(crate) enum Approved {
 }
 
 /// Tells one content from another.
-pub(crate) fn digest(content: &Content) -> String {
+pub fn digest(content: &Content) -> String {
     blake3::hash(&knackmesh_protocol::wire::encode(content)).to_hex().to_string()
 }
 
@@ -42,7 +42,8 @@ fn everything() -> ClaimsOrder {
 impl Publication<'_> {
     /// The draft with these claims, or else those of the last publication; with all where none of them is left.
     /// `None` if there is nothing to publish.
-    pub(crate) async fn review(
+    #[doc(hidden)]
+    pub async fn review(
         &self,
         present: Option<Present>,
         show: Vec<String>,
@@ -57,7 +58,8 @@ impl Publication<'_> {
     }
 
     /// Publishes no more than the owner saw. Claims that are added later are published next time, unless left out too.
-    pub(crate) async fn publish_approved(&self, approval: Approval) -> Result<Approved, Error> {
+    #[doc(hidden)]
+    pub async fn publish_approved(&self, approval: Approval) -> Result<Approved, Error> {
         let Approval { seen, unseen, claims: chosen, lease_ms, present } = approval;
         let all = self.review(Some(present), everything().show).await?;
         let Some(all) = all.map(|all| all.content).filter(|all| digest(all) == seen) else {
@@ -78,7 +80,8 @@ impl Publication<'_> {
     }
 
     /// The edits that are not published yet. Empty if nothing is published.
-    pub(crate) async fn changes(&self, state: &PublicationState) -> Result<Vec<Change>, Error> {
+    #[doc(hidden)]
+    pub async fn changes(&self, state: &PublicationState) -> Result<Vec<Change>, Error> {
         let Some(published) = &state.published else { return Ok(Vec::new()) };
         let mut changes =
             state.changes(self.review(None, Vec::new()).await?.as_ref().map(|draft| &draft.content));

@@ -43,7 +43,7 @@ fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
 }
 
 /// A text that a spreadsheet shows as it is: what begins like a formula would be reckoned.
-pub(crate) fn plain(text: &str) -> Cow<'_, str> {
+pub fn plain(text: &str) -> Cow<'_, str> {
     if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { format!("'{text}").into() } else { text.into() }
 }
 

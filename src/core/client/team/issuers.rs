@@ -9,7 +9,7 @@ use crate::api::Error;
 
 /// An issuer whose credentials a contract may accept.
 #[derive(Clone, Debug)]
-pub(crate) struct KnownIssuer {
+pub struct KnownIssuer {
     pub did: Did,
     /// The name in its postings. Anybody can state any name.
     pub stated: Option<String>,
@@ -21,7 +21,8 @@ pub(crate) struct KnownIssuer {
 
 impl Team<'_> {
     /// The trusted issuers, the owner's organisation, and the schools that post courses. Distrusted ones are left out.
-    pub(crate) async fn issuers(&self) -> Result<Vec<KnownIssuer>, Error> {
+    #[doc(hidden)]
+    pub async fn issuers(&self) -> Result<Vec<KnownIssuer>, Error> {
         let new = |did: &Did, is_trusted| KnownIssuer {
             did: did.clone(),
             stated: None,
@@ -53,7 +54,8 @@ impl Team<'_> {
     }
 
     /// The names that these DIDs state in their posted courses or, failing that, in their posted jobs.
-    pub(crate) async fn posted_names(&self, dids: &[&str]) -> Result<BTreeMap<String, String>, Error> {
+    #[doc(hidden)]
+    pub async fn posted_names(&self, dids: &[&str]) -> Result<BTreeMap<String, String>, Error> {
         let mut names = BTreeMap::new();
         for are_jobs in [false, true] {
             if dids.iter().all(|did| names.contains_key(*did)) {

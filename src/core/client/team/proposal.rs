@@ -20,7 +20,7 @@ use crate::{
 
 /// A seat as a sponsor states it, in a file or in a form.
 #[derive(Debug)]
-pub(crate) struct SeatDraft {
+pub struct SeatDraft {
     pub name: String,
     pub needs: Vec<Need>,
     /// Without any, the seat awards the skills that it needs, or else teamwork.
@@ -29,13 +29,13 @@ pub(crate) struct SeatDraft {
 
 impl SeatDraft {
     /// Applicants name a seat in any case.
-    pub(crate) fn is_called(&self, name: &str) -> bool {
+    pub fn is_called(&self, name: &str) -> bool {
         self.name.to_lowercase() == name.to_lowercase()
     }
 }
 
 /// A proposal that succeeds when more than half of the members agree.
-pub(crate) fn of(
+pub fn of(
     title: String,
     drafts: Vec<SeatDraft>,
     issuers: Vec<Did>,
@@ -59,7 +59,7 @@ pub(crate) fn of(
 }
 
 /// A need without alternatives. A licence or a named credential has no level.
-pub(crate) fn need_of(skill: SkillId, level: Level) -> Option<Need> {
+pub fn need_of(skill: SkillId, level: Level) -> Option<Need> {
     let level = if licence::is_exact(&skill) { Level::MIN } else { level };
     Need::new(skill, Vec::new(), level, Tier::Claimed).ok()
 }
@@ -114,7 +114,7 @@ impl Written<'_> {
 }
 
 /// Reads a contract. Issuers that are named are looked for on the own trust list.
-pub(crate) fn parse(
+pub fn parse(
     text: &str,
     file: &Path,
     trusted: &[TrustRow],
@@ -204,7 +204,7 @@ fn issuers(named: &[String], trusted: &[TrustRow], written: &Written<'_>) -> Res
 }
 
 /// The end of a day, an instant, or a while from now.
-pub(crate) fn end_of(text: &str, now: Timestamp) -> Option<Timestamp> {
+pub fn end_of(text: &str, now: Timestamp) -> Option<Timestamp> {
     let end_of_day = || format!("{text}T23:59:59Z").parse().ok();
     let later = || {
         let lasts = humantime::parse_duration(text).ok()?;

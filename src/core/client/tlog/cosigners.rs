@@ -28,7 +28,7 @@ use crate::{
 const PAUSE: Duration = Duration::from_secs(2);
 
 /// Where a cosigner is asked.
-pub(crate) enum Place {
+pub enum Place {
     /// Below a URL.
     Web(String),
     /// At its node, and where that listens if this is known.

@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// A disavowal that is not signed yet.
-pub(crate) struct Draft {
+pub struct Draft {
     /// What would stand.
     pub report: DisavowReport,
     last: SignedCheckpoint,
@@ -34,7 +34,8 @@ pub(crate) struct Draft {
 
 impl Tlog<'_> {
     /// Drafts the disavowal of all entries after the checkpoint in the file `last`, or else after the last one cosigned before `since`.
-    pub(crate) async fn draft_disavowal(
+    #[doc(hidden)]
+    pub async fn draft_disavowal(
         &self,
         last: Option<&Path>,
         since: Option<Timestamp>,
@@ -64,7 +65,8 @@ impl Tlog<'_> {
     }
 
     /// Signs a draft, writes it into the new file `out`, ends the log and tells its witnesses.
-    pub(crate) async fn disavow(
+    #[doc(hidden)]
+    pub async fn disavow(
         &self,
         draft: Draft,
         recovery_key: &SecretKey,

@@ -20,7 +20,8 @@ use crate::{
 
 impl Tlog<'_> {
     /// Writes the proof of the credential in each file beside it. Returns the files written.
-    pub(crate) async fn write_proofs(&self, files: &[String]) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn write_proofs(&self, files: &[String]) -> Result<Vec<String>, Error> {
         let size = self.state(LogOrder::State).await?.size;
         let tree = Entries::own(self, size).await?.tree;
         let mut written = Vec::new();
@@ -49,7 +50,8 @@ impl Tlog<'_> {
     }
 
     /// Forgets to whom the credential in a file was issued. Returns whether there was anything to erase.
-    pub(crate) async fn erase(&self, file: &str) -> Result<bool, Error> {
+    #[doc(hidden)]
+    pub async fn erase(&self, file: &str) -> Result<bool, Error> {
         let credential = credential(file)?;
         let order = LogOrder::Erase { credential: credential.id(), id: id_of(&credential) };
         reply!(self, Request::Log(order), Reply::Log(LogReply::Erased(erased)) => erased)

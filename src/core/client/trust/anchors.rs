@@ -17,12 +17,14 @@ use crate::{
 
 impl Trust<'_> {
     /// The home's anchors; none where the node predates them.
-    pub(crate) async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
+    #[doc(hidden)]
+    pub async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
         self.client.call_if_known(&Anchors::List).await
     }
 
     /// Trusts every certificate in `file`, and recognises `subjects` or any subject under each.
-    pub(crate) async fn add_anchors(
+    #[doc(hidden)]
+    pub async fn add_anchors(
         &self,
         file: &File,
         subjects: &[Name],
@@ -47,12 +49,14 @@ impl Trust<'_> {
         self.client.call(&Anchors::Add(certificates.into_iter().map(row).collect())).await
     }
 
-    pub(crate) async fn remove_anchor(&self, fingerprint: String) -> Result<Vec<AnchorRow>, Error> {
+    #[doc(hidden)]
+    pub async fn remove_anchor(&self, fingerprint: String) -> Result<Vec<AnchorRow>, Error> {
         self.client.call(&Anchors::Remove(fingerprint)).await
     }
 
     /// The home's trust list with its anchors, as a verifier needs it.
-    pub(crate) async fn verifier_list(&self) -> Result<TrustList, Error> {
+    #[doc(hidden)]
+    pub async fn verifier_list(&self) -> Result<TrustList, Error> {
         Ok(listed(self.list().await?.entries)?.with_anchors(AnchorRow::anchors(&self.anchors().await?)?))
     }
 }

@@ -87,7 +87,8 @@ impl Trust<'_> {
     }
 
     /// The same of a path or a URL. Unless proofs are given, those that lie beside the file count.
-    pub(crate) async fn verify_location(
+    #[doc(hidden)]
+    pub async fn verify_location(
         &self,
         location: &str,
         mut options: Verify,

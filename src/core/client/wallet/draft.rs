@@ -29,7 +29,7 @@ const NAMESAKES: usize = 2;
 
 /// What the owner is asked to confirm. It quotes the CV, so it is never stored.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ProfileDraft {
+pub struct ProfileDraft {
     /// The main occupation.
     pub title: Option<SkillId>,
     pub skills: Vec<DraftSkill>,
@@ -45,7 +45,7 @@ pub(crate) struct ProfileDraft {
 
 /// A skill, licence or further occupation.
 #[derive(Clone, Debug)]
-pub(crate) struct DraftSkill {
+pub struct DraftSkill {
     pub skill: SkillId,
     /// Only a level that the CV states.
     pub level: Option<Level>,
@@ -57,7 +57,7 @@ pub(crate) struct DraftSkill {
 
 /// A profile as its owner confirmed it.
 #[derive(Clone, Debug)]
-pub(crate) struct ConfirmedProfile {
+pub struct ConfirmedProfile {
     pub claims: Vec<(SkillId, Level)>,
     /// What was shown to the owner. These are removed unless they are in `claims`; all other claims stay.
     pub shown: Vec<SkillId>,
@@ -67,7 +67,7 @@ pub(crate) struct ConfirmedProfile {
 
 impl ProfileDraft {
     /// What the CVs of an import, and the texts of its badges, propose. `None` if they propose nothing.
-    pub(crate) fn of_import(report: &ImportReport, vocabulary: &Vocabulary) -> Option<ProfileDraft> {
+    pub fn of_import(report: &ImportReport, vocabulary: &Vocabulary) -> Option<ProfileDraft> {
         let mut draft = ProfileDraft::default();
         for row in &report.rows {
             match row {
@@ -88,14 +88,14 @@ impl ProfileDraft {
     }
 
     /// An occupation with its everyday skills, for somebody without a CV.
-    pub(crate) fn of_title(occupation: SkillId, vocabulary: &Vocabulary) -> ProfileDraft {
+    pub fn of_title(occupation: SkillId, vocabulary: &Vocabulary) -> ProfileDraft {
         let mut draft = ProfileDraft { title: Some(occupation), ..ProfileDraft::default() };
         draft.add_everyday(vocabulary);
         draft
     }
 
     /// The number of skills that the CV states.
-    pub(crate) fn stated(&self) -> usize {
+    pub fn stated(&self) -> usize {
         self.skills.iter().filter(|skill| skill.is_stated).count()
     }
 
@@ -173,7 +173,8 @@ impl ProfileDraft {
 
 impl Wallet<'_> {
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
-    pub(crate) async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
+    #[doc(hidden)]
+    pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
         let ConfirmedProfile { claims, shown, terms, place } = profile;
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);

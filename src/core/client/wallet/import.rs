@@ -56,7 +56,7 @@ pub struct Import {
 
 /// What happens during an import.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Progress<'a> {
+pub enum Progress<'a> {
     /// So many of the files are done.
     Files {
         done: usize,
@@ -84,7 +84,8 @@ impl Wallet<'_> {
     }
 
     /// The same of files on disk, which are read one at a time, with the proofs that lie beside them.
-    pub(crate) async fn import_paths(
+    #[doc(hidden)]
+    pub async fn import_paths(
         &self,
         paths: Vec<PathBuf>,
         options: Import,

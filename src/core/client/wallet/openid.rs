@@ -40,14 +40,14 @@ const RECEIVED: &str = "received";
 
 /// What a link asks of the holder.
 #[derive(Clone, Debug)]
-pub(crate) enum Opened {
+pub enum Opened {
     Offer(Box<Offering>),
     Presentation(Box<Request>),
 }
 
 /// An offer, with all that is needed to accept it. Its code is unused.
 #[derive(Clone, Debug)]
-pub(crate) struct Offering {
+pub struct Offering {
     pub offer: Offer,
     pub issuer: Issuer,
     server: Server,
@@ -55,7 +55,8 @@ pub(crate) struct Offering {
 
 impl Wallet<'_> {
     /// Reads the link in a text, and fetches what it names. Nothing about the holder is sent.
-    pub(crate) async fn open_link(&self, text: &str) -> Result<Opened, Error> {
+    #[doc(hidden)]
+    pub async fn open_link(&self, text: &str) -> Result<Opened, Error> {
         let (link, web) = (Link::find(text)?, self.web()?);
         let link = match link {
             Link::Interaction(url) => Link::find(vcalm::openid_link(&web.json(&url, &[], None).await?)?)?,
@@ -71,11 +72,8 @@ impl Wallet<'_> {
     }
 
     /// Collects what is offered, and imports it with its issuer's keys and status.
-    pub(crate) async fn accept_offer(
-        &self,
-        offering: &Offering,
-        pin: Option<&str>,
-    ) -> Result<ImportReport, Error> {
+    #[doc(hidden)]
+    pub async fn accept_offer(&self, offering: &Offering, pin: Option<&str>) -> Result<ImportReport, Error> {
         let (Offering { offer, issuer, server }, web) = (offering, self.web()?);
         let digits =
             pin.map(|pin| pin.replace(' ', "")).filter(|pin| pin.bytes().all(|byte| byte.is_ascii_digit()));
@@ -166,16 +164,14 @@ impl Wallet<'_> {
     }
 
     /// What would answer a request, of the credentials whose ids begin with one of `only`, or of all.
-    pub(crate) async fn preview_answer(&self, request: &Request, only: Vec<String>) -> Result<Shared, Error> {
+    #[doc(hidden)]
+    pub async fn preview_answer(&self, request: &Request, only: Vec<String>) -> Result<Shared, Error> {
         self.client.call(&Share { order: ShareOrder { only, ..order(request) } }).await
     }
 
     /// Records the consent and sends the previewed rows that are named. Returns the page at which the verifier goes on, if any.
-    pub(crate) async fn answer(
-        &self,
-        request: &Request,
-        agreed: Vec<String>,
-    ) -> Result<Option<String>, Error> {
+    #[doc(hidden)]
+    pub async fn answer(&self, request: &Request, agreed: Vec<String>) -> Result<Option<String>, Error> {
         let shared =
             self.client.call(&Share { order: ShareOrder { agreed: Some(agreed), ..order(request) } }).await?;
         let rows = shared.rows.iter().map(|row| (row.query.as_str(), row.presentation.as_str()));
@@ -183,7 +179,8 @@ impl Wallet<'_> {
     }
 
     /// Tells the verifier that there is no answer, and not why.
-    pub(crate) async fn decline(&self, request: &Request) -> Result<Option<String>, Error> {
+    #[doc(hidden)]
+    pub async fn decline(&self, request: &Request) -> Result<Option<String>, Error> {
         self.respond(request, &[]).await
     }
 

@@ -16,11 +16,11 @@ use crate::{
     taxonomies,
 };
 
-pub(crate) const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
+pub const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
 
 /// Changes to single terms and claims. What is not set stays.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ProfileEdit {
+pub struct ProfileEdit {
     /// `Some(None)` removes the region.
     pub region: Option<Option<Region>>,
     pub languages: Vec<Language>,
@@ -33,7 +33,7 @@ pub(crate) struct ProfileEdit {
 
 /// How a claim was read, where it is not a skill's exact name.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Reading<'a> {
+pub enum Reading<'a> {
     /// As the `occupation`, `credential` or `skill` with this label.
     As { name: &'a str, kind: &'static str, label: &'a str },
     /// Not as the licence with this label, which has that name too.
@@ -42,7 +42,8 @@ pub(crate) enum Reading<'a> {
 
 impl Wallet<'_> {
     /// Changes single terms and claims, and returns the profile.
-    pub(crate) async fn edit_profile(
+    #[doc(hidden)]
+    pub async fn edit_profile(
         &self,
         edit: ProfileEdit,
         on_reading: &(dyn Fn(Reading<'_>) + Sync),
@@ -56,10 +57,8 @@ impl Wallet<'_> {
     }
 
     /// Claims skills by the rules of an import, or none of them if they do not all fit. Returns how many are too many.
-    pub(crate) async fn claim_all_or_none(
-        &self,
-        skills: &[(SkillId, Option<Level>)],
-    ) -> Result<usize, Error> {
+    #[doc(hidden)]
+    pub async fn claim_all_or_none(&self, skills: &[(SkillId, Option<Level>)]) -> Result<usize, Error> {
         let (order, outcomes) = self.profile(ProfileOrder::default()).await?.import(skills);
         let excess = outcomes.iter().filter(|outcome| **outcome == Merged::NoRoom).count();
         if excess == 0 {
@@ -83,6 +82,12 @@ impl ProfileEdit {
         terms.available = self.available.or(terms.available);
         terms
     }
+}
+
+/// The occupation or credential of this name, and the level at which it is claimed. `None` for a skill, which needs a level.
+pub fn claim_without_level(name: &str) -> Option<(knackmesh_protocol::skill::SkillId, Level)> {
+    let id = names::requirement(name, &Vocabulary::standard()).ok()?.into_iter().next()?;
+    names::without_level(name, id)
 }
 
 /// Resolves a claim, and reports any reading other than a skill's exact name.

@@ -71,7 +71,8 @@ impl File {
     }
 
     /// Reads it as text.
-    pub(crate) fn text(&self) -> Result<String, Error> {
+    #[doc(hidden)]
+    pub fn text(&self) -> Result<String, Error> {
         let refuse = |why| Error::new(Exit::Failed, format!("{}: {why}", self.name), "name another file");
         if self.bytes.len() > FETCH_STATUS_LIST_BYTES_MAX {
             return Err(refuse("too large for a document of its kind"));
@@ -122,7 +123,7 @@ pub(crate) fn is_proof(name: impl AsRef<Path>) -> bool {
 }
 
 /// Where the inclusion proofs of a file belong.
-pub(crate) fn proof_beside(file: impl AsRef<Path>) -> PathBuf {
+pub fn proof_beside(file: impl AsRef<Path>) -> PathBuf {
     let mut name = file.as_ref().as_os_str().to_owned();
     name.push(format!(".{PROOF_EXTENSION}"));
     name.into()
@@ -130,7 +131,7 @@ pub(crate) fn proof_beside(file: impl AsRef<Path>) -> PathBuf {
 
 /// Where credentials are read from.
 #[derive(Debug)]
-pub(crate) enum Source {
+pub enum Source {
     File(File),
     /// A path or a URL, as a user wrote it.
     Location(String),
@@ -145,7 +146,7 @@ impl Source {
     }
 
     /// Opens a source that holds one thing.
-    pub(crate) async fn open(&self, asker: &Asker<'_>) -> Result<Opened, Error> {
+    pub async fn open(&self, asker: &Asker<'_>) -> Result<Opened, Error> {
         let Found { mut parts, .. } = self.open_all(asker).await?;
         match (parts.pop(), parts.len()) {
             (Some(part), 0) => part.opened.map_err(|e| refusal(self.name(), &e)),
@@ -176,7 +177,7 @@ impl Source {
 
 /// What happens while issuers are asked.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Fetching<'a> {
+pub enum Fetching<'a> {
     /// A server is about to be asked.
     Asking(&'a Question<'a>),
     /// Why nothing of use came from one.
@@ -186,7 +187,7 @@ pub(crate) enum Fetching<'a> {
 }
 
 /// Fetches as a home's settings allow, and keeps copies in it; with no home, by default settings and without copies.
-pub(crate) fn fetcher(home: Option<&Home>, offline: bool) -> Result<Fetcher, Error> {
+pub fn fetcher(home: Option<&Home>, offline: bool) -> Result<Fetcher, Error> {
     let settings = match home {
         Some(home) => FetchConfig::from(&home.config()?.fetch),
         None => FetchConfig::default(),
@@ -236,7 +237,7 @@ pub(super) async fn fetch_one(
 }
 
 /// Fetches what the issuers of these credentials say now, and says of whom nothing came.
-pub(crate) async fn fetch_all(texts: &[String], fetcher: &Fetcher, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) {
+pub async fn fetch_all(texts: &[String], fetcher: &Fetcher, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) {
     let tell = |question: &Question<'_>| on_fetch(Fetching::Asking(question));
     for text in texts {
         let asker = Asker::new(fetcher, &tell);

@@ -27,7 +27,7 @@ const WHOLE: u64 = 1_000_000;
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "WorkforceAnalysis")]
-pub(crate) struct Analysis {
+pub struct Analysis {
     pub first: Side,
     pub second: Option<Side>,
     /// Skills count from this level on.

@@ -36,7 +36,7 @@ pub(crate) const EMPLOYER_NOTICE: &str =
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "MapSource")]
-pub(crate) enum Source {
+pub enum Source {
     /// Employees consented, and a surveyor counted and signed.
     Consent,
     /// The employer's own export.
@@ -55,7 +55,7 @@ impl Source {
 /// An organisation in a report.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "MappedStaff")]
-pub(crate) struct Side {
+pub struct Side {
     /// A DID in a consented map, else a name.
     pub organisation: String,
     pub source: Source,
@@ -81,7 +81,7 @@ pub(super) struct Group {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Census {
+pub struct Census {
     pub side: Side,
     /// The names that are counted as they are written.
     pub(super) own_names: BTreeMap<SkillId, String>,

@@ -19,7 +19,7 @@ use crate::service::workforce::tally::Tally;
 
 /// A map of the employer's own data. Its numbers are exact.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct StaffReport {
+pub struct StaffReport {
     #[serde(flatten)]
     pub side: Side,
     pub notice: &'static str,
@@ -33,7 +33,7 @@ pub(crate) struct StaffReport {
 }
 
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct Department {
+pub struct Department {
     /// Empty for people without one.
     pub name: String,
     pub people: u32,
@@ -43,7 +43,7 @@ pub(crate) struct Department {
 }
 
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct JobCount {
+pub struct JobCount {
     pub title: String,
     /// The occupation that the title was read as.
     #[schemars(with = "Option<String>")]
@@ -52,7 +52,7 @@ pub(crate) struct JobCount {
 }
 
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct SkillCount {
+pub struct SkillCount {
     #[schemars(with = "String")]
     pub skill: SkillId,
     pub label: String,

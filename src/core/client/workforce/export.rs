@@ -26,7 +26,7 @@ const MASTER_FILE_COLUMNS: usize = 6;
 
 /// The current staff of an export. It holds no name, address or personnel number.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Export {
+pub struct Export {
     pub people: Vec<Person>,
     pub leavers: usize,
     /// What was skipped or assumed.
@@ -34,7 +34,7 @@ pub(crate) struct Export {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Person {
+pub struct Person {
     pub department: String,
     pub title: String,
     /// Each rating is a level, a tick or an unknown word.

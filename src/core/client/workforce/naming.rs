@@ -35,7 +35,7 @@ const CLEAR_TITLE: u32 = 500;
 /// How a name got its meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum NameState {
+pub enum NameState {
     /// It has no sure reading, and is counted as it is written.
     Open,
     /// It is another name of a skill or an occupation.
@@ -48,7 +48,7 @@ pub(crate) enum NameState {
 
 /// A name of an export, and what it is counted as.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct NameRow {
+pub struct NameRow {
     pub kind: NameKind,
     pub name: String,
     pub state: NameState,
@@ -135,7 +135,7 @@ fn is_called(label: &str, name: &str) -> bool {
 }
 
 /// A meaning in words.
-pub(crate) fn label(means: &Sense, vocabulary: &Vocabulary) -> String {
+pub fn label(means: &Sense, vocabulary: &Vocabulary) -> String {
     match means {
         Sense::Concept(id) => shown(&vocabulary.display_name(id)),
         Sense::Level(level) => format!("level {level}"),
@@ -189,7 +189,7 @@ fn like_skill(name: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Vec<S
 }
 
 /// The owner's word that `name` means `meaning`: a skill, an occupation or a level, or `own` or `omit`.
-pub(crate) fn settlement(
+pub fn settlement(
     kind: NameKind,
     name: &str,
     meaning: &str,

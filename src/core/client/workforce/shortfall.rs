@@ -18,7 +18,7 @@ use crate::{
 
 /// Work that is planned.
 #[derive(Clone, Debug)]
-pub(crate) struct Want {
+pub struct Want {
     pub title: String,
     /// What the user typed: a job title of the export selects its holders.
     pub typed: String,
@@ -29,7 +29,7 @@ pub(crate) struct Want {
 /// A job, and how far the staff covers it.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "PlannedJob")]
-pub(crate) struct JobRow {
+pub struct JobRow {
     pub role: String,
     pub wanted: u32,
     /// How many hold the job already, at least; null where a skill is wanted and no job.
@@ -42,7 +42,7 @@ pub(crate) struct JobRow {
 
 /// A requirement that too few people meet.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct Shortfall {
+pub struct Shortfall {
     pub role: String,
     pub need: String,
     pub wanted: u32,

@@ -37,7 +37,7 @@ use crate::{
 
 /// A file of an organisation's staff. None of them holds a person's name.
 #[derive(Clone, Debug)]
-pub(crate) enum StaffFile {
+pub enum StaffFile {
     Consented(Box<Signed<Map>>),
     Built(Census),
     /// An export with the name of its organisation.
@@ -47,7 +47,7 @@ pub(crate) enum StaffFile {
 /// A map of either kind, as it is shown.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(untagged)]
-pub(crate) enum MapView {
+pub enum MapView {
     Employer(StaffReport),
     Consent {
         source: Source,
@@ -57,7 +57,7 @@ pub(crate) enum MapView {
 }
 
 /// The numbers of a file, and how they are shown.
-pub(crate) struct Mapped {
+pub struct Mapped {
     pub census: Census,
     pub view: MapView,
 }
@@ -171,7 +171,7 @@ impl MapView {
 
 /// What is asked of one or two maps.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Question {
+pub struct Question {
     /// The default is 3.
     pub level: Option<Level>,
     /// Jobs or skills with their headcounts.
@@ -181,7 +181,7 @@ pub(crate) struct Question {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Wanted {
+pub enum Wanted {
     /// An occupation or a skill.
     Named(String),
     /// A job file or an advert.
@@ -298,7 +298,8 @@ fn named(
 
 impl Workforce<'_> {
     /// The names whose meaning the owner has settled. Maps can be built before a home is set up.
-    pub(crate) async fn settled_names(&self) -> Result<Vec<SettledName>, Error> {
+    #[doc(hidden)]
+    pub async fn settled_names(&self) -> Result<Vec<SettledName>, Error> {
         if self.client.home().is_ok_and(|home| !home.dir().exists()) {
             return Ok(Vec::new());
         }
@@ -306,7 +307,8 @@ impl Workforce<'_> {
     }
 
     /// Forgets some names and remembers others. Returns all.
-    pub(crate) async fn settle(
+    #[doc(hidden)]
+    pub async fn settle(
         &self,
         names: Vec<SettledName>,
         forget: Vec<String>,

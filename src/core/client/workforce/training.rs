@@ -18,7 +18,7 @@ use crate::{
 
 /// A course of the training plan.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-pub(crate) struct Booking {
+pub struct Booking {
     pub title: String,
     pub provider: Option<String>,
     pub places: u32,

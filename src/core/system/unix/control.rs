@@ -46,6 +46,6 @@ pub(crate) async fn connect(path: &Path) -> io::Result<tokio::net::UnixStream> {
 }
 
 /// Whether a process listens at `path`.
-pub(crate) fn is_listening(path: &Path) -> bool {
+pub fn is_listening(path: &Path) -> bool {
     std::os::unix::net::UnixStream::connect(path).is_ok()
 }

@@ -1,6 +1,6 @@
 //! Linux and macOS.
 
-pub(crate) mod control;
+pub mod control;
 pub(super) mod login;
 
 use std::{
@@ -29,11 +29,11 @@ pub(crate) const USER_FOLDER_VARIABLE: &str = "HOME";
 /// The default home within it.
 pub(crate) const HOME_NAME: &str = ".knackmesh";
 /// The default home as the help shows it.
-pub(crate) const HOME_SHOWN: &str = "~/.knackmesh";
+pub const HOME_SHOWN: &str = "~/.knackmesh";
 /// Variables that a child needs even with an empty environment.
 pub(crate) const ESSENTIAL_VARIABLES: &[&str] = &["PATH"];
 /// The command that ends a process, before its id.
-pub(crate) const KILL: &str = "kill";
+pub const KILL: &str = "kill";
 
 /// Creates a folder, and those above it, that only its owner can open.
 pub(crate) fn create_private_dir(dir: &Path) -> io::Result<()> {
@@ -41,7 +41,7 @@ pub(crate) fn create_private_dir(dir: &Path) -> io::Result<()> {
 }
 
 /// Options that create a file that only its owner can read.
-pub(crate) fn private_file() -> OpenOptions {
+pub fn private_file() -> OpenOptions {
     let mut options = OpenOptions::new();
     options.write(true).create(true).mode(0o600);
     options
@@ -142,7 +142,7 @@ pub mod exported {
 }
 
 /// Reads a line from the terminal without echo.
-pub(crate) fn read_secret(prompt: &str) -> io::Result<String> {
+pub fn read_secret(prompt: &str) -> io::Result<String> {
     let mut terminal = File::options().read(true).write(true).open("/dev/tty")?;
     terminal.write_all(prompt.as_bytes())?;
     let mut line = String::new();
@@ -152,24 +152,24 @@ pub(crate) fn read_secret(prompt: &str) -> io::Result<String> {
 }
 
 /// The program's arguments, with wildcards and `~` expanded.
-pub(crate) fn arguments() -> impl Iterator<Item = OsString> {
+pub fn arguments() -> impl Iterator<Item = OsString> {
     std::env::args_os()
 }
 
 /// Whether a file manager started the program. On Unix a launcher does that, and it passes arguments.
-pub(crate) fn is_double_clicked() -> bool {
+pub fn is_double_clicked() -> bool {
     false
 }
 
 /// A command line for the system's shell.
-pub(crate) fn shell(line: &str) -> Command {
+pub fn shell(line: &str) -> Command {
     let mut command = Command::new("sh");
     command.arg("-c").arg(line);
     command
 }
 
 /// Keeps this terminal's Ctrl-C from a child.
-pub(crate) fn detach(command: &mut Command) -> &mut Command {
+pub fn detach(command: &mut Command) -> &mut Command {
     command.process_group(0)
 }
 
@@ -180,13 +180,13 @@ fn opener(target: &OsStr) -> Command {
 }
 
 /// Opens a URL in the browser, without waiting: some openers run until the browser ends.
-pub(crate) fn open_url(url: &str) -> io::Result<()> {
+pub fn open_url(url: &str) -> io::Result<()> {
     let mut command = opener(url.as_ref());
     detach(command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null())).spawn().map(drop)
 }
 
 /// Opens a file with its default application.
-pub(crate) fn open_file(path: &Path) -> io::Result<()> {
+pub fn open_file(path: &Path) -> io::Result<()> {
     let mut command = opener(path.as_os_str());
     let cause = match command.status() {
         Ok(status) if status.success() => return Ok(()),
@@ -197,7 +197,7 @@ pub(crate) fn open_file(path: &Path) -> io::Result<()> {
 }
 
 /// The requests to end: Ctrl-C, SIGTERM, and a terminal that is closed.
-pub(crate) struct Termination {
+pub struct Termination {
     terminate: Signal,
     interrupt: Signal,
     /// `None` where the command was told to outlive its terminal (`nohup`).

@@ -75,7 +75,7 @@ pub(crate) async fn connect(path: &Path) -> io::Result<NamedPipeClient> {
 }
 
 /// Whether a process listens at the pipe that `path` names.
-pub(crate) fn is_listening(path: &Path) -> bool {
+pub fn is_listening(path: &Path) -> bool {
     let open =
         |(name, _)| fs::File::options().read(true).write(true).security_qos_flags(ANONYMOUS).open(name);
     read(path).and_then(open).map_or_else(|e| e.raw_os_error() == Some(BUSY), |_| true)

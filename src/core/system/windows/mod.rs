@@ -1,6 +1,6 @@
 //! Windows. Files inherit the access rights of their folder, so a home is private within the user's profile.
 
-pub(crate) mod control;
+pub mod control;
 pub(super) mod login;
 
 use std::{
@@ -24,11 +24,11 @@ pub(crate) const USER_FOLDER_VARIABLE: &str = "LOCALAPPDATA";
 /// The default home within it.
 pub(crate) const HOME_NAME: &str = "Knackmesh";
 /// The default home as the help shows it.
-pub(crate) const HOME_SHOWN: &str = r"%LOCALAPPDATA%\Knackmesh";
+pub const HOME_SHOWN: &str = r"%LOCALAPPDATA%\Knackmesh";
 /// Variables that a child needs even with an empty environment.
 pub(crate) const ESSENTIAL_VARIABLES: &[&str] = &["PATH", "SystemRoot"];
 /// The command that ends a process, before its id.
-pub(crate) const KILL: &str = "taskkill /F /PID";
+pub const KILL: &str = "taskkill /F /PID";
 
 const CREATE_NEW_PROCESS_GROUP: u32 = 0x0000_0200;
 /// A hidden console, which the child's own children share.
@@ -38,7 +38,7 @@ pub(crate) fn create_private_dir(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir)
 }
 
-pub(crate) fn private_file() -> OpenOptions {
+pub fn private_file() -> OpenOptions {
     let mut options = OpenOptions::new();
     options.write(true).create(true);
     options
@@ -128,12 +128,12 @@ pub mod exported {
 }
 
 /// Reads a line from the console without echo.
-pub(crate) fn read_secret(prompt: &str) -> io::Result<String> {
+pub fn read_secret(prompt: &str) -> io::Result<String> {
     rpassword::prompt_password(prompt)
 }
 
 /// The program's arguments, with wildcards and `~` expanded, which no shell does here.
-pub(crate) fn arguments() -> impl Iterator<Item = OsString> {
+pub fn arguments() -> impl Iterator<Item = OsString> {
     wild::args_os().map(|argument| {
         // A bare `~welding` is a query.
         let below =
@@ -146,13 +146,13 @@ pub(crate) fn arguments() -> impl Iterator<Item = OsString> {
 }
 
 /// Whether Explorer started the program. It opens a new console, whereas a shell has left a prompt above the cursor.
-pub(crate) fn is_double_clicked() -> bool {
+pub fn is_double_clicked() -> bool {
     let cursor = || ScreenBuffer::current()?.info().map(|buffer| buffer.cursor_pos());
     io::stdout().is_terminal() && cursor().is_ok_and(|cursor| cursor.x == 0 && cursor.y == 0)
 }
 
 /// A command line for the system's shell.
-pub(crate) fn shell(line: &str) -> Command {
+pub fn shell(line: &str) -> Command {
     let mut command = Command::new("cmd");
     // With `/S`, cmd removes the outer quotes and leaves the rest as it is.
     command.args(["/D", "/S", "/C"]).raw_arg(format!("\"{line}\""));
@@ -160,20 +160,20 @@ pub(crate) fn shell(line: &str) -> Command {
 }
 
 /// Keeps this console's Ctrl-C, and its closing, from a child.
-pub(crate) fn detach(command: &mut Command) -> &mut Command {
+pub fn detach(command: &mut Command) -> &mut Command {
     command.creation_flags(CREATE_NEW_PROCESS_GROUP | CREATE_NO_WINDOW)
 }
 
-pub(crate) fn open_url(url: &str) -> io::Result<()> {
+pub fn open_url(url: &str) -> io::Result<()> {
     open::that_detached(url)
 }
 
-pub(crate) fn open_file(path: &Path) -> io::Result<()> {
+pub fn open_file(path: &Path) -> io::Result<()> {
     open::that_detached(std::path::absolute(path)?)
 }
 
 /// The requests to end: Ctrl-C, Ctrl-Break, a console that is closed, and a shutdown.
-pub(crate) struct Termination(signal::CtrlC, signal::CtrlBreak, signal::CtrlClose, signal::CtrlShutdown);
+pub struct Termination(signal::CtrlC, signal::CtrlBreak, signal::CtrlClose, signal::CtrlShutdown);
 
 impl Termination {
     pub fn listen() -> io::Result<Self> {

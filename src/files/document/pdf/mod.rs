@@ -10,7 +10,7 @@ mod glyph_names;
 mod loader;
 mod metrics;
 mod paragraphs;
-pub(in crate::files) mod pictures;
+pub(crate) mod pictures;
 mod spans;
 #[cfg(test)]
 mod tests;
@@ -25,11 +25,11 @@ use lopdf::{DecompressError, Dictionary, Object, ObjectId, Stream};
 
 use super::DocumentError;
 
-pub(in crate::files) const DAMAGED: DocumentError =
+pub(crate) const DAMAGED: DocumentError =
     DocumentError::Damaged("a PDF document that is damaged or incomplete");
 
 /// Whether the bytes are those of a PDF document.
-pub(in crate::files) fn is_one(bytes: &[u8]) -> bool {
+pub(crate) fn is_one(bytes: &[u8]) -> bool {
     let has = |bytes: &[u8], mark: &[u8]| bytes.windows(mark.len()).any(|window| window == mark);
     // Some programs write a line of their own before the header.
     let is_prefixed = || has(&bytes[..bytes.len().min(1024)], b"%PDF-") && has(bytes, b"endobj");
@@ -44,13 +44,13 @@ pub(super) fn saved(bytes: &[u8]) -> Option<String> {
 }
 
 /// A file attached to a document.
-pub(in crate::files) struct Attachment {
+pub(crate) struct Attachment {
     pub name: String,
     pub content: Result<Vec<u8>, DocumentError>,
 }
 
 /// Every file attached to a document.
-pub(in crate::files) fn attachments(bytes: &[u8]) -> Result<Vec<Attachment>, DocumentError> {
+pub(crate) fn attachments(bytes: &[u8]) -> Result<Vec<Attachment>, DocumentError> {
     let pdf = Pdf::load(bytes)?;
     let mut names = BTreeMap::new();
     for (id, object) in &pdf.file.objects {

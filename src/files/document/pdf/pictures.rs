@@ -13,7 +13,7 @@ const UNSUPPORTED: DocumentError = DocumentError::Unsupported(
 );
 
 /// Every picture that is large enough to be a page.
-pub(in crate::files) fn of(bytes: &[u8]) -> Result<Vec<Vec<u8>>, DocumentError> {
+pub(crate) fn of(bytes: &[u8]) -> Result<Vec<Vec<u8>>, DocumentError> {
     let pdf = Pdf::load(bytes)?;
     let streams = || pdf.file.objects.iter().filter_map(|(id, object)| Some((id, object.as_stream().ok()?)));
     let masks: Vec<_> =

@@ -43,7 +43,7 @@ pub(super) fn section(form: &Form, list: &HubList) -> Markup {
 }
 
 /// What a hub sees and can do.
-pub(in crate::http::page) fn explanation(language: Language) -> Markup {
+pub(in crate::page) fn explanation(language: Language) -> Markup {
     html! {
         details {
             summary { (language.say("hubs-sees")) }
@@ -57,7 +57,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
     let (kind, role) = match hub.role {
         HubRole::First => ("good", "hubs-first"),
         HubRole::Standby => ("good", "hubs-standby"),
-        HubRole::Left => ("none", "hubs-left"),
+        _ => ("none", "hubs-left"),
     };
     html! {
         li.panel.flow {
@@ -118,7 +118,7 @@ fn mail(form: &Form, hub: &HubRow) -> Markup {
 }
 
 /// For Home: the hubs that are used, and their last contact.
-pub(in crate::http::page) fn overview(language: Language, list: &HubList) -> Markup {
+pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
     html! {
         @if list.used().next().is_some() {
             section.narrow.flow #hubs {
@@ -131,7 +131,7 @@ pub(in crate::http::page) fn overview(language: Language, list: &HubList) -> Mar
 }
 
 /// Tells a member that what this screen does bypasses the hub.
-pub(in crate::http::page) async fn direct_notice(site: &Site, language: Language, here: &str) -> Markup {
+pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here: &str) -> Markup {
     let contacts = here.starts_with("/hire/") && here.contains("/contact");
     let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);
     let Some(name) = found.or(contacts.then_some("hubs-direct-people")) else { return Markup::default() };
@@ -140,7 +140,7 @@ pub(in crate::http::page) async fn direct_notice(site: &Site, language: Language
 }
 
 /// Accepts a pasted invitation. What fails is marked at the field.
-pub(in crate::http::page) async fn accept(site: &Site, form: &mut Form, field: &str, text: &str) {
+pub(in crate::page) async fn accept(site: &Site, form: &mut Form, field: &str, text: &str) {
     match site.client().hub().accept_invitation(text).await {
         Ok(None) => {}
         Ok(Some(error)) | Err(error) => form.error(field, &error),

@@ -104,7 +104,7 @@ pub(super) async fn post(
         Some(_) => {
             client
                 .jobs()
-                .post_with(contents, PostingOptions { town, closes, ..PostingOptions::default() })
+                .post_with(contents, update!(PostingOptions { town, closes, ..PostingOptions::default() }))
                 .await?
         }
     };

@@ -180,7 +180,7 @@ fn levels(skills: Vec<SkillLevel>) -> Vec<(String, Level)> {
 
 fn assumed(assumption: Option<Assumption>) -> Assumed {
     let Assumption { occupation, skills } = assumption.unwrap_or_default();
-    Assumed { occupation, skills: levels(skills) }
+    update!(Assumed { occupation, skills: levels(skills), ..Assumed::default() })
 }
 
 /// Runs a workflow that reads documents or plans between its requests, which would stall the node's other tasks.
@@ -196,7 +196,7 @@ pub(super) async fn draft(
     Body(body): Body<DraftJob>,
     notes: Notes,
 ) -> Result<RoleFile, Error> {
-    let edit = RoleEdit {
+    let edit = update!(RoleEdit {
         title: body.title,
         must: levels(body.must),
         nice: levels(body.nice),
@@ -205,7 +205,8 @@ pub(super) async fn draft(
         languages: body.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: body.modes,
         apply: body.apply,
-    };
+        ..RoleEdit::default()
+    });
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {
         let draft = edit.apply_to(job.read(client, vocabulary, &notes).await?.1, vocabulary)?;

@@ -122,8 +122,11 @@ pub(super) async fn candidates(
     filter: StageFilter,
     page: Page,
 ) -> Result<CandidatePage, Error> {
-    let selection =
-        Selection { skip: page.start(), most: Page::ROWS, ..Selection::of(filter.stage.unwrap_or_default()) };
+    let selection = update!(Selection {
+        skip: page.start(),
+        most: Page::ROWS,
+        ..Selection::of(filter.stage.unwrap_or_default())
+    });
     client.hiring().candidates(at.number, &selection).await
 }
 
@@ -133,12 +136,12 @@ pub(super) async fn contact(
     Body(asked): Body<JobContact>,
 ) -> Result<Vec<InquiryRow>, Error> {
     let default = Contact::new(asked.people);
-    let contact = Contact {
+    let contact = update!(Contact {
         message: asked.message,
         reply_by_ms: asked.reply_by_ms.unwrap_or(default.reply_by_ms),
         retention_days: asked.retention_days.unwrap_or(default.retention_days),
         ..default
-    };
+    });
     client.hiring().contact(at.number, contact).await
 }
 

@@ -18,7 +18,7 @@ use super::{Failure, notes::Notes, openapi::Signature};
 use crate::{
     api::{Error, Exit},
     client::{Client, jobs, wallet::File},
-    http::page::sent::Sent,
+    page::sent::Sent,
     taxonomies,
 };
 
@@ -139,7 +139,7 @@ impl Upload {
     }
 
     pub fn file(self) -> Result<File, Error> {
-        let jobs::Input { name, bytes } = self.input()?;
+        let jobs::Input { name, bytes, .. } = self.input()?;
         Ok(File::new(name.display().to_string(), bytes))
     }
 }

@@ -188,7 +188,8 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
     let Yes { number, share, bare, contact, message, name, cv, unsealed } = yes;
     client.inquiry().allow_unsealed_if(unsealed, number).await?;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare };
+    let reply =
+        update!(Acceptance { name, contact, text: message, cv, share, bare, ..Acceptance::default() });
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 
@@ -255,7 +256,7 @@ pub(super) async fn rules(client: Client) -> Result<RulesReport, Error> {
 
 pub(super) async fn change_rules(client: Client, Body(rules): Body<NewRules>) -> Result<RulesReport, Error> {
     let NewRules { from, a_day, hide_from, show_to } = rules;
-    client.inquiry().rules(Rules { from, a_day, hide_from, show_to }).await
+    client.inquiry().rules(update!(Rules { from, a_day, hide_from, show_to, ..Rules::default() })).await
 }
 
 #[cfg(test)]

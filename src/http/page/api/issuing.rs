@@ -121,8 +121,7 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
         return Err(invalid("algorithm", format!("it must be EdDSA or ES256, not {}", algorithm.name())));
     }
     let expires = new.expires.map(|text| valid_for_ms(&text, now()).map_err(|why| invalid("expires", why)));
-    let badge = Badge {
-        to: did("to", &new.to)?,
+    let badge = update!(Badge {
         skills: new.skills,
         level: new.level,
         achievement: new.achievement,
@@ -131,8 +130,8 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
         algorithm,
         status: new.status,
         valid_for_ms: expires.transpose()?,
-        file: None,
-    };
+        ..Badge::blank(did("to", &new.to)?)
+    });
     let credential = client.issuer().issue(badge).await?;
     let signed =
         Credential::parse(&credential).map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
@@ -143,8 +142,11 @@ pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<S
     let template = new.template.file()?.text().map_err(|e| invalid("template", e))?;
     let template = Template::read(&template).map_err(|e| invalid("template", e))?;
     let table = new.table.file()?;
-    let options =
-        BatchOptions { by_email: new.by_email, award_revoked: new.award_revoked, ..BatchOptions::default() };
+    let options = update!(BatchOptions {
+        by_email: new.by_email,
+        award_revoked: new.award_revoked,
+        ..BatchOptions::default()
+    });
     let read = blocking(move || Ok(Roster::read(template, &table.bytes, options))).await?;
     let roster = read.map_err(|fault| faulty(vec![fault]))?;
     let plan = client.issuer().check_batch(&roster, |_| {}).await?.map_err(faulty)?;

@@ -93,7 +93,8 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
     let NewApplication { posting, name, contact, message, cv, share, bare } = new;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare };
+    let reply =
+        update!(Acceptance { name, contact, text: message, cv, share, bare, ..Acceptance::default() });
     client.jobs().send_application(posting, reply, None, &vocabulary(&client)?).await
 }
 

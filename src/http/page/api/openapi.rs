@@ -4,7 +4,7 @@ use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
 use serde_json::{Map, Value, json};
 
 use super::{Failure, ROOT, operation::Operation};
-use crate::http::page::tokens::Permission;
+use crate::page::tokens::Permission;
 
 const SCHEMAS: &str = "/components/schemas";
 

@@ -13,7 +13,7 @@ use super::{
     json_response,
     openapi::Signature,
 };
-use crate::{client::Client, http::page::tokens::Permission};
+use crate::{client::Client, page::tokens::Permission};
 
 type Responding = BoxFuture<'static, Result<Response, Failure>>;
 

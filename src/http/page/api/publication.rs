@@ -36,7 +36,7 @@ pub(super) struct Publication {
 }
 
 pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Result<PreviewReport, Error> {
-    client.publication().preview(Publish { present, ..Publish::default() }).await
+    client.publication().preview(update!(Publish { present, ..Publish::default() })).await
 }
 
 pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Result<PublishReport, Error> {
@@ -44,7 +44,10 @@ pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Re
         Some(lease_ms) => lease_ms,
         None => client.publication().default_lease_ms().await?,
     };
-    client.publication().publish(Publish { lease_ms, present: body.present, ..Publish::default() }).await
+    client
+        .publication()
+        .publish(update!(Publish { lease_ms, present: body.present, ..Publish::default() }))
+        .await
 }
 
 pub(super) async fn levels(client: Client) -> Result<Vec<LevelChoice>, Error> {

@@ -37,8 +37,8 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
     if town.is_none() && search.within_km.is_some() {
         return Err(Error::new(Exit::Usage, "`within_km` needs a town", "add `near`"));
     }
-    let default = Query::new(search.query);
-    let query = Query {
+    let default = Query::new("");
+    let query = update!(Query {
         near: town.map(|town| Within::new(town, search.within_km.unwrap_or(Within::KM_DEFAULT))),
         hours: search.hours,
         top: search.top.unwrap_or(default.top),
@@ -46,8 +46,8 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         purpose: search.purpose.unwrap_or(default.purpose),
         retention_days: search.retention_days.unwrap_or(default.retention_days),
         contact: search.contact.unwrap_or(default.contact),
-        ..default
-    };
+        ..Query::new(search.query)
+    });
     client.search().query(query).await
 }
 
@@ -71,8 +71,13 @@ pub(super) async fn place(client: Client) -> Result<PlaceReport, Error> {
 
 pub(super) async fn set_place(client: Client, Body(new): Body<NewPlace>) -> Result<PlaceReport, Error> {
     let town = new.town.as_deref().map(place::town).transpose()?;
-    let place =
-        Place { town, travel_km: new.travel_km, hours: new.hours, hide_area: new.hide_area == Some(true) };
+    let place = update!(Place {
+        town,
+        travel_km: new.travel_km,
+        hours: new.hours,
+        hide_area: new.hide_area == Some(true),
+        ..Place::default()
+    });
     Ok((&client.wallet().set_place(place).await?).into())
 }
 

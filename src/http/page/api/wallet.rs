@@ -82,7 +82,10 @@ pub(super) async fn import(
 ) -> Result<Vec<ImportOutcome>, Error> {
     let ImportFiles { files, fetch, email, claim_all } = body;
     let files = at_least_one("files", files)?.into_iter().map(Upload::file).collect::<Result<_, _>>()?;
-    let report = client.wallet().import(files, Import { fetch, email, claim_all }).await?;
+    let report = client
+        .wallet()
+        .import(files, update!(Import { fetch, email, claim_all, ..Import::default() }))
+        .await?;
     for passed_over in &report.passed_over {
         notes.add(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
     }

@@ -50,7 +50,7 @@ impl Cards<'_> {
             profile.terms.clone(),
             profile.claims.iter().map(claim),
         )
-        .at(AreaAndHours { area: profile.area, hours: profile.hours })
+        .at(update!(AreaAndHours { area: profile.area, hours: profile.hours, ..AreaAndHours::default() }))
         .seen_from(self.town)
         .confirmed_at(profile.confirmed)
     }
@@ -157,7 +157,7 @@ fn backing(claim: &CandidateClaim) -> Backing {
     match claim.support {
         Support::Certificate => Backing::Certificate,
         Support::OnRequest => Backing::OnRequest,
-        Support::SelfDeclared => Backing::SelfDeclared,
+        _ => Backing::SelfDeclared,
     }
 }
 

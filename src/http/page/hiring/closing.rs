@@ -32,7 +32,7 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     for stage in [Stage::Shortlist, Stage::Interested] {
         offered.extend(
             hiring
-                .candidates(number, &Selection { most: OFFERED_MAX, ..Selection::of(stage) })
+                .candidates(number, &update!(Selection { most: OFFERED_MAX, ..Selection::of(stage) }))
                 .await?
                 .candidates,
         );

@@ -23,7 +23,7 @@ use crate::{
 };
 
 pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcome {
-    let JobDraft { advert, distance_km } = site.client().hiring().draft(number).await?;
+    let JobDraft { advert, distance_km, .. } = site.client().hiring().draft(number).await?;
     let (labels, mut form) = (Labels::new(site, language), Form::new(language));
     let lines = |needs: &[Need]| requirements::names(language, labels, needs).join("\n");
     let values = [
@@ -86,7 +86,7 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
     if pay.is_none() && !form.sent.get("pay").is_empty() {
         form.fault("pay", form.language.say("hire-pay-wrong"));
     }
-    let advert = Advert {
+    let advert = update!(Advert {
         title: form.required("title"),
         occupation: labels.read(&mut form, "occupation", Wanted::Occupation).map(|picked| picked.id),
         town: places::read_town(&mut form, "town"),
@@ -100,8 +100,11 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
         required,
         preferred,
         ..saved.clone()
-    };
-    let draft = JobDraft { advert, distance_km: places::read_distance(&mut form, "distance") };
+    });
+    let draft = update!(JobDraft {
+        distance_km: places::read_distance(&mut form, "distance"),
+        ..JobDraft::new(advert)
+    });
     if !form.has_faults() {
         match site.client().hiring().edit(number, draft).await {
             Ok(_) => return to_job(number),

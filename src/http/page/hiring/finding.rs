@@ -275,7 +275,11 @@ pub(super) async fn save(site: &Site, language: Language, number: u64) -> Outcom
     if !languages.is_empty() {
         advert.languages = languages;
     }
-    match site.client().hiring().save(JobDraft { advert, distance_km: within.map(|within| within.km) }).await
+    match site
+        .client()
+        .hiring()
+        .save(update!(JobDraft { distance_km: within.map(|within| within.km), ..JobDraft::new(advert) }))
+        .await
     {
         Ok(job) => to_job(job.number),
         Err(error) => {

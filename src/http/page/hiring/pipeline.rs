@@ -32,13 +32,13 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
     let since = form.sent.get("since").parse().ok().map(Timestamp::from_unix_ms);
     let skip = cards::skipped(&form.sent);
     let page = match hiring
-        .candidates(number, &Selection { skip, since, most: cards::PAGE, ..Selection::of(stage) })
+        .candidates(number, &update!(Selection { skip, since, most: cards::PAGE, ..Selection::of(stage) }))
         .await
     {
         Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
         page => page?,
     };
-    let CandidatePage { job, total, candidates } = &page;
+    let CandidatePage { job, total, candidates, .. } = &page;
     if stage == Stage::Matches && job.counts.new > 0 && !form.has_faults() {
         if since.is_none() && skip == 0 && form.sent.get("select").is_empty() {
             return Ok(Answer::Go(format!("/hire/{number}?since={}", now().unix_ms())));
@@ -262,7 +262,7 @@ pub(super) async fn search(site: &Site, number: u64, sent: &Sent) -> Outcome {
         "any" => None,
         _ => sent.parsed("distance")?,
     };
-    hiring.edit(number, JobDraft { distance_km, ..hiring.draft(number).await? }).await?;
+    hiring.edit(number, update!(JobDraft { distance_km, ..hiring.draft(number).await? })).await?;
     to_job(number)
 }
 

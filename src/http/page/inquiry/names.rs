@@ -138,7 +138,7 @@ pub(super) fn website_state(language: Language, check: Option<&WebsiteCheck>) ->
     let (kind, name) = match check.state {
         WebsiteState::Verified => ("good", "website-verified"),
         WebsiteState::NotConfirmed => ("care", "website-not-confirmed"),
-        WebsiteState::NotChecked => ("none", "website-not-checked"),
+        _ => ("none", "website-not-checked"),
     };
     let why = language.with(&format!("{name}-why"), [("day", dates::day(language, check.at).into())]);
     html! { p { (tag(kind, &language.say(name))) } p.hint { (why) } (frame::technical(language, check.reason.as_deref())) }
@@ -173,7 +173,8 @@ mod tests {
             [("did:key:yes", WebsiteState::Verified), ("did:key:no", WebsiteState::NotConfirmed)]
         {
             let check =
-                WebsiteCheck { domain: "park.example".to_owned(), state, at: Timestamp::EPOCH, reason: None };
+                serde_json::json!({ "domain": "park.example", "state": state, "at": Timestamp::EPOCH });
+            let check = serde_json::from_value(check).expect("a check");
             names.directory.websites.insert(did.to_owned(), check);
         }
         let called = |did| names.stated(Language::English, did, Some("Park"));

@@ -75,7 +75,15 @@ pub(crate) fn read(form: &mut Form) -> Acceptance {
     let share: Vec<String> = form.sent.all("share").map(str::to_owned).collect();
     let cv = form.sent.files.iter().find(|file| file.field == "cv");
     let cv = cv.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
-    let reply = Acceptance { name, contact, text, cv, bare: share.is_empty(), share };
+    let reply = update!(Acceptance {
+        name,
+        contact,
+        text,
+        cv,
+        bare: share.is_empty(),
+        share,
+        ..Acceptance::default()
+    });
     for (field, most) in reply.faults() {
         let sentence = match field {
             "cv" => form.language.with("reply-cv-size", [("most", (ATTACHMENT_BYTES_MAX >> 20).into())]),

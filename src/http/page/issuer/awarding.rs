@@ -235,8 +235,10 @@ async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, V
     };
     let template = site.has_status_lists().and_then(|has_status| template(&form.sent, skills, has_status));
     let template = template.map_err(|error| mark(form, error))?;
-    let options =
-        BatchOptions { award_revoked: !form.sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
+    let options = update!(BatchOptions {
+        award_revoked: !form.sent.get("award-revoked").is_empty(),
+        ..BatchOptions::default()
+    });
     let roster = site.work(move |_| Roster::read(template, &bytes, options)).await;
     let roster = roster.map_err(|error| mark(form, error))?.map_err(|fault| {
         form.fault("table", language.say("certs-list-unread"));

@@ -214,7 +214,7 @@ async fn save_school(site: &Site, form: &mut Form) -> Result<(), Error> {
     let (name, contact) = (form.required("school"), form.required("contact"));
     let logo = form.sent.files.iter().find(|file| file.field == "logo");
     let logo = logo.map(|file| Attachment::new(file.name.clone(), file.bytes.to_vec()));
-    let profile = OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() };
+    let profile = update!(OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() });
     if !form.has_faults()
         && let Err(error) = inquiry.set_organisation(profile).await
     {
@@ -243,7 +243,7 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
             );
         }
     }
-    Certificate {
+    update!(Certificate {
         achievement,
         batch: Some(form.sent.get("class").to_owned()),
         level: if skills.is_empty() { Some(Level::MIN) } else { level },
@@ -251,5 +251,5 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
         awarded,
         pin: !form.sent.get("pin").is_empty(),
         ..Certificate::default()
-    }
+    })
 }

@@ -91,13 +91,13 @@ impl List {
         let awarded = self.awarded(person).or(self.class.awarded);
         let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
         let valid_until = awarded.zip(self.valid_for.as_deref()).and_then(end);
-        Certificate {
+        update!(Certificate {
             name: person.name.clone(),
             email: person.email.clone(),
             awarded,
             valid_until,
             ..self.class.clone()
-        }
+        })
     }
 
     /// Fails on what no correction of a row can fix.

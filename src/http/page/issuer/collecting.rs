@@ -64,7 +64,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
     let title = language.say(match collection.state {
         CollectionState::Collected => "collect-done",
         CollectionState::Waiting => "collect-waiting",
-        CollectionState::Refused => "collect-refused",
+        _ => "collect-refused",
     });
     let names = Names::read(site).await?;
     let issuer = collection
@@ -93,7 +93,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
                     (forget("collect-give-up"))
                 }
             }
-            CollectionState::Refused => {
+            _ => {
                 div.head { h1 { (title) } }
                 @if let Some(error) = &collection.error { (frame::fault(language, error)) }
                 (forget("collect-dismiss"))

@@ -16,8 +16,8 @@ use super::{
 use crate::{
     api::{Code, Error, Standing},
     client::issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
-    http::page::wallets::scannable,
     network::Audience,
+    page::wallets::scannable,
     wallet_settings::{Served, WalletSettings},
 };
 
@@ -33,7 +33,7 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         None => (None, None),
     };
     let (text, skip) = (asked.parsed("q")?, asked.parsed("from")?.unwrap_or(0));
-    Ok(PickupFilter {
+    Ok(update!(PickupFilter {
         text,
         batch,
         achievement,
@@ -41,7 +41,8 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         without_email: false,
         skip,
         most: Some(ROWS_A_PAGE),
-    })
+        ..PickupFilter::default()
+    }))
 }
 
 /// This screen's address with the same search, and one more parameter.
@@ -110,17 +111,17 @@ async fn class(
 ) -> Result<Markup, Error> {
     let mut totals = [0; 5];
     for (total, state) in totals.iter_mut().zip(PickupState::ALL) {
-        let all = PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() };
+        let all = update!(PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() });
         *total = site.client().issuer().pickups(&all).await?.total;
     }
     let ([waiting, expired, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
-    let print_only = PickupFilter {
+    let print_only = update!(PickupFilter {
         text: None,
         state: Some(PickupState::Waiting),
         without_email: true,
         skip: 0,
         ..filter.clone()
-    };
+    });
     let print_only = site.client().issuer().pickups(&print_only).await?;
     let has_emails = waiting > print_only.total;
     let reach = if waiting > 0 { Some(reach(site, language).await) } else { None };
@@ -358,7 +359,8 @@ pub(super) async fn renew(site: &Site, sent: &Sent) -> Outcome {
     let Some(class) = sent.parsed::<u64>("class")? else { return Ok(Answer::Nothing) };
     let (issuer, filter) = (site.client().issuer(), filter(site, sent).await?);
     for state in [PickupState::Expired, PickupState::Restored] {
-        for row in issuer.all_pickups(&PickupFilter { state: Some(state), ..filter.clone() }).await? {
+        for row in issuer.all_pickups(&update!(PickupFilter { state: Some(state), ..filter.clone() })).await?
+        {
             issuer.resend_pickup(row.number, None, None).await?;
         }
     }

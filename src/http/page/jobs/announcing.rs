@@ -99,7 +99,13 @@ pub(super) fn options(form: &mut Form) -> PostingOptions {
         form.required("closes");
     }
     let (town, hours) = (places::read_town(form, "town"), places::read_hours(form, "hours"));
-    PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, ..PostingOptions::default() }
+    update!(PostingOptions {
+        town,
+        hours,
+        closes: day(form, "closes"),
+        lease_ms,
+        ..PostingOptions::default()
+    })
 }
 
 pub(super) fn day(form: &mut Form, field: &str) -> Option<Availability> {

@@ -120,7 +120,7 @@ pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
         ApplicationState::Waiting => ("apply-waiting-why", "apply-cancel"),
         ApplicationState::Closed => ("apply-closed-why", "apply-remove"),
         ApplicationState::Changed => ("apply-changed-why", "apply-remove"),
-        ApplicationState::Undeliverable => ("apply-undeliverable-why", "apply-remove"),
+        _ => ("apply-undeliverable-why", "apply-remove"),
     };
     html! {
         p { (state(language, row.state)) }

@@ -20,7 +20,7 @@ pub(super) const AT_ONCE: usize = 20;
 pub(crate) async fn job_cards(site: &Site, language: Language, rows: &[JobRow]) -> Markup {
     match Names::read(site).await {
         Ok(names) => cards(language, rows, &names),
-        Err(error) => crate::http::page::frame::fault(language, &error),
+        Err(error) => crate::page::frame::fault(language, &error),
     }
 }
 

@@ -87,7 +87,8 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let is_warned = excluding(sent.get("title")).is_none() || role.title == sent.get("title");
     let is_final = sent.get("what") == "announce" && is_warned && sent.get("skill").is_empty();
     let mut form = Form::of(language, sent);
-    let options = PostingOptions { text: form.sent.get("text").to_owned(), ..announcing::options(&mut form) };
+    let options =
+        update!(PostingOptions { text: form.sent.get("text").to_owned(), ..announcing::options(&mut form) });
     edit_needs(site, &mut role, &mut form);
     edit_facts(&mut role, &mut form, &options);
     if is_final && !form.has_faults() {

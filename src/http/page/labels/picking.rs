@@ -9,7 +9,7 @@ use knackmesh_protocol::{
 
 use super::Labels;
 use crate::{
-    http::page::{
+    page::{
         form::{Field, Form},
         words::Language,
     },

@@ -14,7 +14,7 @@ use maud::{Markup, html};
 use super::{frame::sentence, labels::Labels, parts, places, site::Site, words::Language};
 use crate::{
     api::{place::AreaAndHours, search::confirmation},
-    http::page::jobs::facts::day_text,
+    page::jobs::facts::day_text,
 };
 
 #[derive(Clone, Debug, Default)]

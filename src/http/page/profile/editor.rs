@@ -219,12 +219,13 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     let claims = claims(site, form, needs_claim);
     let mut shown = ids(form, "offer");
     shown.extend(ids(form, "was-title"));
-    let place = Place {
+    let place = update!(Place {
         town: places::read_town(form, "town"),
         travel_km: places::read_distance(form, "travel"),
         hours: places::read_hours(form, "hours"),
         hide_area: !form.sent.get("hide-area").is_empty(),
-    };
+        ..Place::default()
+    });
     let terms = terms(form);
     if form.has_faults() {
         return;

@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{CredentialRow, Error, Exit, ProfileOrder, SkillRow},
-    http::page::issuer::collecting,
+    page::issuer::collecting,
 };
 
 /// Certificates on one screen.

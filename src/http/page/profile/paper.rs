@@ -21,7 +21,7 @@ pub(super) fn drafts(site: &Site, language: Language, drafts: &[&Claims]) -> Mar
     let mut form = Form::new(language);
     form.sent.set("count", drafts.len().to_string());
     for (at, draft) in drafts.iter().enumerate() {
-        let PaperCertificate { title, issuer, expires } = draft.certificate.clone().unwrap_or_default();
+        let PaperCertificate { title, issuer, expires, .. } = draft.certificate.clone().unwrap_or_default();
         form.sent.set(&format!("file-{at}"), draft.file.as_str());
         form.sent.set(&format!("title-{at}"), title);
         form.sent.set(&format!("issuer-{at}"), issuer.unwrap_or_default());
@@ -98,7 +98,12 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
             form.fault(&format!("expires-{at}"), form.language.say("announce-day-wrong"));
         }
         match title {
-            Some(title) => certificates.push(PaperCertificate { title, issuer, expires }),
+            Some(title) => certificates.push(update!(PaperCertificate {
+                title,
+                issuer,
+                expires,
+                ..PaperCertificate::default()
+            })),
             None if count(&form) > 1 && issuer.is_none() && expires.is_none() => {}
             None => form.fault(&format!("title-{at}"), form.language.say("form-required")),
         }
@@ -130,7 +135,7 @@ pub(super) fn list(language: Language, rows: &[PaperRow]) -> Markup {
     html! {
         @if !rows.is_empty() {
             ul.list {
-                @for PaperRow { certificate: PaperCertificate { title, issuer, expires }, claim, expired } in rows {
+                @for PaperRow { certificate: PaperCertificate { title, issuer, expires, .. }, claim, expired } in rows {
                     li.panel {
                         div.row-head { h3 { (title) } (tag("care", &language.say("paper-self-declared"))) }
                         @if let Some(name) = issuer { p { (language.with("profile-issued-by", [("who", name.clone().into())])) } }

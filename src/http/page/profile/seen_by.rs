@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     api::{ConsentRow, ConsentState, DeletionsReport},
-    http::page::inquiry::{inbox::delivery, names::shared},
+    page::inquiry::{inbox::delivery, names::shared},
 };
 
 /// Entries on one screen.
@@ -100,7 +100,7 @@ fn line(
         }
         p {
             (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
-            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::http::page::jobs::facts::purpose(&row.purpose, language).into())])) }
+            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::page::jobs::facts::purpose(&row.purpose, language).into())])) }
         }
         @if let Some(request) = request { (delivery(language, Some(&request.delivery(at_hub)))) }
         @if !row.shown.is_empty() { ul.skills { @for name in &row.shown { li { (Labels::new(site, language).named(&shared(language, name))) } } } }

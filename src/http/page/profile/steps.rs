@@ -20,7 +20,7 @@ use crate::{
         issuer::CollectionState,
         wallet::{ImportOutcome, draft::ProfileDraft},
     },
-    http::page::{admin::hubs, issuer::collecting},
+    page::{admin::hubs, issuer::collecting},
 };
 
 /// A step's number, title and introduction.

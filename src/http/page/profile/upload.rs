@@ -89,13 +89,14 @@ pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Res
     let email = Some(sent.get("email")).filter(|email| !email.is_empty()).map(str::to_owned);
     form.sent = sent;
     let files = uploads.iter().map(|file| File::new(file.name.clone(), file.bytes.to_vec())).collect();
-    let report = match site.client().wallet().import(files, Import { email, ..Import::default() }).await {
-        Ok(report) => report,
-        Err(error) => {
-            form.error("files", &error);
-            return Ok(None);
-        }
-    };
+    let report =
+        match site.client().wallet().import(files, update!(Import { email, ..Import::default() })).await {
+            Ok(report) => report,
+            Err(error) => {
+                form.error("files", &error);
+                return Ok(None);
+            }
+        };
     let read =
         move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
     let received = site.work(read).await?;
@@ -118,7 +119,7 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
 
 /// Goes on to the draft if there was nothing but CVs, and otherwise says what became of each file.
 pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Outcome {
-    let Received { report: ImportReport { rows, passed_over }, draft } = received;
+    let Received { report: ImportReport { rows, passed_over, .. }, draft } = received;
     let is_cv = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(Claims { certificate: None, .. }));
     if draft.is_some() && passed_over.is_empty() && rows.iter().all(is_cv) {
         return Ok(Answer::Go("/start/check".to_owned()));
@@ -202,7 +203,7 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
                 reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ").to_owned();
             let (sentence, detail) = match is_about_email(reason) {
                 true => (language.say("upload-email-needed"), None),
-                false => frame::explained(language, &Error { message, ..reason.clone() }),
+                false => frame::explained(language, &update!(Error { message, ..reason.clone() })),
             };
             html! {
                 div.row-head { h3 { (file) } (tag("bad", &language.say("upload-not-added"))) }
@@ -210,6 +211,7 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
                 (frame::technical(language, detail.as_deref()))
             }
         }
+        _ => html! {},
     }
 }
 

@@ -15,7 +15,7 @@ use crate::{
     api::{Code, DeletionRow, Error, InquiryState, ProfileOrder, publication::state::PublicationState},
     client::publication::WithdrawReport,
     clock::now,
-    http::page::{admin::hubs, issuer::collecting, jobs::cards::job_cards, tools::projects},
+    page::{admin::hubs, issuer::collecting, jobs::cards::job_cards, tools::projects},
 };
 
 /// For how long the page looks again by itself who has confirmed.

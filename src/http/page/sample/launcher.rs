@@ -15,7 +15,7 @@ use super::serving::{self, Entrances, Event};
 use crate::{
     api::Error,
     demo::sample::{Progress, Step},
-    http::page::{
+    page::{
         frame,
         navigation::Role,
         site::{Answer, Outcome, Screen},

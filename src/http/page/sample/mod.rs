@@ -15,8 +15,8 @@ use knackmesh_protocol::pickup::CollectionCode;
 use maud::{Markup, html};
 
 use self::launcher::Launcher;
-pub(crate) use self::serving::{Entrances, Event, run};
-pub(crate) use super::navigation::Role;
+pub use self::serving::{Entrances, Event, run};
+pub use super::navigation::Role;
 use super::{
     issuer::collecting,
     routes::{self, Visit},

@@ -10,24 +10,22 @@ use knackmesh_protocol::id::NodeId;
 
 use super::Sample;
 use crate::{
+    Keeper,
     api::{Error, Exit},
     demo::sample::{Personas, Progress, SampleNetwork},
     home::Home,
-    http::{
-        Keeper,
-        page::{Door, Page, navigation::Role, preferences::Preferences},
-    },
+    page::{Door, Page, navigation::Role, preferences::Preferences},
 };
 
 /// What a run tells its owner.
-pub(crate) enum Event {
+pub enum Event {
     Starting(Progress),
     Ready(Arc<Entrances>),
 }
 
 /// The ways into the three web UIs.
 #[derive(Debug)]
-pub(crate) struct Entrances {
+pub struct Entrances {
     nurse: Home,
     recruiter: Home,
     school: Home,
@@ -38,12 +36,12 @@ pub(crate) struct Entrances {
 }
 
 impl Entrances {
-    pub(crate) fn folder(&self, role: Role) -> &Path {
+    pub fn folder(&self, role: Role) -> &Path {
         self.home(role).dir()
     }
 
     /// A new single-use link.
-    pub(crate) fn link(&self, role: Role) -> Result<String, Error> {
+    pub fn link(&self, role: Role) -> Result<String, Error> {
         let ended = || Error::new(Exit::Failed, "the sample network has ended", "start it again");
         Ok(Door::of(self.home(role)).ok_or_else(ended)?.link()?)
     }
@@ -68,7 +66,7 @@ impl Entrances {
 }
 
 /// Runs the sample until `end` resolves or the visitor quits, and removes its homes. An error of `tell` ends it too.
-pub(crate) async fn run(
+pub async fn run(
     origin: Option<SocketAddr>,
     tell: impl Fn(Event) -> Result<(), Error> + Sync,
     end: impl Future<Output = ()>,

@@ -27,7 +27,7 @@ use crate::{
             sources::{Mapped, Question, StaffFile, Wanted},
         },
     },
-    http::page::issuer::awarding::Recent,
+    page::issuer::awarding::Recent,
 };
 
 const PLACE: &str = "/organisation";

@@ -20,8 +20,8 @@ use crate::{
     },
     client::openid4vp::{Question, Wanted as Asked},
     clock::now,
-    http::page::frame,
     openid::{asking::request_link, link},
+    page::frame,
     wallet_settings::Served,
 };
 

@@ -12,8 +12,8 @@ use super::{
 use crate::{
     api::{Code, Error, openid4vp::SharedRow},
     client::wallet::openid::{Offering, Opened},
-    http::page::issuer::collecting,
     openid::request::Request,
+    page::issuer::collecting,
 };
 
 const PLACE: &str = "/profile";

@@ -48,7 +48,7 @@ const CARRIED: usize = 32;
 
 /// What was measured.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct JobsReport {
+pub struct JobsReport {
     pub format: &'static str,
     pub program: Program,
     pub machine: Machine,
@@ -59,7 +59,7 @@ pub(crate) struct JobsReport {
 
 /// Searches of one kind.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct Searches {
+pub struct Searches {
     pub kind: &'static str,
     /// The share of the best ten that was found; null when nobody matched.
     pub recall: Option<f64>,
@@ -79,7 +79,7 @@ struct Workload {
 }
 
 /// Runs a network that shards the index, places `people` in it and searches for them.
-pub(crate) async fn measure_jobs(
+pub async fn measure_jobs(
     settings: &Settings,
     people: usize,
     progress: &Progress<'_>,

@@ -25,7 +25,7 @@ use serde::Serialize;
 use tempfile::TempDir;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
-pub(crate) use self::jobs::{JobsReport, measure_jobs};
+pub use self::jobs::{JobsReport, measure_jobs};
 pub use self::{
     crowd::Crowd,
     hostile::{Attacked, Hostile},

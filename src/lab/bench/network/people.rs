@@ -120,7 +120,8 @@ impl Person {
     /// Publishes, for the time that a measurement may take.
     pub async fn publish(&self) -> Result<(), Refusal> {
         const LEASE_MS: u64 = 24 * 3600 * 1000;
-        let publish = Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() };
+        let publish =
+            update!(Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() });
         self.client().publication().announce(publish).await?;
         Ok(())
     }

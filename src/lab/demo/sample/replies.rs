@@ -65,14 +65,15 @@ pub(super) async fn answer(client: &Client, number: u64, person: &Person) -> Res
     match person.answer {
         Answer::Yes => {
             let showable = client.inquiry().show(number, false).await?.showable;
-            let reply = Acceptance {
+            let reply = update!(Acceptance {
                 name: person.name.clone(),
                 contact: data::email(&person.name),
                 text: YES[person.name.len() % YES.len()].to_owned(),
                 cv: Some(Attachment::new("sample-cv.txt", person.cv().into_bytes())),
                 share: showable.iter().map(|row| row.skill.to_string()).collect(),
                 bare: showable.is_empty(),
-            };
+                ..Acceptance::default()
+            });
             client.inquiry().reply(number, reply).await.map(drop)
         }
         Answer::No => client.inquiry().decline(number, Some(NO)).await.map(drop),

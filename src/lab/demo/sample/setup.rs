@@ -32,7 +32,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 async fn introduce(actor: &Actor, contact: &str) -> Result<(), Error> {
     // No website: checking one would leave this machine.
     let (name, contact) = (actor.name.clone(), contact.to_owned());
-    let profile = OrganisationProfile { name, contact, ..OrganisationProfile::default() };
+    let profile = update!(OrganisationProfile { name, contact, ..OrganisationProfile::default() });
     actor.client.inquiry().set_organisation(profile).await.map(drop)
 }
 
@@ -102,12 +102,12 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
     let claim = names.map(|name| (name.to_owned(), level)).collect();
     let languages = person.languages().map(str::parse).collect::<Result<_, _>>().map_err(data::invalid)?;
     let terms = Some(Terms { languages, ..Terms::default() });
-    let place = Place {
+    let place = update!(Place {
         town: Some(data::town(&person.town)?),
         travel_km: Some(TRAVEL_KM),
         hours: Some(person.hours),
         ..Place::default()
-    };
+    });
     actor.named(actor.client.wallet().profile(ProfileOrder { terms, claim, drop: Vec::new() }).await)?;
     actor.client.wallet().set_place(place).await?;
     // Those who were contacted show their certificates with their reply; the others show them to every searcher.

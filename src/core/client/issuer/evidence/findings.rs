@@ -9,7 +9,7 @@ use super::dates;
 
 /// A quotation from the work: a sentence, a result, an import or a commit's subject.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub(crate) struct Passage {
+pub struct Passage {
     /// The day of the work, as `2026-06-30`.
     pub day: String,
     /// The file, relative to the scanned folder, with its line or commit.
@@ -25,7 +25,7 @@ impl fmt::Display for Passage {
 
 /// Results that give no level, because the policy has no threshold for their measure.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct Unrated {
+pub struct Unrated {
     pub measure: String,
     pub results: u32,
     pub lowest: f64,

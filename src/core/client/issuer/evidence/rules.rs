@@ -15,7 +15,7 @@ use crate::api::{Exit, Refusal};
 
 /// A policy with the `at_most` thresholds, for which the released [`Measure`] has no field.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Rules {
+pub struct Rules {
     pub policy: Policy,
     maxima: Vec<(String, f64)>,
 }

@@ -28,7 +28,7 @@ use crate::{
 
 /// What becomes of a skill that was signed before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Repeat {
+pub enum Repeat {
     SignAgain,
     /// It is signed again only at a higher level.
     OnlyNew,
@@ -36,7 +36,7 @@ pub(crate) enum Repeat {
 
 /// A credential that was written.
 #[derive(Debug, Serialize)]
-pub(crate) struct MintedFile {
+pub struct MintedFile {
     pub skill: String,
     pub level: Level,
     pub tier: Tier,
@@ -47,7 +47,8 @@ pub(crate) struct MintedFile {
 
 impl Issuer<'_> {
     /// Signs, and writes a file for each credential into `dir`. No file is replaced.
-    pub(crate) async fn mint_into(
+    #[doc(hidden)]
+    pub async fn mint_into(
         &self,
         minting: &Minting,
         dir: &Path,

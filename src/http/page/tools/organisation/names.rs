@@ -12,7 +12,7 @@ use crate::{
         naming::{self, NameRow, NameState},
         sources::Mapped,
     },
-    http::page::{
+    page::{
         form::Form,
         labels::{Labels, Wanted},
         parts,

@@ -11,7 +11,7 @@ use crate::{
         departments::StaffReport,
         sources::MapView,
     },
-    http::page::{dates, form::Form, jobs::facts::cost_text, labels::Labels, parts, words::Language},
+    page::{dates, form::Form, jobs::facts::cost_text, labels::Labels, parts, words::Language},
 };
 
 /// Rows of a table on the screen.

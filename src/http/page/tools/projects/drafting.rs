@@ -22,7 +22,7 @@ use crate::{
         },
     },
     clock::now,
-    http::page::{
+    page::{
         form::Form,
         inquiry::names::check_code,
         labels::{self, Labels, Wanted},

@@ -7,7 +7,7 @@ use super::PLACE;
 use crate::{
     api::{Error, Position},
     client::team::invitation_in,
-    http::page::{form::Form, site::Site, words::Language},
+    page::{form::Form, site::Site, words::Language},
 };
 
 /// The ids and titles of the owner's projects that have a position to fill.

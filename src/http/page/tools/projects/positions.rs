@@ -12,7 +12,7 @@ use maud::{Markup, html};
 use super::{PLACE, is_running};
 use crate::{
     api::{ContractReport, Position, Seating, team::Staffing},
-    http::page::{
+    page::{
         jobs::growing::course_link,
         labels::Labels,
         parts::{self, Names},

@@ -1,14 +1,8 @@
 //! Items under the names that earlier releases gave them.
 
-mod readers;
-
-use std::path::PathBuf;
-
-use crate::home::Home;
-
 /// The control socket and its messages, which are now in [`crate::api`].
 pub mod control {
-    pub use crate::{
+    pub use knackmesh_core::{
         api::{
             Answer, Applicant, AttestOrder, Change, ChangeRow, ClaimsOrder, ConsentOrder, ConsentReply,
             ConsentRow, ConsentState, ContractOrder, ContractReply, ContractReport, ContractRow, DeletionRow,
@@ -28,13 +22,12 @@ pub mod control {
 
 /// Health checks of a home and its node.
 pub mod diagnosis {
-    pub use crate::client::admin::diagnosis::{of_home, of_node};
+    pub use knackmesh_core::client::admin::diagnosis::{of_home, of_node};
 }
 
 /// Jobs, courses, evidence, team contracts and workforce maps, as files and reports.
 pub mod growth {
-    pub use super::readers::{people_for, people_meeting, read_contract, read_map, read_role};
-    pub use crate::client::{
+    pub use knackmesh_core::client::{
         issuer::{
             evidence::{EvidenceReport, EvidenceRow, NAMED_IN, names_did, policy_in, read_policy, scan},
             minting::{Minted, Minting},
@@ -50,16 +43,17 @@ pub mod growth {
         },
         workforce::maps::{MapReport, Planned, WhatIfReport, map_in, map_of},
     };
+    pub use knackmesh_core::readers::{people_for, people_meeting, read_contract, read_map, read_role};
 }
 
 /// The shortlist as files.
 pub mod shortlist {
-    pub use crate::client::search::export::{consent, csv, html, skills};
+    pub use knackmesh_core::client::search::export::{consent, csv, html, skills};
 }
 
 /// Reports, which are now in [`crate::api`].
 pub mod report {
-    pub use crate::api::{
+    pub use knackmesh_core::api::{
         BootstrapRow, CellsRow, CheckRow, ChecksRow, ClaimRow, ClockRow, ConceptReport, ConceptRow,
         ConditionReport, ConnectionsRow, CoverageRow, CredentialRow, DoctorReport, DocumentKind,
         DocumentReport, FetchedRow, FollowedRow, IndexReport, IndexRow, IssuedRow, Label, LinkedReport,
@@ -74,16 +68,8 @@ pub mod report {
 /// The VC-API server.
 #[deprecated(note = "use `http::vc_api` and `http::Keeper`")]
 pub mod vc_api {
-    pub use crate::http::{
+    pub use knackmesh_http::{
         Keeper,
         vc_api::{Config, ServeError, Server, start},
     };
-}
-
-impl Home {
-    /// The store's folder in a home of format 1.
-    #[deprecated(note = "`Store::open` takes the home; `Home::former` is this folder")]
-    pub fn store(&self) -> PathBuf {
-        self.former()
-    }
 }

@@ -1,0 +1,39 @@
+//! `RUST_LOG`, in which `knackmesh::MODULE` selects that module in whichever private crate it is.
+
+use tracing_subscriber::EnvFilter;
+
+/// The filter that the variable states. Without a valid one, nothing is logged.
+pub(crate) fn from_environment() -> EnvFilter {
+    let stated = std::env::var(EnvFilter::DEFAULT_ENV).ok();
+    stated
+        .and_then(|text| EnvFilter::try_new(translated(&text)).ok())
+        .unwrap_or_else(|| EnvFilter::new("off"))
+}
+
+/// Targets match by prefix, so `knackmesh` alone already covers every crate.
+fn translated(filter: &str) -> String {
+    let directive = |directive: &str| {
+        let Some(rest) = directive.strip_prefix("knackmesh::") else { return directive.to_owned() };
+        let prefix = match rest.split([':', '=', '[']).next().unwrap_or_default() {
+            "cli" | "files" | "http" | "index" | "network" => "knackmesh_",
+            "bench" | "demo" | "sim" => "knackmesh_lab::",
+            "metrics" => "knackmesh_http::",
+            _ => "knackmesh_core::",
+        };
+        format!("{prefix}{rest}")
+    };
+    filter.split(',').map(directive).collect::<Vec<_>>().join(",")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_module_is_found_in_its_crate() {
+        assert_eq!(
+            super::translated(
+                "warn,knackmesh=info,knackmesh::node::hub=debug,knackmesh::network=trace,knackmesh::sim"
+            ),
+            "warn,knackmesh=info,knackmesh_core::node::hub=debug,knackmesh_network=trace,knackmesh_lab::sim"
+        );
+    }
+}

@@ -1,0 +1,49 @@
+//! Homes, the node and [`Client`]: everything below the front ends.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+
+pub use knackmesh_files as files;
+pub use knackmesh_index as index;
+pub use knackmesh_network as network;
+
+// Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+pub mod system;
+mod update;
+
+pub mod backup;
+pub mod clock;
+pub mod descriptors;
+pub mod home;
+pub mod mail;
+pub mod qr;
+
+pub mod certificates;
+pub mod taxonomies;
+
+pub mod fetch;
+pub mod settings;
+pub mod store;
+
+pub mod hub_settings;
+
+pub mod wallet_settings;
+
+pub mod api;
+
+pub mod batch;
+pub mod openid;
+pub mod socket;
+pub mod verify;
+
+mod service;
+
+pub mod node;
+
+pub mod client;
+
+pub mod readers;
+pub mod webhook;
+
+pub use self::{api::Error, client::Client};

@@ -1,0 +1,108 @@
+//! `Client`: every workflow of the product, for the command line, the web UI, the HTTP API and your own program.
+
+pub use knackmesh_core::client::Client;
+
+/// The home and its node: status, backups and joining a network.
+pub mod admin {
+    pub use knackmesh_core::client::admin::{Admin, BackupReport, InviteReport, JoinReport, RestoreReport};
+}
+
+/// Saved jobs: their matches, and the pipeline from first contact to a filled position.
+pub mod hiring {
+    pub use knackmesh_core::client::hiring::{
+        Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Hiring,
+        JobDraft, RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+    };
+}
+
+/// Hubs: using one as a member, writing to its members, and running one.
+pub mod hub {
+    pub use knackmesh_core::client::hub::{
+        CertificateSource, HubChange, HubJoined, HubLeft, HubList, HubReceipt, HubRole, HubRow, HubStatus,
+        Hubs, Invitation, InvitationLink, JoinedHub, SetUp, SetUpReport, SignedAnew, UseHub,
+    };
+
+    /// Setting a hub up with one call, and handing out its invitations.
+    pub mod set_up {
+        pub use knackmesh_core::client::hub::set_up::{
+            CertificateSource, InvitationLink, SetUp, SetUpReport,
+        };
+    }
+}
+
+/// Inquiries between a searcher and a candidate, and their messages.
+pub mod inquiry {
+    pub use knackmesh_core::client::inquiry::{
+        Accept, Acceptance, Askers, Attachment, Inquiries, InviteOrder, JobDetails, OrganisationProfile,
+        Rules, Standing, VerificationFile, WebsiteCheck, WebsiteState,
+    };
+}
+
+/// Issuing and revoking credentials.
+pub mod issuer {
+    pub use knackmesh_core::client::issuer::{
+        Badge, BatchOptions, BatchPlan, BatchReport, BatchRow, Certificate, Collection, CollectionState,
+        ExportedList, Fault, Filter, FolderPlan, IssuedRow, Issuer, PaperLanguage, Papers, Pickup,
+        PickupFilter, PickupPage, PickupPlan, PickupRow, PickupState, Prepared, Roster, SkipReason, Skipped,
+        Standing, StatusChange, StatusExport, Template, Verdict, WalletLinks,
+    };
+}
+
+/// Job and course postings, and how the holder fits them.
+pub mod jobs {
+    pub use knackmesh_core::client::jobs::{
+        Advert, Applicant, Application, ApplicationPreview, ApplicationRow, ApplicationState, Assumed, Board,
+        Catalogue, Comparable, DemandReport, DemandRow, Fit, GainLine, GapReport, GapRow, Input, Job, JobRow,
+        Jobs, Matches, NeedLine, Noted, NoticeRow, OfferFile, OfferLine, OfferRow, Offered, OwnPosting,
+        PathReport, Posted, PostedAdvert, PostingOptions, RoleEdit, RoleFile, Step, Voices, read_pay,
+    };
+}
+
+/// Publishing and withdrawing the holder's summary, and the records of consent.
+pub mod publication {
+    pub use knackmesh_core::client::publication::{
+        ClaimsOrder, ErasureReport, ProofsOrder, Publication, Publish, PublishReport, RecordCheck,
+        WithdrawReport, verify_records,
+    };
+}
+
+/// Searching for people, and the shortlist.
+pub mod search {
+    pub use knackmesh_core::client::search::{
+        AreaAndHours, Explanation, Place, Query, ScoreReport, Search, WhyReport,
+    };
+}
+
+/// Team contracts.
+pub mod team {
+    pub use knackmesh_core::client::team::{ContractReport, ContractRow, Invitation, Proposal, Team};
+}
+
+/// The issuer's transparency log, and witnessing the logs of others.
+pub mod tlog {
+    pub use knackmesh_core::client::tlog::{
+        CheckReport, CosignReport, ExportReport, Progress, PublishReport, RecoverReport, Start, StartReport,
+        Tlog,
+    };
+}
+
+/// The trust list, and verifying credentials against it.
+pub mod trust {
+    pub use knackmesh_core::client::trust::{Entry, Examined, Follow, Trust, Verify, VerifyReport, verify};
+}
+
+/// The holder's credentials and profile.
+pub mod wallet {
+    pub use knackmesh_core::client::wallet::{
+        Claim, ClaimOutcome, Claims, File, Import, ImportOutcome, ImportReport, Imported, PaperCertificate,
+        PassedOver, Wallet,
+    };
+}
+
+/// Workforce surveys and maps.
+pub mod workforce {
+    pub use knackmesh_core::client::workforce::{
+        Comparison, CourseRow, JoinedReport, LackingRow, MapReport, MapRow, SkillRow, Staff, SurveyCode,
+        SurveyReport, WhatIfReport, Workforce,
+    };
+}

@@ -1,0 +1,28 @@
+//! The public API, by name. The private crates promise nothing; what is listed here keeps working in every later release.
+
+#![allow(deprecated, reason = "deprecated items keep their paths")]
+
+pub mod api;
+pub mod client;
+mod compat;
+mod components;
+mod lab;
+mod servers;
+
+pub use self::{compat::*, components::*, lab::*, servers::*};
+
+/// The command line.
+pub mod cli {
+    use std::process::ExitCode;
+
+    pub use knackmesh_cli::Cli;
+
+    /// Runs the command line.
+    pub fn main() -> ExitCode {
+        // Passed down as a value, so that a new commit rebuilds this crate alone.
+        if let Some(commit) = option_env!("KNACK_COMMIT") {
+            knackmesh_lab::sim::machine::set_commit(commit);
+        }
+        knackmesh_cli::main()
+    }
+}
