@@ -18,7 +18,7 @@ const CRATE_LINES_MAX: usize = 75_000;
 
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
-const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 32] = [
+const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 33] = [
     ("aes-gcm", &["aes", "alloc"]),
     ("base64", &["alloc"]),
     ("bech32", &["alloc"]),
@@ -48,6 +48,7 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 32] = [
     ("serde_json_canonicalizer", &[]),
     ("sha2", &["oid"]),
     ("sha3", &[]),
+    ("strsim", &[]),
     ("thiserror", &[]),
     ("x25519-dalek", &["static_secrets"]),
     ("x509-cert", &[]),

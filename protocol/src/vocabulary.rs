@@ -28,7 +28,6 @@ mod table;
 mod tsv;
 pub mod usual;
 
-pub(crate) use self::nearest::edit_distance;
 pub(crate) use self::standard::NAMES as ESCO_NAMES;
 use self::{
     import::{Entry, Taxonomy},

@@ -1,7 +1,5 @@
 //! Names without case, accents and punctuation, and typos in them.
 
-use crate::vocabulary::edit_distance;
-
 /// A line for each plain spelling, with the letters that have it.
 const LETTERS: &str = include_str!("../../assets/places/letters.txt");
 /// Suggestions for an unknown name.
@@ -32,6 +30,5 @@ pub(super) fn typos(typed: &str, name: &str) -> Option<usize> {
     if typed.len() < 4 || typed.len().abs_diff(name.len()) > most {
         return None;
     }
-    let chars = |text: &str| text.chars().collect::<Vec<_>>();
-    Some(edit_distance(&chars(typed), &chars(name))).filter(|edits| *edits <= most)
+    Some(strsim::osa_distance(typed, name)).filter(|edits| *edits <= most)
 }
