@@ -13,7 +13,7 @@ pub use self::{
     ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole},
     outline::{Hint, Outline},
 };
-use super::{Concept, SCALE, Score, Standing, points, signals};
+use super::{Concept, Reason, SCALE, ScoreLine, Scored, Standing, points, signals};
 use crate::{
     linking::Embedding,
     query::{Job, SkillTerm},
@@ -171,7 +171,7 @@ impl JobScorer {
         is_explained: bool,
         vocabulary: &Vocabulary,
         now: Month,
-    ) -> Score {
+    ) -> Scored {
         let context = |standing| signals::Context { standing, asked: self.asked, now };
         let mut held: Vec<(&Standing, u64)> =
             standing.map(|s| (s, signals::apply(SCALE, &context(s)))).collect();
@@ -185,41 +185,45 @@ impl JobScorer {
             .map(|(relevance, (s, strength))| relevance.claimed(s.level.get(), s.tier, *strength));
         let claims: Vec<JobClaim<'_>> = claims.collect();
         if !is_explained {
-            return Score { points: points(self.points(&claims)), terms: Vec::new() };
+            return Scored { points: points(self.points(&claims)), lines: Vec::new() };
         }
-        let mut score = Score::default();
+        let mut score = Scored::default();
         let credits = self.stated_work(&claims).into_iter().chain(self.credits(&claims));
         for (earned, at, ground) in credits.filter(|(earned, ..)| *earned > 0) {
             let (standing, label) = (held[at].0, vocabulary.display_name(&held[at].0.skill));
             let context = context(standing);
-            let reasons = signals::ALL
-                .iter()
-                .filter(|signal| signal.name == "tier" || (signal.factor)(&context) != 1000);
-            let reason = |signal: &&signals::Signal| match signal.name {
-                "level" => format!("level {}", standing.level),
-                _ => (signal.reason)(&context),
+            let signals = signals::with_reasons()
+                .filter(|(signal, _)| signal.name == "tier" || (signal.factor)(&context) != 1000)
+                .map(|(_, reason)| match reason(&context) {
+                    Reason::Level { level, .. } => Reason::Level { level, asked: None },
+                    other => other,
+                });
+            let earned = points(earned);
+            let of_claim = |reason| ScoreLine {
+                signals: signals.collect(),
+                ..ScoreLine::of_claim(&standing.skill, &label, reason, earned)
             };
-            let how = reasons.map(reason).collect::<Vec<_>>().join("; ");
-            let text = match ground {
+            score.add(match ground {
                 Ground::Occupation { cosine } => {
                     let stated = held.iter().zip(&relevances).filter(|(_, r)| r.concept.is_occupation);
                     let nearest =
                         stated.clone().max_by_key(|(_, r)| r.cosine).map_or(standing, |(held, _)| held.0);
-                    let others = if stated.count() > 1 { " together with their others" } else { "" };
-                    let label = vocabulary.label(&nearest.skill);
-                    format!("{label}: stated occupation,{others} {} % like the job", cosine / 10)
+                    let reason = Reason::Occupation { percent: cosine / 10, with_others: stated.count() > 1 };
+                    ScoreLine::of_claim(&nearest.skill, vocabulary.label(&nearest.skill), reason, earned)
                 }
                 Ground::SkillsAsWork { cosine } => {
-                    format!("all skills: {} % like the job, no occupation stated", cosine / 10)
+                    ScoreLine::new("", Reason::Skills { percent: cosine / 10 }, earned)
                 }
-                Ground::Proof => format!("{label}: proof of this work ({how})"),
-                Ground::Typical => format!("{label}: typical of this work ({how})"),
-                Ground::Requirement(Meeting { related: None, .. }) => format!("{label}: asked for ({how})"),
-                Ground::Requirement(Meeting { related: Some((asked, reason)), .. }) => {
-                    format!("{label}: counts for {}, as {reason} ({how})", vocabulary.label(asked))
+                Ground::Proof => of_claim(Reason::ProofOfWork),
+                Ground::Typical => of_claim(Reason::Typical),
+                Ground::Requirement(Meeting { related: None, .. }) => of_claim(Reason::AskedFor),
+                Ground::Requirement(Meeting { related: Some((asked, relation)), .. }) => {
+                    of_claim(Reason::CountsFor {
+                        asked: vocabulary.label(asked).to_owned(),
+                        relation: (*relation).to_owned(),
+                    })
                 }
-            };
-            score.add(text, points(earned));
+            });
         }
         score
     }

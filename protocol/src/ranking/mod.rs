@@ -13,6 +13,7 @@
 
 mod concept;
 mod evidence;
+mod explanation;
 mod job;
 mod likeness;
 mod shares;
@@ -25,6 +26,7 @@ use serde::{Deserialize, Serialize};
 
 pub use concept::Concept;
 pub use evidence::Evidence;
+pub use explanation::{Reason, ScoreLine};
 pub use job::{
     ClaimWeights, Focus, Hint, JobClaim, JobScorer, Outline, Potential, Relevance, Tally, WorkRole,
 };
@@ -32,6 +34,7 @@ pub use likeness::likeness;
 pub use shares::Shares;
 pub use statement::{Recomputed, ScoreStatement, StatementError, version_of};
 
+use self::explanation::Scored;
 pub use crate::credential::Recognition;
 use crate::{
     credential::TrustList,
@@ -250,13 +253,6 @@ pub struct Score {
     pub terms: Vec<Term>,
 }
 
-impl Score {
-    fn add(&mut self, term: String, points: i64) {
-        self.points += points;
-        self.terms.push(Term { term, points });
-    }
-}
-
 /// Scores one candidate. A [`Ranker`] is quicker for several.
 pub fn score(
     query: &Query,
@@ -310,7 +306,12 @@ impl<'q> Ranker<'q> {
 
     /// The score of a candidate whose claims count as `standing`, with its explanation.
     pub fn score(&self, summary: &Summary, standing: &[Standing]) -> Score {
-        self.scored(summary, standing, true)
+        Score::from(self.lines(summary, standing).as_slice())
+    }
+
+    /// The terms of [`Ranker::score`] as data, in the same order.
+    pub fn lines(&self, summary: &Summary, standing: &[Standing]) -> Vec<ScoreLine> {
+        self.scored(summary, standing, true).lines
     }
 
     /// The points of [`Ranker::score`]. For a job this is much quicker.
@@ -318,7 +319,7 @@ impl<'q> Ranker<'q> {
         self.scored(summary, standing, false).points
     }
 
-    fn scored(&self, summary: &Summary, standing: &[Standing], is_explained: bool) -> Score {
+    fn scored(&self, summary: &Summary, standing: &[Standing], is_explained: bool) -> Scored {
         let Ranker { jobs, vocabulary, now, .. } = self;
         Scorer { jobs, is_explained, standing, summary, vocabulary, now: *now }.score(&self.shares)
     }
@@ -334,34 +335,34 @@ struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
-    fn score(&self, shares: &Shares<'_>) -> Score {
+    fn score(&self, shares: &Shares<'_>) -> Scored {
         match shares {
             Shares::Sum(parts) => {
-                let mut score = Score::default();
+                let mut score = Scored::default();
                 for scored in parts.iter().map(|p| self.score(p)) {
                     score.points += scored.points;
-                    score.terms.extend(scored.terms);
+                    score.lines.extend(scored.lines);
                 }
                 score
             }
             Shares::Best(parts) => {
-                let better = |best: Score, next: Score| if next.points > best.points { next } else { best };
-                parts.iter().map(|p| self.score(p)).fold(Score::default(), better)
+                let better = |best: Scored, next: Scored| if next.points > best.points { next } else { best };
+                parts.iter().map(|p| self.score(p)).fold(Scored::default(), better)
             }
             Shares::Skill(term, share) if self.vocabulary.weights() == WEIGHTS_VERSION => {
                 let context = |s| signals::Context { standing: s, asked: term.min, now: self.now };
                 let meets = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
                 let best = meets.max_by_key(|s| signals::apply(*share, &context(s)));
-                best.map_or_else(Score::default, |best| {
+                best.map_or_else(Scored::default, |best| {
                     explain(*share, self.vocabulary.label(&best.skill), &context(best))
                 })
             }
             Shares::Skill(term, share) => self.skill(term, *share),
             Shares::Text(words, share) if self.vocabulary.weights() == WEIGHTS_VERSION => {
-                let mut score = Score::default();
+                let mut score = Scored::default();
                 let texts = texts(self.summary, self.vocabulary);
                 if texts.iter().any(|text| words.occur_in(text)) {
-                    score.add(format!("text {words}"), points(*share));
+                    score.add(ScoreLine::new(words.to_string(), Reason::Text, points(*share)));
                 }
                 score
             }
@@ -371,7 +372,7 @@ impl Scorer<'_> {
 
     /// The best claim that meets the term, by the signals and by how like it is to what was asked for; and an eighth of the
     /// best that another issuer proved.
-    fn skill(&self, term: &SkillTerm, share: u64) -> Score {
+    fn skill(&self, term: &SkillTerm, share: u64) -> Scored {
         // By address: the same job can stand in a query twice, with different shares.
         if let Some(job) = self.jobs.iter().find(|job| std::ptr::eq(job.term, term)) {
             let relevance = |skill: &SkillId| {
@@ -391,7 +392,7 @@ impl Scorer<'_> {
     }
 
     /// The best claim whose label has the words; where only the headline has them, they count as the holder's word does.
-    fn text(&self, words: &Words, share: u64) -> Score {
+    fn text(&self, words: &Words, share: u64) -> Scored {
         let has_words =
             |s: &&Standing| self.vocabulary.get(&s.skill).is_some_and(|skill| words.occur_in(&skill.label));
         let claims = self.standing.iter().filter(has_words);
@@ -399,8 +400,8 @@ impl Scorer<'_> {
         let bare = share * signals::BARE_WORD / 1000;
         let texts = texts(self.summary, self.vocabulary);
         if score.points < points(bare) && texts.iter().any(|text| words.occur_in(text)) {
-            score = Score::default();
-            score.add(format!("text {words}: stated, not proven"), points(bare));
+            score = Scored::default();
+            score.add(ScoreLine::new(words.to_string(), Reason::StatedText, points(bare)));
         }
         score
     }
@@ -412,7 +413,7 @@ impl Scorer<'_> {
         asked: Level,
         wanted: Option<&SkillId>,
         likeness: impl Fn(&SkillId) -> u64,
-    ) -> Score {
+    ) -> Scored {
         let context = |standing| signals::Context { standing, asked, now: self.now };
         let mut evidence: Evidence<&Did> = Evidence::default();
         let mut best: Option<(u64, &Standing)> = None;
@@ -423,7 +424,7 @@ impl Scorer<'_> {
                 best = Some((earned, claim));
             }
         }
-        let Some((earned, claim)) = best else { return Score::default() };
+        let Some((earned, claim)) = best else { return Scored::default() };
         let label = self.vocabulary.label(&claim.skill);
         let mut score = explain(share, label, &context(claim));
         let alike = points(earned) - score.points;
@@ -431,16 +432,21 @@ impl Scorer<'_> {
             let relation =
                 wanted.and_then(|wanted| likeness::relation(wanted, &claim.skill, self.vocabulary));
             let reason = match wanted.zip(relation) {
-                Some((wanted, relation)) => {
-                    format!("counts for {}, as {}", self.vocabulary.label(wanted), relation.reason)
-                }
-                None => "related to what was asked".to_owned(),
+                Some((wanted, relation)) => Reason::CountsFor {
+                    asked: self.vocabulary.label(wanted).to_owned(),
+                    relation: relation.reason.to_owned(),
+                },
+                None => Reason::Related,
             };
-            score.add(format!("{label}: {reason}"), alike);
+            score.add(ScoreLine::of_claim(&claim.skill, label, reason, alike));
         }
         if evidence.further() > 0 {
-            score
-                .add(format!("{label}: another issuer proved something like it"), points(evidence.further()));
+            score.add(ScoreLine::of_claim(
+                &claim.skill,
+                label,
+                Reason::FurtherIssuer,
+                points(evidence.further()),
+            ));
         }
         score
     }
@@ -452,14 +458,15 @@ fn points(share: u64) -> i64 {
 }
 
 /// Lists the share and each signal's difference: they telescope to the product.
-fn explain(share: u64, label: &str, context: &signals::Context<'_>) -> Score {
-    let mut score = Score::default();
-    score.add(format!("{label}: covered"), points(share));
+fn explain(share: u64, label: &str, context: &signals::Context<'_>) -> Scored {
+    let mut score = Scored::default();
+    let line = |reason, points| ScoreLine::of_claim(&context.standing.skill, label, reason, points);
+    score.add(line(Reason::Covered, points(share)));
     let mut left = share;
-    for signal in signals::ALL {
+    for (signal, reason) in signals::with_reasons() {
         let next = signal.scale(left, context);
         if next != left {
-            score.add(format!("{label}: {}", (signal.reason)(context)), points(next) - points(left));
+            score.add(line(reason(context), points(next) - points(left)));
         }
         left = next;
     }

@@ -1,6 +1,6 @@
 //! Level: each level above the one asked for adds a tenth. A licence has no levels.
 
-use super::{Context, Signal};
+use super::{Context, Reason, Signal};
 use crate::vocabulary::licence;
 
 pub(super) static SIGNAL: Signal = Signal {
@@ -12,5 +12,9 @@ pub(super) static SIGNAL: Signal = Signal {
             1000 + 100 * u64::from(c.standing.level.get().saturating_sub(c.asked.get()))
         }
     },
-    reason: |c: &Context<'_>| format!("level {}, asked {}", c.standing.level, c.asked),
+    reason: |c| reason(c).to_string(),
 };
+
+pub(super) fn reason(c: &Context<'_>) -> Reason {
+    Reason::Level { level: c.standing.level, asked: Some(c.asked) }
+}

@@ -1,4 +1,4 @@
-//! The signals: each a file that turns one fact of a claim into a factor in thousandths, and a line in [`ALL`].
+//! The signals: each a file that turns one fact of a claim into a factor in thousandths, and an entry in [`ALL`].
 
 mod level;
 mod recency;
@@ -6,7 +6,7 @@ mod recognition;
 mod tier;
 
 pub(crate) use self::tier::factor as tier_factor;
-use super::Standing;
+use super::{Reason, Standing};
 use crate::{skill::Level, summary::Month};
 
 /// What a signal may look at.
@@ -44,8 +44,20 @@ pub const BARE_WORD: u64 = 250;
 /// The same where an issuer is named and the holder decides who sees the proof.
 pub const NAMED_WORD: u64 = 300;
 
-/// Every signal, in order of application.
-pub static ALL: &[&Signal] = &[&level::SIGNAL, &tier::SIGNAL, &recency::SIGNAL, &recognition::SIGNAL];
+/// Lists each signal's module once, for its `SIGNAL` and its typed `reason`.
+macro_rules! signals {
+    ($($module:ident),*) => {
+        /// Every signal, in order of application.
+        pub static ALL: &[&Signal] = &[$(&$module::SIGNAL),*];
+
+        /// [`ALL`], each with its reason as data.
+        pub(super) fn with_reasons() -> impl Iterator<Item = (&'static Signal, fn(&Context<'_>) -> Reason)> {
+            [$((&$module::SIGNAL, $module::reason as fn(&Context<'_>) -> Reason)),*].into_iter()
+        }
+    };
+}
+
+signals!(level, tier, recency, recognition);
 
 /// `points` after every signal.
 pub fn apply(points: u64, context: &Context<'_>) -> u64 {

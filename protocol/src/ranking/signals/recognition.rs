@@ -1,7 +1,7 @@
 //! Recognition: an issuer that the seeker does not list earns three quarters; one that the seeker distrusts, a tenth:
 //! less than the holder's bare word.
 
-use super::{Context, Signal};
+use super::{Context, Reason, Signal};
 use crate::ranking::Recognition;
 
 pub(super) static SIGNAL: Signal = Signal {
@@ -11,12 +11,12 @@ pub(super) static SIGNAL: Signal = Signal {
         Some(Recognition::Unlisted) => 750,
         Some(Recognition::Distrusted) => 100,
     },
-    reason: |c| match recognition(c) {
-        Some(Recognition::Distrusted) => "issuer distrusted".to_owned(),
-        Some(Recognition::Unlisted) => "issuer not on the trust list".to_owned(),
-        Some(Recognition::Listed) | None => "issuer recognised".to_owned(),
-    },
+    reason: |c| reason(c).to_string(),
 };
+
+pub(super) fn reason(c: &Context<'_>) -> Reason {
+    Reason::Issuer { recognition: recognition(c).unwrap_or(Recognition::Listed) }
+}
 
 fn recognition(c: &Context<'_>) -> Option<Recognition> {
     c.standing.award.as_ref().map(|a| a.recognition)
