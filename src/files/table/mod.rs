@@ -221,6 +221,7 @@ impl Grid {
     }
 
     /// How many rows there are.
+    #[allow(clippy::len_without_is_empty, reason = "no caller asks")]
     pub fn len(&self) -> usize {
         self.rows.len()
     }
