@@ -6,7 +6,7 @@
     api.py FOLDER --paths           prints the lines that a release adds to `paths.in`
 
 Unlike cargo-semver-checks and cargo-public-api, it follows re-exports into other crates. It also fails when a public
-signature names a type of a private crate that `knackmesh` does not export.
+signature names a type of a private crate that `knackmesh` does not export, or an exported item has no documentation.
 """
 
 import difflib
@@ -51,6 +51,7 @@ class Crate:
             (self.definition(int(key)), row["kind"]): int(key) for key, row in self.json["paths"].items() if row["crate_id"] == 0
         }
         self.named_types: set[str] = set()
+        self.undocumented: set[str] = set()
 
     def item(self, key: int) -> Json | None:
         found: Json | None = self.json["index"].get(str(key))
@@ -116,6 +117,8 @@ class Crate:
         """A function, constant, field or variant, without its documentation."""
         kind, inner = variant(item["inner"])
         name = item["name"]
+        if not item["docs"] and not name.isdigit():
+            self.undocumented.add(f"{item['span']['filename']}:{item['span']['begin'][0]}: `{name}`")
         match kind:
             case "function":
                 qualifiers = "const " * inner["header"]["is_const"] + "async " * inner["header"]["is_async"]
@@ -244,6 +247,7 @@ def main() -> int:
             named = {name for one in crates.values() for name in one.named_types if name.split("::")[0] in private}
             missing = sorted(named - {entry.definition for entry in ordered})
             faults += [f"a public signature names `{name}`, which src/facade/ does not export" for name in missing]
+            faults += sorted(f"{place} has no documentation" for one in crates.values() for place in one.undocumented)
     if faults:
         print(*faults, "If the change is meant, run KNACK_BLESS=1 .ci/run docs. Never remove a released item.", sep="\n")
     return bool(faults)
