@@ -268,9 +268,10 @@ pub(super) fn entries() -> impl Iterator<Item = &'static Entry> {
     HEADINGS.iter().flat_map(|(_, entries)| *entries)
 }
 
-/// The commands by their released names, in alphabetical order.
-pub(super) fn all() -> Vec<Command> {
+/// The commands whose released names are wanted, in alphabetical order.
+pub(super) fn all(is_wanted: impl Fn(&str) -> bool) -> Vec<Command> {
     let mut all: Vec<&Definition> = entries().flat_map(Entry::definitions).collect();
+    all.retain(|definition| is_wanted(definition.name));
     all.sort_by_key(|definition| definition.name);
     all.dedup_by_key(|definition| definition.name);
     all.into_iter().map(Definition::command).collect()
@@ -327,7 +328,7 @@ mod tests {
 
     #[test]
     fn a_name_means_one_command() {
-        let all = all();
+        let all = all(|_| true);
         for definition in entries().flat_map(Entry::definitions) {
             let listed = all.iter().find(|command| command.get_name() == definition.name);
             let command = definition.command();

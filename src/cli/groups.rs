@@ -56,17 +56,7 @@ impl FromArgMatches for Invocation {
 
 impl Subcommand for Invocation {
     fn augment_subcommands(knack: Command) -> Command {
-        let mut all = commands::all();
-        let nouns: Vec<Command> = nouns().map(|noun| noun.command(&all)).collect();
-        all.retain(|command| nouns.iter().all(|noun| noun.get_name() != command.get_name()));
-        let shown = |command: Command| match command.get_name() {
-            "query" => command.visible_alias("search"),
-            name if entries().any(|entry| entry.name() == name) => command,
-            _ => command.hide(true),
-        };
-        let version = Command::new(VERSION).about("Print the version").hide(true);
-        let all = all.into_iter().map(shown).chain(nouns).chain([version]);
-        knack.subcommands(all.map(|command| with_aliases("knack", command)))
+        with_commands(knack, |_| true)
     }
 
     fn augment_subcommands_for_update(knack: Command) -> Command {
@@ -76,6 +66,23 @@ impl Subcommand for Invocation {
     fn has_subcommand(name: &str) -> bool {
         Self::augment_subcommands(Command::new("knack")).find_subcommand(name).is_some()
     }
+}
+
+/// Adds the top-level commands and nouns whose names are wanted.
+pub(super) fn with_commands(knack: Command, is_wanted: impl Fn(&str) -> bool) -> Command {
+    let nouns: Vec<&Noun> = nouns().filter(|noun| is_wanted(noun.name)).collect();
+    let mut all = commands::all(|name| is_wanted(name) || nouns.iter().any(|noun| noun.runs(name)));
+    let nouns: Vec<Command> = nouns.iter().map(|noun| noun.command(&all)).collect();
+    all.retain(|command| is_wanted(command.get_name()));
+    all.retain(|command| nouns.iter().all(|noun| noun.get_name() != command.get_name()));
+    let shown = |command: Command| match command.get_name() {
+        "query" => command.visible_alias("search"),
+        name if entries().any(|entry| entry.name() == name) => command,
+        _ => command.hide(true),
+    };
+    let version = Command::new(VERSION).about("Print the version").hide(true);
+    let all = all.into_iter().map(shown).chain(nouns).chain([version]);
+    knack.subcommands(all.map(|command| with_aliases("knack", command)))
 }
 
 /// Adds the [`ALIASES`] to a command and to those below it.
@@ -96,6 +103,12 @@ fn nouns() -> impl Iterator<Item = &'static Noun> {
 impl Noun {
     fn hidden_verbs(&self) -> impl Iterator<Item = &'static str> {
         HIDDEN_VERBS.iter().filter(|(noun, _)| *noun == self.name).map(|(_, verb)| *verb)
+    }
+
+    /// Whether a verb runs the command of this released name.
+    fn runs(&self, name: &str) -> bool {
+        let listed = self.verbs.iter().map(|(_, command)| command).chain(&self.base);
+        listed.map(|command| command.name).chain(self.hidden_verbs()).any(|known| known == name)
     }
 
     fn command(&self, all: &[Command]) -> Command {
@@ -184,7 +197,7 @@ mod tests {
                 .collect(),
             Entry::Command(command) => vec![command.name],
         });
-        let all = commands::all();
+        let all = commands::all(|_| true);
         assert_eq!(reached.collect::<BTreeSet<_>>(), all.iter().map(Command::get_name).collect());
     }
 

@@ -122,9 +122,6 @@ use crate::{
 #[derive(Debug, Parser)]
 #[command(
     name = "knack",
-    version,
-    propagate_version = true,
-    disable_help_subcommand = true,
     after_help = "\
 Examples:
   knack open                                       the web UI
@@ -138,6 +135,17 @@ Exit codes: 0 ok, 1 failed, 2 usage, 3 not verified or stale, 4 no consent, 5 re
 6 network not reached"
 )]
 pub struct Cli {
+    #[command(flatten)]
+    globals: Globals,
+
+    #[command(subcommand)]
+    command: groups::Invocation,
+}
+
+// What holds for every command. A doc comment here would appear in the help.
+#[derive(Debug, clap::Args)]
+#[command(version, propagate_version = true, disable_help_subcommand = true)]
+struct Globals {
     // The variable is read where a home is looked for: clap would refuse an empty one, and show the flag as required.
     #[arg(long, global = true, value_name = "DIR")]
     #[arg(help = format!("The home folder, with keys and store [env: KNACK_HOME] [default: {}]", system::HOME_SHOWN))]
@@ -146,9 +154,6 @@ pub struct Cli {
     /// Print one JSON object (or array) on stdout
     #[arg(long, global = true)]
     json: bool,
-
-    #[command(subcommand)]
-    command: groups::Invocation,
 }
 
 // Released with these auto traits. `ArgMatches` lacks them only because it holds its values as `dyn Any`.
@@ -177,7 +182,10 @@ pub fn main() -> ExitCode {
 }
 
 fn execute(arguments: Vec<OsString>) -> ExitCode {
-    let read = groups::grouped(Cli::command()).try_get_matches_from(arguments);
+    // Aliases, the help and usage errors need all commands.
+    let read = named_in(&arguments)
+        .try_get_matches_from(&arguments)
+        .or_else(|_| groups::grouped(Cli::command()).try_get_matches_from(&arguments));
     let cli = match read.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(e) => return misunderstood(&e),
@@ -190,7 +198,7 @@ fn execute(arguments: Vec<OsString>) -> ExitCode {
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     // Before anything is opened; what it comes to matters to a node alone, which asks again.
     descriptors::raise();
-    let screen = Screen { json: cli.json };
+    let screen = Screen { json: cli.globals.json };
     match run(cli, &screen) {
         Ok(code) => code,
         Err(refusal) => {
@@ -198,6 +206,12 @@ fn execute(arguments: Vec<OsString>) -> ExitCode {
             ExitCode::from(refusal.exit as u8)
         }
     }
+}
+
+/// A parser of only those commands that the arguments name: building all takes longer than many of them run.
+fn named_in(arguments: &[OsString]) -> clap::Command {
+    let knack = <Globals as clap::Args>::augment_args(clap::Command::new("knack")).subcommand_required(true);
+    groups::with_commands(knack, |name| arguments.iter().any(|argument| argument == name))
 }
 
 /// Help, the version, or a usage error, in the form that was asked for as far as that can be told.
@@ -232,7 +246,7 @@ fn usage(text: &str) -> Error {
 }
 
 fn run(cli: Cli, screen: &Screen) -> Outcome {
-    let home = || Home::find(cli.home.clone()).map_err(Error::from);
+    let home = || Home::find(cli.globals.home.clone()).map_err(Error::from);
     let runtime = tokio::runtime::Runtime::new()
         .map_err(|e| Error::new(Exit::Failed, format!("cannot start threads: {e}"), "free some memory"))?;
     runtime.block_on(commands::run(&cli.command.name, &cli.command.matches, home, screen))
@@ -277,6 +291,27 @@ mod tests {
     #[test]
     fn the_command_line_is_consistent() {
         super::groups::grouped(super::Cli::command()).debug_assert();
+    }
+
+    #[test]
+    fn the_parser_of_named_commands_agrees_with_the_whole_one() {
+        for line in [
+            "--home status --json peers",
+            "query status --top 3 --json",
+            "accept 1",
+            "consent",
+            "consent recipients",
+            "credential add a.json",
+            "inquiry show 2",
+            "issuer log publish --out site",
+            "node stop",
+            "version",
+        ] {
+            let words: Vec<_> = ["knack"].into_iter().chain(line.split(' ')).map(Into::into).collect();
+            let whole = super::Cli::command().try_get_matches_from(&words).expect(line);
+            let named = super::named_in(&words).try_get_matches_from(&words).expect(line);
+            assert_eq!(named.subcommand(), whole.subcommand(), "{line}");
+        }
     }
 
     #[test]
