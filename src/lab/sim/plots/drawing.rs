@@ -62,6 +62,8 @@ pub(super) fn png(chart: &Chart) -> Result<Vec<u8>, PlotError> {
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, SIZE.0, SIZE.1);
     encoder.set_color(png::ColorType::Rgb);
+    // Areas of one colour compress well as they are; trying each filter on each row takes longer than drawing.
+    encoder.set_filter(png::Filter::NoFilter);
     encoder
         .write_header()
         .and_then(|mut writer| writer.write_image_data(&pixels))
