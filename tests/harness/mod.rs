@@ -21,19 +21,25 @@ use tempfile::TempDir;
 /// How long anything may take that takes a second on an idle machine.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
-/// How long between two looks at what is waited for.
-const POLL: Duration = Duration::from_millis(50);
+/// The shortest and the longest pause between two looks at what is waited for.
+const POLL: (Duration, Duration) = (Duration::from_millis(50), Duration::from_millis(500));
+
+/// Pauses after a look that began at `began`. Most looks start a process, and must leave the processor to what they wait for.
+fn pause(began: Instant) {
+    std::thread::sleep((began.elapsed() * 4).clamp(POLL.0, POLL.1));
+}
 
 /// Waits until `look` returns something; panics with `what` when it never does.
 #[track_caller]
 pub fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let end = Instant::now() + PATIENCE;
     loop {
+        let began = Instant::now();
         if let Some(found) = look() {
             return found;
         }
         assert!(Instant::now() < end, "waited {} s in vain: {what}", PATIENCE.as_secs());
-        std::thread::sleep(POLL);
+        pause(began);
     }
 }
 
@@ -232,11 +238,12 @@ impl Knack {
         let mut held = 0;
         let end = Instant::now() + PATIENCE;
         while Instant::now() < end {
+            let began = Instant::now();
             held = self.status()["index"]["summaries"].as_u64().expect("a count");
             if held == count {
                 return;
             }
-            std::thread::sleep(POLL);
+            pause(began);
         }
         panic!("{} holds {held} summaries, not {count}", self.name);
     }
