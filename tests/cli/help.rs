@@ -31,10 +31,19 @@ fn commands() -> Vec<Vec<String>> {
     known
 }
 
+/// The program is asked once for each command, however many tests read its help.
 fn help(path: &[String]) -> String {
-    let outcome = finish(knack().args(path).arg("--help").env("COLUMNS", "110")).ok();
-    assert_eq!(outcome.stderr, "", "help is data");
-    outcome.stdout
+    use std::{
+        collections::HashMap,
+        sync::{LazyLock, Mutex, PoisonError},
+    };
+    static KNOWN: LazyLock<Mutex<HashMap<Vec<String>, String>>> = LazyLock::new(Mutex::default);
+    let ask = || {
+        let outcome = finish(knack().args(path).arg("--help").env("COLUMNS", "110")).ok();
+        assert_eq!(outcome.stderr, "", "help is data");
+        outcome.stdout
+    };
+    KNOWN.lock().unwrap_or_else(PoisonError::into_inner).entry(path.to_vec()).or_insert_with(ask).clone()
 }
 
 #[test]
