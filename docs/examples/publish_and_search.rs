@@ -21,7 +21,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut second = employer.start(&config).await?;
     second.summaries.wait_for(|held| *held > 0).await?;
 
-    let found = employer.search().query(Query::new("rust>=3")).await?;
+    let found = employer.search().search(Query::new("rust>=3")).await?;
     let best = found.results.first().ok_or("nobody found")?;
     println!("{}: {} {}", best.holder, best.claims[0].label, best.claims[0].level);
     second.stop().await?;

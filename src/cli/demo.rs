@@ -82,7 +82,7 @@ fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
     query.withheld.clear();
     let name = |key: &str| report.names.get(key).copied().unwrap_or("?");
     data!("");
-    print_query(&query);
+    print_query(&query.clone().into());
     let cast: Vec<String> =
         query.results.iter().map(|r| format!("{} is {}", short(&r.holder), name(&r.holder))).collect();
     data!("{}", cast.join(", "));
@@ -127,7 +127,7 @@ fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
     data!("\n{STRONG}search by job advert{STRONG:#} (sample CVs of a nurse, a nursing assistant and a chef)");
     by_advert.advert.lines().for_each(|line| data!("  | {line}"));
     by_advert.found.understood.iter().for_each(|note| data!("read as {note}"));
-    print_query(&by_advert.found);
+    print_query(&by_advert.found.clone().into());
     by_advert.found.results.iter().take(1).for_each(print_why);
 }
 
@@ -143,7 +143,7 @@ fn print_team(report: &TeamReport) {
         data!("  {:<10} {who} has no seat: {why}", "");
     }
     data!("");
-    print_query(&report.query);
+    print_query(&report.query.clone().into());
     let cast =
         report.query.results.iter().map(|row| format!("{} is {}", short(&row.holder), name(&row.holder)));
     data!("{}", cast.collect::<Vec<_>>().join(", "));

@@ -124,7 +124,7 @@ impl Args {
             return Ok(ExitCode::SUCCESS);
         }
         let bar = screen.progress("asking the network");
-        let found = client(home).search().query(query).await;
+        let found = client(home).search().search(query).await;
         bar.finish_and_clear();
         let report = found?;
         for note in &report.understood {

@@ -7,6 +7,7 @@ use comfy_table::{ContentArrangement, Table, presets};
 use indicatif::{ProgressBar, ProgressStyle};
 use knackmesh_protocol::{
     credential::{CERTIFIED_ISSUER_PREFIX, Check},
+    place::Area,
     skill::Tier,
     text::shown,
     time::Timestamp,
@@ -14,8 +15,9 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use crate::api::{
-    ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, QueryReport, ResultRow, grouped,
+use crate::{
+    api::{ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, ResultRow, grouped},
+    client::search::{Candidate, SearchReport},
 };
 
 /// Good.
@@ -222,7 +224,7 @@ pub fn print_checks(row: &ChecksRow) {
 }
 
 /// A query's table, withheld candidates and coverage.
-pub fn print_query(report: &QueryReport) {
+pub fn print_query(report: &SearchReport) {
     if report.results.is_empty() {
         let can_ask = report.withheld.iter().any(|row| row.rank.is_some());
         data!(
@@ -247,7 +249,7 @@ pub fn print_query(report: &QueryReport) {
         }
         data!("{rows}");
         for result in &report.results {
-            if let Some(at) = result.confirmed() {
+            if let Some(at) = result.confirmed {
                 data!(
                     "{WEAK}#{} {}, through a hub{WEAK:#}",
                     result.rank,
@@ -386,7 +388,7 @@ pub fn print_why(result: &ResultRow) {
     }
 }
 
-fn skills(result: &ResultRow) -> String {
+fn skills(result: &Candidate) -> String {
     let one = |c: &crate::api::ClaimRow| match (c.proven, c.own_level) {
         (proven, _) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
             format!("{}{}", c.label, if proven { "" } else { "?" })
@@ -404,8 +406,7 @@ fn skills(result: &ResultRow) -> String {
         let main =
             claims.iter().filter(|c| c.skill.is_occupation()).max_by_key(|c| c.level).map(|c| &c.skill);
         claims.sort_by_cached_key(|c| {
-            let terms =
-                result.explanation.iter().filter(|term| term.term.starts_with(&format!("{}: ", c.label)));
+            let terms = result.score_lines.iter().filter(|line| line.skill.as_ref() == Some(&c.skill));
             (Some(&c.skill) != main, -terms.map(|term| term.points).sum::<i64>())
         });
     }
@@ -416,10 +417,14 @@ fn skills(result: &ResultRow) -> String {
     shown.join(", ")
 }
 
-fn place(result: &ResultRow) -> String {
+fn place(result: &Candidate) -> String {
     let region = result.terms.region.iter().map(ToString::to_string);
     let terms = region.chain(result.terms.modes.iter().map(|m| m.to_string())).collect::<Vec<_>>().join(" ");
-    let hours = result.area_and_hours().hours.map(|hours| hours.as_str());
-    let parts = [result.location(), Some(terms.as_str()).filter(|terms| !terms.is_empty()), hours];
+    let near = |area: Area| {
+        area.town().map_or(format!("grid cell {area}"), |town| format!("near {}", town.name(false)))
+    };
+    let location = result.distance.as_ref().map(ToString::to_string).or_else(|| result.area.map(near));
+    let hours = result.hours.map(|hours| hours.as_str());
+    let parts = [location.as_deref(), Some(terms.as_str()).filter(|terms| !terms.is_empty()), hours];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }

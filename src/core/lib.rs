@@ -37,6 +37,8 @@ pub mod openid;
 pub mod socket;
 pub mod verify;
 
+pub mod compat;
+
 mod service;
 
 pub mod node;

@@ -44,7 +44,7 @@ pub mod issuer {
         Badge, BatchOptions, BatchPlan, BatchReport, BatchRow, Certificate, Collection, CollectionState,
         ExportedList, Fault, Filter, FolderPlan, IssuedRow, Issuer, PaperLanguage, Papers, Pickup,
         PickupFilter, PickupPage, PickupPlan, PickupRow, PickupState, Prepared, Roster, SkipReason, Skipped,
-        Standing, StatusChange, StatusExport, Template, Verdict, WalletLinks,
+        Standing, StatusChange, StatusExport, TableFault, Template, Verdict, WalletLinks,
     };
 }
 
@@ -69,7 +69,8 @@ pub mod publication {
 /// Searching for people, and the shortlist.
 pub mod search {
     pub use knackmesh_core::client::search::{
-        AreaAndHours, Explanation, Place, Query, ScoreReport, Search, WhyReport,
+        AreaAndHours, Candidate, Distance, Explanation, Place, Query, Reason, ScoreLine, ScoreReport, Search,
+        SearchReport, WhyReport,
     };
 }
 

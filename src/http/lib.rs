@@ -21,8 +21,8 @@ pub mod vc_api;
 pub mod wallets;
 
 use knackmesh_core::{
-    api, batch, certificates, client, clock, fetch, files, home, hub_settings, network, node, openid, qr,
-    socket, taxonomies, verify, wallet_settings,
+    api, batch, certificates, client, clock, compat, fetch, files, home, hub_settings, network, node, openid,
+    qr, socket, taxonomies, verify, wallet_settings,
 };
 use knackmesh_lab::{demo, sim};
 

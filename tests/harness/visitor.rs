@@ -15,12 +15,20 @@ pub struct Visitor {
 
 impl Visitor {
     pub fn of(home: &Knack) -> Self {
-        let link = text(&home.json(&["open", "--print"])["url"]);
+        Visitor::at(&text(&home.json(&["open", "--print"])["url"]))
+    }
+
+    /// Signs in with a link that opens a web UI once.
+    pub fn at(link: &str) -> Self {
         let (host, path) = link.trim_start_matches("http://").split_once('/').expect("a URL");
         let visitor = Visitor { host: host.to_owned(), cookie: String::new() };
         let first = visitor.get(&format!("/{path}"));
         let cookie = first.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
         Visitor { cookie: cookie.expect("a cookie").to_owned(), ..visitor }
+    }
+
+    pub fn in_german(self) -> Self {
+        Visitor { cookie: format!("{}; knack-language=de", self.cookie), ..self }
     }
 
     pub fn get(&self, path: &str) -> String {

@@ -36,3 +36,5 @@ mod verdicts;
 mod visibility;
 mod webhook;
 mod wire;
+#[cfg(unix)]
+mod wording;

@@ -23,8 +23,8 @@ use super::{
     PUBLISH, expires,
 };
 use crate::{
-    api::{Error, Exit},
-    batch::{Fault, Table, Template},
+    api::{Code, Error, Exit},
+    batch::{Fault, Table, TableFault, Template},
     client::issuer::{
         BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped,
         Verdict,
@@ -117,7 +117,7 @@ fn code_page(name: &str) -> Result<&'static Encoding, String> {
 #[derive(Serialize)]
 struct Faulty<'a> {
     error: &'a Error,
-    faults: &'a [Fault],
+    faults: &'a [TableFault],
 }
 
 /// The pickups of a table, as `--json` tells them.
@@ -138,7 +138,7 @@ impl Args {
         let read = if self.pickup { Roster::read_for_pickup } else { Roster::read };
         let roster = match read(template, &bytes, options) {
             Ok(roster) => roster,
-            Err(fault) => return Ok(self.faulty(&[fault], None, screen)),
+            Err(fault) => return Ok(self.faulty(&[fault.with_code(Code::TABLE_UNREADABLE)], None, screen)),
         };
         roster
             .table()
@@ -150,7 +150,7 @@ impl Args {
         }
         let client = client(home);
         let bar = screen.counter("checking", roster.rows());
-        let checked = client.issuer().check_batch(&roster, |rows| bar.inc(rows)).await?;
+        let checked = client.issuer().check_table(&roster, |rows| bar.inc(rows)).await?;
         bar.finish_and_clear();
         let folder = match checked {
             Ok(plan) => plan.into_folder(&out, self.resume)?,
@@ -182,11 +182,13 @@ impl Args {
             .collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {
-            one.as_ref().err().map(|error| Fault::of_line(*line, format!("{error} ({})", error.hint)))
+            one.as_ref().err().map(|error| {
+                Fault::of_line(*line, format!("{error} ({})", error.hint)).with_code(error.code.clone())
+            })
         };
         faults.extend(lines.iter().zip(plan.checked()).filter_map(fault));
         if !faults.is_empty() {
-            faults.sort();
+            faults.sort_by(|a, b| a.fault.cmp(&b.fault));
             faults.truncate(CSV_FAULTS_MAX);
             return Ok(self.faulty(&faults, Some(roster.table()), screen));
         }
@@ -251,7 +253,7 @@ impl Args {
     }
 
     /// Tells what is wrong with the table.
-    fn faulty(&self, faults: &[Fault], table: Option<&Table>, screen: &Screen) -> ExitCode {
+    fn faulty(&self, faults: &[TableFault], table: Option<&Table>, screen: &Screen) -> ExitCode {
         let people = self.people.display();
         let count = match faults.len() {
             1 => "1 fault".to_owned(),
@@ -278,7 +280,7 @@ impl Args {
         };
         let error = Error::new(Exit::Failed, message, hint);
         screen.show(&Faulty { error: &error, faults }, || {});
-        for Fault { line, column, message } in faults {
+        for Fault { line, column, message } in faults.iter().map(|coded| &coded.fault) {
             let column = column.as_ref().map_or_else(String::new, |column| format!("{column}: "));
             match line {
                 Some(line) => {

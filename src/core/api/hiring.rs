@@ -6,7 +6,7 @@ use std::{fmt, str::FromStr};
 
 use knackmesh_protocol::{
     place::{Area, Hours, Within},
-    ranking::Term,
+    ranking::{ScoreLine, Term},
     skill::{Level, SkillId},
     summary::Terms,
     terms::WorkMode,
@@ -316,6 +316,10 @@ pub struct CandidateProfile {
     /// The terms of their score; empty unless they are among the matches.
     #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
+    /// The same terms as data.
+    #[serde(default)]
+    #[schemars(with = "Vec<schemas::ScoreLine>")]
+    pub score_lines: Vec<ScoreLine>,
 }
 
 impl CandidateProfile {

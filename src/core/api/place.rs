@@ -10,14 +10,10 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Code, Error, Exit, FoundRow, ResultRow, method::Method};
+use super::{Code, Error, Exit, method::Method, search::candidate::Distance};
 
 /// Towns, countries or languages that an error offers.
 const CHOICES: usize = 8;
-/// How the lines of an explanation begin that state a result's area, distance and hours.
-const AREA: &str = "area: ";
-const DISTANCE: &str = "distance: ";
-const HOURS: &str = "hours: ";
 
 impl Code {
     /// No town, country or language has this name.
@@ -101,27 +97,14 @@ impl AreaAndHours {
         AreaAndHours { area: content.area(), hours: content.hours() }
     }
 
-    /// Lines without points for a result's explanation: result rows are released types, and cannot gain a field.
+    /// The lines without points that end a [`ResultRow`](super::ResultRow)'s explanation. Released programs parse them.
     pub(crate) fn lines(self, from: Option<Town>) -> impl Iterator<Item = Term> {
-        let distance = self.area.zip(from).map(|(area, town)| {
-            format!("{DISTANCE}about {} km from {}", area.km_from(town), town.name(false))
-        });
-        let area = self.area.map(|area| format!("{AREA}{}", described(area)));
-        let hours = self.hours.map(|hours| format!("{HOURS}{hours}"));
+        let distance =
+            self.area.zip(from).map(|(area, town)| format!("distance: {}", Distance::between(area, town)));
+        let area = self.area.map(|area| format!("area: {}", described(area)));
+        let hours = self.hours.map(|hours| format!("hours: {hours}"));
         [area, distance, hours].into_iter().flatten().map(|term| Term { term, points: 0 })
     }
-
-    fn of_lines(explanation: &[Term]) -> AreaAndHours {
-        let area = line(explanation, AREA)
-            .and_then(|text| text.trim_end_matches(')').rsplit(' ').next()?.parse().ok());
-        AreaAndHours { area, hours: line(explanation, HOURS).and_then(|text| text.parse().ok()) }
-    }
-}
-
-/// What follows `start` in one of the last lines.
-fn line<'t>(explanation: &'t [Term], start: &str) -> Option<&'t str> {
-    let last = explanation.iter().rev().take_while(|line| line.points == 0);
-    last.filter_map(|line| line.term.strip_prefix(start)).next()
 }
 
 /// "near Bremen (grid cell 715-595)".
@@ -129,27 +112,6 @@ pub fn described(area: Area) -> String {
     match area.town() {
         Some(town) => format!("near {} (grid cell {area})", town.name(false)),
         None => format!("grid cell {area}"),
-    }
-}
-
-impl ResultRow {
-    /// The area and the hours that the person published.
-    pub fn area_and_hours(&self) -> AreaAndHours {
-        AreaAndHours::of_lines(&self.explanation)
-    }
-
-    /// "about 10 km from Bremen" if the query named a town, else "near Bremen".
-    #[doc(hidden)]
-    pub fn location(&self) -> Option<&str> {
-        let near = || line(&self.explanation, AREA)?.split(" (grid").next();
-        line(&self.explanation, DISTANCE).or_else(near)
-    }
-}
-
-impl FoundRow {
-    /// The area and the hours that the person had published when a query found them.
-    pub fn area_and_hours(&self) -> AreaAndHours {
-        AreaAndHours::of_lines(&self.explanation)
     }
 }
 

@@ -7,7 +7,7 @@
 
 use std::borrow::Cow;
 
-use knackmesh_protocol::{consent, credential, growth, message, role, skill, team, terms};
+use knackmesh_protocol::{consent, credential, growth, message, ranking, role, skill, team, terms};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
 use super::{
@@ -46,6 +46,7 @@ enums! {
     GapState = growth::State { Met, Prove, Raise, Ask, Near, New }
     PayPeriod = role::Per { Hour, Day, Month, Year }
     Present = consent::Present { Ask, VerifiedOrg, Anyone }
+    Recognition = ranking::Recognition { Listed, Unlisted, Distrusted }
     Replica = message::Replica { Full, Cells, None }
     SeatFault = team::Why {
         Suspended, Revoked, Expired, Vacant, JoinUnknown, MemberTwice, JoinOtherSeat, PresentationUnknown,
@@ -222,6 +223,45 @@ pub(crate) struct Points {
     term: String,
     /// Points added or, when negative, subtracted.
     points: i64,
+}
+
+/// One term of a score, as data.
+#[derive(JsonSchema)]
+pub(crate) struct ScoreLine {
+    /// The URI of the claim that it is about, if it is about one.
+    skill: Option<String>,
+    /// That claim's name, or the words that were searched for.
+    label: String,
+    /// What the points are for.
+    reason: ScoreReason,
+    /// For a job: the signals that are already part of the points.
+    signals: Vec<ScoreReason>,
+    /// Points added or, when negative, subtracted.
+    points: i64,
+}
+
+/// Why a score gains or loses points. Later versions may add kinds.
+#[derive(JsonSchema)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+enum ScoreReason {
+    Covered,
+    Level { level: Level, asked: Option<Level> },
+    Claimed,
+    IssuerNamed,
+    Proven { tier: Tier },
+    Age { months: u32 },
+    Issuer { recognition: Recognition },
+    CountsFor { asked: String, relation: String },
+    Related,
+    FurtherIssuer,
+    Text,
+    StatedText,
+    Occupation { percent: i32, with_others: bool },
+    Skills { percent: i32 },
+    ProofOfWork,
+    Typical,
+    AskedFor,
+    Other,
 }
 
 /// What the issuer recorded about a credential besides its content.

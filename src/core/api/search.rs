@@ -1,5 +1,6 @@
 //! Searching the network.
 
+pub(crate) mod candidate;
 pub mod confirmation;
 pub(crate) mod explanation;
 pub(crate) mod report;

@@ -12,6 +12,8 @@ mod row;
 mod table;
 mod template;
 
+use std::ops::Deref;
+
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -23,10 +25,10 @@ pub use self::{
     table::Table,
     template::{Template, template_text},
 };
+use crate::api::Code;
 
 /// What is wrong with a table, and where.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[schemars(rename = "TableFault")]
 pub struct Fault {
     /// The line of the file, from 1; nothing when it is no line's fault but the template's, or the home's.
     pub line: Option<u64>,
@@ -36,7 +38,48 @@ pub struct Fault {
     pub message: String,
 }
 
+/// A [`Fault`] with its stable name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct TableFault {
+    /// Where it is, and what is wrong in words.
+    #[serde(flatten)]
+    pub fault: Fault,
+    /// Its kind: a code that begins with `table_`, or that of the error with which the home refused the row.
+    pub code: Code,
+}
+
+impl Code {
+    /// The file is no table, or exceeds a limit.
+    pub const TABLE_UNREADABLE: Code = Code::new("table_unreadable");
+    /// A column that is needed is missing, or appears twice.
+    pub const TABLE_COLUMN_MISSING: Code = Code::new("table_column_missing");
+    /// There is no row below the headings.
+    pub const TABLE_EMPTY: Code = Code::new("table_empty");
+    /// A value of the template is invalid in every row.
+    pub const TABLE_TEMPLATE_INVALID: Code = Code::new("table_template_invalid");
+    /// A cell is empty, invalid, or in no column.
+    pub const TABLE_CELL_INVALID: Code = Code::new("table_cell_invalid");
+    /// An earlier row asks for the same credential.
+    pub const TABLE_ROW_REPEATED: Code = Code::new("table_row_repeated");
+    /// A row names a skill that is unknown or ambiguous.
+    pub const TABLE_SKILL_UNKNOWN: Code = Code::new("table_skill_unknown");
+}
+
+impl Deref for TableFault {
+    type Target = Fault;
+
+    fn deref(&self) -> &Fault {
+        &self.fault
+    }
+}
+
 impl Fault {
+    /// This fault with its stable name.
+    pub fn with_code(self, code: Code) -> TableFault {
+        TableFault { fault: self, code }
+    }
+
     /// A fault of a cell.
     fn at(line: u64, column: &str, message: impl Into<String>) -> Self {
         Fault { line: Some(line), column: Some(column.to_owned()), message: message.into() }

@@ -14,13 +14,13 @@ use serde_json::json;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
-    Fault, Table, Template,
+    Fault, Table, TableFault, Template,
     cell::{self, Order},
     people::Columns,
     table::Missing,
     template::{DID, EMAIL, Pattern},
 };
-use crate::api::{IssueOrder, Registered, issuer::pickup::Certificate};
+use crate::api::{Code, IssueOrder, Registered, issuer::pickup::Certificate};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;
@@ -74,6 +74,17 @@ impl Batch {
         by_email: bool,
         now: Timestamp,
     ) -> (Self, Vec<Row>, Vec<Fault>) {
+        let (batch, rows, faults) = Self::for_badges(table, template, by_email, now);
+        (batch, rows, faults.into_iter().map(|coded| coded.fault).collect())
+    }
+
+    /// The same, with a code on each fault.
+    pub(crate) fn for_badges(
+        table: Table,
+        template: Template,
+        by_email: bool,
+        now: Timestamp,
+    ) -> (Self, Vec<Row>, Vec<TableFault>) {
         Self::of(table, template, by_email, None, now)
     }
 
@@ -82,7 +93,7 @@ impl Batch {
         table: Table,
         template: Template,
         now: Timestamp,
-    ) -> (Self, Vec<Row>, Vec<Fault>) {
+    ) -> (Self, Vec<Row>, Vec<TableFault>) {
         let people = Columns::guess(&table);
         Self::of(table, template, true, Some(people), now)
     }
@@ -112,7 +123,7 @@ impl Batch {
         by_email: bool,
         people: Option<Columns>,
         now: Timestamp,
-    ) -> (Self, Vec<Row>, Vec<Fault>) {
+    ) -> (Self, Vec<Row>, Vec<TableFault>) {
         let mut faults = Vec::new();
         let mut columns = BTreeMap::new();
         for name in template.columns() {
@@ -151,7 +162,8 @@ impl Batch {
         let (did, name) = (did.ok().filter(|_| people.is_none()), table.column(NAME).ok());
         let batch = Batch { table, template, now, columns, did, email, name, people, by_email };
         if !faults.is_empty() {
-            return (batch, Vec::new(), faults);
+            let faults = faults.into_iter().map(|fault| fault.with_code(Code::TABLE_COLUMN_MISSING));
+            return (batch, Vec::new(), faults.collect());
         }
         let (rows, faults) = batch.check();
         (batch, rows, faults)
@@ -167,7 +179,7 @@ impl Batch {
         &self.template
     }
 
-    fn check(&self) -> (Vec<Row>, Vec<Fault>) {
+    fn check(&self) -> (Vec<Row>, Vec<TableFault>) {
         let (mut rows, mut faults) = (Vec::new(), self.constant_faults());
         let mut lines = BTreeMap::new();
         for at in self.table.rows() {
@@ -178,16 +190,18 @@ impl Batch {
             match self.read(at) {
                 Ok(order) => {
                     if let Some(first) = lines.insert(self.award(at, &order, true), line) {
-                        faults.push(Fault::at(
-                            line,
-                            self.person_column(),
-                            format!("the same credential as on line {first}"),
-                        ));
+                        let message = format!("the same credential as on line {first}");
+                        faults.push(
+                            Fault::at(line, self.person_column(), message)
+                                .with_code(Code::TABLE_ROW_REPEATED),
+                        );
                     }
                     let whole = order.to.as_ref().map(Did::as_str).unwrap_or_default();
                     rows.push(Row { line, stem: stem(whole, self.cell(at, self.email)), at });
                 }
-                Err(found) => faults.extend(found),
+                Err(found) => {
+                    faults.extend(found.into_iter().map(|fault| fault.with_code(Code::TABLE_CELL_INVALID)))
+                }
             }
             if faults.len() >= CSV_FAULTS_MAX {
                 faults.truncate(CSV_FAULTS_MAX);
@@ -195,7 +209,8 @@ impl Batch {
             }
         }
         if rows.is_empty() && faults.is_empty() {
-            faults.push(Fault::of_line(self.table.head(), "there are no rows below the header"));
+            let fault = Fault::of_line(self.table.head(), "there are no rows below the header");
+            faults.push(fault.with_code(Code::TABLE_EMPTY));
         }
         (rows, faults)
     }
@@ -226,12 +241,11 @@ impl Batch {
         date.is_some_and(is_date) || names.iter().any(|name| is_same_achievement(held, name))
     }
 
-    /// What the node says of a row, as a fault of the cell that it names.
-    pub fn fault(&self, row: &Row, message: &str) -> Fault {
-        let quotes = |cell: &str| cell.split(';').any(|part| message.contains(&format!("`{}`", part.trim())));
+    /// A fault of the cell that lists an entry which `is_meant`, or else of the row.
+    pub(crate) fn fault_of_entry(&self, row: &Row, message: &str, is_meant: impl Fn(&str) -> bool) -> Fault {
         let named = |(_, (column, _)): &(&String, &(usize, _))| {
             let cell = self.table.cell(row.at, *column);
-            !cell.is_empty() && quotes(cell)
+            !cell.is_empty() && cell.split(';').any(|entry| is_meant(entry.trim()))
         };
         match self.columns.iter().find(named) {
             Some((column, (at, _))) if self.table.cell(row.at, *at).contains([',', '/']) => {
@@ -255,7 +269,7 @@ impl Batch {
     }
 
     /// What is wrong with texts of the template that are the same in every row.
-    fn constant_faults(&self) -> Vec<Fault> {
+    fn constant_faults(&self) -> Vec<TableFault> {
         let constant = |pattern: &Pattern| pattern.columns().next().is_none().then(|| pattern.fill(|_| ""));
         let Template { level, awarded, expires, .. } = &self.template;
         let level = constant(level).and_then(|text| cell::level(text.trim()).err());
@@ -265,7 +279,11 @@ impl Batch {
         let from = awarded.clone().and_then(Result::ok).unwrap_or(self.now);
         let expires = expires.and_then(|text| ends_at(text.trim(), None, from, self.now).err());
         let faults = [level, awarded.and_then(Result::err), expires].into_iter().flatten();
-        faults.map(|message| Fault::of_all(format!("the template: {message}"))).collect()
+        faults
+            .map(|message| {
+                Fault::of_all(format!("the template: {message}")).with_code(Code::TABLE_TEMPLATE_INVALID)
+            })
+            .collect()
     }
 
     /// What a row asks for. Faults of the template alone are not among those that it has: they are told once.

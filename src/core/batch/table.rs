@@ -50,6 +50,14 @@ pub struct Table {
     columns: Vec<String>,
 }
 
+/// Why bytes are no table.
+#[derive(Debug)]
+pub(crate) struct Unread {
+    pub fault: Fault,
+    /// The table reader's error, if it had one.
+    pub cause: Option<TableError>,
+}
+
 /// A column that is not there, or there twice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Missing {
@@ -67,7 +75,7 @@ impl Table {
             let needed = [DID, EMAIL].iter().chain(wanted.iter().filter(|name| **name != DID));
             needed.filter(|name| position(row, name).is_ok()).count()
         };
-        Self::read_by(bytes, named, &fits)
+        Self::read_by(bytes, named, &fits).map_err(|unread| unread.fault)
     }
 
     /// Reads a table whose row of headings `fits` recognises.
@@ -75,16 +83,20 @@ impl Table {
         bytes: &[u8],
         named: Option<&'static Encoding>,
         fits: Fits<'_>,
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, Unread> {
         if bytes.len() > CSV_BYTES_MAX {
-            return Err(Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20)));
+            let fault = Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20));
+            return Err(Unread { fault, cause: None });
         }
-        let refuse = |e: TableError| Fault::of_all(e.to_string());
+        let refuse = |e: TableError| Unread { fault: Fault::of_all(e.to_string()), cause: Some(e) };
         let mut grid = Grid::read(bytes, named, fits, CSV_ROWS_MAX + ABOVE_MAX).map_err(refuse)?;
         let head = grid.find_head(fits);
         if head + 1 >= grid.len() {
             grid.notes.insert(0, "a header row and at least one data row are expected".to_owned());
-            return Err(Fault::of_line(grid.line(head), grid.notes.join("; ")));
+            return Err(Unread {
+                fault: Fault::of_line(grid.line(head), grid.notes.join("; ")),
+                cause: None,
+            });
         }
         if grid.len() - head - 1 > CSV_ROWS_MAX {
             return Err(refuse(TableError::TooManyRows));

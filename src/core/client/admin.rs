@@ -16,7 +16,6 @@ use crate::{
     api::{
         Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State, StatusReport,
         admin::{Stop, outcome::InitReport},
-        method::not_understood,
         publication::state::PublicationState,
     },
     clock::now,
@@ -111,8 +110,7 @@ impl Admin<'_> {
         match self.node()?.call(&Stop).await {
             Ok(()) => {}
             Err(error) if error.code == Code::NODE_STOPPED => return Ok(false),
-            // Earlier releases send no codes.
-            Err(error) if error.message.starts_with(&not_understood("").message) => {
+            Err(error) if crate::compat::lacks_method(&error) => {
                 let message = "the node runs an earlier release, which cannot be stopped this way";
                 let hint = "press Ctrl-C where it runs, or send it SIGTERM: `kill` with its process id";
                 return Err(Error::new(Exit::Failed, message, hint).with_code(Code::VERSION_MISMATCH));

@@ -131,7 +131,12 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job, or a person named is not its candidate.
     pub async fn candidates(&self, number: u64, selection: &Selection) -> Result<CandidatePage, Error> {
-        self.client.call(&ListCandidates { number, selection: selection.clone() }).await
+        let mut page = self.client.call(&ListCandidates { number, selection: selection.clone() }).await?;
+        let profiles = page.candidates.iter_mut().filter_map(|candidate| candidate.profile.as_mut());
+        for profile in profiles.filter(|profile| profile.score_lines.is_empty()) {
+            profile.score_lines = crate::compat::score_lines(&profile.explanation);
+        }
+        Ok(page)
     }
 
     /// Records a visit: the present matches are no longer new.

@@ -30,10 +30,6 @@ pub use self::{
     folder::MANIFEST,
 };
 use super::{Client, mismatch};
-use crate::api::{
-    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply, Request,
-    SignOrder, StatusListRow, StatusOrder, openid4vci::ListTokenStatusLists,
-};
 pub use crate::{
     api::issuer::{
         batch::{BatchReport, BatchRow, SkipReason, Skipped},
@@ -44,7 +40,16 @@ pub use crate::{
         report::{ExportedList, IssuedRow, Standing, StatusChange},
     },
     api::openid4vci::WalletLinks,
-    batch::{Fault, Template},
+    batch::{Fault, TableFault, Template},
+};
+use crate::{
+    api::{
+        AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply,
+        Request, SignOrder, StatusListRow, StatusOrder,
+        issuer::batch::{CheckBadges, Rejection},
+        openid4vci::ListTokenStatusLists,
+    },
+    compat,
 };
 
 /// Issuing and revoking credentials.
@@ -127,6 +132,21 @@ impl Issuer<'_> {
         match self.client.request(Request::IssueMany { orders, dry }).await? {
             Reply::IssuedMany(all) if all.len() == asked => Ok(all),
             _ => Err(mismatch()),
+        }
+    }
+
+    /// Checks each order, and issues nothing.
+    async fn check_badges(&self, orders: Vec<IssueOrder>) -> Result<Vec<Result<Issued, Rejection>>, Error> {
+        let check = CheckBadges { orders };
+        match self.client.call(&check).await {
+            Err(error) if compat::lacks_method(&error) => {
+                let checked =
+                    self.issue_many(check.orders.clone(), true).await?.into_iter().zip(&check.orders);
+                Ok(checked
+                    .map(|(one, order)| one.map_err(|refusal| compat::rejection(order, refusal)))
+                    .collect())
+            }
+            result => result,
         }
     }
 

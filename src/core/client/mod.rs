@@ -46,6 +46,7 @@ use crate::{
         admin::SendExtension,
         method::{self, Call, Method},
     },
+    compat,
     home::{Config, Home},
     node::{Node, Running},
 };
@@ -208,10 +209,7 @@ impl Client {
         params: &M,
     ) -> Result<M::Output, Error> {
         match self.call(params).await {
-            // Such a node sends no codes either.
-            Err(error) if error.message.starts_with(&method::not_understood("").message) => {
-                Ok(M::Output::default())
-            }
+            Err(error) if compat::lacks_method(&error) => Ok(M::Output::default()),
             result => result,
         }
     }

@@ -5,6 +5,7 @@ mod place;
 mod score;
 mod shortlist;
 
+pub use knackmesh_protocol::ranking::{Reason, ScoreLine};
 use knackmesh_protocol::{
     key::Did,
     place::{Hours, Within},
@@ -12,9 +13,13 @@ use knackmesh_protocol::{
 
 pub use self::place::{AreaAndHours, Place};
 use super::Client;
-pub use crate::api::search::explanation::{Explanation, ScoreReport, WhyReport};
+pub use crate::api::search::{
+    candidate::{Candidate, Distance, SearchReport},
+    explanation::{Explanation, ScoreReport, WhyReport},
+};
 use crate::{
-    api::{Error, QueryOrder, QueryReport, RecordReport, Reply, Request},
+    api::{Error, QueryOrder, QueryReport, RecordReport, Reply, Request, search::candidate::RunSearch},
+    compat,
     node::read_query,
     taxonomies,
 };
@@ -26,8 +31,8 @@ use crate::{
 /// # async fn example(client: knackmesh::Client) -> Result<(), knackmesh::api::Error> {
 /// use knackmesh::client::search::Query;
 ///
-/// for result in client.search().query(Query::new("rust>=3 region:DE")).await?.results {
-///     println!("{}. {}, verified: {}", result.rank, result.holder, result.verified);
+/// for candidate in client.search().search(Query::new("rust>=3 region:DE")).await?.results {
+///     println!("{}. {}, verified: {}, hours: {:?}", candidate.rank, candidate.holder, candidate.verified, candidate.hours);
 /// }
 /// # Ok(()) }
 /// ```
@@ -100,6 +105,13 @@ impl Query {
         }
     }
 
+    /// The node's order, and the notes on how the advert was read.
+    fn into_order(self) -> (QueryOrder, Vec<String>) {
+        let query = self.full_text();
+        let Query { top, deadline_ms, purpose, retention_days, contact, fetch, notes, .. } = self;
+        (QueryOrder { query, top, deadline_ms, purpose, retention_days, contact, fetch }, notes)
+    }
+
     /// The role, the text and the options, as one query.
     fn full_text(&self) -> String {
         let Query { text, role, .. } = self;
@@ -119,10 +131,22 @@ impl Search<'_> {
     ///
     /// # Errors
     /// When the query cannot be read, or a setting is out of bounds. Reaching no other node is not an error: see the report's coverage.
+    pub async fn search(&self, query: Query) -> Result<SearchReport, Error> {
+        let (order, notes) = query.into_order();
+        let mut report = match self.client.call(&RunSearch { order: order.clone() }).await {
+            Err(error) if compat::lacks_method(&error) => self.run(order).await?.into(),
+            result => result?,
+        };
+        report.understood.extend(notes);
+        Ok(report)
+    }
+
+    /// As [`Search::search`], with area, hours and reasons only as lines of text.
+    ///
+    /// # Errors
+    /// As [`Search::search`].
     pub async fn query(&self, query: Query) -> Result<QueryReport, Error> {
-        let text = query.full_text();
-        let Query { top, deadline_ms, purpose, retention_days, contact, fetch, notes, .. } = query;
-        let order = QueryOrder { query: text, top, deadline_ms, purpose, retention_days, contact, fetch };
+        let (order, notes) = query.into_order();
         let mut report = self.run(order).await?;
         report.understood.extend(notes);
         Ok(report)

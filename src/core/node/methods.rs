@@ -14,6 +14,7 @@ use crate::api::{
     hub::series,
     jobs::{postings, selection},
     method::{Call, Method, decode, encode},
+    search::candidate::RunSearch,
 };
 
 /// Takes a method's output, encoded.
@@ -97,6 +98,7 @@ dispatch! { node, params, sender:
         exchange::FetchNow => node.fetch_now(params.waits, sender),
         hiring::SearchJob => node.search_job(params, sender),
         operation::AnswerRequest => node.answer_hub_over_http(params, sender).await,
+        RunSearch => node.run_search(params, sender),
         SendExtension => node.send_extension(params, sender).await,
     }
 }

@@ -19,6 +19,8 @@ use crate::{
     api::{
         ConsentOrder, Error, Exit, FetchedRow, IndexRow, LogOrder, PlacementRow, ProtocolsRow, QueryOrder,
         QueryReport, RecordReport, Refusal, Reply, Request, StatusReport,
+        method::encode,
+        search::candidate::{RunSearch, SearchReport},
     },
     clock::now,
     network::{self, Protocols},
@@ -41,7 +43,7 @@ pub(super) enum Wait {
         sender: super::methods::Sender,
     },
     Query {
-        sender: Sender,
+        searcher: Searcher,
         text: String,
         understood: Vec<String>,
         /// Whether servers may be asked for what verifications lack.
@@ -60,10 +62,29 @@ impl Wait {
     pub fn refuse(self, refusal: Error) {
         // An operator who hung up does not want the answer.
         match self {
-            Wait::Publish { sender, .. } | Wait::Withdraw(sender) | Wait::Query { sender, .. } => {
+            Wait::Publish { sender, .. } | Wait::Withdraw(sender) => {
                 let _ = sender.send(Err(refusal));
             }
+            Wait::Query { searcher, .. } => searcher.answer(Err(refusal)),
             Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
+        }
+    }
+}
+
+/// The client that waits for a search, by the form of the results that it asked for.
+pub(super) enum Searcher {
+    Rows(Sender),
+    Candidates(super::methods::Sender),
+}
+
+impl Searcher {
+    fn answer(self, result: Result<SearchReport, Error>) {
+        // A client that hung up does not want the answer.
+        match self {
+            Searcher::Rows(sender) => {
+                drop(sender.send(result.map(|report| Reply::Found(Box::new(report.into())))))
+            }
+            Searcher::Candidates(sender) => drop(sender.send(result.and_then(|report| encode(&report)))),
         }
     }
 }
@@ -82,8 +103,7 @@ impl Node {
         {
             return self.call(node, address, call, Some(sender)).await;
         }
-        let clock = self.peer.clock_difference().filter(ClockDifference::is_wrong);
-        self.own.clock_ahead_ms = clock.map_or(0, |clock| clock.ahead_ms.max(0).unsigned_abs());
+        self.note_clock();
         let erases_all = matches!(request, Request::Consent(ConsentOrder::Recall { from: None }));
         let may_end_news = matches!(request, Request::Inquiries(_));
         let request = match self.own.answer(request).await {
@@ -139,21 +159,10 @@ impl Node {
                 self.command(Command::Withdraw, Wait::Withdraw(sender));
                 return Ok(());
             }
-            NodeRequest::Query(order) => match self.specification(&order) {
-                Ok((specification, understood)) => {
-                    self.own.knowledge.begin_search(now());
-                    self.searches += 1;
-                    let (fetch, fetched) = (order.fetch, Vec::new());
-                    let until = now().plus_ms(order.deadline_ms);
-                    let retention_days = order.retention_days;
-                    let text = order.query;
-                    let wait =
-                        Wait::Query { sender, text, understood, fetch, until, retention_days, fetched };
-                    self.command(Command::Search(specification), wait);
-                    return Ok(());
-                }
-                Err(refusal) => Err(refusal),
-            },
+            NodeRequest::Query(order) => {
+                self.begin_search(order, Searcher::Rows(sender));
+                return Ok(());
+            }
             NodeRequest::Shortlist(order) => self.shortlist(order),
             NodeRequest::Lookup { view } => match self.lookup(&view) {
                 Ok(key) => {
@@ -170,6 +179,35 @@ impl Node {
         };
         let _ = sender.send(answer);
         Ok(())
+    }
+
+    fn note_clock(&mut self) {
+        let clock = self.peer.clock_difference().filter(ClockDifference::is_wrong);
+        self.own.clock_ahead_ms = clock.map_or(0, |clock| clock.ahead_ms.max(0).unsigned_abs());
+    }
+
+    pub(super) fn run_search(
+        &mut self,
+        RunSearch { order }: RunSearch,
+        sender: super::methods::Sender,
+    ) -> Result<(), NodeError> {
+        self.note_clock();
+        self.own.enforce_retention();
+        self.begin_search(order, Searcher::Candidates(sender));
+        Ok(())
+    }
+
+    fn begin_search(&mut self, order: QueryOrder, searcher: Searcher) {
+        let (specification, understood) = match self.specification(&order) {
+            Ok(read) => read,
+            Err(refusal) => return searcher.answer(Err(refusal)),
+        };
+        self.own.knowledge.begin_search(now());
+        self.searches += 1;
+        let QueryOrder { query: text, fetch, retention_days, deadline_ms, .. } = order;
+        let (until, fetched) = (now().plus_ms(deadline_ms), Vec::new());
+        let wait = Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched };
+        self.command(Command::Search(specification), wait);
     }
 
     /// Ends a request that waited for the peer.
@@ -227,7 +265,7 @@ impl Node {
                 (sender, retired.map(|()| answer))
             }
             (
-                Wait::Query { sender, text, understood, fetched, retention_days, .. },
+                Wait::Query { searcher, text, understood, fetched, retention_days, .. },
                 PeerReply::Found(result),
             ) => {
                 let answer = match result {
@@ -240,21 +278,24 @@ impl Node {
                             clock: self.wrong_clock(),
                             ..QueryReport::new(&text, understood, &outcome, &self.own.vocabulary)
                         };
+                        let report = SearchReport::new(report, &outcome, &self.own.vocabulary);
                         let mut report = self.own.knowledge.with_findings(report);
                         self.own.erasures.filter(&mut report);
                         self.own.remember_found(&outcome);
                         self.own.remember_query(&report);
-                        Ok(Reply::Found(Box::new(report)))
+                        Ok(report)
                     }
                     Err(e @ SearchError::Busy) => {
                         Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment"))
                     }
                     Err(e) => Err(Error::new(Exit::Usage, e.to_string(), "see `knack query --help`")),
                 };
-                (sender, answer)
+                searcher.answer(answer);
+                return Ok(());
             }
-            (Wait::Publish { sender, .. } | Wait::Withdraw(sender) | Wait::Query { sender, .. }, _) => {
-                (sender, Err(Error::new(Exit::Failed, "unexpected response from the peer", "report this")))
+            (wait, _) => {
+                wait.refuse(Error::new(Exit::Failed, "unexpected response from the peer", "report this"));
+                return Ok(());
             }
         };
         let _ = sender.send(answer);
@@ -369,11 +410,10 @@ impl Node {
 /// # Errors
 /// When it cannot be read: what is wrong, where, and what to try.
 pub fn read_query(text: &str, vocabulary: &Vocabulary) -> Result<Parsed, Refusal> {
-    query::parse(text, vocabulary, now()).map_err(|e| {
-        let hint = if e.hint.is_empty() { "see `knack query --help`".to_owned() } else { e.hint.clone() };
-        // The advice that the rendered error ends with goes where advice always goes.
-        let rendered = e.render(text);
-        let (message, _) = rendered.split_once("\ntry: ").unwrap_or((&rendered, ""));
-        Refusal::new(Exit::Usage, message.trim_end(), hint)
+    query::parse(text, vocabulary, now()).map_err(|mut e| {
+        // Without its hint, the error is rendered without the line of advice.
+        let hint = std::mem::take(&mut e.hint);
+        let hint = if hint.is_empty() { "see `knack query --help`".to_owned() } else { hint };
+        Refusal::new(Exit::Usage, e.render(text).trim_end(), hint)
     })
 }

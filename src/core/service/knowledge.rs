@@ -11,7 +11,7 @@ use std::{
 use knackmesh_protocol::{credential::Known, id::Id, key::PublicKey, time::Timestamp};
 
 use crate::{
-    api::{LogRow, QueryReport},
+    api::{LogRow, search::candidate::SearchReport},
     verify::DOCUMENT_AGE_MAX_MS,
 };
 
@@ -72,9 +72,9 @@ impl Knowledge {
     }
 
     /// Adds the findings to that report.
-    pub fn with_findings(&self, mut report: QueryReport) -> QueryReport {
+    pub fn with_findings(&self, mut report: SearchReport) -> SearchReport {
         let findings = self.findings.lock().unwrap_or_else(PoisonError::into_inner);
-        for result in &mut report.results {
+        for result in report.results.iter_mut().map(|candidate| &mut candidate.row) {
             for row in &mut result.checks {
                 row.log = findings.get(&(result.view.clone(), row.id.clone())).cloned();
             }

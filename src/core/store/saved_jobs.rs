@@ -3,8 +3,15 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    hub::series, id::Id, key::PublicKey, limits::SERIES_MAX_MS, ranking::Term, signed::Signed,
-    summary::Summary, time::Timestamp, wire,
+    hub::series,
+    id::Id,
+    key::PublicKey,
+    limits::SERIES_MAX_MS,
+    ranking::{ScoreLine, Term},
+    signed::Signed,
+    summary::Summary,
+    time::Timestamp,
+    wire,
 };
 use rusqlite::{OptionalExtension, Params, Row, params};
 use serde::{Deserialize, Serialize};
@@ -43,6 +50,9 @@ pub(crate) struct Match {
     pub summary: Signed<Summary>,
     pub points: i64,
     pub terms: Vec<Term>,
+    /// The terms as data; empty in a row of a release before 0.4.0.
+    #[serde(default)]
+    pub lines: Vec<ScoreLine>,
     /// False if the job has a place and the summary states no area.
     pub is_nearby: bool,
 }

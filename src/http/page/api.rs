@@ -45,7 +45,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
-    batch::Fault,
+    batch::TableFault,
 };
 
 /// What all paths begin with.
@@ -297,7 +297,7 @@ struct Failure {
     error: Error,
     /// What is wrong with the rows of a table.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    faults: Vec<Fault>,
+    faults: Vec<TableFault>,
 }
 
 impl Failure {

@@ -122,14 +122,13 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
         member.named(member.client.team().follow(invitation.clone()).await)?;
         seen(member, &id, |_| true).await?;
         let seat = SEATS.iter().find(|seat| seat.who == member.name).map_or(SEATS[0].name, |seat| seat.name);
-        match (member.named(member.client.team().join(&id, seat).await), member.name == UNPROVEN) {
+        match (member.client.team().join(&id, seat).await, member.name == UNPROVEN) {
             (Ok(_), false) => {}
             (Err(refusal), true) => {
-                let why = refusal.message.trim_start_matches(UNPROVEN).trim_start_matches(": ").to_owned();
-                refused.insert(UNPROVEN, why);
+                refused.insert(UNPROVEN, refusal.message);
             }
             (Ok(_), true) => return Err(broken(UNPROVEN, "could ask for a seat without any proof")),
-            (Err(refusal), false) => return Err(refusal),
+            (Err(refusal), false) => return member.named(Err(refusal)),
         }
         steps.advance();
     }

@@ -2,9 +2,9 @@
 
 use knackmesh_protocol::skill::Level;
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-use crate::api::schemas;
+use crate::api::{Error, IssueOrder, Issued, method::methods, schemas};
 
 /// What a batch issued into a folder, or would issue.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -86,4 +86,17 @@ pub enum SkipReason {
     Suspended,
     /// It was issued, but is not in the register: the home was restored, or the record erased.
     Unregistered,
+}
+
+/// Why the home would not issue a badge.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Rejection {
+    pub error: Error,
+    /// The order's skill that the error is about.
+    pub skill: Option<String>,
+}
+
+methods! {
+    /// Checks each order, and issues nothing.
+    CheckBadges "issuer.check_badges" { orders: Vec<IssueOrder> } -> Vec<Result<Issued, Rejection>>;
 }

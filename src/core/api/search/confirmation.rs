@@ -2,11 +2,9 @@
 
 use knackmesh_protocol::{hub::series, ranking::Term, summary::Summary, time::Timestamp};
 
-use super::report::ResultRow;
 use crate::clock::now;
 
 const DAY_MS: u64 = 86_400_000;
-const CONFIRMED: &str = "confirmed ";
 
 /// When a lease was signed; `None` for an ordinary summary.
 pub(crate) fn of(summary: &Summary) -> Option<Timestamp> {
@@ -20,22 +18,13 @@ pub fn days_since(at: Timestamp) -> usize {
 /// "confirmed 12 days ago".
 pub fn age(at: Timestamp) -> String {
     match days_since(at) {
-        0 => format!("{CONFIRMED}today"),
-        1 => format!("{CONFIRMED}1 day ago"),
-        days => format!("{CONFIRMED}{days} days ago"),
+        0 => "confirmed today".to_owned(),
+        1 => "confirmed 1 day ago".to_owned(),
+        days => format!("confirmed {days} days ago"),
     }
 }
 
-/// A line without points for a result's explanation: result rows are released types, and cannot gain a field.
+/// The line without points that ends a result's explanation. Released programs parse it.
 pub(super) fn line(at: Timestamp) -> Term {
     Term { term: format!("{} ({})", age(at), at.to_rfc3339_seconds()), points: 0 }
-}
-
-impl ResultRow {
-    /// When the person last confirmed the summary, if a hub announces it for them.
-    pub fn confirmed(&self) -> Option<Timestamp> {
-        let last = self.explanation.last().filter(|line| line.points == 0)?;
-        let (_, at) = last.term.strip_prefix(CONFIRMED)?.strip_suffix(')')?.split_once(" (")?;
-        Timestamp::nearest(at)
-    }
 }

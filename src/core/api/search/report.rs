@@ -25,7 +25,6 @@ use crate::api::{
 
 /// The outcome of a query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(rename = "Results")]
 pub struct QueryReport {
     /// The query as the seeker wrote it.
     pub query: String,
@@ -50,20 +49,8 @@ pub struct QueryReport {
     pub clock: Option<ClockRow>,
 }
 
-impl QueryReport {
-    /// The query for people to read. That of an advert is a list of URIs, so its reading stands in for it.
-    pub(crate) fn wording(&self) -> String {
-        if self.query.starts_with("~<urn:knackmesh:role:job:") {
-            self.understood.join("; ")
-        } else {
-            self.query.clone()
-        }
-    }
-}
-
 /// One candidate.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(rename = "Result")]
 pub struct ResultRow {
     /// 1 is best.
     pub rank: usize,

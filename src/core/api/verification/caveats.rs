@@ -23,7 +23,7 @@ impl ChecksRow {
         let is_only_stale =
             self.unrevoked == Check::Stale && self.untampered == Check::Pass && !self.has_failed();
         let reason = self.reasons.iter().find(|reason| is_only_stale && reason.check == "unrevoked")?;
-        reason.reason.split([' ', ',']).find_map(|word| word.parse().ok())
+        reason.time()
     }
 
     /// The name in its issuer's certificate, if a trust anchor confirms it.

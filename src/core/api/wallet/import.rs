@@ -112,6 +112,9 @@ pub struct Claims {
     /// What it states, if it is a certificate on paper and no CV.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<super::paper::PaperCertificate>,
+    /// Whether that certificate's expiry was calculated, is ambiguous, or could not be read. The notes say which.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_expiry_uncertain: bool,
     /// What its owner should check against the paper.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,

@@ -12,8 +12,8 @@ use knackmesh_protocol::{
 
 use super::{CandidateClaim, CandidateProfile, Hiring, Support};
 use crate::{
-    api::{ClaimRow, Error, QueryReport, ResultRow, hiring::methods::CountLeads, jobs::Advert},
-    client::search::Query,
+    api::{ClaimRow, Error, ResultRow, hiring::methods::CountLeads, jobs::Advert},
+    client::search::{Candidate, Query, SearchReport},
     service::hiring::fit::Criteria,
 };
 
@@ -44,7 +44,7 @@ pub enum Filter {
 #[derive(Clone, Debug)]
 pub struct Findings {
     /// Without the results that are no match.
-    pub report: QueryReport,
+    pub report: SearchReport,
     /// One for each result.
     pub profiles: Vec<CandidateProfile>,
     pub has_more: bool,
@@ -100,27 +100,27 @@ impl Hiring<'_> {
     #[doc(hidden)]
     pub async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
         let mut report =
-            self.client.search().query(Query { top: TOP, ..Query::new(find.text(vocabulary)) }).await?;
+            self.client.search().search(Query { top: TOP, ..Query::new(find.text(vocabulary)) }).await?;
         let criteria = Criteria::new(&find.advert, vocabulary);
         let is_full = report.results.len() == TOP;
         if find.job().is_some() {
             report.results.retain(|row| criteria.judge(&holdings(row)).is_some());
             report.results.sort_by_cached_key(|row| Reverse(criteria.judge(&holdings(row))));
         }
-        let profile = |row: &ResultRow| {
+        let profile = |row: &Candidate| {
             let claims: Vec<_> = row.claims.iter().map(claim).collect();
-            let ([required, preferred], area_and_hours) =
-                (criteria.fits(&holdings(row), &claims), row.area_and_hours());
+            let [required, preferred] = criteria.fits(&holdings(row), &claims);
             CandidateProfile {
                 claims,
                 terms: row.terms.clone(),
-                area: area_and_hours.area,
-                distance_km: area_and_hours.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
-                hours: area_and_hours.hours,
-                confirmed: row.confirmed(),
+                area: row.area,
+                distance_km: row.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
+                hours: row.hours,
+                confirmed: row.confirmed,
                 required,
                 preferred,
                 explanation: row.explanation.clone(),
+                score_lines: row.score_lines.clone(),
             }
         };
         let profiles: Vec<_> = report.results.iter().map(profile).collect();

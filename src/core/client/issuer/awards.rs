@@ -19,8 +19,10 @@ use serde_json::{Map, Value};
 use self::register::Register;
 use super::{Issuer, SkipReason, Skipped};
 use crate::{
-    api::{Error, Exit, IssueOrder, Issued, IssuedRow, Refusal, Standing, StatusOrder},
-    batch::{Batch, Fault, Row},
+    api::{
+        Code, Error, Exit, IssueOrder, Issued, IssuedRow, Standing, StatusOrder, issuer::batch::Rejection,
+    },
+    batch::{Batch, Fault, Row, TableFault},
 };
 
 /// Badges of one award, of which all but the last were revoked or replaced.
@@ -150,9 +152,9 @@ impl Awards {
         rows: &[Row],
         repeat: Repeat,
         progress: impl Fn(u64),
-    ) -> Result<(Self, Vec<Fault>), Error> {
+    ) -> Result<(Self, Vec<TableFault>), Error> {
         let mut awards: Vec<Award> = rows.iter().map(|_| Award::default()).collect();
-        let mut refusals: Vec<(usize, Refusal)> = Vec::new();
+        let mut refusals: Vec<(usize, Rejection)> = Vec::new();
         let mut open: Vec<usize> = (0..rows.len()).collect();
         while !open.is_empty() {
             for some in open.chunks(ISSUE_AT_ONCE_MAX) {
@@ -163,8 +165,7 @@ impl Awards {
                 };
                 let named: Vec<String> =
                     orders.iter().map(|order| person(order).unwrap_or_default()).collect();
-                for ((at, person), one) in some.iter().zip(named).zip(issuer.issue_many(orders, true).await?)
-                {
+                for ((at, person), one) in some.iter().zip(named).zip(issuer.check_badges(orders).await?) {
                     let award = &mut awards[*at];
                     award.person = person;
                     match if award.number > REISSUED_MAX { Err(too_often()) } else { one } {
@@ -272,24 +273,26 @@ impl Awards {
     }
 }
 
-fn too_often() -> Refusal {
+fn too_often() -> Rejection {
     let message = format!("this badge was already reissued {REISSUED_MAX} times");
-    Refusal::new(Exit::Refused, message, "change `batch` in the template")
+    Rejection { error: Error::new(Exit::Refused, message, "change `batch` in the template"), skill: None }
 }
 
 /// What the home says is wrong. What it says of every row and of no cell is told once: the template or the home's settings are at fault.
-fn faults(batch: &Batch, rows: &[Row], refusals: &[(usize, Refusal)]) -> Vec<Fault> {
-    let fault = |(at, refusal): &(usize, Refusal)| {
-        batch.fault(&rows[*at], &format!("{} ({})", refusal.message, refusal.hint))
+fn faults(batch: &Batch, rows: &[Row], refusals: &[(usize, Rejection)]) -> Vec<TableFault> {
+    let fault = |(at, Rejection { error, skill }): &(usize, Rejection)| {
+        let message = format!("{} ({})", error.message, error.hint);
+        let code = if skill.is_some() { Code::TABLE_SKILL_UNKNOWN } else { error.code.clone() };
+        batch.fault_of_entry(&rows[*at], &message, |entry| skill.as_deref() == Some(entry)).with_code(code)
     };
-    let faults: Vec<Fault> = refusals.iter().map(fault).collect();
+    let faults: Vec<TableFault> = refusals.iter().map(fault).collect();
     match faults.as_slice() {
         [first, others @ ..]
             if faults.len() == rows.len()
                 && first.column.is_none()
                 && others.iter().all(|other| other.column.is_none() && other.message == first.message) =>
         {
-            vec![Fault::of_all(&first.message)]
+            vec![Fault::of_all(&first.message).with_code(first.code.clone())]
         }
         _ => faults,
     }

@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, IssueOrder},
-    batch::{Batch, Fault, Row, Table, Template},
+    batch::{Batch, Fault, Row, Table, TableFault, Template},
     client::writing::absolute,
     clock::now,
 };
@@ -43,13 +43,13 @@ pub struct BatchOptions {
     pub encoding: Option<&'static Encoding>,
 }
 
-/// A table of people, read by a template. Next: [`Issuer::check_batch`].
+/// A table of people, read by a template. Next: [`Issuer::check_table`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Roster {
     batch: Arc<Batch>,
     rows: Vec<Row>,
-    faults: Vec<Fault>,
+    faults: Vec<TableFault>,
     digest: Id,
     options: BatchOptions,
 }
@@ -79,21 +79,34 @@ impl Issuer<'_> {
     ///
     /// # Errors
     /// When the home cannot be asked, or badges are to be replaced by a restored home that may not know all revocations.
-    pub async fn check_batch(
+    pub async fn check_table(
         &self,
         roster: &Roster,
         progress: impl Fn(u64),
-    ) -> Result<Result<BatchPlan, Vec<Fault>>, Error> {
+    ) -> Result<Result<BatchPlan, Vec<TableFault>>, Error> {
         let Roster { batch, rows, digest, options, .. } = roster;
         let repeat = Repeat { reissue: options.reissue, award_revoked: options.award_revoked };
         let (awards, mut faults) = Awards::look(*self, batch, rows, repeat, progress).await?;
         faults.extend(roster.faults.iter().cloned());
         if !faults.is_empty() {
-            faults.sort();
+            faults.sort_by(|a, b| a.fault.cmp(&b.fault));
             faults.truncate(CSV_FAULTS_MAX);
             return Ok(Err(faults));
         }
         Ok(Ok(BatchPlan { batch: batch.clone(), awards, digest: *digest, options: *options }))
+    }
+
+    /// As [`Issuer::check_table`], without the faults' codes.
+    ///
+    /// # Errors
+    /// As [`Issuer::check_table`].
+    pub async fn check_batch(
+        &self,
+        roster: &Roster,
+        progress: impl Fn(u64),
+    ) -> Result<Result<BatchPlan, Vec<Fault>>, Error> {
+        let checked = self.check_table(roster, progress).await?;
+        Ok(checked.map_err(|faults| faults.into_iter().map(|coded| coded.fault).collect()))
     }
 
     /// Issues the badges of a plan, and revokes those that they replace. Returns a unique file name and the text of each.
@@ -178,11 +191,11 @@ impl Roster {
     /// Reads CSV in any encoding, or a workbook. A large table takes seconds.
     ///
     /// # Errors
-    /// When the bytes are no table. Faults of single rows are reported by [`Issuer::check_batch`].
+    /// When the bytes are no table. Faults of single rows are reported by [`Issuer::check_table`].
     pub fn read(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
         let wanted: Vec<&str> = template.columns().into_iter().collect();
         let table = Table::read(bytes, &wanted, options.encoding)?;
-        let (batch, rows, faults) = Batch::new(table, template, options.by_email, now());
+        let (batch, rows, faults) = Batch::for_badges(table, template, options.by_email, now());
         Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
     }
 
@@ -197,7 +210,7 @@ impl Roster {
 
     /// The certificate of each good row with its line, and the faults of the other rows.
     #[doc(hidden)]
-    pub fn certificates(&self) -> (Vec<(u64, Certificate)>, Vec<Fault>) {
+    pub fn certificates(&self) -> (Vec<(u64, Certificate)>, Vec<TableFault>) {
         let good = self.rows.iter().filter_map(|row| Some((row.line, self.batch.certificate(row)?)));
         (good.collect(), self.faults.clone())
     }

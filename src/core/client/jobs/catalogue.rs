@@ -103,10 +103,10 @@ pub(crate) fn read(bytes: &[u8], notes: &mut Vec<String>) -> Result<Vec<Course>,
     let table = match Table::read_by(bytes, None, &fits) {
         Ok(table) if has_headings(&table) || is_workbook(bytes) => return rows(table, notes),
         // To the table reader, an office document is a damaged workbook.
-        Err(fault) if is_workbook(bytes) && fault.message != TableError::Damaged.to_string() => {
-            return Err(fault.message);
+        Err(unread) if is_workbook(bytes) && !matches!(unread.cause, Some(TableError::Damaged)) => {
+            return Err(unread.fault.message);
         }
-        other => other,
+        other => other.map_err(|unread| unread.fault),
     };
     let document = match (document::read(bytes), table) {
         (Ok(document), Err(fault)) if document.format == Format::Text && names_columns(&document.text) => {

@@ -21,9 +21,6 @@ use serde::Serialize;
 use super::offers::{Offered, courses_of};
 use crate::api::{jobs::selection::DemandCounts, schemas};
 
-/// Begins the explanation of a missing licence.
-const REQUIRED: &str = "required";
-
 /// What of a role somebody has and lacks.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct GapReport {
@@ -112,7 +109,7 @@ impl GapReport {
         let mut must = rows(&found);
         for (row, need) in must.iter_mut().zip(role.must()) {
             if let Some(cap) = coverage.cap(need) {
-                row.because = format!("{REQUIRED}: without it you are at most {cap} % ready");
+                row.because = format!("required: without it you are at most {cap} % ready");
             }
         }
         GapReport {
@@ -136,7 +133,7 @@ impl GapRow {
     /// Whether it asks for a licence or certificate that is not held.
     #[doc(hidden)]
     pub fn is_missing_licence(&self) -> bool {
-        self.because.starts_with(REQUIRED)
+        licence::is_exact(&self.skill) && !matches!(self.state, State::Met | State::Prove | State::Raise)
     }
 
     /// Whether it earns points through something other than the skill that it names.

@@ -60,6 +60,7 @@ impl Claims {
     /// The draft of a certificate on paper, with the skills that its subject names. `None` if the text is none.
     pub(super) fn of_paper(file: &str, text: &str, source: Source, vocabulary: &Vocabulary) -> Option<Self> {
         let Reading { certificate, subject, mut notes } = paper::read(text, source)?;
+        let is_expiry_uncertain = !notes.is_empty();
         let mut review = cv::review(CvFormat::Text, &format!("Skills\n{subject}"), vocabulary).ok()?;
         add_german(&mut review, &subject);
         let own = licence::credential_id(&certificate.title).filter(|id| licence::get(id).is_some());
@@ -73,7 +74,12 @@ impl Claims {
         review.curriculum.dropped.clear();
         review.unread.clear();
         review.language = "en";
-        Some(Claims { certificate: Some(certificate), notes, ..Claims::new(file, review, vocabulary) })
+        Some(Claims {
+            certificate: Some(certificate),
+            is_expiry_uncertain,
+            notes,
+            ..Claims::new(file, review, vocabulary)
+        })
     }
 
     fn new(file: &str, review: Review, vocabulary: &Vocabulary) -> Self {
@@ -116,6 +122,7 @@ impl Claims {
             hours: None,
             languages: Vec::new(),
             certificate: None,
+            is_expiry_uncertain: false,
             notes: Vec::new(),
         }
     }

@@ -88,12 +88,8 @@ impl Wallet<'_> {
         let folder = self.client.home()?.dir().join(RECEIVED);
         self.credentials_page(Vec::new(), 0, Some(0)).await?;
         private_dir(&folder)?;
-        let form = Some((FORM, offer.token_request(server, pin)));
-        let token = web.json(&server.token_endpoint, &[], form).await.map_err(|error| {
-            let may_be_pin = offer.pin.is_some() && error.message.contains("invalid_grant");
-            let hint = "check the PIN, or ask the issuer for a new link".to_owned();
-            if may_be_pin { Error { hint, ..error }.with_code(Code::PIN_WRONG) } else { error }
-        })?;
+        let token =
+            web.token(&server.token_endpoint, offer.token_request(server, pin), offer.pin.is_some()).await?;
         let mut report = ImportReport::default();
         for configuration in &issuer.credentials {
             for request in configuration.requests(&token) {
@@ -273,10 +269,17 @@ impl Web {
         headers: &[(&'static str, String)],
         body: Option<(&str, String)>,
     ) -> Result<Value, Error> {
-        let text = self.text(url, JSON, headers, body).await?;
-        let host = link::host(url).unwrap_or_default();
-        json::parse(&text, MESSAGE_BYTES_MAX)
-            .map_err(|e| malformed(format!("the answer of {host} is not JSON: {e}")))
+        self.send(url, JSON, headers, body).await?.json()
+    }
+
+    /// The token endpoint's response. OAuth has one error for a wrong PIN and a used code.
+    async fn token(&self, url: &str, form: String, has_pin: bool) -> Result<Value, Error> {
+        let response = self.send(url, JSON, &[], Some((FORM, form))).await?;
+        let may_be_pin = has_pin && response.denial()["error"] == "invalid_grant";
+        response.json().map_err(|error| {
+            let hint = "check the PIN, or ask the issuer for a new link".to_owned();
+            if may_be_pin { Error { hint, ..error }.with_code(Code::PIN_WRONG) } else { error }
+        })
     }
 
     /// A POST of a body with its media type, or without one a GET.
@@ -287,16 +290,49 @@ impl Web {
         headers: &[(&'static str, String)],
         body: Option<(&str, String)>,
     ) -> Result<String, Error> {
+        self.send(url, accept, headers, body).await?.text()
+    }
+
+    async fn send(
+        &self,
+        url: &str,
+        accept: &str,
+        headers: &[(&'static str, String)],
+        body: Option<(&str, String)>,
+    ) -> Result<Response, Error> {
         let mut headers = [headers, &[("accept", accept.to_owned())]].concat();
         headers.extend(body.as_ref().map(|(kind, _)| ("content-type", (*kind).to_owned())));
         let answer = self.0.exchange(url, headers, body.map(|(_, text)| text.into_bytes())).await;
         let (status, bytes) = answer.map_err(|e| source::not_fetched(&e))?;
-        let text = String::from_utf8_lossy(&bytes).into_owned();
+        let host = link::host(url).unwrap_or_default().to_string();
+        Ok(Response { host, status, body: String::from_utf8_lossy(&bytes).into_owned() })
+    }
+}
+
+/// An HTTP response of any status.
+struct Response {
+    host: String,
+    status: u16,
+    body: String,
+}
+
+impl Response {
+    fn json(&self) -> Result<Value, Error> {
+        json::parse(&self.text()?, MESSAGE_BYTES_MAX)
+            .map_err(|e| malformed(format!("the answer of {} is not JSON: {e}", self.host)))
+    }
+
+    /// The body as an OAuth error response.
+    fn denial(&self) -> Value {
+        serde_json::from_str(&self.body).unwrap_or_default()
+    }
+
+    fn text(&self) -> Result<String, Error> {
+        let (host, status) = (&self.host, self.status);
         if (200..300).contains(&status) {
-            return Ok(text);
+            return Ok(self.body.clone());
         }
-        let (host, denial) =
-            (link::host(url).unwrap_or_default(), serde_json::from_str::<Value>(&text).unwrap_or_default());
+        let denial = self.denial();
         let why = match (denial["error"].as_str(), denial["error_description"].as_str()) {
             (Some(error), Some(description)) => format!("{} ({})", shown(description), shown(error)),
             (Some(error), None) => shown(error),

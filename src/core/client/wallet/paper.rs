@@ -63,6 +63,7 @@ pub(super) struct Reading {
     pub certificate: PaperCertificate,
     /// What it certifies, without the holder's name.
     pub subject: String,
+    /// Doubts about the expiry.
     pub notes: Vec<String>,
 }
 

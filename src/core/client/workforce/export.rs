@@ -66,11 +66,11 @@ struct Findings(BTreeMap<String, Vec<u64>>);
 impl Export {
     /// Reads a table. `scale` is that of its numbers, where the user has stated it.
     pub fn read(bytes: &[u8], scale: Option<Scale>, vocabulary: &Vocabulary) -> Result<Export, String> {
-        let table = Table::read_by(bytes, None, &headings::fits).map_err(|fault| {
-            match fault.message == TableError::TooManyRows.to_string() {
-                true => format!("it has more than {CSV_ROWS_MAX} rows; export one row for each person, with a list of skills"),
-                false => fault.message,
-            }
+        let table = Table::read_by(bytes, None, &headings::fits).map_err(|unread| match unread.cause {
+            Some(TableError::TooManyRows) => format!(
+                "it has more than {CSV_ROWS_MAX} rows; export one row for each person, with a list of skills"
+            ),
+            _ => unread.fault.message,
         })?;
         let layout = Layout::of(&table, vocabulary)?;
         if let Some(line) = table.overflowing().first() {

@@ -68,10 +68,13 @@ impl OpenHome {
             }
             let km = area.zip(record.draft.advert.town).map_or(u32::MAX, |(area, town)| area.km_from(town));
             let standing = self.published_standing(summary.body());
-            let ranking::Score { points, terms } = ranker.score(summary.body(), &standing);
+            let lines = ranker.lines(summary.body(), &standing);
+            let ranking::Score { points, terms } = lines.as_slice().into();
             let is_nearby = within.is_none() || area.is_some();
-            matches
-                .push(((Reverse((is_nearby, met, points)), km), Match { summary, points, terms, is_nearby }));
+            matches.push((
+                (Reverse((is_nearby, met, points)), km),
+                Match { summary, points, terms, lines, is_nearby },
+            ));
         }
         matches.sort_by_key(|(order, _)| *order);
         (record.searched, record.farther_away) = (Some(at), farther_away);

@@ -8,7 +8,12 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use knackmesh_protocol::{key::PublicKey, ranking::Term, summary::Summary, time::Timestamp};
+use knackmesh_protocol::{
+    key::PublicKey,
+    ranking::{ScoreLine, Term},
+    summary::Summary,
+    time::Timestamp,
+};
 
 use super::{
     Record,
@@ -176,8 +181,9 @@ impl OpenHome {
             }
             let kept =
                 self.store.saved_jobs().matched(number, &candidate.view)?.filter(|_| entry.matched.is_some());
-            let shown =
-                kept.map(|kept| (kept.summary, kept.terms)).or(offered.map(|summary| (*summary, Vec::new())));
+            let shown = kept
+                .map(|kept| (kept.summary, (kept.terms, kept.lines)))
+                .or(offered.map(|summary| (*summary, Default::default())));
             // With a yes, the profile may be kept for the retention period.
             let may_show = |summary: &Summary| {
                 entry.was_accepted || (summary.is_current(now()) && !has_withdrawn(&summary.view()))
@@ -201,7 +207,7 @@ impl OpenHome {
         criteria: &Criteria<'_>,
         summary: &Summary,
         presented: &[SkillRow],
-        explanation: Vec<Term>,
+        (explanation, score_lines): (Vec<Term>, Vec<ScoreLine>),
     ) -> CandidateProfile {
         let content = summary.content();
         let claim = |standing: knackmesh_protocol::ranking::Standing| {
@@ -232,6 +238,7 @@ impl OpenHome {
             required,
             preferred,
             explanation,
+            score_lines,
         }
     }
 

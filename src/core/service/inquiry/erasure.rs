@@ -20,8 +20,9 @@ use sha2::{Digest, Sha256};
 use tracing::{debug, warn};
 
 use crate::{
-    api::{QueryReport, ResultRow},
+    api::{ResultRow, search::candidate::SearchReport},
     clock::now,
+    compat,
     service::{OpenHome, publication::consent::kept_until, search::shortlist::RETENTION_DAYS},
     store::{Erasure, Listed, StoreError},
 };
@@ -40,7 +41,7 @@ pub(crate) struct Erasures {
 }
 
 impl Erasures {
-    pub fn filter(&self, report: &mut QueryReport) {
+    pub fn filter(&self, report: &mut SearchReport) {
         for holder in &self.during_search {
             report.results.retain(|row| !(is_personal(row) && is_of(row, &holder.did())));
         }
@@ -183,7 +184,7 @@ impl OpenHome {
     }
 
     /// Keeps a report for `knack score show` and `knack inquiry send`. If the disk refuses, the query is still answered.
-    pub(crate) fn remember_query(&mut self, report: &QueryReport) {
+    pub(crate) fn remember_query(&mut self, report: &SearchReport) {
         let remember = || {
             self.store_query(report.clone())?;
             self.store.set("last_query_at", &now())?;
@@ -196,19 +197,19 @@ impl OpenHome {
         }
     }
 
-    fn store_query(&self, mut report: QueryReport) -> Result<(), StoreError> {
+    fn store_query(&self, mut report: SearchReport) -> Result<(), StoreError> {
         // These can quote credentials without naming the DID that an erasure request would carry.
         report.fetched.clear();
         report.withheld.iter_mut().for_each(|row| row.reason.clear());
         self.store.set("last_query", &serde_json::to_string(&report).unwrap_or_default())
     }
 
-    pub(crate) fn last_query(&self) -> Result<Option<QueryReport>, StoreError> {
+    pub(crate) fn last_query(&self) -> Result<Option<SearchReport>, StoreError> {
         let kept: Option<String> = self.store.setting("last_query")?;
-        Ok(kept.and_then(|text| serde_json::from_str(&text).ok()))
+        Ok(kept.and_then(|text| compat::last_query(&text)))
     }
 
-    pub(crate) fn query_retention_end(&self, report: &QueryReport) -> Result<Timestamp, StoreError> {
+    pub(crate) fn query_retention_end(&self, report: &SearchReport) -> Result<Timestamp, StoreError> {
         // Earlier releases did not store the time, but no lease had begun after it.
         let earliest = report.results.iter().map(|row| row.expires.minus_ms(LEASE_MAX_MS)).max();
         let asked = self.store.setting("last_query_at")?.or(earliest).unwrap_or(Timestamp::EPOCH);

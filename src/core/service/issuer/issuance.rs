@@ -23,7 +23,10 @@ use serde_json::{Map, Value, json};
 
 use super::register::{PURPOSES, name_of};
 use crate::{
-    api::{Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder, issuer::token_purpose},
+    api::{
+        Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder,
+        issuer::{batch::Rejection, token_purpose},
+    },
     clock::now,
     home::{HomeError, IssuerSettings},
     service::{Answer, OpenHome, random_id},
@@ -39,6 +42,11 @@ struct Terms {
     place: Option<(Place, Page)>,
 }
 
+/// The title in `credential:TITLE`.
+fn credential_title(name: &str) -> Option<&str> {
+    Some(name.strip_prefix("credential:")?.trim().trim_matches('"'))
+}
+
 impl OpenHome {
     pub(crate) fn issue(&mut self, order: &IssueOrder) -> Answer {
         let issued = self.issue_one(order, false)?;
@@ -47,17 +55,39 @@ impl OpenHome {
     }
 
     pub(crate) fn issue_many(&mut self, orders: &[IssueOrder], dry: bool) -> Answer {
+        let issued = self.issue_each(orders, dry)?;
+        Ok(Reply::IssuedMany(issued.into_iter().map(|one| one.map_err(Refusal::from)).collect()))
+    }
+
+    pub(crate) fn check_badges(
+        &mut self,
+        orders: &[IssueOrder],
+    ) -> Result<Vec<Result<Issued, Rejection>>, Error> {
+        let checked = self.issue_each(orders, true)?;
+        let rejection = |order: &IssueOrder, error| {
+            let of_skill = |name: &String| {
+                Some(Rejection { error: self.named_skill(name).err()?, skill: Some(name.clone()) })
+            };
+            order.skills.iter().find_map(of_skill).unwrap_or(Rejection { error, skill: None })
+        };
+        Ok(checked
+            .into_iter()
+            .zip(orders)
+            .map(|(one, order)| one.map_err(|error| rejection(order, error)))
+            .collect())
+    }
+
+    fn issue_each(&mut self, orders: &[IssueOrder], dry: bool) -> Result<Vec<Result<Issued, Error>>, Error> {
         if orders.len() > ISSUE_AT_ONCE_MAX {
             let message = format!("more than {ISSUE_AT_ONCE_MAX} credentials at once");
             return Err(Error::new(Exit::Usage, message, "ask for them in several commands"));
         }
-        let mut issued: Vec<_> =
-            orders.iter().map(|order| self.issue_one(order, dry).map_err(Refusal::from)).collect();
+        let mut issued: Vec<_> = orders.iter().map(|order| self.issue_one(order, dry)).collect();
         if orders.len() > 1 {
             issued.iter_mut().flatten().for_each(|one| one.unsigned = None);
         }
         self.store.flush()?;
-        Ok(Reply::IssuedMany(issued))
+        Ok(issued)
     }
 
     /// Signs an achievement credential and keeps its record, which the caller makes durable.
@@ -152,13 +182,30 @@ impl OpenHome {
         Ok(credential.text().to_owned())
     }
 
+    /// The skill of this name, if a badge can show a name for it.
+    fn named_skill(&self, name: &str) -> Result<SkillId, Error> {
+        let id = self.issued_skill(name)?;
+        // The last part of a URI is shown where nothing else is known, and a number is no name.
+        let is_number =
+            |text: &str| text.len() >= 8 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
+        if self.vocabulary.get(&id).is_none() && is_number(&self.skill_label(&id, credential_title(name))) {
+            let message = format!("the skill `{id}` has no known name");
+            return Err(Error::new(Exit::Usage, message, "name a skill of the vocabulary"));
+        }
+        Ok(id)
+    }
+
+    fn skill_label(&self, id: &SkillId, title: Option<&str>) -> String {
+        title.map_or_else(|| self.vocabulary.display_name(id).into_owned(), str::to_owned)
+    }
+
     fn issuance(
         &self,
         order: &IssueOrder,
         settings: &IssuerSettings,
         terms: &Terms,
     ) -> Result<Issuance, Error> {
-        let skills = order.skills.iter().map(|name| self.issued_skill(name));
+        let skills = order.skills.iter().map(|name| self.named_skill(name));
         let skills = skills.collect::<Result<Vec<SkillId>, _>>()?;
         if order.to.is_none() && order.email.is_none() {
             return Err(Error::new(
@@ -172,20 +219,8 @@ impl OpenHome {
         }
         let label = |id: &SkillId| {
             let mut written = order.skills.iter().zip(&skills).filter(|(_, skill)| *skill == id);
-            let written = written.find_map(|(name, _)| name.strip_prefix("credential:"));
-            written.map_or_else(
-                || self.vocabulary.display_name(id).into_owned(),
-                |name| name.trim().trim_matches('"').to_owned(),
-            )
+            self.skill_label(id, written.find_map(|(name, _)| credential_title(name)))
         };
-        // The last part of a URI is shown where nothing else is known, and a number is no name.
-        let is_number =
-            |text: &str| text.len() >= 8 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
-        let is_unnamed = |id: &&SkillId| self.vocabulary.get(id).is_none() && is_number(&label(id));
-        if let Some(unnamed) = skills.iter().find(is_unnamed) {
-            let message = format!("the skill `{unnamed}` has no known name");
-            return Err(Error::new(Exit::Usage, message, "name a skill of the vocabulary"));
-        }
         let name = order.achievement.clone();
         let name = name.unwrap_or_else(|| skills.iter().map(label).collect::<Vec<_>>().join(", "));
         let described =

@@ -6,8 +6,8 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{
-        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, QueryReport, Reply, ResultRow, ScoreFile,
-        ShortlistOrder, SkillRow,
+        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, Reply, ResultRow, ScoreFile,
+        ShortlistOrder, SkillRow, search::candidate::SearchReport,
     },
     clock::now,
     service::{Answer, OpenHome},
@@ -70,7 +70,7 @@ impl OpenHome {
     }
 
     /// What the last query found at a rank, and what was published by whom it found.
-    pub(crate) fn found_at(&self, rank: usize) -> Result<(QueryReport, Signed<Summary>), Error> {
+    pub(crate) fn found_at(&self, rank: usize) -> Result<(SearchReport, Signed<Summary>), Error> {
         let hint = "search first: `knack query QUERY`; ranks begin at 1";
         let report = self
             .last_query()?
@@ -91,7 +91,8 @@ impl OpenHome {
         let (report, summary) = self.found_at(rank)?;
         let sought = report.wording();
         let until = self.query_retention_end(&report)?;
-        let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
+        let row =
+            report.results.into_iter().map(|one| one.row).find(|row| row.rank == rank && has_proof(row));
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
             let hint = format!(
@@ -184,11 +185,11 @@ impl OpenHome {
     /// All that the score of a result was made from.
     pub(crate) fn score_file(&self, rank: usize) -> Answer {
         let (report, summary) = self.found_at(rank)?;
-        let row = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {
+        let found = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {
             let message = format!("number {rank} has no score: nothing was proven");
             Error::new(Exit::Usage, message, "name a rank of the results")
         })?;
-        Ok(Reply::Score(ScoreFile { statement: row.statement, summary: wire::hex(&summary.encode()) }))
+        Ok(Reply::Score(ScoreFile { statement: found.row.statement, summary: wire::hex(&summary.encode()) }))
     }
 }
 

@@ -14,8 +14,8 @@ use super::{
     input::{Body, Upload, blocking, did, invalid},
 };
 use crate::{
-    api::{Error, Exit, StatusListRow, schemas},
-    batch::{Fault, Template, valid_for_ms},
+    api::{Code, Error, Exit, StatusListRow, schemas},
+    batch::{TableFault, Template, valid_for_ms},
     client::{
         Client,
         issuer::{Badge, BatchOptions, BatchReport, Roster, StatusChange},
@@ -148,8 +148,8 @@ pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<S
         ..BatchOptions::default()
     });
     let read = blocking(move || Ok(Roster::read(template, &table.bytes, options))).await?;
-    let roster = read.map_err(|fault| faulty(vec![fault]))?;
-    let plan = client.issuer().check_batch(&roster, |_| {}).await?.map_err(faulty)?;
+    let roster = read.map_err(|fault| faulty(vec![fault.with_code(Code::TABLE_UNREADABLE)]))?;
+    let plan = client.issuer().check_table(&roster, |_| {}).await?.map_err(faulty)?;
     let files = if new.dry_run { Vec::new() } else { client.issuer().issue_batch(&plan, |_| {}).await? };
     Ok(SignedBatch {
         report: plan.report(plan.file_names(), new.dry_run),
@@ -157,7 +157,7 @@ pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<S
     })
 }
 
-fn faulty(faults: Vec<Fault>) -> Failure {
+fn faulty(faults: Vec<TableFault>) -> Failure {
     let message = "the table, the template or the home's settings have faults; nothing was issued";
     let error = Error::new(Exit::Failed, message, "correct what `faults` lists, and send it again");
     Failure { status: StatusCode::UNPROCESSABLE_ENTITY, error, faults }

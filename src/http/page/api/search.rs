@@ -7,10 +7,13 @@ use serde::Deserialize;
 use super::input::Body;
 use crate::{
     api::{
-        Error, Exit, ListedRow, QueryReport,
+        Error, Exit, ListedRow,
         place::{self, Place, PlaceReport},
     },
-    client::{Client, search::Query},
+    client::{
+        Client,
+        search::{Query, SearchReport},
+    },
 };
 
 /// A search. What is left out is as for `knack query`.
@@ -32,7 +35,7 @@ pub(super) struct Search {
     contact: Option<String>,
 }
 
-pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<QueryReport, Error> {
+pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<SearchReport, Error> {
     let town = search.near.as_deref().map(place::town).transpose()?;
     if town.is_none() && search.within_km.is_some() {
         return Err(Error::new(Exit::Usage, "`within_km` needs a town", "add `near`"));
@@ -48,7 +51,7 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         contact: search.contact.unwrap_or(default.contact),
         ..Query::new(search.query)
     });
-    client.search().query(query).await
+    client.search().search(query).await
 }
 
 /// A new town, travel distance and hours. What is left out is removed.

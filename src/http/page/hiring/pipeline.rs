@@ -180,8 +180,8 @@ fn candidate(
             @match &one.profile {
                 Some(profile) => {
                     (cards.profile(label, profile))
-                    @if !profile.explanation.is_empty() {
-                        details { summary { (language.say("specialists")) } (points::table(language, &profile.explanation)) }
+                    @if !profile.score_lines.is_empty() {
+                        details { summary { (language.say("specialists")) } (points::table(language, &profile.score_lines)) }
                     }
                 }
                 None => {

@@ -1,12 +1,15 @@
 //! A score and its terms, for "Technical details".
 
-use knackmesh_protocol::ranking::Term;
+use knackmesh_protocol::{
+    ranking::{Reason, Recognition, ScoreLine},
+    skill::Level,
+};
 use maud::{Markup, html};
 
 use super::words::Language;
 use crate::api::grouped;
 
-pub(super) fn table(language: Language, terms: &[Term]) -> Markup {
+pub(super) fn table(language: Language, terms: &[ScoreLine]) -> Markup {
     let most = terms.iter().map(|term| term.points.unsigned_abs()).max().unwrap_or_default().max(1);
     let sum = terms.iter().map(|term| term.points).sum();
     html! {
@@ -15,7 +18,7 @@ pub(super) fn table(language: Language, terms: &[Term]) -> Markup {
             tbody {
                 @for term in terms.iter().filter(|term| term.points != 0) {
                     tr {
-                        th scope="row" { (reason(language, &term.term)) }
+                        th scope="row" { (line(language, term)) }
                         td { (grouped(term.points)) }
                         td {
                             svg.share viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true" {
@@ -30,43 +33,47 @@ pub(super) fn table(language: Language, terms: &[Term]) -> Markup {
     }
 }
 
-/// Why there are points, in plain words where the reason is one of those that are known.
-fn reason(language: Language, term: &str) -> Markup {
-    let number = |text: &str| {
-        text.split(' ').find_map(|word| word.trim_end_matches(',').parse::<u64>().ok()).unwrap_or(0)
-    };
-    let (skill, why) = term.rsplit_once(": ").unwrap_or(("", term));
-    let backing = language.say(if why.contains("proven, tier") { "why-proven" } else { "why-word" });
-    let backed = |key: &str| format!("{} ({backing})", language.say(key));
-    let said = match why {
-        _ if why.starts_with("stated occupation") => {
-            language.with("why-occupation", [("percent", number(why).into())])
+/// Why there are points, in plain words.
+fn line(language: Language, line: &ScoreLine) -> Markup {
+    let Some(said) = reason(language, &line.reason) else { return html! { span lang="en" { (line) } } };
+    let is_proven = line.signals.iter().any(|signal| matches!(signal, Reason::Proven { .. }));
+    html! {
+        @if !line.label.is_empty() { (line.label) ": " }
+        (said)
+        @if !line.signals.is_empty() && line.reason != Reason::ProofOfWork {
+            " (" (language.say(if is_proven { "why-proven" } else { "why-word" })) ")"
         }
-        _ if why.ends_with("no occupation stated") => {
-            return html! { (language.with("why-skills", [("percent", number(why).into())])) };
+    }
+}
+
+/// `None` for a reason that this version does not know.
+fn reason(language: Language, reason: &Reason) -> Option<String> {
+    let named = |level: &Level| language.say(&format!("level-{level}"));
+    Some(match reason {
+        Reason::Covered | Reason::AskedFor | Reason::Text => language.say("why-covered"),
+        Reason::Level { level, asked: Some(asked) } if *asked > Level::MIN => {
+            language.with("why-level", [("level", named(level).into()), ("asked", named(asked).into())])
         }
-        _ if why.starts_with("proof of this work") => language.say("why-proof"),
-        _ if why.starts_with("typical of this work") => backed("why-typical"),
-        _ if why.starts_with("asked for") => backed("why-covered"),
-        "covered" => language.say("why-covered"),
-        "claimed, not proven" | "stated, not proven" => language.say("why-word"),
-        "issuer recognised" => language.say("check-recognised"),
-        "issuer not on the trust list" => language.say("check-unrecognised"),
-        "issuer distrusted" => language.say("check-distrusted"),
-        "related to what was asked" => language.say("why-related"),
-        "another issuer proved something like it" => language.say("why-further"),
-        _ if why.starts_with("awarded ") => language.with("why-age", [("months", number(why).into())]),
-        _ if why.starts_with("level ") => {
-            let level = |text: &str| language.say(&format!("level-{}", number(text).clamp(1, 5)));
-            let (has, asked) = why.split_once(", ").unwrap_or((why, why));
-            match number(asked) {
-                0 | 1 => language.with("why-level-any", [("level", level(has).into())]),
-                _ => {
-                    language.with("why-level", [("level", level(has).into()), ("asked", level(asked).into())])
-                }
-            }
+        Reason::Level { level, .. } => language.with("why-level-any", [("level", named(level).into())]),
+        Reason::Claimed | Reason::StatedText => language.say("why-word"),
+        Reason::IssuerNamed => language.say("why-on-request"),
+        Reason::Proven { tier } => language.with("why-tier", [("tier", tier.name().into())]),
+        Reason::Age { months } => language.with("why-age", [("months", (*months).into())]),
+        Reason::Issuer { recognition: Recognition::Listed } => language.say("check-recognised"),
+        Reason::Issuer { recognition: Recognition::Unlisted } => language.say("check-unrecognised"),
+        Reason::Issuer { recognition: Recognition::Distrusted } => language.say("check-distrusted"),
+        Reason::CountsFor { asked, relation } => language.with(
+            "why-counts-for",
+            [("asked", asked.as_str().into()), ("relation", relation.as_str().into())],
+        ),
+        Reason::Related => language.say("why-related"),
+        Reason::FurtherIssuer => language.say("why-further"),
+        Reason::Occupation { percent, .. } => {
+            language.with("why-occupation", [("percent", (*percent).into())])
         }
-        _ => return html! { span lang="en" { (term) } },
-    };
-    html! { (skill) ": " (said) }
+        Reason::Skills { percent } => language.with("why-skills", [("percent", (*percent).into())]),
+        Reason::ProofOfWork => language.say("why-proof"),
+        Reason::Typical => language.say("why-typical"),
+        _ => return None,
+    })
 }

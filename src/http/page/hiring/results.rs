@@ -14,10 +14,13 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{CoverageRow, QueryReport, ResultRow},
-    client::hiring::{
-        CandidateProfile,
-        finding::{Filter, Findings, TOP},
+    api::{CoverageRow, ResultRow},
+    client::{
+        hiring::{
+            CandidateProfile,
+            finding::{Filter, Findings, TOP},
+        },
+        search::SearchReport,
     },
 };
 
@@ -208,14 +211,14 @@ fn result(
                         (recognising::offer(language, checks, names, None, ""))
                     }
                     @if row.checks.is_empty() { p { (language.say("why-no-badge")) } }
-                    details { summary { (language.say("specialists")) } (points::table(language, &row.explanation)) }
+                    details { summary { (language.say("specialists")) } (points::table(language, &profile.score_lines)) }
                 }
             }
         }
     }
 }
 
-fn coverage(language: Language, report: &QueryReport) -> Markup {
+fn coverage(language: Language, report: &SearchReport) -> Markup {
     let CoverageRow { asked, answered, index_summaries, cells, .. } = &report.coverage;
     let missing = cells.as_ref().and_then(|cells| cells.missing_estimate);
     html! {

@@ -12,9 +12,12 @@ use super::{
     site::{Answer, Outcome, Site},
     words::Language,
 };
-use crate::api::{
-    Error, TrustReport,
-    inquiry::details::{Directory, SHOWN_CV, SHOWN_NAME, WebsiteCheck, WebsiteState, domain_of, origin_of},
+use crate::{
+    api::{
+        Error, TrustReport,
+        inquiry::details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
+    },
+    compat::SharedItem,
 };
 
 /// The names on the owner's trust list, and those that others state.
@@ -152,10 +155,10 @@ pub(super) async fn check(site: &Site, sent: &Sent) -> Outcome {
 
 /// An entry of a consent record's data, in the reader's language.
 pub(crate) fn shared(language: Language, item: &str) -> String {
-    match (item.strip_prefix(SHOWN_NAME), item.strip_prefix(SHOWN_CV)) {
-        (Some(name), _) => language.with("names-shared-name", [("name", name.into())]),
-        (_, Some(file)) => language.with("names-shared-cv", [("file", file.into())]),
-        _ => item.to_owned(),
+    match SharedItem::of(item) {
+        SharedItem::Name(name) => language.with("names-shared-name", [("name", name.into())]),
+        SharedItem::Cv(file) => language.with("names-shared-cv", [("file", file.into())]),
+        SharedItem::Other(item) => item.to_owned(),
     }
 }
 

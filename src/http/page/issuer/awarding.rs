@@ -24,8 +24,8 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, Exit, IssueOrder},
-    batch::{Fault, Template},
+    api::{Code, Error, Exit, IssueOrder},
+    batch::{TableFault, Template},
     client::issuer::{BatchOptions, BatchPlan, Roster, SkipReason, Skipped},
     clock::now,
     files::pack,
@@ -127,7 +127,7 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// `faults` are those of the table's rows.
-fn draw(site: &Site, form: &Form, faults: &[Fault]) -> Outcome {
+fn draw(site: &Site, form: &Form, faults: &[TableFault]) -> Outcome {
     let (language, has_status) = (form.language, site.has_status_lists()?);
     let levels = (1..=5_u8).map(|level| (level.to_string(), language.say(&format!("level-{level}"))));
     let levels = levels.chain([("table".to_owned(), language.say("award-level-table"))]);
@@ -176,9 +176,9 @@ fn draw(site: &Site, form: &Form, faults: &[Fault]) -> Outcome {
     Screen::with_form(title, PLACE, form, body)
 }
 
-fn row_fault(language: Language, fault: &Fault) -> Markup {
+fn row_fault(language: Language, fault: &TableFault) -> Markup {
     let said = match fault.column.as_deref() {
-        _ if fault.message.starts_with("the same credential") => "award-fault-twice",
+        _ if fault.code == Code::TABLE_ROW_REPEATED => "award-fault-twice",
         Some("did") => "award-fault-id",
         Some("level") => "award-fault-level",
         _ => "award-fault-other",
@@ -198,8 +198,7 @@ pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcom
     form.required("badge");
     let typed = form.sent.get("skill").to_owned();
     let mut checked = plan(site, &mut form, &typed).await;
-    let names_skill =
-        |fault: &Fault| typed.split(';').any(|name| fault.message.contains(&format!("`{}`", name.trim())));
+    let names_skill = |fault: &TableFault| fault.code == Code::TABLE_SKILL_UNKNOWN;
     // A skill is part of an award's identity as it was typed, so only a name that the node does not know is replaced.
     if !typed.is_empty() && checked.as_ref().is_err_and(|faults| faults.iter().any(names_skill)) {
         let skills = Labels::new(site, language).read_all(&mut form, "skill", Wanted::Either);
@@ -220,7 +219,7 @@ pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcom
 }
 
 /// The plan, or the faults of the table's rows. Any other fault is marked in the form.
-async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, Vec<Fault>> {
+async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, Vec<TableFault>> {
     let language = form.language;
     let Some(bytes) = form.sent.files.first().map(|file| file.bytes.clone()) else {
         form.fault("table", language.say("certs-list-missing"));
@@ -231,7 +230,7 @@ async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, V
     }
     let mark = |form: &mut Form, error: Error| {
         form.error("", &error);
-        Vec::<Fault>::new()
+        Vec::<TableFault>::new()
     };
     let template = site.has_status_lists().and_then(|has_status| template(&form.sent, skills, has_status));
     let template = template.map_err(|error| mark(form, error))?;
@@ -253,7 +252,7 @@ async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, V
     if form.has_faults() {
         return Err(Vec::new());
     }
-    site.client().issuer().check_batch(&roster, drop).await.map_err(|error| mark(form, error))?
+    site.client().issuer().check_table(&roster, drop).await.map_err(|error| mark(form, error))?
 }
 
 /// A table that was found good: all of it, before and after it is signed.

@@ -215,12 +215,12 @@ pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap
             }
             @if !lack.is_empty() {
                 h3 { (language.say("grow-lack")) }
-                ul.ruled-list { @for row in &lack { li { (need(language, labels, row)) } } }
+                ul.ruled-list { @for row in &lack { li { (need(language, labels, row, true)) } } }
             }
             @if !gap.nice.is_empty() {
                 details {
                     summary { h3.job-inline { (language.say("grow-nice")) } }
-                    ul.ruled-list { @for row in &gap.nice { li { (need(language, labels, row)) } } }
+                    ul.ruled-list { @for row in &gap.nice { li { (need(language, labels, row, false)) } } }
                 }
             }
             (labels.pack_hint(gap.must.iter().chain(&gap.nice).map(|row| &row.skill)))
@@ -246,9 +246,9 @@ fn through(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
     }
 }
 
-fn need(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
+fn need(language: Language, labels: Labels<'_>, row: &GapRow, is_required: bool) -> Markup {
     let mark = match row.state {
-        _ if row.is_missing_licence() => Some(("care", "grow-licence")),
+        _ if is_required && row.is_missing_licence() => Some(("care", "grow-licence")),
         State::Met => Some(("good", "grow-have")),
         State::Prove => Some(("care", "grow-prove")),
         State::Raise => Some(("care", "grow-raise")),

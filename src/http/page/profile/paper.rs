@@ -26,10 +26,7 @@ pub(super) fn drafts(site: &Site, language: Language, drafts: &[&Claims]) -> Mar
         form.sent.set(&format!("title-{at}"), title);
         form.sent.set(&format!("issuer-{at}"), issuer.unwrap_or_default());
         form.sent.set(&format!("expires-{at}"), expires.unwrap_or_default());
-        form.sent.set(
-            &format!("doubt-{at}"),
-            if draft.notes.iter().any(|note| note.contains("expiry")) { "yes" } else { "" },
-        );
+        form.sent.set(&format!("doubt-{at}"), if draft.is_expiry_uncertain { "yes" } else { "" });
         for skill in draft.skills.iter().filter_map(|claim| claim.skill.as_ref()) {
             form.sent.push(&format!("found-{at}"), skill.as_str());
             form.sent.push("skill", skill.as_str());

@@ -232,6 +232,14 @@ why-typical = typisch für die Stelle
 why-proven = Nachweis
 why-covered = im Profil
 why-word = kein Nachweis gezeigt
+why-on-request = Nachweis auf Anfrage
+why-tier = { $tier ->
+    [evidence] durch Arbeitsproben belegt
+    [peer] von einer anderen Person bestätigt
+    [accredited] Nachweis eines akkreditierten Ausstellers
+   *[issuer] Nachweis
+}
+why-counts-for = zählt für { $asked }
 why-related = verwandt mit dem, was Sie suchen
 why-further = ein anderer Aussteller hat Ähnliches bescheinigt
 why-age = { $months ->

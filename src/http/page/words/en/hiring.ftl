@@ -232,6 +232,14 @@ why-typical = typical of the job
 why-proven = certificate
 why-covered = listed
 why-word = no certificate shown
+why-on-request = certificate on request
+why-tier = { $tier ->
+    [evidence] backed by evidence of work
+    [peer] confirmed by another person
+    [accredited] certificate of an accredited issuer
+   *[issuer] certificate
+}
+why-counts-for = counts for { $asked }, as { $relation }
 why-related = related to what you asked for
 why-further = another issuer certified a similar skill
 why-age = { $months ->
