@@ -9,6 +9,7 @@ use std::{
     ffi::OsString,
     fs,
     path::{Path, PathBuf},
+    process,
 };
 
 use clap::{
@@ -181,6 +182,15 @@ fn a_command_that_does_not_exist_is_noticed() {
     for wrong in ["knack trust", "knack issue --to DID --skill rust", "knack publish --for 2moons"] {
         assert!(run(wrong).is_err(), "{wrong}");
     }
+}
+
+#[test]
+fn the_version_is_the_newest_of_the_changelog() {
+    let output = process::Command::new(env!("CARGO_BIN_EXE_knack")).arg("--version").output().expect("run");
+    let printed = String::from_utf8(output.stdout).expect("UTF-8");
+    let changelog = Page::read(root(), "CHANGELOG.md".into());
+    let newest = changelog.prose().find_map(|(_, line)| line.strip_prefix("## ")).expect("a release");
+    assert_eq!(printed.trim_end(), format!("knack {newest}"));
 }
 
 /// Every key that `config.toml` may have, with its default as TOML, or nothing where it has none.
