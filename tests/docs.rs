@@ -1,5 +1,5 @@
 //! The manual against the program: links lead somewhere, the commands exist, and `docs/configuration.md` has every key.
-//! `tests/walkthrough/run` runs the commands that the pages print; `tests/cli/help.rs` makes `docs/commands.md`.
+//! `tests/walkthrough/run` runs the commands that the pages print; `tests/cli/help.rs` makes the command reference.
 
 #[path = "docs/page.rs"]
 mod page;

@@ -1,8 +1,12 @@
-//! The help of every command, word for word, and `docs/commands.md`, which is made of it. `KNACK_BLESS=1` writes both anew.
+//! The help of every command, word for word, and the command reference, which is made of it. `KNACK_BLESS=1` rewrites both.
 
 mod manual;
 
-use std::{collections::BTreeSet, fs, path::PathBuf};
+use std::{
+    collections::BTreeMap,
+    fs,
+    path::{Path, PathBuf},
+};
 
 use crate::harness::{finish, knack};
 
@@ -46,39 +50,41 @@ fn help(path: &[String]) -> String {
     KNOWN.lock().unwrap_or_else(PoisonError::into_inner).entry(path.to_vec()).or_insert_with(ask).clone()
 }
 
-#[test]
-fn the_help_of_every_command_is_as_agreed() {
+/// Lists the files that differ from `expected`, and those in `folder` that it lacks. `KNACK_BLESS` corrects them instead.
+fn differences(folder: &Path, expected: &BTreeMap<PathBuf, String>) -> Vec<String> {
     let bless = std::env::var_os("KNACK_BLESS").is_some();
-    let mut expected = BTreeSet::new();
     let mut changed = Vec::new();
-    for path in commands() {
-        let name = if path.is_empty() { "knack".to_owned() } else { path.join("-") };
-        let file = golden().join(format!("{name}.txt"));
-        let text = help(&path);
+    for (file, text) in expected {
         if bless {
-            fs::write(&file, &text).expect("written");
-        } else if fs::read_to_string(&file).ok().as_ref() != Some(&text) {
+            fs::write(file, text).expect("written");
+        } else if fs::read_to_string(file).ok().as_ref() != Some(text) {
             changed.push(format!("--- {}\n{text}", file.display()));
         }
-        expected.insert(file);
     }
-    let found = fs::read_dir(golden()).expect("the folder").map(|e| e.expect("an entry").path());
-    for stray in found.filter(|f| !expected.contains(f)) {
+    let found = fs::read_dir(folder).expect("the folder").map(|e| e.expect("an entry").path());
+    for stray in found.filter(|file| !expected.contains_key(file)) {
         if bless {
             fs::remove_file(&stray).expect("removed");
         } else {
             changed.push(format!("--- {} is of no command", stray.display()));
         }
     }
-    let file = [env!("CARGO_MANIFEST_DIR"), "docs", "commands.md"].iter().collect::<PathBuf>();
-    let page = manual::page(&golden());
-    if bless {
-        fs::write(&file, page).expect("written");
-    } else if fs::read_to_string(&file).ok().as_ref() != Some(&page) {
-        changed.push(format!("--- {} is not made of these helps", file.display()));
+    changed
+}
+
+#[test]
+fn the_help_of_every_command_is_as_agreed() {
+    let mut helps = BTreeMap::new();
+    for path in commands() {
+        let name = if path.is_empty() { "knack".to_owned() } else { path.join("-") };
+        helps.insert(golden().join(format!("{name}.txt")), help(&path));
     }
+    let mut changed = differences(&golden(), &helps);
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let pages = manual::pages(&golden()).into_iter().map(|(file, text)| (docs.join(file), text)).collect();
+    changed.extend(differences(&docs.join("commands"), &pages));
     assert!(changed.is_empty(), "KNACK_BLESS=1 accepts this:\n{}", changed.join("\n"));
-    assert!(expected.len() > 15, "the commands were found");
+    assert!(helps.len() > 15, "the commands were found");
 }
 
 #[test]

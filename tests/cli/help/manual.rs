@@ -1,4 +1,4 @@
-//! `docs/commands.md`, made of the help of every command.
+//! The command reference, made of the help texts: the index `docs/commands.md`, and a page for each of its entries.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -8,10 +8,10 @@ const COMMON: [&str; 4] = ["--home <DIR>", "--json", "-h, --help", "-V, --versio
 const HEAD: &str = "\
 # Commands
 
-This page is made from the help texts: `knack COMMAND --help` prints the same.
-`KNACK_BLESS=1 cargo test --test cli help` regenerates it.
+Each command has a page, made from its help texts: `knack COMMAND --help` prints the same.
+`KNACK_BLESS=1 cargo test --test cli help` regenerates the pages.
 
-Data goes to stdout, diagnostics to stderr. The spellings of earlier releases, such as `knack accept`, work too.
+Data goes to stdout, diagnostics to stderr. The spellings of 0.1.0 and 0.2.0, such as `knack accept`, work too.
 
 | every command takes | |
 |---|---|
@@ -30,6 +30,9 @@ Data goes to stdout, diagnostics to stderr. The spellings of earlier releases, s
 | 6 | the network was not reached |
 ";
 
+const BACK: &str =
+    "Generated from the help. [Commands](../commands.md) has the common options and the exit codes.";
+
 /// The help of each command, by its words: `knack trust add` is under `trust add`, the program's own under nothing.
 fn helps(golden: &Path) -> BTreeMap<String, String> {
     let files = fs::read_dir(golden).expect("the golden files").map(|entry| entry.expect("an entry").path());
@@ -45,10 +48,10 @@ fn words(help: &str) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// The page: the groups of `knack --help`, and each command with those below it.
-pub fn page(golden: &Path) -> String {
+/// The pages by their paths below `docs/`: the groups of `knack --help`, and each command with its subcommands.
+pub fn pages(golden: &Path) -> BTreeMap<String, String> {
     let helps = helps(golden);
-    let (mut contents, mut body) = (String::new(), String::new());
+    let (mut contents, mut pages) = (String::new(), BTreeMap::new());
     for line in helps[""].lines() {
         let group = line.strip_suffix(':').filter(|_| !line.starts_with(' '));
         if let Some(group) = group {
@@ -61,16 +64,22 @@ pub fn page(golden: &Path) -> String {
         if name.is_empty() || !helps.contains_key(name) {
             continue;
         }
-        contents.push_str(&format!("- [`{name}`](#knack-{name}) {}\n", says.trim()));
+        let file = format!("commands/{name}.md");
+        contents.push_str(&format!("- [`{name}`]({file}) {}\n", says.trim()));
+        let mut page = format!("# knack {name}\n\n{BACK}\n");
         for (path, help) in helps.iter().filter(|(path, _)| path.split(' ').next() == Some(name)) {
-            let level = if path == name { "##" } else { "###" };
-            body.push_str(&format!("\n{level} knack {path}\n\n```text\n{}\n```\n", own(help).trim_end()));
+            if path != name {
+                page.push_str(&format!("\n## knack {path}\n"));
+            }
+            page.push_str(&format!("\n```text\n{}\n```\n", own(help).trim_end()));
         }
+        pages.insert(file, page);
     }
     // Groups without a command, such as the options, have nothing to list.
     let groups = contents.split("\n**").filter(|group| group.contains("\n- "));
     let contents: String = groups.map(|group| format!("\n**{group}")).collect();
-    format!("{HEAD}{contents}{body}")
+    pages.insert("commands.md".to_owned(), format!("{HEAD}{contents}"));
+    pages
 }
 
 /// A help without the options that every command has.
