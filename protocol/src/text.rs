@@ -1,7 +1,9 @@
-//! Text that others wrote, made fit to be shown to a person.
+//! Text for a person to read: what others wrote, made fit to be shown, and counts with their nouns.
 //!
 //! A credential's names come from whoever signed it. Printed as they are, they could move the cursor,
 //! reverse the reading order or fill the screen.
+
+use std::fmt::Display;
 
 use crate::limits::SHOWN_TEXT_BYTES_MAX;
 
@@ -22,6 +24,23 @@ pub fn shown(text: &str) -> String {
     line
 }
 
+/// A count with its English noun, which is given in the singular: `1 claim`, `2 more entries`, `0 people`.
+pub fn counted(count: impl Display, noun: &str) -> String {
+    let count = count.to_string();
+    let is_consonant = |c: char| !"aeiou".contains(c);
+    if count == "1" {
+        format!("1 {noun}")
+    } else if let Some(qualifier) = noun.strip_suffix("person") {
+        format!("{count} {qualifier}people")
+    } else if let Some(stem) = noun.strip_suffix('y').filter(|stem| stem.ends_with(is_consonant)) {
+        format!("{count} {stem}ies")
+    } else if ["s", "x", "ch", "sh"].iter().any(|ending| noun.ends_with(ending)) {
+        format!("{count} {noun}es")
+    } else {
+        format!("{count} {noun}s")
+    }
+}
+
 /// Joiners (U+200C, U+200D) stay: Persian, Indic scripts and emoji are written with them.
 pub(crate) fn is_visible(c: char) -> bool {
     !c.is_control()
@@ -33,6 +52,24 @@ pub(crate) fn is_visible(c: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_noun_agrees_with_its_count() {
+        for (singular, plural) in [
+            ("node", "nodes"),
+            ("key", "keys"),
+            ("more entry", "more entries"),
+            ("witness", "witnesses"),
+            ("mailbox", "mailboxes"),
+            ("mesh", "meshes"),
+            ("person", "people"),
+        ] {
+            assert_eq!(counted(1, singular), format!("1 {singular}"));
+            for count in [0, 2, 11, 21] {
+                assert_eq!(counted(count, singular), format!("{count} {plural}"));
+            }
+        }
+    }
 
     #[test]
     fn one_visible_bounded_line() {
