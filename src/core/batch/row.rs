@@ -470,24 +470,11 @@ pub fn is_same_achievement(a: &str, b: &str) -> bool {
     let is_mended = |(a, b): &(&str, &str)| {
         // Numbers and short words tell courses apart.
         let is_word = |word: &str| word.chars().count() > 3 && word.chars().all(char::is_alphabetic);
-        is_word(a) && is_word(b) && distance(a, b) <= 2
+        // The comparison takes quadratic time, and a cell can be long.
+        let start = |word: &str| word.chars().take(64).collect::<String>();
+        is_word(a) && is_word(b) && strsim::levenshtein(&start(a), &start(b)) <= 2
     };
     a.len() == b.len() && differing.len() <= 1 && differing.iter().all(is_mended)
-}
-
-/// How many letters must be changed, added or left out to make one word of the other.
-fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().take(64).collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.chars().take(64).enumerate() {
-        let mut diagonal = std::mem::replace(&mut row[0], i + 1);
-        for (j, y) in b.iter().enumerate() {
-            let change = diagonal + usize::from(x != *y);
-            diagonal = row[j + 1];
-            row[j + 1] = change.min(diagonal + 1).min(row[j] + 1);
-        }
-    }
-    row[b.len()]
 }
 
 /// Why a cell cannot be written into a credential.

@@ -6,6 +6,7 @@ use std::net::IpAddr;
 
 use knackmesh_protocol::limits::FETCH_URL_BYTES_MAX;
 use ureq::http::Uri;
+use url::Url;
 
 use super::address::Place;
 
@@ -14,13 +15,8 @@ use super::address::Place;
 /// # Errors
 /// What is wrong with it.
 pub(super) fn parse(url: &str, allow_loopback: bool) -> Result<Uri, &'static str> {
-    if url.len() > FETCH_URL_BYTES_MAX {
-        return Err("it is too long");
-    }
-    if !url.bytes().all(|b| b.is_ascii_graphic()) {
-        return Err("it holds characters that a URL must encode");
-    }
-    let (url, _) = cut(url, "#");
+    check_text(url)?;
+    let url = url.split_once('#').map_or(url, |(url, _)| url);
     let uri: Uri = url.parse().map_err(|_| "it is not a URL")?;
     let (Some(scheme), Some(authority)) = (uri.scheme_str(), uri.authority()) else {
         return Err("it is not an absolute URL");
@@ -47,55 +43,26 @@ pub(super) fn parse(url: &str, allow_loopback: bool) -> Result<Uri, &'static str
     Ok(uri)
 }
 
-/// Where the `Location` of an answer from `base` leads (RFC 3986, section 5.2), which may be fetched and is of the same scheme.
+/// Where the `Location` of an answer from `base` leads (WHATWG URL), which may be fetched and is of the same scheme.
 ///
 /// # Errors
 /// What is wrong with it.
 pub(super) fn follow(base: &Uri, location: &str, allow_loopback: bool) -> Result<Uri, &'static str> {
-    let next = parse(&joined(base, location), allow_loopback)?;
+    // Before joining, which would encode or drop what is refused here.
+    check_text(location)?;
+    let joined = Url::parse(&base.to_string()).and_then(|base| base.join(location));
+    let next = parse(joined.map_err(|_| "it is not a URL")?.as_str(), allow_loopback)?;
     if next.scheme() == base.scheme() { Ok(next) } else { Err("its scheme is another") }
 }
 
-fn joined(base: &Uri, location: &str) -> String {
-    let (location, _) = cut(location, "#");
-    let scheme = base.scheme_str().unwrap_or_default();
-    let origin = format!("{scheme}://{}", base.authority().map_or("", |a| a.as_str()));
-    let (path, query) = cut(location, "?");
-    if cut(path, "/").0.contains(':') {
-        location.to_owned()
-    } else if path.starts_with("//") {
-        format!("{scheme}:{location}")
-    } else if location.is_empty() {
-        base.to_string()
-    } else if path.is_empty() {
-        format!("{origin}{}{query}", base.path())
-    } else if path.starts_with('/') {
-        format!("{origin}{}{query}", without_dots(path))
-    } else {
-        let folder = base.path().rfind('/').map_or("/", |end| &base.path()[..=end]);
-        format!("{origin}{}{query}", without_dots(&format!("{folder}{path}")))
+fn check_text(url: &str) -> Result<(), &'static str> {
+    if url.len() > FETCH_URL_BYTES_MAX {
+        return Err("it is too long");
     }
-}
-
-/// A path that begins with a slash, its segments `.` and `..` taken out (RFC 3986, section 5.2.4).
-fn without_dots(path: &str) -> String {
-    let mut kept = Vec::new();
-    for segment in path.split('/').skip(1) {
-        match segment {
-            "." => {}
-            ".." => drop(kept.pop()),
-            segment => kept.push(segment),
-        }
+    if !url.bytes().all(|b| b.is_ascii_graphic()) {
+        return Err("it holds characters that a URL must encode");
     }
-    if path.ends_with("/.") || path.ends_with("/..") {
-        kept.push("");
-    }
-    format!("/{}", kept.join("/"))
-}
-
-/// The text before the first `mark`, and the rest with it.
-fn cut<'a>(text: &'a str, mark: &str) -> (&'a str, &'a str) {
-    text.split_at(text.find(mark).unwrap_or(text.len()))
+    Ok(())
 }
 
 /// A name of letters, digits, dots, hyphens and underscores, or an IPv6 address in brackets.
@@ -204,6 +171,24 @@ mod tests {
         check("?y=/../:", "https://example.org:8443/a/b/c?y=/../:");
         check("", "https://example.org:8443/a/b/c?d=e");
         check("x/y:z", "https://example.org:8443/a/b/x/y:z");
+    }
+
+    #[test]
+    fn a_location_is_checked_as_given_and_as_joined() {
+        let base = parse("https://example.org/a", false).unwrap();
+        let refusal = |location: &str| follow(&base, location, false).unwrap_err();
+        for location in ["/a b", "/a\tb", "/ä"] {
+            assert_eq!(refusal(location), "it holds characters that a URL must encode");
+        }
+        assert_eq!(refusal(&"../".repeat(FETCH_URL_BYTES_MAX)), "it is too long");
+        assert_eq!(refusal(&"a".repeat(FETCH_URL_BYTES_MAX)), "it is too long");
+        assert_eq!(refusal("//user@example.org/"), "it names a user");
+        assert_eq!(refusal("//example.org:0/"), "it names no port that there is");
+        assert_eq!(refusal("//[::1"), "it is not a URL");
+        // Other spellings of an address reach the address rule in the usual one.
+        for location in ["//2130706433/", "//0x7f.1/", r"\\127.0.0.1/"] {
+            assert_eq!(follow(&base, location, false).unwrap().host(), Some("127.0.0.1"), "{location}");
+        }
     }
 
     #[test]
