@@ -79,7 +79,8 @@ impl Serving {
         capacity: Capacity,
     ) -> Self {
         let handle = Handle::new();
-        Serving { task: tokio::spawn(serve(listener, tls, router, capacity, handle.clone())), handle }
+        let serving = serve(listener, tls, router, capacity, ONE_REQUEST_BUFFER_BYTES, handle.clone());
+        Serving { task: tokio::spawn(serving), handle }
     }
 
     /// Serves until `signal` resolves, then lets the requests that are being answered end.
@@ -99,12 +100,13 @@ impl Serving {
     }
 }
 
-/// Serves `router` until `handle` says otherwise.
-async fn serve(
+/// Serves `router` until `handle` says otherwise. `head_bytes_max` bounds a connection that serves one request.
+pub(super) async fn serve(
     listener: TcpListener,
     tls: Option<RustlsConfig>,
     router: Router,
     capacity: Capacity,
+    head_bytes_max: usize,
     handle: Handle<SocketAddr>,
 ) -> io::Result<()> {
     let serves_one_request = capacity.lifetime.is_some();
@@ -114,7 +116,7 @@ async fn serve(
             let mut server = $server.http1_only().first_request_timeout(HEAD_TIMEOUT).handle(handle);
             server.http_builder().http1().header_read_timeout(HEAD_TIMEOUT);
             if serves_one_request {
-                server.http_builder().http1().keep_alive(false).max_buf_size(ONE_REQUEST_BUFFER_BYTES);
+                server.http_builder().http1().keep_alive(false).max_buf_size(head_bytes_max);
             }
             server.serve(router.into_make_service_with_connect_info::<SocketAddr>()).await
         }};

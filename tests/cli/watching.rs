@@ -6,6 +6,7 @@ use std::{
     process::Stdio,
 };
 
+use knackmesh_protocol::limits::METRICS_HEAD_BYTES_MAX;
 use serde_json::Value;
 
 use crate::harness::{Knack, finish, until};
@@ -67,13 +68,14 @@ fn metrics_are_served_on_this_machine_alone_and_name_nobody() {
     stderr.read_line(&mut line).expect("a line");
     let address = line.trim().strip_prefix("metrics at http://").and_then(|l| l.strip_suffix("/metrics"));
     let address = address.unwrap_or_else(|| panic!("no address: {line}")).to_owned();
-    let get = |path: &str| {
+    let ask = |method: &str, path: &str| {
         let mut stream = TcpStream::connect(&address).expect("it listens");
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: x\r\n\r\n").expect("sent");
+        write!(stream, "{method} {path} HTTP/1.1\r\nHost: x\r\n\r\n").expect("sent");
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("an answer");
         answer
     };
+    let get = |path: &str| ask("GET", path);
     finish(&mut ada.command(&["query", "rust"]));
     let answer = get("/metrics");
     assert!(answer.starts_with("HTTP/1.1 200 OK\r\n"), "{answer}");
@@ -83,7 +85,16 @@ fn metrics_are_served_on_this_machine_alone_and_name_nobody() {
     }
     let peer_id = ada.status()["peer_id"].as_str().expect("an id").to_owned();
     assert!(!answer.contains("rust") && !answer.contains(&peer_id), "{answer}");
+    assert!(get("/metrics?x=1").contains("application/openmetrics-text; version=1.0.0"));
     assert!(get("/").starts_with("HTTP/1.1 404 "));
+    assert!(ask("POST", "/metrics").starts_with("HTTP/1.1 405 "));
+    // Exactly as much as the server reads: it resets a connection that has more.
+    let mut stream = TcpStream::connect(&address).expect("it listens");
+    let unfinished = format!("{:a<METRICS_HEAD_BYTES_MAX$}", "GET /metrics HTTP/1.1\r\nHost: ");
+    stream.write_all(unfinished.as_bytes()).expect("sent");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("an answer");
+    assert!(answer.starts_with("HTTP/1.1 431 "), "{answer}");
     node.kill().expect("our child");
     node.wait().expect("our child");
 }
