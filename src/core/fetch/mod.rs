@@ -27,7 +27,6 @@ use std::{
         Arc,
         atomic::{AtomicUsize, Ordering},
     },
-    time::{SystemTime, UNIX_EPOCH},
 };
 
 use knackmesh_protocol::{
@@ -45,6 +44,7 @@ use self::{
     cache::{Cache, Entry},
     client::Client,
 };
+use crate::clock::now;
 use crate::home::{FetchSettings, LedgerSettings};
 
 /// How to fetch.
@@ -332,9 +332,4 @@ async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, FetchError> + Send + 'static,
 ) -> Result<T, FetchError> {
     spawn_blocking(work).await.unwrap_or(Err(FetchError::Stopped))
-}
-
-fn now() -> Timestamp {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    Timestamp::from_unix_ms(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
 }

@@ -13,7 +13,7 @@ use std::{
 use rusqlite::{Connection, ErrorCode, OpenFlags, ffi};
 use tempfile::{NamedTempFile, TempDir};
 
-use super::{StoreError, trees};
+use super::StoreError;
 use crate::system;
 
 /// How each file is opened: by this process alone, and with a commit that is on disk once it returns. What is deleted is overwritten.
@@ -72,7 +72,7 @@ impl Database {
         match opened {
             Err(refused @ (StoreError::ReadOnly(_) | StoreError::NoSpace(_))) => {
                 if fs::metadata(path).map_or(0, |file| file.len()) == 0 {
-                    let dir = trees::elsewhere().map_err(|_| refused)?;
+                    let dir = system::memory_dir().map_err(|_| refused)?;
                     return Self::elsewhere(dir, COPY, path, form);
                 }
                 Self::unwritable(path, form)
@@ -124,7 +124,7 @@ impl Database {
             }
         }
         let copied = || {
-            let dir = trees::elsewhere()?;
+            let dir = system::memory_dir()?;
             let copy = dir.path().join(COPY);
             let log = has_log.then(|| (log.as_path(), beside(&copy, "-wal")));
             for (from, to) in [(path, copy.clone())].into_iter().chain(log) {

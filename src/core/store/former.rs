@@ -69,7 +69,7 @@ pub(super) fn bring(home: &Home) -> Result<Option<TempDir>, StoreError> {
     }
     match made {
         Err(refused @ (StoreError::ReadOnly(_) | StoreError::NoSpace(_))) => {
-            let Ok(elsewhere) = trees::elsewhere() else { return Err(refused) };
+            let Ok(elsewhere) = system::memory_dir() else { return Err(refused) };
             return make(&former, elsewhere.path()).map(|()| Some(elsewhere)).map_err(|_| refused);
         }
         made => made?,

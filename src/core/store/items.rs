@@ -38,7 +38,7 @@ use super::{
     item_table::{self, ItemTable},
     sled_items, trees,
 };
-use crate::home::Home;
+use crate::{home::Home, system};
 
 /// The trees.
 const CELLS: &str = "cells";
@@ -136,7 +136,7 @@ impl Trees {
 
     /// The same in memory, with what can be read of the folder.
     fn in_memory(dir: &Path) -> Result<Self, StoreError> {
-        let made = || trees::elsewhere().map_err(|e| StoreError::of_file(dir, &e));
+        let made = || system::memory_dir().map_err(|e| StoreError::of_file(dir, &e));
         let copied = made()?;
         let copy = copied.path().join("network");
         let written = trees::copy(dir, &copy, &[".generating"]).map_err(|e| StoreError::of_file(dir, &e));
@@ -238,7 +238,7 @@ impl Items {
         room.write_all(&vec![0; ROOM_BYTES]).and_then(|()| room.sync_all()).map_err(refused)?;
         drop(room);
         // The folder is locked until the one that is open is gone.
-        let empty = trees::elsewhere().map_err(refused)?;
+        let empty = system::memory_dir().map_err(refused)?;
         let meanwhile = Trees { elsewhere: None, ..Trees::open(empty.path())? };
         drop(std::mem::replace(&mut self.trees, meanwhile));
         self.trees = match Trees::of(&dir) {

@@ -7,13 +7,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use tempfile::TempDir;
-
 use super::StoreError;
-use crate::{
-    home::{HomeError, private_dir},
-    system,
-};
+use crate::home::{HomeError, private_dir};
 
 /// How long a process that ends, or sled's threads, may hold the folder after the store.
 const LET_GO_MAX: Duration = Duration::from_secs(5);
@@ -69,11 +64,6 @@ pub(super) fn private(dir: &Path) -> Result<(), StoreError> {
         HomeError::Io(path, e) => StoreError::of_file(&path, &e),
         e => StoreError::Refused(e.to_string()),
     })
-}
-
-/// A folder for what no disk has to keep.
-pub(super) fn elsewhere() -> io::Result<TempDir> {
-    system::memory_dir()
 }
 
 /// Copies the folder, without the files whose names contain one of `left_out`.

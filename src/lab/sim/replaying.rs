@@ -1,5 +1,6 @@
 //! A run once more, up to a moment, to look at the nodes.
 
+use knackmesh_protocol::wire::hex;
 use knackmesh_simulations::{
     overlay,
     plan::{File, Full, Overlay, Plan},
@@ -8,7 +9,7 @@ use knackmesh_simulations::{
 };
 use serde::Serialize;
 
-use super::{record::Ending, running::hex};
+use super::record::Ending;
 
 /// What there is to see at the moment.
 #[derive(Debug, Serialize)]

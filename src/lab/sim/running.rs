@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use knackmesh_protocol::wire::hex;
 use knackmesh_simulations::plan::{File, Plan};
 
 use super::{
@@ -120,11 +121,6 @@ fn drive<E: Engine>(
     engine.tables(&mut record);
     record.summary = metrics::summary(&record);
     record
-}
-
-/// Bytes in hexadecimal.
-pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn seconds(ms: u64) -> f64 {

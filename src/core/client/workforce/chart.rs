@@ -3,6 +3,7 @@
 use knackmesh_protocol::{skill::Level, text::shown};
 
 use super::maps::SkillRow;
+use crate::client::search::export;
 
 /// Skills that are drawn.
 const DRAWN: usize = 24;
@@ -45,5 +46,5 @@ fn text(x: u32, y: u32, anchor: &str, text: &str) -> String {
 }
 
 pub(super) fn escaped(text: &str) -> String {
-    shown(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    export::escaped(&shown(text))
 }

@@ -26,7 +26,7 @@ pub(in crate::node) struct Mode {
 
 impl Mode {
     pub fn new(config: &Config, home: &OpenHome) -> Result<Mode, StoreError> {
-        let (used, left): (Vec<_>, Vec<_>) = home.stored_hubs()?.into_iter().partition(Membership::is_used);
+        let (used, left): (Vec<_>, Vec<_>) = home.memberships()?.into_iter().partition(Membership::is_used);
         let contact = |one: Membership| Contact { node: one.hub.node, addresses: one.hub.addresses };
         let role = match used.is_empty() {
             true => Role::Peer,

@@ -20,22 +20,18 @@ const SETTING: &str = "hubs";
 const VISITS_MS: u64 = 90 * 86_400_000;
 
 impl OpenHome {
-    pub(crate) fn stored_hubs(&self) -> Result<Vec<Membership>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
-    }
-
     /// The first hub, the standby, then those that were left.
-    pub(crate) fn memberships(&self) -> Result<Vec<Membership>, Error> {
-        Ok(self.stored_hubs()?)
+    pub(crate) fn memberships(&self) -> Result<Vec<Membership>, StoreError> {
+        Ok(self.store.setting(SETTING)?.unwrap_or_default())
     }
 
     /// The first hub and the standby.
     pub(crate) fn used_hubs(&self) -> Result<Vec<Membership>, Error> {
-        Ok(self.stored_hubs()?.into_iter().filter(Membership::is_used).collect())
+        Ok(self.memberships()?.into_iter().filter(Membership::is_used).collect())
     }
 
     pub(crate) fn add_membership(&mut self, membership: Membership) -> Result<(), Error> {
-        let mut all = self.stored_hubs()?;
+        let mut all = self.memberships()?;
         check_room(&all, &membership.hub.node)?;
         all.retain(|one| one.is_used() || one.hub.node != membership.hub.node);
         match all.iter_mut().find(|one| one.hub.node == membership.hub.node) {
@@ -47,7 +43,7 @@ impl OpenHome {
     }
 
     pub(crate) fn change_membership(&mut self, hub: &NodeId, change: Change) -> Result<(), Error> {
-        let mut all = self.stored_hubs()?;
+        let mut all = self.memberships()?;
         let Some(at) = all.iter().position(|one| one.hub.node == *hub) else { return Ok(()) };
         // This wakes the exchange of messages.
         self.has_posted |= matches!(change, Change::Leave | Change::Forget);
@@ -76,7 +72,7 @@ impl OpenHome {
     /// Nodes that may have something for a member and cannot leave it at a hub: holders without a hub whom the member asked, and
     /// searchers whom the member answered before joining.
     pub(crate) fn direct_correspondents(&self) -> Result<BTreeSet<NodeId>, StoreError> {
-        let Some(joined) = self.stored_hubs()?.iter().map(|one| one.joined).min() else {
+        let Some(joined) = self.memberships()?.iter().map(|one| one.joined).min() else {
             return Ok(BTreeSet::new());
         };
         let (mut nodes, at) = (BTreeSet::new(), now());

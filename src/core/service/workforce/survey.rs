@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     time::Timestamp,
     vocabulary::licence,
+    wire::hex,
     workforce::{Claim, Map, NotAMap, Survey, pseudonym},
 };
 
@@ -313,8 +314,4 @@ impl OpenHome {
             counted,
         }
     }
-}
-
-fn hex(bytes: &[u8]) -> String {
-    knackmesh_protocol::wire::hex(bytes)
 }
