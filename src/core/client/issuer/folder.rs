@@ -9,7 +9,7 @@
 use std::{
     collections::BTreeMap,
     fs::{self, File},
-    io::Read,
+    io::{self, ErrorKind, Read},
     path::{Path, PathBuf},
 };
 
@@ -139,7 +139,7 @@ impl Folder {
             _ => {}
         }
         let mut files = listed(dir)?;
-        files.extend(held(dir));
+        files.extend(held(dir)?);
         let names = files.iter().map(|(file, held)| (held.id.clone(), file.clone())).collect();
         Ok(Folder { dir: dir.to_owned(), journal, files, names })
     }
@@ -219,10 +219,23 @@ impl Folder {
     }
 }
 
+/// `None` only for a file that does not exist: one that cannot be read must not be overwritten.
+fn if_present<T>(path: &Path, opened: io::Result<T>) -> Result<Option<T>, Error> {
+    match opened {
+        Ok(opened) => Ok(Some(opened)),
+        Err(e) if matches!(e.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => Ok(None),
+        Err(e) => Err(Error::new(
+            Exit::Failed,
+            format!("{} cannot be read: {e}", path.display()),
+            "make it readable, or name another folder with --out DIR",
+        )),
+    }
+}
+
 fn read(dir: &Path) -> Result<Option<Journal>, Error> {
     let path = dir.join(JOURNAL);
-    let Ok(text) = fs::read_to_string(&path) else { return Ok(None) };
-    let journal = serde_json::from_str(&text).map_err(|_| {
+    let Some(bytes) = if_present(&path, fs::read(&path))? else { return Ok(None) };
+    let journal = serde_json::from_slice(&bytes).map_err(|_| {
         let message = format!("{} is not the journal of a batch", path.display());
         Error::new(Exit::Failed, message, "name another folder with --out DIR")
     })?;
@@ -232,7 +245,7 @@ fn read(dir: &Path) -> Result<Option<Journal>, Error> {
 /// What the list says that earlier runs wrote.
 fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Error> {
     let path = dir.join(MANIFEST);
-    let Ok(bytes) = fs::read(&path) else { return Ok(BTreeMap::new()) };
+    let Some(bytes) = if_present(&path, fs::read(&path))? else { return Ok(BTreeMap::new()) };
     let refuse = || {
         let message = format!("{} was modified, and would be overwritten", path.display());
         Error::new(Exit::Failed, message, "move it out of the folder, and run the command again")
@@ -250,22 +263,25 @@ fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Error> {
 }
 
 /// The credentials in the folder. A file that holds none is what a crash left, and may be replaced.
-fn held(dir: &Path) -> impl Iterator<Item = (String, Held)> {
-    let entries = fs::read_dir(dir).into_iter().flatten().flatten();
-    entries.filter_map(|entry| {
+fn held(dir: &Path) -> Result<Vec<(String, Held)>, Error> {
+    let mut held = Vec::new();
+    for entry in if_present(dir, fs::read_dir(dir))?.into_iter().flatten().flatten() {
         let path = entry.path();
         let is_meant = path.extension().is_some_and(|own| EXTENSIONS.iter().any(|one| own == *one));
-        if !is_meant || path.ends_with(JOURNAL) {
-            return None;
+        if !is_meant || path.ends_with(JOURNAL) || !path.is_file() {
+            continue;
         }
-        let mut text = String::new();
+        let mut bytes = Vec::new();
         // What is printed in lines is longer than what was signed.
-        let read = File::open(&path).ok()?.take(4 * CREDENTIAL_BYTES_MAX as u64).read_to_string(&mut text);
-        let credential = read.ok().and_then(|_| Credential::parse(text.trim()).ok())?;
-        let did = credential.subject().map(ToString::to_string).unwrap_or_default();
-        let file = entry.file_name().into_string().ok()?;
-        Some((file, Held { id: id_of(&credential), did, line: None }))
-    })
+        let read = |file: File| file.take(4 * CREDENTIAL_BYTES_MAX as u64).read_to_end(&mut bytes);
+        if_present(&path, File::open(&path).and_then(read))?;
+        let credential = str::from_utf8(&bytes).ok().and_then(|text| Credential::parse(text.trim()).ok());
+        if let (Some(credential), Ok(file)) = (credential, entry.file_name().into_string()) {
+            let did = credential.subject().map(ToString::to_string).unwrap_or_default();
+            held.push((file, Held { id: id_of(&credential), did, line: None }));
+        }
+    }
+    Ok(held)
 }
 
 #[cfg(test)]
@@ -273,6 +289,27 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
+
+    #[test]
+    fn an_unreadable_journal_or_list_is_not_taken_for_none() {
+        let dir = tempfile::tempdir().unwrap();
+        let award = ["b".to_owned(), "First aid".to_owned()];
+        let look = |dir: &Path, resume| Folder::look(dir, ("t", &award), Id::of(b""), resume);
+        let refusal = |dir: &Path| look(dir, true).unwrap_err().message;
+        look(dir.path(), false).unwrap().begin().unwrap();
+        // A folder in a file's place is unreadable for every account.
+        fs::create_dir(dir.path().join(MANIFEST)).unwrap();
+        assert!(refusal(dir.path()).contains("issued.csv cannot be read"));
+
+        let journal = dir.path().join(JOURNAL);
+        fs::write(&journal, [0xff]).unwrap();
+        assert!(refusal(dir.path()).contains("is not the journal of a batch"));
+        assert!(look(&journal, false).unwrap_err().message.contains("is not a folder"));
+        fs::remove_file(&journal).unwrap();
+        assert!(refusal(dir.path()).contains("no batch was started"));
+        fs::create_dir(&journal).unwrap();
+        assert!(refusal(dir.path()).contains("batch.json cannot be read"));
+    }
 
     #[test]
     fn a_name_is_one_credentials_and_stays_so() {
