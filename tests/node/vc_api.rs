@@ -378,7 +378,7 @@ fn a_running_node_is_asked_to_sign() {
     let api = Api::start(&home, &[]);
     assert!(home.stop().success());
     let answer = api.post("/credentials/issue", &json!({"credential": credential()}));
-    answer.problem(500, "internal-error");
+    assert_eq!(answer.problem(500, "internal-error")["error_code"], "node_stopped");
 }
 
 #[test]

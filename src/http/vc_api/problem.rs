@@ -173,13 +173,14 @@ impl From<Error> for Problem {
     /// What the node refuses is the asker's mistake, but for what failed.
     fn from(refusal: Error) -> Self {
         let detail = format!("{}: {}", refusal.message, refusal.hint);
-        match refusal.exit {
+        let problem = match refusal.exit {
             Exit::Failed | Exit::Network => {
                 error!(detail, "the node failed");
                 Self::internal(refusal.message)
             }
             _ => Self::malformed("refused", detail),
-        }
+        };
+        problem.with("error_code", json!(refusal.code))
     }
 }
 
