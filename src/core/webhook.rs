@@ -171,12 +171,11 @@ mod tests {
 
     #[test]
     fn a_home_has_one_secret_that_others_cannot_read() {
-        use std::os::unix::fs::PermissionsExt;
         let dir = tempfile::tempdir().unwrap();
         let home = Home::find(Some(dir.path().to_owned())).unwrap();
         let first = secret(&home).unwrap();
         assert!(first.starts_with(PREFIX) && secret(&home).unwrap() == first);
-        let mode = std::fs::metadata(dir.path().join("webhook.key")).unwrap().permissions().mode();
-        assert_eq!(mode & 0o077, 0);
+        let file = dir.path().join("webhook.key");
+        assert!(file.is_file() && crate::system::exposure(&file).is_none_or(|exposure| !exposure.is_certain));
     }
 }

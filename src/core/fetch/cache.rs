@@ -172,6 +172,7 @@ mod tests {
         assert_eq!(files(&cache).len(), 1);
     }
 
+    #[cfg(unix)]
     #[test]
     fn only_the_owner_can_look_in() {
         use std::os::unix::fs::PermissionsExt;
