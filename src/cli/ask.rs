@@ -37,7 +37,7 @@ const POLL: Duration = Duration::from_millis(400);
 /// Ask a phone wallet for proof of skills, by QR code
 ///
 /// Prints a QR code and a link (OpenID4VP 1.0), waits for one answer, and prints its checks. To contact people whom a
-/// search found, use `knack inquiry send`. The wallet must reach this machine: through `knack serve wallets` if that
+/// search found, use `knack inquiry send`. The wallet must reach this machine: through `knack node serve wallets` if that
 /// runs, otherwise this command serves --public-url while it waits. Issuers are asked for their status lists.
 ///
 /// Exits with 0 if verified credentials meet the request, 3 if they do not, 5 if the holder declined, and 6 if nobody

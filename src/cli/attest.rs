@@ -1,4 +1,4 @@
-//! `knack attest`.
+//! `knack issuer attest`.
 
 use std::{fs, path::PathBuf, process::ExitCode};
 
@@ -17,13 +17,13 @@ use crate::{
 /// Attest, as the assessor, that an escrowed credential was earned
 ///
 /// The issuer signed and encrypted the credential in advance. Your attestation releases it: give the printed key to the
-/// holder, who runs `knack redeem`. An attestation is final. You must recognise the issuer: `knack trust add DID`.
+/// holder, who runs `knack credential redeem`. An attestation is final. You must recognise the issuer: `knack trust add DID`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack attest welder.promise --show
-  knack attest welder.promise
-  knack attest welder.promise --failed")]
+  knack issuer attest welder.promise --show
+  knack issuer attest welder.promise
+  knack issuer attest welder.promise --failed")]
 pub struct Args {
     /// The escrowed credential that its holder gave you
     #[arg(value_name = "FILE")]
@@ -51,7 +51,7 @@ struct Shown {
 
 #[derive(Serialize)]
 struct Attested {
-    /// The key for `knack redeem`; null where it was not earned.
+    /// The key for `knack credential redeem`; null where it was not earned.
     key: Option<String>,
 }
 
@@ -76,7 +76,7 @@ impl Args {
             None => data!("noted: not earned"),
         });
         if attested.key.is_some() {
-            screen.say("give this key to the holder, who runs `knack redeem FILE KEY`");
+            screen.say("give this key to the holder, who runs `knack credential redeem FILE KEY`");
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -23,7 +23,7 @@ use crate::{
 #[command(after_help = "\
 Examples:
   knack team new project.toml
-  knack contract join ID@PEER --seat lead
+  knack team join ID@PEER --seat lead
   knack team assign ID
   knack team status
   knack team finish ID")]
@@ -60,8 +60,8 @@ JSON with the same keys is also accepted.")]
     /// the seat requires.
     #[command(after_help = "\
 Examples:
-  knack contract join ID@PEER
-  knack contract join ID@PEER --seat lead")]
+  knack team join ID@PEER
+  knack team join ID@PEER --seat lead")]
     Join {
         /// The invitation printed by `knack team new`, or the id of a contract that you have read
         #[arg(value_name = "ID@PEER")]
@@ -75,7 +75,7 @@ Examples:
     /// Meant for an always-on node, so that members need not be online at the same time. You sign nothing and have
     /// no vote. You see what members see: their DIDs and the credentials that they present. `knack team forget`
     /// stops it.
-    #[command(after_help = "Example:\n  knack contract carry ID@PEER")]
+    #[command(after_help = "Example:\n  knack team carry ID@PEER")]
     Carry {
         /// The invitation printed by `knack team new`
         #[arg(value_name = "ID@PEER")]
@@ -245,7 +245,7 @@ async fn list(session: &Client, screen: &Screen) -> Outcome {
     screen.show(&rows, || {
         if rows.is_empty() {
             screen.say(
-                "this home has no contract: `knack team new FILE` creates one, `knack contract join` fetches one",
+                "this home has no contract: `knack team new FILE` creates one, `knack team join` fetches one",
             );
             return;
         }

@@ -92,7 +92,7 @@ struct One {
     #[arg(long, conflicts_with = "to")]
     award_revoked: bool,
 
-    /// Require a PIN besides the link for wallets, which you hand over separately; needs `knack serve wallets`
+    /// Require a PIN besides the link for wallets, which you hand over separately; needs `knack node serve wallets`
     #[arg(long, conflicts_with = "to")]
     pin: bool,
 
@@ -132,7 +132,7 @@ struct One {
     #[arg(long, value_name = "DURATION|DAY", value_parser = expires)]
     expires: Option<u64>,
 
-    /// Escrow it until this assessor attests that it was earned; the holder opens it with the assessor's key (`knack redeem`)
+    /// Escrow it until this assessor attests that it was earned; the holder opens it with the assessor's key (`knack credential redeem`)
     #[arg(long, value_name = "DID", value_parser = sound_did, group = "deferred", requires_all = ["by", "criteria", "out"], conflicts_with = "copies")]
     if_attested_by: Option<Did>,
 

@@ -29,7 +29,7 @@ use crate::{
 Examples:
   knack issuer log start school.example/log/1 --cosigner VKEY --cosigner VKEY --cosigner VKEY --quorum 2
   knack issuer log publish --out /var/www/school.example/log
-  knack log cosign VKEY --name chamber.example/cosigner")]
+  knack issuer log cosign VKEY --name chamber.example/cosigner")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -80,8 +80,8 @@ Examples:
     /// Become a witness of another issuer's log, and print your witness key
     #[command(after_help = "\
 Examples:
-  knack log cosign --name chamber.example/cosigner    print your key, for others' `knack issuer log start`
-  knack log cosign VKEY                               cosign the log with this key from now on")]
+  knack issuer log cosign --name chamber.example/cosigner    print your key, for others' `knack issuer log start`
+  knack issuer log cosign VKEY                               cosign the log with this key from now on")]
     Cosign {
         /// The log's key, which `knack issuer log start` printed
         #[arg(value_name = "VKEY")]
@@ -106,7 +106,7 @@ fn cosigner(text: &str) -> Result<(VerifierKey, Option<String>), String> {
     };
     let key: VerifierKey = key.parse().map_err(|e: knackmesh_protocol::log::LogError| e.to_string())?;
     if !key.is_cosigner() {
-        return Err("this is a log's key, not a witness key: `knack log cosign` prints one".to_owned());
+        return Err("this is a log's key, not a witness key: `knack issuer log cosign` prints one".to_owned());
     }
     url.as_deref().map(str::parse::<Place>).transpose()?;
     Ok((key, url))
@@ -157,7 +157,7 @@ async fn start(session: &Client, start: Start, screen: &Screen) -> Outcome {
         screen.say("write these 24 words down, in this order: they are stored nowhere, and you need them to sign a key-compromise notice if the log's key is stolen");
         match cosigners {
             0 => screen.say("this log has no witnesses, so its dates are self-asserted"),
-            _ => screen.say("give the first line to your witnesses: `knack log cosign VKEY`"),
+            _ => screen.say("give the first line to your witnesses: `knack issuer log cosign VKEY`"),
         }
         screen.say("what you issue from now on names this log; `knack issuer log publish --out DIR` writes the proofs");
     });
@@ -176,7 +176,7 @@ async fn cosign(
         data!("{}", report.cosigner);
         let Some(log) = report.log.as_deref().map(shown) else {
             screen.say(&format!("the owner of a log reaches your node with: --cosigner {}", report.at_node));
-            return screen.say("get the key of the log in return: `knack log cosign VKEY`");
+            return screen.say("get the key of the log in return: `knack issuer log cosign VKEY`");
         };
         screen.say(&format!(
             "{log} is cosigned from now on, while `knack up` or `knack issuer log serve` runs"

@@ -38,7 +38,7 @@ const ROWS: usize = 40;
 Examples:
   knack workforce build --from staff.xlsx --out mill.json
   knack workforce survey did:web:mill.example   as the surveyor: start a survey, and print its invitation
-  knack map consent DID@DID@PEER                as an employee: be counted
+  knack workforce consent DID@DID@PEER          as an employee: be counted
   knack workforce leave                         as an employee: stop being counted
   knack workforce build && knack workforce export --out mill.map
   knack workforce show mill.map                 as the employer")]
@@ -64,8 +64,8 @@ enum Action {
     /// While the consent lasts, your running node also sends the skills that you add later.
     #[command(after_help = "\
 Examples:
-  knack map consent DID@DID@PEER --dry-run
-  knack map consent DID@DID@PEER --for 180days --leave-out poker")]
+  knack workforce consent DID@DID@PEER --dry-run
+  knack workforce consent DID@DID@PEER --for 180days --leave-out poker")]
     Consent {
         /// The invitation printed by `knack workforce survey`
         #[arg(value_name = "DID@DID@PEER")]

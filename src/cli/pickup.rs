@@ -257,7 +257,8 @@ pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen)
     }
     let links = || pickups.iter().filter_map(|one| one.wallet.as_ref());
     if links().next().is_some() && Served::running(client.home()?)?.is_none() {
-        screen.say("the links and QR codes work while `knack serve wallets` runs, which it does not now");
+        screen
+            .say("the links and QR codes work while `knack node serve wallets` runs, which it does not now");
     }
     if links().any(|wallet| wallet.pin.is_some()) {
         screen.say("hand over each PIN separately: it is on no certificate and in no e-mail");

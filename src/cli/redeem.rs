@@ -1,4 +1,4 @@
-//! `knack redeem`.
+//! `knack credential redeem`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -9,7 +9,7 @@ use crate::home::Home;
 ///
 /// The result is an ordinary credential. Nobody is contacted, and nobody learns of it.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example:\n  knack redeem welder.promise 5f2c...")]
+#[command(after_help = "Example:\n  knack credential redeem welder.promise 5f2c...")]
 pub struct Args {
     /// The escrowed credential that your issuer gave you
     #[arg(value_name = "FILE")]

@@ -1,4 +1,4 @@
-//! `knack import LINK` and `knack present LINK`.
+//! `knack import LINK` and `knack credential present LINK`.
 
 use std::{
     collections::BTreeSet,
@@ -37,7 +37,7 @@ pub(super) async fn collect(
     let Opened::Offer(offering) = client.wallet().open_link(link).await? else {
         return Err(mixed_up(
             "this link asks for credentials, and offers none",
-            "answer it with `knack present 'LINK'`",
+            "answer it with `knack credential present 'LINK'`",
         ));
     };
     let (offer, issuer) = (&offering.offer, &offering.issuer);

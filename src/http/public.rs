@@ -153,9 +153,9 @@ fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
             "ports below 1024 need CAP_NET_BIND_SERVICE, which the service file of `knack hub set-up` grants"
         }
         io::ErrorKind::AddrInUse => {
-            "stop the server that has this port, or add --behind-proxy to `knack hub set-up` or `knack serve wallets`"
+            "stop the server that has this port, or add --behind-proxy to `knack hub set-up` or `knack node serve wallets`"
         }
-        _ => "name another address with --listen in `knack hub set-up` or `knack serve wallets`",
+        _ => "name another address with --listen in `knack hub set-up` or `knack node serve wallets`",
     };
     Error::new(Exit::Failed, format!("the web server cannot listen on {address}: {error}"), hint)
 }

@@ -93,7 +93,7 @@ pub struct Args {
     #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "pickup")]
     by: Option<u64>,
 
-    /// Require a PIN besides each link for wallets, and write them to pins.csv; needs `knack serve wallets`
+    /// Require a PIN besides each link for wallets, and write them to pins.csv; needs `knack node serve wallets`
     #[arg(long, requires = "pickup")]
     pin: bool,
 

@@ -28,8 +28,7 @@ impl Tlog<'_> {
         let out = out.as_ref();
         let (log, name) = (key.to_string(), shown(key.name()));
         let LogReply::Checkpoint(Some(state)) = self.ask(LogOrder::Copied { log: log.clone() }).await? else {
-            let hint =
-                "after `knack log cosign VKEY --copy`, the mirror is filled with the log's next publication";
+            let hint = "after `knack issuer log cosign VKEY --copy`, the mirror is filled with the log's next publication";
             return Err(Error::new(Exit::Failed, format!("this home has no mirror of {name}"), hint));
         };
         let state = SignedCheckpoint::parse(&state).map_err(|_| mismatch())?;

@@ -42,7 +42,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Usage,
                 message,
-                "start one: `knack serve wallets --public-url URL`",
+                "start one: `knack node serve wallets --public-url URL`",
             )
             .with_code(Code::WALLET_SERVER_NEEDED));
         }

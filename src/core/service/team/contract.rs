@@ -67,7 +67,7 @@ impl OpenHome {
         match found.as_slice() {
             [one] => Ok(*one),
             [] if name.is_empty() => {
-                let hint = "`knack team new FILE` creates one, `knack contract join` fetches one";
+                let hint = "`knack team new FILE` creates one, `knack team join` fetches one";
                 Err(Error::new(Exit::Usage, "this home has no contract", hint)
                     .with_code(Code::CONTRACT_NOT_FOUND))
             }
@@ -329,7 +329,7 @@ impl OpenHome {
         if held.contract().body().sponsor() == self.identity.root.public() {
             return Ok(());
         }
-        let hint = "members run `knack contract join` and `knack team agree`";
+        let hint = "members run `knack team join` and `knack team agree`";
         Err(Error::new(Exit::Refused, "only the sponsor can do that", hint)
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
@@ -377,7 +377,7 @@ impl OpenHome {
                     let fits = |join: &&Signed<Join>| held.unfit(join.body(), seat, now()).is_none();
                     let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
                         let message = format!("{did} has not applied for the seat {}", shown(&terms.seats()[seat].name));
-                        let hint = "people apply for a seat with `knack contract join`; `knack team status ID` lists them";
+                        let hint = "people apply for a seat with `knack team join`; `knack team status ID` lists them";
                         Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
                     })?;
                     Some(chosen.id())

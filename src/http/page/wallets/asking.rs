@@ -44,7 +44,7 @@ pub(super) fn show(site: &Site, form: &Form) -> Outcome {
             }
         } @else {
             p.note.care { (language.say("error-wallet-server-needed")) " " (language.say("advice-wallet-server-needed")) }
-            (frame::technical(language, Some("Run: knack serve wallets --public-url https://DOMAIN")))
+            (frame::technical(language, Some("Run: knack node serve wallets --public-url https://DOMAIN")))
         }
     };
     Screen::with_form(title, PLACE, form, body)

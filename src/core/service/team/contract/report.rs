@@ -198,7 +198,7 @@ fn because(row: &ContractRow, is_finished: bool, has_agreed: bool) -> String {
         (State::Open, Position::Sponsor, _) => {
             "send the invitation; assign seats to applicants with `knack team assign ID`"
         }
-        (State::Open, Position::Invited, _) => "apply for a seat: `knack contract join ID --seat NAME`",
+        (State::Open, Position::Invited, _) => "apply for a seat: `knack team join ID --seat NAME`",
         (State::Open, ..) => "the sponsor assigns the seats",
         (State::Active, Position::Sponsor, false) => "when the work is done, run `knack team finish ID`",
         (State::Active, Position::Member, true) if !has_agreed => {
@@ -209,7 +209,7 @@ fn because(row: &ContractRow, is_finished: bool, has_agreed: bool) -> String {
         }
         (State::Active, ..) => "every seat is validly filled",
         (State::Suspended, ..) => {
-            "a credential is no longer valid: its member presents another with `knack contract join`, or the sponsor reassigns the seat"
+            "a credential is no longer valid: its member presents another with `knack team join`, or the sponsor reassigns the seat"
         }
         (State::Complete, Position::Member, _) => {
             "it succeeded; what you earned is among your credentials, and is published with `knack publish`"
