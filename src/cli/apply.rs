@@ -106,7 +106,8 @@ impl Args {
         if let Some((_, terms)) = board.details(job.notice).application_terms() {
             let (days, contact) = (terms.retention_days, shown(&terms.contact));
             screen.say(&format!(
-                "the employer keeps an application made with --send for {days} days; contact: {contact}"
+                "the employer keeps an application made with --send for {}; contact: {contact}",
+                counted(days, "day")
             ));
         }
         if self.send {

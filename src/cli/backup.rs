@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_core::backup;
 use serde::Serialize;
 
-use super::{Outcome, Screen, client, secret::passphrase};
+use super::{Outcome, Screen, client, screen::counted, secret::passphrase};
 use crate::{client::admin::Admin, home::Home, hub_settings::HubSettings};
 
 /// Back up the home into one encrypted file
@@ -64,7 +64,7 @@ impl Args {
         }
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
-                data!("{file}: {credentials} credentials, {issued} issued, and the keys of {}", report.did);
+                data!("{file}: {}, {issued} issued, and the keys of {}", counted(credentials, "credential"), report.did);
                 if HubSettings::path(home).exists() {
                     data!("it also holds the hub's settings and mailboxes");
                 }

@@ -6,7 +6,7 @@ use knackmesh_protocol::{id::Id, key::Did, team::State, text::shown};
 
 use super::{
     Client, Outcome, Screen, announced, client,
-    screen::{BAD, GOOD, STRONG, WEAK, instant, short, table},
+    screen::{BAD, GOOD, STRONG, WEAK, counted, instant, short, table},
     sound_did, source,
 };
 use crate::{
@@ -287,9 +287,9 @@ fn print(report: &ContractReport) {
     data!("issuers    {}", issuers.join(", "));
     if report.finished {
         data!(
-            "done       declared by the sponsor; {} of {} required members agree",
+            "done       declared by the sponsor; {} of {} agreed",
             report.agreed.len(),
-            report.quorum
+            counted(report.quorum, "required member")
         );
     }
     let is_yours = row.own != Position::Sponsor;

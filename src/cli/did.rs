@@ -80,7 +80,7 @@ fn print(web: &Web, screen: &Screen) {
         }
     }
     if web.others > 0 {
-        screen.say(&format!("{} of other homes stay in it", counted(web.others, "key")));
+        screen.say(&format!("it keeps {} of other homes", counted(web.others, "key")));
     }
     if !web.is_configured {
         screen.say(&format!(

@@ -84,7 +84,7 @@ fn print(scan: &Scan) {
             row.label.clone(),
             row.level.map_or_else(|| "not yet".to_owned(), |level| level.to_string()),
             row.days.to_string(),
-            counted(row.span_days as usize, "day"),
+            counted(row.span_days, "day"),
             row.records.to_string(),
         ]);
     }

@@ -25,7 +25,7 @@ pub use self::{
 };
 use super::{
     Outcome, Screen, client,
-    screen::{instant, print_checks, short, table, yes},
+    screen::{counted, instant, print_checks, short, table, yes},
 };
 use crate::{
     api::{
@@ -170,10 +170,14 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
     data!("purpose    {}", row.purpose);
     data!("skills     {}", row.skills.join(", "));
     data!("answer by  {}", instant(row.reply_by));
-    data!("kept for   {} days; questions about your data: {}", report.retention_days, report.contact);
+    data!(
+        "kept for   {}; questions about your data: {}",
+        counted(report.retention_days, "day"),
+        report.contact
+    );
     if let Some(promises) = row.promises.filter(|promises| promises.kept + promises.broken > 0) {
         let (kept, all) = (promises.kept, promises.kept + promises.broken);
-        data!("history    this sender replied by the promised date in {kept} of {all} cases");
+        data!("history    this sender replied by the promised date in {kept} of {}", counted(all, "case"));
     }
     if let Some(at) = report.recalled {
         data!(

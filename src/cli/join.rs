@@ -2,6 +2,8 @@
 
 use std::process::ExitCode;
 
+use knackmesh_protocol::text::counted;
+
 use super::{Outcome, Screen, client};
 use crate::{
     client::{admin::JoinReport, hub::Hubs},
@@ -39,7 +41,7 @@ impl Args {
         progress.finish_and_clear();
         let report @ JoinReport { nodes, running, .. } = report?;
         screen.show(&report, || {
-            data!("joined: {nodes} node{}", if nodes == 1 { "" } else { "s" });
+            data!("joined: {}", counted(nodes, "node"));
             if !running {
                 screen.say("next: `knack up` runs your node, so that others find you");
             }

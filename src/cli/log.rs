@@ -9,7 +9,10 @@ mod serve;
 use std::{process::ExitCode, sync::Mutex};
 
 use clap::{Subcommand, builder::NonEmptyStringValueParser};
-use knackmesh_protocol::{log::VerifierKey, text::shown};
+use knackmesh_protocol::{
+    log::VerifierKey,
+    text::{counted, shown},
+};
 use serde::Serialize;
 
 use super::{Client, Outcome, Screen, client, writing::Written};
@@ -192,7 +195,12 @@ async fn check(session: &Client, screen: &Screen) -> Outcome {
     let report = session.tlog().check(observer(screen)).await?;
     let unrecorded = report.unrecorded;
     screen.show(&report, || {
-        data!("{}: {} entries, {} issued since", shown(&report.log), report.entries, report.pending);
+        data!(
+            "{}: {}, {} issued since",
+            shown(&report.log),
+            counted(report.entries, "entry"),
+            report.pending
+        );
         data!("witnesses with no newer checkpoint: {}", report.cosigners.len());
         if unrecorded > 0 {
             data!(

@@ -266,8 +266,7 @@ fn print_joined(report: &JoinedReport, dry: bool) {
 }
 
 fn print(report: &MapReport) {
-    let people =
-        counted(usize::try_from(report.people).unwrap_or(usize::MAX), "person").replace("persons", "people");
+    let people = counted(report.people, "person");
     data!(
         "{STRONG}{}{STRONG:#}: at least {people} who consented, counted on {}",
         report.organisation,
@@ -280,7 +279,10 @@ fn print(report: &MapReport) {
     data!("{rows}");
     let more = report.rows.len().saturating_sub(ROWS);
     if more > 0 {
-        data!("{WEAK}{more} more rows, groups of skills among them: --json, or --csv FILE{WEAK:#}");
+        data!(
+            "{WEAK}{}, groups of skills among them: --json, or --csv FILE{WEAK:#}",
+            counted(more, "more row")
+        );
     }
     if report.rows.len() == knackmesh_protocol::limits::MAP_ROWS_MAX {
         data!(

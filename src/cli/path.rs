@@ -112,7 +112,7 @@ fn print(report: &PathReport) {
             ]);
         }
         data!("{rows}");
-        let days = counted(usize::try_from(report.days).unwrap_or(usize::MAX), "day");
+        let days = counted(report.days, "day");
         data!("{STRONG}{} and {days}{STRONG:#}; then you are {} % ready", report.cost, report.percent_after);
     } else if report.unoffered.is_empty() {
         data!("nothing is missing");

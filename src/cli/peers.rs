@@ -2,7 +2,10 @@
 
 use std::{process::ExitCode, time::Duration};
 
-use super::{Outcome, Screen, client, screen::table};
+use super::{
+    Outcome, Screen, client,
+    screen::{counted, table},
+};
 use crate::{api::PeerRow, home::Home};
 
 /// List the connected nodes
@@ -42,6 +45,6 @@ fn row(peer: &PeerRow) -> [String; 8] {
         peer.rtt_ms.map_or_else(|| "-".to_owned(), |ms| format!("{ms:.1} ms")),
         format!("{} {}", peer.agent, peer.protocol),
         since.to_string(),
-        format!("{role}, {} meshes", peer.meshes),
+        format!("{role}, {}", counted(peer.meshes, "mesh")),
     ]
 }

@@ -2,6 +2,8 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_protocol::text::counted;
+
 use super::{
     Outcome, Screen, client,
     secret::{passphrase, words},
@@ -49,7 +51,7 @@ impl Args {
         };
         screen.show(&report, || {
             data!("{}", report.did);
-            screen.say(&format!("{} has {} credentials and {} issued", report.home, report.credentials, report.issued));
+            screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
             if HubSettings::path(home).exists() {
                 screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
             } else {

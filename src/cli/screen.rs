@@ -5,6 +5,7 @@ use std::{fmt, io, io::Write, time::Duration};
 use anstyle::{AnsiColor, Style};
 use comfy_table::{ContentArrangement, Table, presets};
 use indicatif::{ProgressBar, ProgressStyle};
+pub use knackmesh_protocol::text::counted;
 use knackmesh_protocol::{
     credential::{CERTIFIED_ISSUER_PREFIX, Check},
     place::Area,
@@ -147,11 +148,6 @@ pub fn instant(t: Timestamp) -> String {
     t.to_rfc3339_seconds()
 }
 
-/// So many of something: `1 claim`, `2 claims`.
-pub fn counted(count: usize, noun: &str) -> String {
-    if count == 1 { format!("1 {noun}") } else { format!("{count} {noun}s") }
-}
-
 /// `yes` or `no`.
 pub fn yes(is: bool) -> &'static str {
     if is { "yes" } else { "no" }
@@ -289,13 +285,13 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
         .index_age_seconds
         .map_or("never reconciled with a peer".to_owned(), |s| format!("reconciled {s} s ago"));
     data!(
-        "{STRONG}coverage{STRONG:#} asked {} nodes: {} answered, {} unreachable, {} refused; own index {} summaries, {age}; \
+        "{STRONG}coverage{STRONG:#} asked {}: {} answered, {} unreachable, {} refused; own index {}, {age}; \
          {} matched as stated, {} asked for proof, {} presented; {elapsed_ms} ms",
-        c.asked,
+        counted(c.asked, "node"),
         c.answered,
         c.unreachable,
         c.refused,
-        c.index_summaries,
+        counted(c.index_summaries, "summary"),
         c.matched,
         c.inquired,
         c.presented
@@ -307,12 +303,12 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
         None => "the number missing is unknown".to_owned(),
     };
     data!(
-        "  shards: asked {}, {} answered, {} cross-checked, {} of them differed; {} requests; {missing}",
+        "  shards: asked {}, {} answered, {} cross-checked, {} of them differed; {}; {missing}",
         cells.asked,
         cells.answered,
         cells.compared,
         cells.differing,
-        cells.requests,
+        counted(cells.requests, "request")
     );
     if cells.crowded > 0 {
         let crowded = cells.crowded;
@@ -325,7 +321,7 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
         data!("  {WEAK}not reached: {cell}{WEAK:#}");
     }
     if cells.cut > 0 {
-        data!("  {WEAK}{} more shards were not asked; narrow the query{WEAK:#}", cells.cut);
+        data!("  {WEAK}{} not asked; narrow the query{WEAK:#}", counted(cells.cut, "more shard"));
     }
 }
 
@@ -342,10 +338,12 @@ pub fn placed(placement: &PlacementRow) -> String {
     let placed = match (placement.in_progress, placement.replicated + short) {
         (true, 0) => "looking for replicas".to_owned(),
         (false, 0) => "nowhere yet: it is placed once other nodes are connected".to_owned(),
+        (_, 1) if short == 0 => "in the shard of 1 skill".to_owned(),
         (_, all) if short == 0 => format!("in the shards of all {all} skills"),
         (_, all) => format!(
-            "in the shards of {} of {all} skills; under-replicated, to be retried: {}",
+            "in the shards of {} of {}; under-replicated, to be retried: {}",
             placement.replicated,
+            counted(all, "skill"),
             placement.under_replicated.join(", ")
         ),
     };

@@ -184,7 +184,7 @@ fn print_document(report: &ExtractionReport, screen: &Screen) {
     let notes = [
         (report.proposals.len() + report.more == 0)
             .then(|| "no skill found; --lines lists the nearest ones".to_owned()),
-        (report.more > 0).then(|| format!("{} more were found; --all shows them", report.more)),
+        (report.more > 0).then(|| format!("{} more found; --all shows them", report.more)),
         report.cut.then(|| "the text is too long: its end was not read".to_owned()),
         language_note(report.language),
     ];

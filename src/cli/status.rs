@@ -42,8 +42,8 @@ impl Args {
                 Replica::None => "stores only your own",
             };
             let cells = counted(status.index.cells, "shard");
-            data!("index      {} summaries; {kept}, {cells} placed on it", status.index.summaries);
-            data!("holder     {} credentials, {until}", status.credentials);
+            data!("index      {}; {kept}, {cells} placed on it", counted(status.index.summaries, "summary"));
+            data!("holder     {}, {until}", counted(status.credentials, "credential"));
             if let Some(content) = &publication.published {
                 let vocabulary = taxonomies::vocabulary(home);
                 let labels: Vec<String> = content.claims().iter().map(|claim| content.label(claim.skill(), &vocabulary)).collect();

@@ -18,7 +18,7 @@ use super::{
     Outcome, Screen, client,
     issue::{Token, formats, is_token, printed},
     lasting_ms,
-    screen::{GOOD, STRONG, WEAK, instant, short, table},
+    screen::{GOOD, STRONG, WEAK, counted, instant, short, table},
     sound_did, source,
     writing::{Written, write_whole},
 };
@@ -309,7 +309,7 @@ fn print_list(report: &FollowReport) {
         data!("{rows}");
     }
     match report.followed {
-        true => data!("{GOOD}followed{GOOD:#}: {} entries", report.entries),
+        true => data!("{GOOD}followed{GOOD:#}: {}", counted(report.entries, "entry")),
         false => data!("{WEAK}nothing was changed{WEAK:#}"),
     }
 }

@@ -6,6 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use knackmesh_protocol::text::counted;
 use serde::Serialize;
 use tempfile::NamedTempFile;
 use tokio::sync::watch;
@@ -107,7 +108,7 @@ async fn company(network: Option<Network>, dials: bool, screen: &Screen) {
             }
             0 => {}
             nodes => {
-                screen.say(&format!("connected with {nodes} node{}", if nodes == 1 { "" } else { "s" }));
+                screen.say(&format!("connected with {}", counted(nodes, "node")));
                 break;
             }
         }

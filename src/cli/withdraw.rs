@@ -90,12 +90,18 @@ impl Args {
                 data!("this home has no current publication");
             }
             if !report.hubs.is_empty() {
-                data!("withdrawn; {acknowledged} of {asked} nodes asked signed that they no longer list you");
+                data!(
+                    "withdrawn; {acknowledged} of {} asked signed that they no longer list you",
+                    counted(asked, "node")
+                );
                 lease::print_receipts(&report.hubs, "has confirmed the withdrawal");
             } else if announced && acknowledged + refused == 0 {
                 data!("withdrawn here; queued, but no node has confirmed it yet: keep your node running");
             } else if announced {
-                data!("withdrawn; {acknowledged} of {asked} nodes asked signed that they no longer list you");
+                data!(
+                    "withdrawn; {acknowledged} of {} asked signed that they no longer list you",
+                    counted(asked, "node")
+                );
             } else if was_published {
                 data!("withdrawn here; queued for the network");
             }

@@ -13,6 +13,7 @@ use bip39::Mnemonic;
 use knackmesh_protocol::{
     key::SecretKey,
     limits::{BACKUP_WORK_FACTOR, BACKUP_WORK_FACTOR_MAX},
+    text::counted,
 };
 use unicode_normalization::UnicodeNormalization;
 
@@ -156,7 +157,7 @@ pub fn root(words: &str) -> Result<SecretKey, BackupError> {
     let words = Mnemonic::parse_normalized(&words).map_err(|e| {
         BackupError::Words(match e {
             bip39::Error::UnknownWord(index) => format!("word {} is not in the word list", index + 1),
-            bip39::Error::BadWordCount(count) => format!("{count} words were given"),
+            bip39::Error::BadWordCount(count) => format!("you gave {}", counted(count, "word")),
             bip39::Error::InvalidChecksum => "a word is wrong or out of order".to_owned(),
             e => e.to_string(),
         })

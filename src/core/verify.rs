@@ -182,7 +182,7 @@ impl Examination<'_> {
             }
         }
         if record.unread > 0 {
-            unread.push(format!("{} more that are too long, or not credentials", record.unread));
+            unread.push(format!("{} more: too long, or not a credential", record.unread));
         }
         let all: Vec<Credential> = own.iter().chain(&credentials).cloned().collect();
         let known = gather(&needs_of(&all), verifier, asker).await;

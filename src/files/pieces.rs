@@ -9,6 +9,7 @@ use knackmesh_protocol::{
         presentation,
     },
     json::JsonError,
+    text::counted,
 };
 
 use super::unchecked;
@@ -64,7 +65,10 @@ pub fn pieces(file: &str, opened: Opened) -> (Vec<Piece>, Vec<Unread>) {
             let mut dropped: Vec<String> = image.into_iter().collect();
             dropped.push("the record around it".to_owned());
             if !record.associations.is_empty() {
-                dropped.push(format!("{} associations between achievements", record.associations.len()));
+                dropped.push(format!(
+                    "{} between achievements",
+                    counted(record.associations.len(), "association")
+                ));
             }
             let texts = record.credentials.iter().map(HeldCredential::text).map(str::to_owned).collect();
             let pieces = numbered(texts, &dropped);

@@ -133,7 +133,10 @@ fn a_bundle_is_taken_apart() {
     let names: Vec<String> = kept.iter().map(|row| text(&row["file"])).collect();
     assert_eq!(names, [format!("{file}#1"), format!("{file}#2")], "{rows:#?}");
     let dropped = kept[0]["dropped"].to_string();
-    assert!(dropped.contains("the record around it") && dropped.contains("1 associations"), "{dropped}");
+    assert!(
+        dropped.contains("the record around it") && dropped.contains("1 association between"),
+        "{dropped}"
+    );
     let refusals: Vec<String> = rows
         .iter()
         .filter_map(|row| row["refused"]["reason"]["message"].as_str())
@@ -376,10 +379,7 @@ fn a_text_cv_shows_its_sentences_and_lowers_no_claim() {
     let home = Knack::new("home");
     let file = write(&home, "cv.txt", include_str!("../../protocol/benches/sample-cv.txt"));
     let said = home.run(&["import", &file]).ok().stdout;
-    assert!(
-        said.contains("more were found; --all shows them") && said.contains("occupation; line"),
-        "{said}"
-    );
+    assert!(said.contains("more found; --all shows them") && said.contains("occupation; line"), "{said}");
     home.json(&["profile", "--claim", "Microsoft Excel=5"]);
     let (_, rows) = import(&home, &[&file, "--claim-all"]);
     let skills = rows[0]["claims"]["skills"].as_array().expect("skills");

@@ -77,3 +77,24 @@ fn settings_are_changed_by_key_and_a_wrong_value_changes_nothing() {
     }
     assert_eq!(std::fs::read_to_string(&file).expect("the settings"), before);
 }
+
+#[test]
+fn a_count_of_one_has_a_singular_noun() {
+    let (mut ada, mut ben) = (Knack::new("ada"), Knack::new("ben"));
+    ada.up(&[]);
+    ben.up(ada.listen());
+    ben.json(&["profile", "--claim", "nurse"]);
+    let mut said = ben.run(&["publish", "--for", "24h"]).ok().stdout;
+    ada.knows(1);
+    for command in [&["query", "nurse"][..], &["status"], &["doctor"]] {
+        said += &ada.run(command).stdout;
+    }
+    for singular in
+        ["1 claim ", "asked 1 node:", "own index 1 summary,", "1 summary;", "1 summary, as in the store"]
+    {
+        assert!(said.contains(singular), "{singular}: {said}");
+    }
+    for plural in ["skills", "nodes", "summaries", "credentials", "addresses", "connected nodes"] {
+        assert!(!said.contains(&format!(" 1 {plural}")), "{plural}: {said}");
+    }
+}

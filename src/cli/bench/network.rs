@@ -5,7 +5,7 @@ use std::{fs, path::PathBuf, process::ExitCode};
 use super::{Outcome, Screen};
 use crate::{
     api::{Error, Exit},
-    screen::table,
+    screen::{counted, table},
 };
 use knackmesh_lab::{
     bench::network::{
@@ -140,7 +140,7 @@ fn print_jobs(report: &JobsReport) {
             spread.map_or("-".to_owned(), |s| format!("mean {:.0}, most {:.0}", s.mean / unit, s.most / unit))
         };
         let recall = searches.recall.map_or("nobody to find".to_owned(), |recall| format!("{recall:.4}"));
-        row(&format!("{kind} ({} queries): recall@10", searches.each.of), recall);
+        row(&format!("{kind} ({}): recall@10", counted(searches.each.of, "query")), recall);
         row(&format!("{kind}: shards asked"), mean_and_most(searches.shards, 1.0));
         row(&format!("{kind}: kB of candidate retrieval"), mean_and_most(searches.retrieval_bytes, 1000.0));
         row(&format!("{kind}: time"), spread(searches.ms.as_ref(), "ms"));
@@ -169,9 +169,11 @@ fn conditions(report: &Report) -> String {
         false => "",
     };
     format!(
-        "All nodes shared one process ({build}) on one machine: {} {}, {cores} cores, {memory} GiB, a load of {load} before the \
+        "All nodes shared one process ({build}) on one machine: {} {}, {}, {memory} GiB, a load of {load} before the \
          first node. Loopback adds no latency, so times reflect processing and waiting, not distance. All nodes share one clock.{hour}",
-        report.machine.os, report.machine.arch,
+        report.machine.os,
+        report.machine.arch,
+        counted(cores, "core")
     )
 }
 
@@ -198,7 +200,7 @@ fn rows(report: &Report) -> Vec<[String; 2]> {
     row("hops of a summary by gossip", spread(publishing.hops.as_ref(), ""));
     deed(&mut row, "publication", &publishing.each);
     for asked in &report.queries {
-        row(&format!("{} ({} queries)", asked.question.name(), asked.queries), found(asked));
+        row(&format!("{} ({})", asked.question.name(), counted(asked.queries, "query")), found(asked));
     }
     let mean = |of: &dyn Fn(&Asked) -> f64| {
         report.queries.iter().map(of).sum::<f64>() / report.queries.len().max(1) as f64
@@ -230,10 +232,11 @@ fn under_attack(row: &mut impl FnMut(&str, String), attacked: &Attacked) {
         row("people invented", format!("{} in {:.0} s", attacked.invented, attacked.flood_seconds));
         row("of them admitted by a node", format!("{:.1}", attacked.taken_in));
     }
-    let under =
-        |asked: &Asked| format!("under attack: {} ({} queries)", asked.question.name(), asked.queries);
+    let under = |asked: &Asked| {
+        format!("under attack: {} ({})", asked.question.name(), counted(asked.queries, "query"))
+    };
     let before = &attacked.everybody_before;
-    row(&format!("before: {} ({} queries)", before.question.name(), before.queries), found(before));
+    row(&format!("before: {} ({})", before.question.name(), counted(before.queries, "query")), found(before));
     deed(row, "query for everybody, before", &attacked.per_everybody_before);
     row("under attack: under-replicated summaries", attacked.under_replicated.to_string());
     row(&under(&attacked.everybody), found(&attacked.everybody));

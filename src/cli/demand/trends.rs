@@ -135,7 +135,7 @@ const fn source(source: TrendSource) -> &'static str {
 }
 
 fn size(SampleSize { postings, employers }: SampleSize) -> String {
-    format!("{} by {}", counted(postings as usize, "posting"), counted(employers, "employer"))
+    format!("{} by {}", counted(postings, "posting"), counted(employers, "employer"))
 }
 
 fn period(period: &TrendPeriod) -> String {

@@ -67,7 +67,7 @@ pub(super) fn print_invitation(link: &InvitationLink, with_qr_code: bool, screen
     }
     let invitation = &link.invitation;
     let kind = if invitation.for_employers { "employer" } else { "member" };
-    let people = counted(invitation.uses as usize, kind);
+    let people = counted(invitation.uses, kind);
     screen.say(&format!("this link admits {people} until {}", instant(invitation.expires)));
     let verb = if invitation.for_employers { "join" } else { "use" };
     screen.say(&format!("they paste it into the web UI, or run `knack hub {verb} LINK`"));

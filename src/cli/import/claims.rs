@@ -14,7 +14,7 @@ use crate::{
     api::skills::language_note,
     client::wallet::{Claim, ClaimOutcome, Claims, PaperCertificate},
     clock::now,
-    screen::{GOOD, STRONG, WEAK},
+    screen::{GOOD, STRONG, WEAK, counted},
 };
 
 pub(super) fn print(claims: &Claims, all: bool) {
@@ -100,9 +100,9 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
     let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
         known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
     data!(
-        "{GOOD}claimed{GOOD:#} {}: {} skills are in your profile, as self-asserted claims",
+        "{GOOD}claimed{GOOD:#} {}: {} in your profile, self-asserted",
         shown(&claims.file),
-        taken.len()
+        counted(taken.len(), "skill")
     );
     for claim in taken {
         let (level, why) = match (claim.outcome, &claim.unclear_level) {
@@ -118,7 +118,7 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
     if !left.is_empty() {
         let names: Vec<&str> = left.iter().map(|claim| title_of(claim)).collect();
         data!(
-            "  {} more were left out, since {CLAIMS_MAX} claims can be published, {OCCUPATIONS_MAX} of them occupations: {}",
+            "  {} more left out, since {CLAIMS_MAX} claims can be published, {OCCUPATIONS_MAX} of them occupations: {}",
             left.len(),
             names.join("; ")
         );
@@ -144,7 +144,7 @@ fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
         data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
     }
     if known.len() > count {
-        data!("  {} more were found; --all shows them", known.len() - count);
+        data!("  {} more found; --all shows them", known.len() - count);
     }
     if known.iter().any(|claim| claim.level.is_none() && !is_licence(claim)) {
         data!("  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}", Level::UNSTATED);

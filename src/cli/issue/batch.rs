@@ -256,9 +256,8 @@ impl Args {
     fn faulty(&self, faults: &[TableFault], table: Option<&Table>, screen: &Screen) -> ExitCode {
         let people = self.people.display();
         let count = match faults.len() {
-            1 => "1 fault".to_owned(),
             CSV_FAULTS_MAX.. => format!("{CSV_FAULTS_MAX} faults or more"),
-            n => format!("{n} faults"),
+            n => counted(n, "fault"),
         };
         let (message, hint) = match faults.iter().filter(|fault| fault.line.is_some()).count() {
             0 if table.is_none() => (
@@ -308,7 +307,7 @@ fn evaded(names: &[String], screen: &Screen) {
 }
 
 fn tell(report: &BatchReport, out: &Path, has_status: bool, screen: &Screen) {
-    data!("issued {} credentials into {}", report.issued, report.out);
+    data!("issued {} into {}", counted(report.issued, "credential"), report.out);
     if report.issued_before > 0 {
         screen.say(&format!(
             "{} more had been issued before and were skipped; --reissue replaces them with the table's current values",
@@ -316,11 +315,12 @@ fn tell(report: &BatchReport, out: &Path, has_status: bool, screen: &Screen) {
         ));
     }
     if !report.replaced.is_empty() {
-        screen.say(&format!("{} older ones were revoked", report.replaced.len()));
+        screen.say(&format!("revoked {}", counted(report.replaced.len(), "older credential")));
     }
     if let kept @ 1.. = report.irrevocable {
         screen.say(&format!(
-            "{kept} older ones have no status and stay valid: ask their holders to delete them"
+            "{} without a status cannot be revoked: ask each holder to delete theirs",
+            counted(kept, "older credential")
         ));
     }
     if has_status || !report.replaced.is_empty() {
@@ -368,7 +368,7 @@ fn preview(report: &BatchReport, first: Option<&Map<String, Value>>, screen: &Sc
         data!("  status  {status}");
     }
     let count = report.would_issue.unwrap_or_default();
-    screen.say(&format!("{count} credentials would be issued into {}", report.out));
+    screen.say(&format!("{} would be issued into {}", counted(count, "credential"), report.out));
     screen.say("nothing was issued; omit --dry-run to issue them");
 }
 

@@ -2,7 +2,7 @@
 
 use std::{path::Path, process::ExitCode};
 
-use knackmesh_protocol::{credential::Format, did, key::Did};
+use knackmesh_protocol::{credential::Format, did, key::Did, text::counted};
 
 use super::{ROOM_BYTES, Written, printed};
 use crate::{
@@ -40,7 +40,8 @@ pub(super) fn keys(copies: usize, path: &Path, format: Format, to: &Did) -> Resu
         }
     }
     if copies == 0 || keys.len() < copies {
-        let message = format!("{copies} copies of {} keys in {}", keys.len(), path.display());
+        let message =
+            format!("{} of {} in {}", counted(copies, "copy"), counted(keys.len(), "key"), path.display());
         return refuse(message, "ask the holder for more: `knack credential keys --single-use N`");
     }
     keys.truncate(copies);
@@ -65,7 +66,7 @@ pub(super) async fn issue(home: &Home, screen: &Screen, badge: Badge, keys: &[Di
     let written = Written { copies, ..Written::new(path, original, format, algorithm)? };
     screen.show(&written, || {
         screen.say(&format!("wrote {}", written.file));
-        screen.say(&format!("and {} copies beside it", written.copies.len()));
+        screen.say(&format!("and {} beside it", counted(written.copies.len(), "copy")));
     });
     Ok(ExitCode::SUCCESS)
 }

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{text::counted, time::Timestamp};
 
 use super::observer;
 use crate::{Client, Outcome, Screen, secret, writing::vacant};
@@ -44,8 +44,11 @@ impl Args {
         let from = report.from;
         let by =
             report.by.map(|by| format!(", cosigned by {},", by.to_rfc3339_seconds())).unwrap_or_default();
-        let outcome =
-            format!("{}: the first {from} entries{by} stay valid; all later ones are void", report.log);
+        let outcome = format!(
+            "{}: the first {}{by} will stay valid; all later ones are void",
+            report.log,
+            counted(from, "entry")
+        );
         if let Some(out) = self.out.filter(|_| !self.dry_run) {
             vacant(&out)?;
             screen.say(&format!("the 24 words sign this, irreversibly: {outcome}"));
@@ -57,9 +60,7 @@ impl Args {
             data!("{outcome}");
             let Some(file) = &report.file else { return screen.say("nothing was signed") };
             screen.say(&format!(
-                "wrote {file}, and notified {} witnesses; your node gossips the notice while it runs",
-                report.told.len()
-            ));
+                "wrote {file}, and notified {}; your node gossips the notice while it runs", counted(report.told.len(), "witness")));
             screen.say(
                 "start another log, and reissue your genuine credentials that were voided: `knack issuer log start NAME --after`",
             );

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::log::VerifierKey;
+use knackmesh_protocol::{log::VerifierKey, text::counted};
 
 use crate::{Client, Outcome, Screen};
 
@@ -23,7 +23,7 @@ pub(super) struct Args {
 impl Args {
     pub async fn run(self, client: &Client, screen: &Screen) -> Outcome {
         let report = client.tlog().export(&self.log, &self.out).await?;
-        screen.show(&report, || data!("{}: {} entries", report.log, report.entries));
+        screen.show(&report, || data!("{}: {}", report.log, counted(report.entries, "entry")));
         Ok(ExitCode::SUCCESS)
     }
 }

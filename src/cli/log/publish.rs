@@ -2,6 +2,8 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_protocol::text::counted;
+
 use super::observer;
 use crate::{Client, Outcome, Screen};
 
@@ -23,18 +25,18 @@ impl Args {
         let report = client.tlog().publish(&self.out, observer(screen)).await?;
         screen.show(&report, || {
             data!(
-                "{}: {} entries, {} of {} witnesses",
+                "{}: {}, {} of {}",
                 report.log,
-                report.entries,
+                counted(report.entries, "entry"),
                 report.cosigners,
-                report.of
+                counted(report.of, "witness")
             );
             report.copies.iter().for_each(|name| screen.say(&format!("{name} has a mirror")));
             report.proofs.iter().for_each(|proof| screen.say(&format!("wrote {proof}")));
             if report.moved > 0 {
                 screen.say(&format!(
-                    "{} credentials are not where they were written: `knack issuer log proof FILE` writes a proof",
-                    report.moved
+                    "{} moved since being written: `knack issuer log proof FILE` writes a proof",
+                    counted(report.moved, "credential")
                 ));
             }
         });

@@ -2,6 +2,8 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use knackmesh_protocol::text::counted;
+
 use super::observer;
 use crate::{Client, Outcome, Screen};
 
@@ -24,7 +26,12 @@ impl Args {
     pub async fn run(self, client: &Client, screen: &Screen) -> Outcome {
         let report = client.tlog().recover(self.from.as_deref(), observer(screen)).await?;
         screen.show(&report, || {
-            data!("{}: {} entries, {} of them recovered", report.log, report.entries, report.recovered);
+            data!(
+                "{}: {}, {} of them recovered",
+                report.log,
+                counted(report.entries, "entry"),
+                report.recovered
+            );
             screen.say("continue with `knack issuer log publish`, from this home only");
         });
         Ok(ExitCode::SUCCESS)

@@ -18,7 +18,7 @@ use crate::{
         sources::{MapView, Mapped, StaffFile},
     },
     home::Home,
-    screen::{STRONG, WEAK, instant, table},
+    screen::{STRONG, WEAK, counted, instant, table},
     taxonomies,
     writing::write_whole,
 };
@@ -202,7 +202,7 @@ fn print_names(
     }
     data!("{rows}");
     if names.len() > NAMES {
-        data!("{WEAK}{} more such names: --json{WEAK:#}", names.len() - NAMES);
+        data!("{WEAK}{}: --json{WEAK:#}", counted(names.len() - NAMES, "more such name"));
     }
 }
 

@@ -145,7 +145,7 @@ fn a_second_home_adds_its_keys_to_the_document_of_their_did() {
     let web = |home: &Knack| home.run(&["did", "web", "school.example", "--out", &out]).ok();
     web(&homes[0]);
     let said = web(&homes[1]).stderr;
-    assert!(said.contains("2 keys of other homes stay"), "{said}");
+    assert!(said.contains("it keeps 2 keys of other homes"), "{said}");
     web(&homes[0]);
     let document = format!("{out}/.well-known/did.json");
     let read = || {

@@ -5,7 +5,7 @@ use std::fmt;
 use knackmesh_protocol::{
     credential::Credential,
     log::{Finding, VerifierKey},
-    text::shown,
+    text::{counted, shown},
     time::Timestamp,
 };
 use schemars::JsonSchema;
@@ -119,7 +119,7 @@ impl fmt::Display for LogRow {
                     write!(f, "states {stated}, and was ")?;
                 }
                 let by = by.to_rfc3339_seconds();
-                write!(f, "logged by {by}, entry {entry} of {log}, {cosigners} of {of} witnesses")
+                write!(f, "logged by {by}, entry {entry} of {log}, {cosigners} of {}", counted(of, "witness"))
             }
             (LogFound::Logged, entry, _) => {
                 let entry = entry.unwrap_or_default();
@@ -131,7 +131,8 @@ impl fmt::Display for LogRow {
             (LogFound::TooFew, ..) => {
                 write!(
                     f,
-                    "in the log {log}, and only {cosigners} of {of} witnesses have seen it, which is too few"
+                    "in the log {log}, and only {cosigners} of {} saw it, which is too few",
+                    counted(of, "witness")
                 )
             }
             (LogFound::Disavowed, entry, _) => {

@@ -6,7 +6,7 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use knackmesh_protocol::limits::CLOCK_SKEW_MAX_MS;
+use knackmesh_protocol::{limits::CLOCK_SKEW_MAX_MS, text::counted};
 
 use crate::{
     api::{CheckRow, ClockRow, ConditionReport, NetworkReport, Refusal, State},
@@ -122,12 +122,13 @@ fn clock(home: &Home) -> CheckRow {
             "the clock is behind the time at which this home was last written",
             "set the clock, and have it kept right (NTP)",
         ),
-        _ => good("clock", "not behind what was written"),
+        _ => good("clock", "not earlier than the last change to this home"),
     }
 }
 
 fn store(report: &ConditionReport) -> CheckRow {
-    let opens = format!("opens; {} credentials, {} KiB", report.credentials, report.store_bytes / 1024);
+    let opens =
+        format!("opens; {}, {} KiB", counted(report.credentials, "credential"), report.store_bytes / 1024);
     match &report.refused {
         Some(refused) => {
             row("store", State::Wrong, refused, "free some space; the node goes on by itself then")
@@ -144,7 +145,7 @@ fn index(report: &ConditionReport) -> CheckRow {
             format!("behind the store by {} summaries", report.uncommitted),
             "restart the node; should that not help, stop it, then `knack node index rebuild`",
         ),
-        false => good("index", format!("{} summaries, as in the store", report.summaries)),
+        false => good("index", format!("{}, as in the store", counted(report.summaries, "summary"))),
     }
 }
 
@@ -169,7 +170,7 @@ fn listening(network: &NetworkReport) -> CheckRow {
             "the node listens nowhere, so that nobody can connect to it",
             "name addresses with `listen` in config.toml, or --listen",
         ),
-        count => good("listening", format!("{count} addresses")),
+        count => good("listening", counted(count, "address")),
     }
 }
 
@@ -184,11 +185,14 @@ fn datagrams(counters: Option<&str>) -> CheckRow {
             "datagrams",
             State::Weak,
             format!(
-                "{lost} of {received} since the machine started were lost for want of room to receive them, which slows QUIC"
+                "{lost} of {received} UDP packets dropped by full receive buffers since the machine started, which slows QUIC"
             ),
             "sudo sysctl -w net.core.rmem_default=4194304, and start the node again",
         ),
-        false => good("datagrams", format!("{lost} of {received} found no room")),
+        false => good(
+            "datagrams",
+            format!("{lost} of {} dropped by full receive buffers", counted(received, "UDP packet")),
+        ),
     }
 }
 
@@ -226,7 +230,7 @@ fn bootstrap(network: &NetworkReport) -> CheckRow {
         (all, _) => row(
             "bootstrap",
             State::Weak,
-            format!("{} of {all} do not answer: {}", silent.len(), silent.join(", ")),
+            format!("{} of {all} did not answer: {}", silent.len(), silent.join(", ")),
             hint,
         ),
     }
@@ -241,7 +245,7 @@ fn peers(network: &NetworkReport) -> CheckRow {
             "no node is connected",
             "check `bootstrap`, and that UDP and TCP may leave this machine",
         ),
-        count => good("peers", format!("{count} connected, {relayed} through relays")),
+        count => good("peers", format!("{count} connected, {relayed} relayed")),
     }
 }
 
@@ -251,8 +255,8 @@ fn versions(network: &NetworkReport) -> CheckRow {
             "versions",
             State::Weak,
             format!(
-                "{} connected nodes speak no version that this one does, such as {name}",
-                network.strangers.len()
+                "no protocol version in common with {}, such as {name}",
+                counted(network.strangers.len(), "connected node")
             ),
             "compare `knack --version` with the newest release",
         ),
@@ -269,13 +273,13 @@ fn mesh(network: &NetworkReport) -> CheckRow {
             "no connected node is in a gossip mesh with this one yet",
             "wait a few seconds after joining; publications still arrive through synchronisation",
         ),
-        (_, mesh) => good("gossip", format!("{mesh} nodes in the mesh")),
+        (_, mesh) => good("gossip", format!("{} in the mesh", counted(mesh, "node"))),
     }
 }
 
 fn reachability(network: &NetworkReport) -> CheckRow {
     let reach = &network.reachability;
-    let through = format!("{} relays", reach.relays.len());
+    let through = counted(reach.relays.len(), "relay");
     match (reach.serves, reach.relays.len(), reach.relays_known) {
         (true, _, _) => good("reachability", "others can connect; this node serves the DHT and relays"),
         (false, 1.., _) => good("reachability", format!("others cannot connect; reached through {through}")),
@@ -303,7 +307,7 @@ fn time(clock: Option<ClockRow>) -> CheckRow {
     };
     let meaning = match clock.ahead_ms {
         ahead if ahead.unsigned_abs() <= CLOCK_SKEW_MAX_MS => {
-            return good("time", format!("as on {} connected nodes", clock.nodes));
+            return good("time", format!("as on {}", counted(clock.nodes, "connected node")));
         }
         0.. => "they refuse what you publish",
         _ => "you miss what others published lately",

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use knackmesh_protocol::text::counted;
 use tokio::{
     net::{TcpStream, lookup_host},
     time::timeout,
@@ -110,9 +111,9 @@ fn allow_no_peers(checks: &mut [CheckRow], settings: &HubSettings) {
 
 fn quotas(status: &HubStatus) -> CheckRow {
     let found = format!(
-        "{} of {} mailboxes, {} of {} MiB of messages",
+        "{} of {}, {} of {} MiB of messages",
         status.mailboxes,
-        status.mailboxes_max,
+        counted(status.mailboxes_max, "mailbox"),
         status.bytes / MIB,
         status.bytes_max / MIB
     );

@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     growth::{By, Holding},
     role::{Cost, Currency, Role},
-    text::shown,
+    text::{counted, shown},
     vocabulary::Vocabulary,
 };
 
@@ -75,10 +75,10 @@ impl Jobs<'_> {
             let (posted, unlisted) = board.offered(role, request.any_issuer, request.issuer_name);
             catalogue.offers = posted;
             if unlisted > 0 {
-                let courses = if unlisted == 1 { "course" } else { "courses" };
+                let courses = counted(unlisted, "course");
                 let why =
                     "from issuers that are not on your trust list for their skills; --any-issuer counts them";
-                catalogue.left_out.push(format!("{unlisted} {courses} {why}"));
+                catalogue.left_out.push(format!("{courses} {why}"));
             }
         }
         let courses = catalogue.in_currency(currency, &mut on_note)?;

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
         call::{Answer, CALL_PATH, COSIGN_PATH, Call},
         cosigning::Submission,
     },
-    text::shown,
+    text::{counted, shown},
     wire,
 };
 
@@ -206,7 +206,8 @@ impl Cosigners {
                     collected.signed.push(name);
                 }
                 Said::Ahead(size) => collected.ahead.push(format!(
-                    "{name} has signed a checkpoint of {size} entries, and this home knows of {}",
+                    "{name} has signed a checkpoint of {}, and this home knows of {}",
+                    counted(size, "entry"),
                     tree.size()
                 )),
                 Said::Refused(why) => progress(Progress::Warning(format!("{name} did not sign: {why}"))),

@@ -2,7 +2,10 @@
 
 use std::path::Path;
 
-use knackmesh_protocol::log::{Proof, SignedCheckpoint, Tree};
+use knackmesh_protocol::{
+    log::{Proof, SignedCheckpoint, Tree},
+    text::counted,
+};
 
 use super::{
     Progress, PublishReport, Tlog,
@@ -38,8 +41,9 @@ impl Tlog<'_> {
         let published = published(out, &cosigners.log)?.map_or(0, |there| there.state().size);
         if published > log.size {
             let message = format!(
-                "{}: {published} entries are published, and this home knows of {}",
+                "{}: the published log has {}, and this home knows of {}",
                 out.display(),
+                counted(published, "entry"),
                 log.size
             );
             return Err(Error::new(Exit::Refused, message, LogState::BEHIND));
@@ -62,8 +66,9 @@ impl Tlog<'_> {
         let judged = cosigners.policy.judge(&checkpoint.note, now());
         if !judged.is_enough {
             let message = format!(
-                "{} of {} witnesses cosigned the new checkpoint, which is too few",
-                judged.cosigners, judged.of
+                "{} of {} cosigned the new checkpoint, which is too few",
+                judged.cosigners,
+                counted(judged.of, "witness")
             );
             let hint =
                 "run the command again once they can be reached; nothing was published, and nothing is lost";

@@ -9,6 +9,7 @@ use knackmesh_protocol::{
         call::{Answer, Call},
         tiles,
     },
+    text::counted,
 };
 
 use super::{
@@ -50,7 +51,8 @@ impl Tlog<'_> {
             if size > log.size { fetch(&own, &newest, &sources, &cosigners, progress).await? } else { own };
         if !entries.hold(&newest) {
             let message = format!(
-                "the log signed a checkpoint of {size} entries that contradicts this home: this is a split view"
+                "the log signed a checkpoint of {} that contradicts this home: this is a split view",
+                counted(size, "entry")
             );
             return Err(Error::new(
                 Exit::Refused,
@@ -138,8 +140,11 @@ async fn fetch(
             Err(why) => progress(Progress::Warning(format!("{name}: {why}"))),
         }
     }
-    let message =
-        format!("the log has {size} entries, this home has {}, and no source supplied the rest", own.size());
+    let message = format!(
+        "the log has {}, this home has {}, and no source supplied the rest",
+        counted(size, "entry"),
+        own.size()
+    );
     Err(Error::new(Exit::Refused, message, OR_END))
 }
 

@@ -6,7 +6,10 @@ mod tests;
 use std::ops::Range;
 
 use jiff::{ToSpan, civil::Date};
-use knackmesh_protocol::{text::shown, vocabulary::licence};
+use knackmesh_protocol::{
+    text::{counted, shown},
+    vocabulary::licence,
+};
 
 use super::PaperCertificate;
 use crate::batch::readings;
@@ -352,7 +355,11 @@ impl<'t> Text<'t> {
             }
             return None;
         };
-        notes.push(format!("the expiry was calculated: {months} months from {}", issued.days[0]));
+        notes.push(format!(
+            "the expiry was calculated: {} from {}",
+            counted(months, "month"),
+            issued.days[0]
+        ));
         issued.days.iter().map(|day| day.checked_add(months.months()).ok()?.yesterday().ok()).collect()
     }
 }

@@ -9,6 +9,7 @@ use knackmesh_protocol::{
     limits::OCCUPATIONS_MAX,
     skill::{Level, SkillId},
     summary::{Content, Opening, Selection, SummaryError, Terms},
+    text::counted,
     vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
@@ -275,7 +276,8 @@ impl OpenHome {
         attached.left_out.extend(self.lowered(&content, &bare));
         if outranked > 0 {
             attached.left_out.push(format!(
-                "{outranked} more credentials: others back the same or better claims; choose with `--show`"
+                "{}: others back the same or better claims; choose with `--show`",
+                counted(outranked, "more credential")
             ));
         }
         Ok((Draft { content, all, openings, left_out, unusable, attached }, chosen))

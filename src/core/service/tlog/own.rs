@@ -18,6 +18,7 @@ use knackmesh_protocol::{
         self, Checkpoint, Frontier, Hash, LogError, Policy, SignedCheckpoint, Signer, VerifierKey,
         copy::Hashes, tree,
     },
+    text::counted,
     wire,
 };
 
@@ -251,8 +252,9 @@ impl OpenHome {
         let Checkpoint { size, root, .. } = head.state();
         if *size > own.size || self.root_of(own, *size)? != *root {
             let message = format!(
-                "the log {} signed a checkpoint of {size} entries that this home does not have: the home is an old copy, and would create a split view",
-                signer.key().name()
+                "the log {} signed a checkpoint of {} that this home does not have: the home is an old copy, and would create a split view",
+                signer.key().name(),
+                counted(size, "entry")
             );
             return Err(Error::new(Exit::Refused, message, LogState::BEHIND));
         }
@@ -390,7 +392,8 @@ fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
 
 fn too_few(heard: usize, of: usize) -> Error {
     let message = format!(
-        "{heard} of {of} witnesses confirmed within the last hour that they have no newer checkpoint, which is too few to continue"
+        "{heard} of {} confirmed within the last hour that they have no newer checkpoint, which is too few to continue",
+        counted(of, "witness")
     );
     let hint =
         "run `knack issuer log publish` again once they can be reached; new entries are kept until then";

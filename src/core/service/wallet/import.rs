@@ -238,7 +238,7 @@ impl OpenHome {
             None => Credential::parse(&kept.text).map_or_else(|_| short(id), |c| c.title()),
         };
         let why = |name| format!("{name}: it is bound to no DID, so holding it cannot be proven");
-        let more = (others > 0).then(|| format!("{others} more are bound to no DID"));
+        let more = (others > 0).then(|| format!("{others} more bound to no DID"));
         Ok(unbound.into_iter().map(name).map(why).chain(more).collect())
     }
 

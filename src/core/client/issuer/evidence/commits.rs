@@ -9,7 +9,11 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    evidence::Policy, limits::EVIDENCE_SOURCE_BYTES_MAX, skill::SkillId, text::shown, vocabulary::Vocabulary,
+    evidence::Policy,
+    limits::EVIDENCE_SOURCE_BYTES_MAX,
+    skill::SkillId,
+    text::{counted, shown},
+    vocabulary::Vocabulary,
 };
 
 use super::{
@@ -272,7 +276,10 @@ impl Reader<'_> {
         match commit.date {
             _ if by_use.is_empty() => {}
             _ if lines > u64::from(most) => {
-                findings.note(&name, format!("skipped: it adds {lines} lines, and the policy allows {most}"));
+                findings.note(
+                    &name,
+                    format!("skipped: it adds {}, and the policy allows {most}", counted(lines, "line")),
+                );
             }
             None => findings.note(&name, "skipped: its date is invalid"),
             Some(date) if date.day > self.today => findings.note(&name, "skipped: its date is in the future"),

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     id::Id,
     limits::{EVIDENCE_FILES_MAX, EXTRACTION_BYTES_MAX},
     skill::SkillId,
-    text::shown,
+    text::{counted, shown},
     titles,
     vocabulary::Vocabulary,
 };
@@ -88,7 +88,8 @@ impl Reader<'_> {
                 self.findings.note(
                     &name,
                     format!(
-                        "skipped, with the {more} entries after it: a scan reads {EVIDENCE_FILES_MAX} files"
+                        "skipped, with the {} after it: a scan reads {EVIDENCE_FILES_MAX} files",
+                        counted(more, "entry")
                     ),
                 );
                 break;

@@ -2,7 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::{skill::SkillId, text::shown, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    skill::SkillId,
+    text::{counted, shown},
+    vocabulary::Vocabulary,
+};
 
 use super::{
     Rules, dates,
@@ -78,7 +82,10 @@ impl<'a> Results<'a> {
             if missed > 0 {
                 findings.note(
                     name,
-                    format!("skipped: {missed} of {results} results of `{measure}` are not {threshold}"),
+                    format!(
+                        "skipped: {missed} of {} of `{measure}` not {threshold}",
+                        counted(results, "result")
+                    ),
                 );
             }
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     id::Id,
     log::{self, SignedCheckpoint, VerifierKey, copy::Piece, rumour::Rumour},
+    text::counted,
     time::Timestamp,
 };
 
@@ -30,8 +31,8 @@ impl OpenHome {
             && head.state() != state.state()
         {
             let message = format!(
-                "the log signed a checkpoint of {} entries, which does not match the entries found",
-                head.state().size
+                "the log signed a checkpoint of {}, which does not match the entries found",
+                counted(head.state().size, "entry")
             );
             let hint = "name the folder in which it is published with --from, or close this log: `knack issuer log start NAME --after`";
             return Err(Error::new(Exit::Refused, message, hint));
