@@ -1,6 +1,7 @@
 //! `knack demo`.
 
 mod sample;
+mod summary;
 
 use std::process::ExitCode;
 
@@ -16,11 +17,11 @@ use knackmesh_lab::demo::{
 
 /// Run a sample network on this machine: issuers, professionals and an employer
 ///
-/// Starts 19 nodes on loopback, each with its own keys, home and sockets; issues and imports credentials, publishes,
-/// withdraws, searches, verifies and ranks. Leaves nothing behind.
+/// Starts 21 nodes on loopback, each with its own keys, home and sockets. People publish the skills in their CVs, an
+/// employer searches with a job advert, and the best match proves her licence. Leaves nothing behind.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  knack demo\n  knack demo --open\n  knack demo --json\n  knack demo team"
+    after_help = "Examples:\n  knack demo\n  knack demo --open\n  knack demo --verbose\n  knack demo --json\n  knack demo team"
 )]
 pub struct Args {
     /// Explore the web UI with 30 sample people who reply, as a recruiter, a nurse or a school, until Ctrl-C
@@ -30,6 +31,10 @@ pub struct Args {
     /// Print the URL instead of opening a browser
     #[arg(long, requires = "open")]
     print: bool,
+
+    /// Also print each step, the scores' explanations and every check
+    #[arg(long, conflicts_with = "open")]
+    verbose: bool,
 
     #[command(subcommand)]
     story: Option<Story>,
@@ -53,18 +58,33 @@ impl Args {
                 }
             };
         }
+        let tells_steps = self.verbose || screen.json || self.story.is_some();
+        if !tells_steps {
+            screen
+                .say("Starting a network of sample people on this machine. This takes about half a minute.");
+        }
         let bar = screen.progress("the demonstration begins");
         let say = |progress: Progress<'_>| match progress {
             // Without a terminal there is no bar, and a line must do.
-            Progress::Doing { what, done: 0, .. } if bar.is_hidden() => screen.say(&format!("  {what} ...")),
+            Progress::Doing { what, done: 0, .. } if tells_steps && bar.is_hidden() => {
+                screen.say(&format!("  {what} ..."))
+            }
             Progress::Doing { what, parts: 1, .. } => bar.set_message(what.to_owned()),
             Progress::Doing { what, done, parts } => bar.set_message(format!("{what}: {done} of {parts}")),
-            Progress::Done(line) => bar.suspend(|| screen.say(&format!("- {line}"))),
+            Progress::Done(line) if tells_steps => bar.suspend(|| screen.say(&format!("- {line}"))),
+            Progress::Done(_) => {}
         };
         let shown: Result<(), _> = match self.story {
             None => demo::run_with_advert(say).await.map(|report| {
                 bar.finish_and_clear();
-                screen.show(&report, || print(&report));
+                screen.show(&report, || {
+                    summary::print_hiring(&report);
+                    match self.verbose {
+                        true => print_details(&report),
+                        false => summary::print_others(&report),
+                    }
+                    summary::print_end(&report);
+                });
             }),
             Some(Story::Team) => team::run(say).await.map(|report| {
                 bar.finish_and_clear();
@@ -77,11 +97,11 @@ impl Args {
     }
 }
 
-fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
+fn print_details(WholeReport { report, by_advert, through_hub, .. }: &WholeReport) {
     let mut query = report.query.clone();
     query.withheld.clear();
     let name = |key: &str| report.names.get(key).copied().unwrap_or("?");
-    data!("");
+    data!("\n{STRONG}search by query{STRONG:#} {}", demo::QUERY);
     print_query(&query.clone().into());
     let cast: Vec<String> =
         query.results.iter().map(|r| format!("{} is {}", short(&r.holder), name(&r.holder))).collect();
@@ -91,7 +111,7 @@ fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
         print_why(first);
     }
     let asked = &report.inquiries;
-    data!("\n{STRONG}asked whether they want to talk{STRONG:#}");
+    data!("\n{STRONG}inquiries to the top three{STRONG:#}");
     data!("  {:<8} agrees, and shows the credentials asked for: {}", asked.accepted, asked.answer);
     data!(
         "  {:<8} declined, and {} did not answer; the employer cannot tell which",
@@ -107,7 +127,7 @@ fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
         data!("  {:<8} {}{found}", one.name, one.because);
     }
     let grown = &report.growth;
-    data!("\n{STRONG}grew into a job{STRONG:#}");
+    data!("\n{STRONG}skill gap closed by a course{STRONG:#}");
     data!(
         "  {:<8} {}: {} % ready, then {} for {}, then {} %, found and asked: {}",
         grown.who,
@@ -123,7 +143,7 @@ fn print(WholeReport { report, by_advert, through_hub }: &WholeReport) {
         through_hub.who,
         through_hub.answer
     );
-    data!("\n{STRONG}found out{STRONG:#}\n  a degree {}", report.backdated);
+    data!("\n{STRONG}backdating detected{STRONG:#}\n  a degree {}", report.backdated);
     data!("\n{STRONG}search by job advert{STRONG:#} (sample CVs of a nurse, a nursing assistant and a chef)");
     by_advert.advert.lines().for_each(|line| data!("  | {line}"));
     by_advert.found.understood.iter().for_each(|note| data!("read as {note}"));

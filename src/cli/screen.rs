@@ -110,7 +110,7 @@ pub fn write_line(line: fmt::Arguments<'_>) {
 }
 
 /// The narrowest terminal that a table is fitted to. What is narrower does not say how wide it is.
-const WIDTH_MIN: u16 = 20;
+pub const WIDTH_MIN: u16 = 20;
 
 /// A table with the given columns, as wide as the terminal.
 pub fn table<const N: usize>(columns: [&str; N]) -> Table {

@@ -293,6 +293,9 @@ pub struct WholeReport {
     pub report: Report,
     pub by_advert: hiring::AdvertSearch,
     pub through_hub: offline::OfflineAnswer,
+    /// All nodes that ran. The released `network.nodes` leaves out the hub and its member.
+    #[serde(skip)]
+    pub nodes: usize,
 }
 
 pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
@@ -381,19 +384,19 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     };
     steps.done("query", &format!("the employer asked: {QUERY}"));
 
-    steps.begin("the employer asks the three best whether they want to talk", 1);
+    steps.begin("the employer sends inquiries to the top three", 1);
     let inquiries = inquiries::asked(&employer, &professionals, &query).await?;
     let (willing, others) =
         (&inquiries.accepted, [&inquiries.declined, &inquiries.ignored].map(String::as_str));
     steps.done(
         "inquire",
         &format!(
-            "the employer asked the three best; {willing} agreed to talk; of {} nothing is heard, though one declined",
+            "the employer contacted the top three; {willing} accepted; {} sent no reply, and one of them declined",
             others.join(" and ")
         ),
     );
 
-    steps.begin("a degree bears an old date", 1);
+    steps.begin("a degree is backdated", 1);
     let [cosigners @ .., academy] = issuers.as_slice() else {
         return Err(broken("the cast", "has no issuer"));
     };
@@ -401,10 +404,10 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     let backdated = backdated::found(academy, cosigners, holder).await?;
     steps.done(
         "backdated",
-        &format!("{} issued a degree with an old date, and is found out: it {backdated}", academy.name),
+        &format!("{} backdated a degree, and its transparency log shows that: it {backdated}", academy.name),
     );
 
-    steps.begin("Ben grows into a job", 1);
+    steps.begin("Ben closes a skill gap", 1);
     let ben = professionals.iter().find(|actor| actor.name == "Ben");
     let ben = ben.ok_or_else(|| broken("the cast", "has no Ben"))?;
     let growth = growing::hired(&employer, &issuers[0], ben).await?;
@@ -420,7 +423,7 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     let by_advert = hiring::search(&employer, dir.path(), &bootstrap).await?;
     steps.done(
         "advert",
-        "three people without badges published what their CVs say; the employer searched with a job advert",
+        "three people without badges published what their CVs say; the employer searched with a job advert, and verified a licence",
     );
 
     steps.begin("Pia is asked while she is offline", 1);
@@ -433,7 +436,7 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     let report = conclude(query, &professionals, (inquiries, backdated, growth), steps.timings)?;
     let everybody = issuers.into_iter().chain(professionals).chain([employer]);
     try_join_all(everybody.map(|actor| actor.node.stop())).await?;
-    Ok(WholeReport { report, by_advert, through_hub })
+    Ok(WholeReport { nodes: report.network.nodes + offline::NODES, report, by_advert, through_hub })
 }
 
 /// A query of the employer's.

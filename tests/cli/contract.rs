@@ -144,4 +144,33 @@ fn the_demonstration_tells_everything_in_one_object() {
             ("timings_ms.query", Value::is_u64),
         ],
     );
+    // What only the text tells stays out of the released object.
+    for absent in ["/nodes", "/by_advert/people", "/by_advert/presented"] {
+        assert_eq!(report.pointer(absent), None);
+    }
+}
+
+#[test]
+fn the_demo_fits_one_screen_and_leads_with_hiring() {
+    let outcome = finish(knack().arg("demo")).ok();
+    let said = outcome.stderr + &outcome.stdout;
+    assert!(said.lines().count() <= 42, "{said}");
+    assert!(said.lines().all(|line| line.chars().count() <= 100), "{said}");
+    let mut rest = said.as_str();
+    for part in
+        ["CVs", "Staff Nurse", "1  Mara", "2  Noel", "-  Olga", "Registered Nurse licence (RN), issued by"]
+    {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("`{part}` is missing or early: {said}")).1;
+    }
+    assert_eq!(rest.matches("PASS").count(), 4, "{said}");
+    assert!(said.ends_with("knack demo --open\n"), "{said}");
+}
+
+#[test]
+fn the_verbose_demo_adds_steps_and_explanations() {
+    let outcome = finish(knack().args(["demo", "--verbose"])).ok();
+    assert!(outcome.stderr.contains("Ines withdrew"), "{outcome:?}");
+    for part in ["Rust 5, Kubernetes 4", "why Ada is first", "not shown", "backdating detected", "read as"] {
+        assert!(outcome.stdout.contains(part), "{part}: {}", outcome.stdout);
+    }
 }

@@ -132,7 +132,7 @@ class Windows(Case):
     @QUIC_ALONE
     def test_the_demo_runs_in_an_empty_folder(self) -> None:
         output = wine(on_windows(PROGRAM), "demo", cwd=self.folder, timeout=DEMO_S).stdout
-        self.assertRegex(output, r"1 .* yes +yes +Rust 5, Kubernetes 4")
+        self.assertRegex(output, r"PASS +the issuer signed it")
         self.assertEqual(list(self.folder.iterdir()), [])
 
     def test_a_candidate_imports_publishes_accepts_and_withdraws_against_linux(self) -> None:

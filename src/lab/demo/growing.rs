@@ -107,7 +107,7 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
     employer.named(employer.client.inquiry().send(invitation(vec![rank], JOB)).await)?;
     let answer = agreed(employer, person).await?;
     if path.steps.is_empty() || path.percent >= percent_after || percent_after != 100 {
-        return Err(broken(&person.name, "did not grow into the job"));
+        return Err(broken(&person.name, "did not close the skill gap"));
     }
     Ok(GrowthRow {
         who: person.name.clone(),

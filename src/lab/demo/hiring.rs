@@ -1,4 +1,5 @@
-//! Three people publish what their CVs say, and the employer searches with a job advert. All texts are sample data.
+//! Three people publish what their CVs say, the employer searches with a job advert, and the best match proves her
+//! licence. All texts are sample data.
 
 use std::path::Path;
 
@@ -8,12 +9,19 @@ use knackmesh_protocol::{
     limits::LEASE_DEFAULT_MS,
     linking::Linker,
     query::Job,
+    skill::Level,
     vocabulary::Vocabulary,
 };
 use serde::Serialize;
 
-use super::{Actor, broken, question};
-use crate::api::{ProfileOrder, QueryReport, Refusal};
+use super::{Actor, LIFE_MS, broken, inquiries, question};
+use crate::{
+    api::{ChecksRow, ImportOrder, InquiryState, ProfileOrder, QueryReport, Refusal},
+    client::{Client, inquiry::Accept, issuer::Badge, trust::Entry},
+};
+
+const BOARD: &str = "Sample Nursing Board";
+const LICENCE: &str = "Registered Nurse licence (RN)";
 
 const ADVERT: &str = "\
 Staff Nurse, Surgical Ward
@@ -51,6 +59,27 @@ pub struct AdvertSearch {
     pub advert: &'static str,
     #[serde(flatten)]
     pub found: QueryReport,
+    #[serde(skip)]
+    pub people: Vec<Person>,
+    #[serde(skip)]
+    pub presented: Presented,
+}
+
+/// Somebody who published the skills in a CV.
+#[derive(Clone, Debug)]
+pub struct Person {
+    pub name: &'static str,
+    pub cv: &'static str,
+    /// The pseudonym, which is all that the employer sees.
+    pub view: String,
+}
+
+/// The credential that the best match presented, as the employer's node verified it.
+#[derive(Clone, Debug)]
+pub struct Presented {
+    pub who: String,
+    pub issuer: &'static str,
+    pub checks: ChecksRow,
 }
 
 pub(super) async fn search(
@@ -76,6 +105,38 @@ pub(super) async fn search(
     if !found.results.iter().map(|row| &row.view).eq(people.iter().take(2).map(|person| &person.view)) {
         return Err(broken("the advert", "did not find just Mara and Noel, in this order"));
     }
+    let presented = prove_licence(employer, &people[0], dir).await?;
+    let person = |(actor, (name, cv)): (&Actor, _)| Person { name, cv, view: actor.view.clone() };
+    let named = people.iter().zip(CVS).map(person).collect();
     try_join_all(people.into_iter().map(|person| person.node.stop())).await?;
-    Ok(AdvertSearch { advert: ADVERT, found })
+    Ok(AdvertSearch { advert: ADVERT, found, people: named, presented })
+}
+
+/// The employer contacts the first result, who imports her licence and presents it.
+async fn prove_licence(employer: &Actor, nurse: &Actor, dir: &Path) -> Result<Presented, Refusal> {
+    let sent = employer
+        .named(employer.client.inquiry().send(inquiries::invitation(vec![1], "Staff Nurse")).await)?;
+    let received = inquiries::arrived(nurse).await?;
+
+    // An issuer needs no running node.
+    let board = Actor::home_in(dir, BOARD)?;
+    let mut badge = Badge::new(nurse.did.clone(), LICENCE, Level::UNSTATED);
+    badge.level = None;
+    badge.issuer_name = Some(BOARD.to_owned());
+    badge.valid_for_ms = Some(LIFE_MS);
+    let text = Client::init(board.dir())?.issuer().issue(badge).await?;
+    let entry = update!(Entry { name: Some(BOARD.to_owned()), ..Entry::default() });
+    employer.named(employer.client.trust().add(board.keys()?.root.did(), entry).await)?;
+
+    let order = ImportOrder { name: "licence.json".to_owned(), text, email: None };
+    nurse.named(nurse.client.wallet().store(order).await)?;
+    nurse.publish(LEASE_DEFAULT_MS, None).await?;
+    nurse.named(nurse.client.inquiry().accept(received, Accept::default()).await)?;
+
+    let number = sent.first().map_or(0, |row| row.number);
+    let answer = inquiries::settled(employer, number, InquiryState::Accepted).await?;
+    let checks =
+        answer.presented.into_iter().flat_map(|presented| presented.checks).find(|row| row.recognised);
+    let checks = checks.ok_or_else(|| broken(&nurse.name, "presented no recognised licence"))?;
+    Ok(Presented { who: nurse.name.clone(), issuer: BOARD, checks })
 }

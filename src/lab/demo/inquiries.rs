@@ -1,4 +1,4 @@
-//! The employer asks the three best whether they want to talk: one agrees, one declines, one does not answer.
+//! The employer sends inquiries to the top three: one agrees, one declines, one does not answer.
 
 use std::time::{Duration, Instant};
 

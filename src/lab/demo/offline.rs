@@ -12,6 +12,8 @@ use crate::{
     hub_settings::HubSettings,
 };
 
+/// The hub and its member.
+pub(super) const NODES: usize = 2;
 const NAME: &str = "Pia";
 const SKILL: &str = "welding";
 
