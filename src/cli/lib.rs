@@ -196,6 +196,7 @@ fn execute(arguments: Vec<OsString>) -> ExitCode {
     }
     let filter = log_filter::from_environment();
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
+    knackmesh_core::panics::log_caught();
     // Before anything is opened; what it comes to matters to a node alone, which asks again.
     descriptors::raise();
     let screen = Screen { json: cli.globals.json };

@@ -9,6 +9,7 @@ pub use knackmesh_index as index;
 pub use knackmesh_network as network;
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+pub mod panics;
 pub mod system;
 mod update;
 

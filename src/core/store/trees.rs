@@ -2,13 +2,15 @@
 
 use std::{
     fs, io,
-    panic::{self, AssertUnwindSafe},
     path::{Path, PathBuf},
     time::{Duration, Instant},
 };
 
 use super::StoreError;
-use crate::home::{HomeError, private_dir};
+use crate::{
+    home::{HomeError, private_dir},
+    panics,
+};
 
 /// How long a process that ends, or sled's threads, may hold the folder after the store.
 const LET_GO_MAX: Duration = Duration::from_secs(5);
@@ -47,15 +49,9 @@ fn mend(dir: &Path) -> Result<sled::Db, StoreError> {
 pub(super) fn open(dir: &Path) -> Result<sled::Db, StoreError> {
     private(dir)?;
     let config = sled::Config::new().path(dir).cache_capacity(32 * 1024 * 1024).flush_every_ms(Some(500));
-    // sled has asserts where a damaged file is read. What they say is no help to anybody.
-    let say = panic::take_hook();
-    panic::set_hook(Box::new(|_| {}));
-    let opened = panic::catch_unwind(AssertUnwindSafe(|| config.open()));
-    panic::set_hook(say);
-    match opened {
-        Ok(opened) => opened.map_err(|e| refusal(dir, e)),
-        Err(_) => Err(StoreError::Damaged(dir.to_owned())),
-    }
+    // sled has assertions where it reads a damaged file.
+    let opened = panics::catch(|| config.open()).ok_or_else(|| StoreError::Damaged(dir.to_owned()))?;
+    opened.map_err(|e| refusal(dir, e))
 }
 
 /// Makes a folder that only its owner can open, where there is none.
