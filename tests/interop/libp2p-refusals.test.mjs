@@ -165,7 +165,8 @@ test('gossip: a message that names its author is not passed on', async() => {
 });
 
 test('gossip: who goes on sending what is to be rejected is no longer heard', async() => {
-  const peer = await start();
+  // Through the DHT the peer would find the third node, which keeps its own score and would forward the good messages.
+  const peer = await start({dht: false});
   await peer.dial(node.address);
   let rejected = 0;
   const misbehave = () => peer.publish(TOPIC, Buffer.from(`garbage ${rejected++}`));

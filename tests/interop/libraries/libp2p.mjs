@@ -40,9 +40,12 @@ export class Peer {
   /**
    * A node of its own. `messageId` names gossip messages; `validate` throws for a record under a key that is not to be
    * believed. With `listen`, others can dial
-   * it; `signed`, its gossip names its author.
+   * it; `signed`, its gossip names its author. Without `dht` it connects only to whom it dials; with it, after a second also to
+   * every node that it finds.
    */
-  static async start({messageId, validate = () => {}, listen = false, signed = false, seed = crypto.getRandomValues(new Uint8Array(32))}) {
+  static async start({
+    messageId, validate = () => {}, listen = false, signed = false, dht = true, seed = crypto.getRandomValues(new Uint8Array(32))
+  }) {
     const peer = new Peer();
     Peer.#started.push(peer);
     peer.#node = await createLibp2p({
@@ -54,10 +57,10 @@ export class Peer {
       services: {
         identify: identify(),
         ping: ping(),
-        dht: kadDHT({
+        ...dht && {dht: kadDHT({
           protocol: '/knack/kad/1', clientMode: true, peerInfoMapper: passthroughMapper,
           validators: {knack: async(key, value) => validate(key, value)}, selectors: {knack: () => 0}
-        }),
+        })},
         pubsub: gossipsub({
           globalSignaturePolicy: signed ? StrictSign : StrictNoSign, allowPublishToZeroTopicPeers: false,
           msgIdFn: ({topic, data}) => messageId(topic, data)
