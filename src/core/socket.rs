@@ -248,7 +248,7 @@ mod tests {
                 }
             }
         });
-        let answer = ask_within(&path, &Request::Peers, Duration::from_millis(200)).await.unwrap();
+        let answer = ask_within(&path, &Request::Peers, Duration::from_secs(1)).await.unwrap();
         assert!(matches!(answer, Ok(Reply::Peers(_))), "{answer:?}");
     }
 }

@@ -165,7 +165,7 @@ async fn requests_are_answered_over_tcp_and_quic() {
         assert!(server.address.starts_with(&peers[0].address));
         client.network.shutdown().await;
         let gone = |event| matches!(event, Event::Disconnected { .. }).then_some(());
-        server.within(Duration::from_secs(2), gone).await.expect("closed at once");
+        server.within(Duration::from_secs(8), gone).await.expect("closed before it times out");
     }
 }
 
@@ -309,7 +309,7 @@ async fn records_published_alone_reach_the_first_peer() {
     assert_eq!(author.find(b"/knack/2").await, Vec::<Vec<u8>>::new());
     let mut peer = start(NetworkConfig { discovery: true, ..joining(&author) }).await;
     let offered = |event| matches!(event, Event::RecordOffered { .. }).then_some(());
-    peer.within(Duration::from_secs(15), offered).await.expect("offered");
+    peer.until(offered).await;
 }
 
 /// Somebody else's program, which knows the node and speaks the hash table's protocol alone.
@@ -461,11 +461,9 @@ async fn a_node_that_reads_no_events_can_still_command() {
         slow.send(Command::GetRecord { token: 1, key: b"/knack/none".to_vec() }).await;
     }
     assert_eq!(slow.peers().await, 1);
-    let mut heard = 0;
-    while slow.within(Duration::from_secs(2), gossiped).await.is_some() {
-        heard += 1;
+    for _ in 0..limits::NETWORK_QUEUE_MAX / 2 {
+        slow.gossip().await;
     }
-    assert!(heard >= limits::NETWORK_QUEUE_MAX / 2, "{heard} of {messages}");
 }
 
 #[tokio::test]
@@ -542,12 +540,17 @@ async fn an_address_group_is_limited_and_those_it_has_are_served_on() {
     first.connected(&server.id()).await;
     second.connected(&server.id()).await;
     let mut third = start(joining(&server)).await;
+    let crowded_out = async {
+        while server.network.snapshot().await.unwrap().crowded_out == 0 {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    timeout(PATIENCE, crowded_out).await.expect("the third is turned away");
     let refused = third.within(Duration::from_secs(2), |event| match event {
         Event::Connected { .. } => Some(()),
         _ => None,
     });
     assert_eq!(refused.await, None);
-    assert!(server.network.snapshot().await.unwrap().crowded_out > 0);
     first.request(server.id(), Vec::new(), b"still there?".to_vec()).await;
     let (_, reply, _) = server.asked().await;
     server.send(Command::Respond { to: reply, bytes: b"yes".to_vec() }).await;

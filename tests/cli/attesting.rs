@@ -17,6 +17,7 @@ fn commit(dir: &str, file: &str, line: &str, day: usize) {
         let date = format!("2026-03-{day:02}T10:00:00Z");
         let mut git = Command::new("git");
         git.args(["-C", dir, "-c", "user.name=Bea", "-c", "user.email=bea@example.org"]).args(args);
+        git.env("GIT_CONFIG_GLOBAL", "/dev/null");
         finish(git.env("GIT_AUTHOR_DATE", &date).env("GIT_COMMITTER_DATE", &date)).ok();
     };
     git(&["add", "."]);

@@ -8,7 +8,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::harness::{finish, knack};
+use crate::harness::{finish, knack, machine::optional};
 
 fn golden() -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "cli", "golden"].iter().collect()
@@ -125,10 +125,10 @@ fn completions_exist_for_each_shell_and_know_every_command() {
         assert_eq!(json["script"].as_str().map(str::trim_end), Some(script.trim_end()));
     }
     let bash = finish(knack().args(["completions", "bash"])).ok().stdout;
-    let mut check = std::process::Command::new("bash");
+    if optional("bash", &["--version"]).is_none() {
+        return;
+    }
     let file = tempfile::NamedTempFile::new().expect("a file");
     fs::write(file.path(), bash).expect("written");
-    if let Ok(status) = check.arg("-n").arg(file.path()).status() {
-        assert!(status.success(), "bash reads its completions");
-    }
+    finish(std::process::Command::new("bash").arg("-n").arg(file.path())).ok();
 }

@@ -50,7 +50,7 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
     assert!(answer(host, &format!("GET /hide\n{cookie}")).starts_with("HTTP/1.1 404"), "GET changes nothing");
 
     assert!(home.json(&["open", "--print"])["started"].is_null());
-    finish(std::process::Command::new("kill").arg(process.to_string())).ok();
+    crate::harness::machine::signal("TERM", u32::try_from(process).expect("a process id"));
     until("the node to end", || (home.status()["running"] == false).then_some(()));
 }
 

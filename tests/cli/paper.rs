@@ -1,10 +1,8 @@
 //! Certificates on paper. The pictures in `paper/` are sample data.
 
-use std::process::Command;
-
 use serde_json::{Value, json};
 
-use crate::harness::{Knack, finish, visitor::Visitor};
+use crate::harness::{Knack, finish, machine::optional, visitor::Visitor};
 
 const PHOTO: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/paper/sideways.jpg");
 const SCAN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/paper/scan.pdf");
@@ -16,8 +14,8 @@ fn published(home: &Knack) -> Vec<Value> {
 
 #[test]
 fn a_photo_and_a_scan_become_drafts_and_only_the_valid_one_is_published() {
-    if Command::new("tesseract").arg("--version").output().is_err() {
-        return eprintln!("skipped: tesseract is not installed");
+    if optional("tesseract", &["--version"]).is_none() {
+        return;
     }
     let home = Knack::new("home");
     let rows = home.json(&["import", PHOTO]);

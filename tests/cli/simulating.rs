@@ -5,7 +5,7 @@ use std::{fs, path::Path, process::Stdio};
 use knackmesh::node::now;
 use knackmesh_protocol::cell::Epoch;
 
-use crate::harness::{finish, knack, until};
+use crate::harness::{finish, knack, machine, until};
 
 const SMALL: &str = r#"
 title = "Small"
@@ -372,13 +372,14 @@ fn sizes_are_on_an_axis_of_nodes_and_attackers_on_one_of_shares() {
     assert_eq!(desk.json("hostile/manifest.json")["runs"][3]["attackers"], 8);
 }
 
-/// What a command says that is interrupted as soon as it has come to what `until_there` waits for.
+/// What a command says that is interrupted once it has worked for a second beyond what `until_there` waits for.
 #[track_caller]
 fn interrupted(command: &mut std::process::Command, until_there: impl FnOnce()) -> String {
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it runs");
     until_there();
-    let interrupted = std::process::Command::new("kill").args(["-INT", &child.id().to_string()]).status();
-    assert!(interrupted.is_ok_and(|status| status.success()));
+    let then = machine::cpu_ticks(child.id());
+    until("it has worked on", || (machine::cpu_ticks(child.id()) > then + 100).then_some(()));
+    machine::signal("INT", child.id());
     let output = child.wait_with_output().expect("it ends");
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert_eq!(output.status.code(), Some(1), "{stderr}");
@@ -392,7 +393,6 @@ fn an_interrupted_run_leaves_what_it_measured_marked_as_partial() {
     let args = ["run", "first-steps", "--out", "p", "--set", "duration=20 h"];
     let stderr = interrupted(&mut desk.sim(&args), || {
         until("the folder is there", || desk.path("p").exists().then_some(()));
-        std::thread::sleep(std::time::Duration::from_secs(2));
     });
     assert!(stderr.contains("interrupted") && stderr.contains("marked as partial"), "{stderr}");
     let manifest = desk.json("p/manifest.json");
@@ -410,7 +410,6 @@ fn an_interrupted_sweep_leaves_whole_runs_and_says_which_are_not() {
     let args = ["sweep", "sweep.toml", "--seeds", "1..2", "-j1", "--out", "s"];
     let stderr = interrupted(&mut desk.sim(&args), || {
         until("both short runs are over", || desk.path("s/runs/0001/manifest.json").exists().then_some(()));
-        std::thread::sleep(std::time::Duration::from_millis(500));
     });
     assert!(stderr.contains("interrupted after 2 of 4 runs: s holds what was measured"), "{stderr}");
     assert!(stderr.contains("knack sim report s"), "{stderr}");

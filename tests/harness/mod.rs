@@ -3,6 +3,7 @@
 #![allow(dead_code, reason = "each test binary uses a part of it")]
 
 pub mod https;
+pub mod machine;
 pub mod site;
 pub mod visitor;
 

@@ -291,12 +291,10 @@ impl Case<'_> {
 }
 
 fn rerun_with_own_mounts() {
-    let disks = tempfile::tempdir().expect("a folder");
-    let probe =
-        Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disks.path()).output();
-    if !probe.is_ok_and(|output| output.status.success()) {
-        return eprintln!("skipped: no mount namespace (unshare -rm)");
+    if !crate::harness::machine::may_mount() {
+        return;
     }
+    let disks = tempfile::tempdir().expect("a folder");
     let mut test = Command::new("unshare");
     test.arg("-rm").arg(env::current_exe().expect("this test")).args(["--exact", "delivery::full_disk"]);
     let report = finish(test.env(DISKS, disks.path())).stdout;

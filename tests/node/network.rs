@@ -29,7 +29,7 @@ fn ten_nodes_publish_find_join_late_restart_withdraw_and_expire() {
         let published = holder.json(&["publish", "--present", "anyone"]);
         assert_eq!(published["announced"], true, "{published}");
     }
-    emil.json(&["publish", "--for", "40s", "--present", "anyone"]);
+    emil.json(&["publish", "--present", "anyone"]);
     for knack in [&school, &employer, &ada, &fay] {
         knack.knows(5);
     }
@@ -85,7 +85,8 @@ fn ten_nodes_publish_find_join_late_restart_withdraw_and_expire() {
         });
     }
 
-    // So does a lease that ends.
+    // So does a lease that ends. It begins only now, so that the steps above may take any time.
+    emil.json(&["publish", "--for", "10s", "--present", "anyone"]);
     fay.knows(5);
     for knack in others {
         until(&format!("{} forgets emil", knack.name), || {

@@ -1,10 +1,10 @@
 //! A firm and a candidate, both sample data, whose nodes are connected.
 
-use std::{fs, process::Command};
+use std::fs;
 
 use serde_json::Value;
 
-use crate::harness::{Knack, until};
+use crate::harness::{Knack, machine::optional, until};
 
 pub const CONTACT: &str = "marta@example.org";
 pub const INQUIRE: [&str; 6] = ["inquire", "1", "--role", "Engineer", "--contact", "jobs@example.org"];
@@ -44,12 +44,7 @@ pub fn restore(node: &mut Knack, name: &str, other: &Knack) {
 
 /// The environment that shifts a process's clock; `None` without libfaketime.
 pub fn shifted_clock(offset: &str) -> Option<Vec<(&'static str, String)>> {
-    let found = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output();
-    let Some(output) = found.ok().filter(|output| output.status.success()) else {
-        eprintln!("skipped: faketime is not installed");
-        return None;
-    };
-    let library = String::from_utf8_lossy(&output.stdout).trim().to_owned();
+    let library = optional("faketime", &["-m", "now", "printenv", "LD_PRELOAD"])?.trim().to_owned();
     Some(vec![
         ("LD_PRELOAD", library),
         ("FAKETIME", offset.to_owned()),

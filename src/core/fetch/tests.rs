@@ -315,7 +315,7 @@ async fn a_slow_server_is_not_waited_for() {
         let begun = Instant::now();
         let error = get(&fetcher, &server.url(path)).await.unwrap_err();
         assert!(matches!(error, FetchError::Timeout { ms: 1000, .. }), "{path}: {error}");
-        assert!(begun.elapsed() < Duration::from_secs(5), "{path}");
+        assert!(begun.elapsed() < Duration::from_secs(30), "{path} was waited for");
     }
 }
 

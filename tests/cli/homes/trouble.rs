@@ -7,28 +7,24 @@ use std::{
     time::Duration,
 };
 
-use crate::harness::{Knack, PATIENCE, finish, knack, until};
+use crate::harness::{
+    Knack, PATIENCE, finish, knack,
+    machine::{may_mount, optional, preload, signal},
+    until,
+};
 
-/// Runs a script on a disk of 3 MiB at `$D`, in a namespace of its own; `false` where the system has none for us.
-fn on_a_small_disk(script: &str) -> bool {
-    let dir = tempfile::tempdir().expect("a folder");
-    let mount = "mount -t tmpfs -o size=3m tmpfs \"$D\"";
-    let run = |script: &str| {
-        let mut command = Command::new("unshare");
-        command
-            .args(["-rm", "sh", "-euc", script])
-            .env("D", dir.path())
-            .env("K", env!("CARGO_BIN_EXE_knack"));
-        command.env_remove("KNACK_HOME").stdin(Stdio::null()).output()
-    };
-    if !run(mount).is_ok_and(|output| output.status.success()) {
-        eprintln!("skipped: no disk of its own for a test here (unshare -rm)");
-        return false;
+/// Runs a script on a disk of 3 MiB at `$D`, in a namespace of its own.
+fn on_a_small_disk(script: &str) {
+    if !may_mount() {
+        return;
     }
-    let output = run(&format!("{mount}\n{script}")).expect("unshare runs");
+    let dir = tempfile::tempdir().expect("a folder");
+    let script = format!("mount -t tmpfs -o size=3m tmpfs \"$D\"\n{script}");
+    let mut command = Command::new("unshare");
+    command.args(["-rm", "sh", "-euc", &script]).env("D", dir.path()).env("K", env!("CARGO_BIN_EXE_knack"));
+    let output = command.env_remove("KNACK_HOME").stdin(Stdio::null()).output().expect("unshare runs");
     let text = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && !text.contains("panicked"), "{text}");
-    true
 }
 
 #[test]
@@ -170,32 +166,27 @@ fn fifty_commands_at_once_all_do_what_they_are_told() {
     assert_eq!(home.json(&["trust", "list"]).as_array().map(Vec::len), Some(50));
 }
 
-/// Sends a signal to the process `id`, which this test started.
-fn signal(signal: &str, id: u32) {
-    let sent = Command::new("sh").args(["-c", &format!("kill -{signal} {id}")]).status();
-    assert!(sent.expect("a shell").success());
-}
-
 #[test]
 fn a_closed_terminal_ends_a_node_cleanly_unless_it_was_told_to_outlive_it() {
+    // Under `nohup` the node would inherit the ignored signal, which no shell can undo.
+    if optional("env", &["--default-signal=HUP", "true"]).is_none() {
+        return;
+    }
     let home = Knack::new("home");
     let socket = home.home().join("control.sock");
-    let start = |shell: &str| {
+    let start = |disposition: &str| {
         let node = home.command(&["up", "--listen", "/ip4/127.0.0.1/tcp/0"]);
-        let mut command = Command::new("sh");
-        command
-            .args(["-c", &format!("{shell} exec \"$0\" \"$@\"")])
-            .arg(node.get_program())
-            .args(node.get_args());
-        let node = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("a shell");
+        let mut command = Command::new("env");
+        command.arg(disposition).arg(node.get_program()).args(node.get_args());
+        let node = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it runs");
         until("the node runs", || (home.status()["running"] == true).then_some(()));
         node
     };
-    let mut node = start("");
+    let mut node = start("--default-signal=HUP");
     signal("HUP", node.id());
     let ended = until("it ends", || node.try_wait().expect("our child"));
     assert!(ended.success() && !socket.exists(), "{ended:?}");
-    let mut node = start("trap '' HUP;");
+    let mut node = start("--ignore-signal=HUP");
     signal("HUP", node.id());
     assert_eq!(home.status()["running"], true);
     signal("TERM", node.id());
@@ -239,11 +230,7 @@ fn a_drive_without_locks_is_told_as_such() {
         int fcntl64(int fd, int command, ...) { VALUE return answer("fcntl64", fd, command, value); }
     "#;
     let home = Knack::new("home");
-    let [source, library] = ["locks.c", "locks.so"].map(|name| home.file(name));
-    fs::write(&source, WITHOUT).expect("written");
-    let compiled = Command::new("cc").args(["-shared", "-fPIC", "-o", &library, &source, "-ldl"]).status();
-    assert!(compiled.expect("a C compiler").success());
-    let refused = finish(home.command(&["status"]).env("LD_PRELOAD", &library));
+    let refused = finish(home.command(&["status"]).env("LD_PRELOAD", preload(&home, WITHOUT)));
     assert!(refused.code == Some(1) && refused.stderr.contains("cannot lock files"), "{refused:?}");
     home.status();
 }

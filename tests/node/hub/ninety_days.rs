@@ -56,7 +56,7 @@ impl Searcher {
 
     fn stop(&mut self) {
         if let Some(mut node) = self.node.take() {
-            let _ = Command::new("kill").arg(node.id().to_string()).status();
+            crate::harness::machine::signal("TERM", node.id());
             let _ = node.wait();
         }
     }

@@ -296,12 +296,10 @@ fn a_full_disk_takes_no_message_loses_none_and_lets_a_member_withdraw() {
 }
 
 fn rerun_with_own_mounts() {
-    let disk = tempfile::tempdir().expect("a folder");
-    let probe =
-        Command::new("unshare").args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(disk.path()).output();
-    if !probe.is_ok_and(|output| output.status.success()) {
-        return eprintln!("skipped: no mount namespace (unshare -rm)");
+    if !crate::harness::machine::may_mount() {
+        return;
     }
+    let disk = tempfile::tempdir().expect("a folder");
     let mut test = Command::new("unshare");
     test.arg("-rm").arg(env::current_exe().expect("this test")).arg("hub::server::a_full_disk");
     let report = finish(test.env(DISK, disk.path())).stdout;

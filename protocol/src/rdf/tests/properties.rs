@@ -134,7 +134,7 @@ fn poison_ends_quickly() {
         let started = Instant::now();
         let outcome = canonical_nquads(document.as_object().unwrap(), Form::Any);
         assert_eq!(outcome.is_err(), is_poison, "{name}: {outcome:?}");
-        // A debug build takes a tenth of this, a release build a hundredth.
-        assert!(started.elapsed() < Duration::from_secs(20), "{name}: {:?}", started.elapsed());
+        // Catches work without a bound, not a busy machine: a debug build takes two seconds.
+        assert!(started.elapsed() < Duration::from_secs(120), "{name}: {:?}", started.elapsed());
     }
 }

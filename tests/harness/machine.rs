@@ -1,0 +1,74 @@
+//! What tests need of the machine beyond the program, and what they say where it is missing.
+
+use std::{
+    collections::BTreeSet,
+    env, fs,
+    io::{self, Write},
+    process::Command,
+    sync::Mutex,
+    thread,
+};
+
+use super::{Knack, finish};
+
+/// Says that the current test checks nothing, or not everything, on this machine.
+pub fn skip(reason: &str) {
+    static SAID: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    let line = format!("SKIPPED {}: {reason}\n", thread::current().name().unwrap_or("a test"));
+    if SAID.lock().expect("no panic under the lock").insert(line.clone()) {
+        // The test runner hides `eprintln!` of a test that passes.
+        io::stderr().write_all(line.as_bytes()).expect("stderr is open");
+    }
+}
+
+/// The output of a probe for an optional program. Without the program the test is skipped, or fails where
+/// `KNACK_REQUIRE_PROGRAMS` is set.
+#[track_caller]
+pub fn optional(program: &str, args: &[&str]) -> Option<String> {
+    match Command::new(program).args(args).output() {
+        Ok(output) if output.status.success() => Some(String::from_utf8_lossy(&output.stdout).into_owned()),
+        _ => {
+            let reason = format!("`{program} {}` does not run here", args.join(" "));
+            assert!(env::var_os("KNACK_REQUIRE_PROGRAMS").is_none(), "{reason}");
+            skip(&reason);
+            None
+        }
+    }
+}
+
+/// Whether `unshare -rm` gives this user a namespace in which to mount. The test is skipped where it does not.
+#[track_caller]
+pub fn may_mount() -> bool {
+    if optional("unshare", &["--version"]).is_none() {
+        return false;
+    }
+    let dir = tempfile::tempdir().expect("a folder");
+    let mut probe = Command::new("unshare");
+    let may = finish(probe.args(["-rm", "mount", "-t", "tmpfs", "tmpfs"]).arg(dir.path())).code == Some(0);
+    if !may {
+        skip("this user may not mount in a namespace (`unshare -rm`)");
+    }
+    may
+}
+
+/// Sends a signal to a process that this test started. Unlike the program `kill`, the shell's is always there.
+#[track_caller]
+pub fn signal(name: &str, process: u32) {
+    finish(Command::new("sh").args(["-c", &format!("kill -{name} {process}")])).ok();
+}
+
+/// Compiles C source next to a home; the path for `LD_PRELOAD`.
+#[track_caller]
+pub fn preload(home: &Knack, source: &str) -> String {
+    let [file, library] = ["preload.c", "preload.so"].map(|name| home.file(name));
+    fs::write(&file, source).expect("written");
+    finish(Command::new("cc").args(["-shared", "-fPIC", "-o", &library, &file, "-ldl"])).ok();
+    library
+}
+
+/// The processor time that a process has used, in clock ticks of 10 ms. Unlike the wall clock, it measures progress.
+pub fn cpu_ticks(process: u32) -> u64 {
+    let stat = fs::read_to_string(format!("/proc/{process}/stat")).expect("the process exists");
+    let fields = stat.rsplit(") ").next().expect("fields after the name").split(' ');
+    fields.skip(11).take(2).map(|ticks| ticks.parse::<u64>().expect("a number")).sum()
+}
