@@ -332,18 +332,8 @@ fn message_id(message: &gossipsub::Message) -> gossipsub::MessageId {
 ///
 /// Addresses are not scored, for many honest nodes share one; nor is slowness.
 fn scores(topics: &[IdentTopic]) -> gossipsub::PeerScoreParams {
-    let topic = gossipsub::TopicScoreParams {
-        topic_weight: 1.0,
-        time_in_mesh_weight: 0.0,
-        first_message_deliveries_weight: 0.0,
-        mesh_message_deliveries_weight: 0.0,
-        mesh_failure_penalty_weight: 0.0,
-        invalid_message_deliveries_weight: -1.0,
-        invalid_message_deliveries_decay: gossipsub::score_parameter_decay(Duration::from_secs(600)),
-        ..Default::default()
-    };
     gossipsub::PeerScoreParams {
-        topics: topics.iter().map(|name| (name.hash(), topic.clone())).collect(),
+        topics: topics.iter().map(|name| (name.hash(), topic_scores())).collect(),
         app_specific_weight: 0.0,
         ip_colocation_factor_weight: 0.0,
         behaviour_penalty_weight: -1.0,
@@ -351,6 +341,20 @@ fn scores(topics: &[IdentTopic]) -> gossipsub::PeerScoreParams {
         behaviour_penalty_decay: gossipsub::score_parameter_decay(Duration::from_secs(600)),
         slow_peer_weight: 0.0,
         retain_score: Duration::from_secs(600),
+        ..Default::default()
+    }
+}
+
+/// The scoring of one topic. Messages rejected on a topic without it cost their sender nothing.
+pub(super) fn topic_scores() -> gossipsub::TopicScoreParams {
+    gossipsub::TopicScoreParams {
+        topic_weight: 1.0,
+        time_in_mesh_weight: 0.0,
+        first_message_deliveries_weight: 0.0,
+        mesh_message_deliveries_weight: 0.0,
+        mesh_failure_penalty_weight: 0.0,
+        invalid_message_deliveries_weight: -1.0,
+        invalid_message_deliveries_decay: gossipsub::score_parameter_decay(Duration::from_secs(600)),
         ..Default::default()
     }
 }

@@ -8,7 +8,7 @@ use std::{
 use knackmesh_protocol::limits;
 use libp2p::gossipsub::{Event as GossipsubEvent, IdentTopic, MessageAcceptance, PublishError};
 
-use crate::{Event, GossipId, Verdict, swarm::Driver};
+use crate::{Event, GossipId, Verdict, behaviour::topic_scores, swarm::Driver};
 
 /// Messages of our own that nobody was there to receive. The first announcement after joining is often one: peers
 /// tell their subscriptions just after the connection is made.
@@ -52,6 +52,9 @@ impl Driver {
             gossipsub.unsubscribe(&IdentTopic::new(topic.as_str()));
         }
         for topic in wanted {
+            if let Err(error) = gossipsub.set_topic_params(topic.clone(), topic_scores()) {
+                tracing::warn!(%topic, error, "not scored");
+            }
             if let Err(error) = gossipsub.subscribe(&topic) {
                 tracing::warn!(%topic, %error, "not subscribed");
             }

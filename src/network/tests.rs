@@ -266,6 +266,26 @@ async fn a_rejected_message_is_not_forwarded_and_who_sends_many_is_silenced() {
 }
 
 #[tokio::test]
+async fn rejected_messages_count_on_a_topic_that_was_subscribed_later() {
+    let mut judge = start(NetworkConfig { topics: Vec::new(), ..config() }).await;
+    judge.send(Command::Subscribe { topics: vec![TOPIC.to_owned()] }).await;
+    let mut sender = start(joining(&judge)).await;
+    sender.connected(&judge.id()).await;
+    let mut messages = Vec::new();
+    for i in 0..12_u8 {
+        sender.publish(&[i]).await;
+        messages.push(judge.gossip().await.0);
+    }
+    for message in messages {
+        judge.judge(message, Verdict::Reject).await;
+    }
+    // Answered after the verdicts.
+    assert_eq!(judge.peers().await, 1);
+    sender.publish(b"too late to be good").await;
+    assert!(judge.within(Duration::from_secs(2), gossiped).await.is_none());
+}
+
+#[tokio::test]
 async fn records_are_kept_where_they_were_judged_good() {
     let mut good = start(NetworkConfig { discovery: true, ..config() }).await;
     let mut author = start(NetworkConfig { discovery: true, ..joining(&good) }).await;
