@@ -41,7 +41,7 @@ fn contains(read: &Value, sent: &Value) -> bool {
     }
 }
 
-/// A node of release e268c98 understands each line of the file.
+/// The nodes of 0.2.0 and 0.3.0 understand each line of the file. `cli` tests the typed methods that 0.3.0 added.
 #[test]
 fn every_released_socket_request_is_read_whole() {
     let mut commands = BTreeSet::new();
