@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     api::{Error, NoticeRow},
-    client::jobs::{Input, Noted, Posted, PostingOptions, RoleFile, roles::is_file_name},
+    client::jobs::{Input, Noted, Posted, PostingOptions, RoleFile, job_files::is_file_name},
     home::Home,
 };
 

@@ -13,7 +13,7 @@ use crate::{
     api::{Error, Exit},
     client::jobs::{
         PostingOptions,
-        offer_drafts::{OfferDrafts, Stated},
+        course_drafts::{OfferDrafts, Stated},
     },
     home::Home,
     taxonomies,

@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
-    client::jobs::{PostingOptions, RoleEdit, RoleFile, roles::is_file_name},
+    client::jobs::{PostingOptions, RoleEdit, RoleFile, job_files::is_file_name},
     home::Home,
     taxonomies,
 };

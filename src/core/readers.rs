@@ -12,8 +12,8 @@ use crate::{
         jobs::{
             Input, OfferFile, RoleFile,
             adverts::JobQuery,
-            offer_drafts::OfferDrafts,
-            roles::{is_file_name, role_in, usual_role},
+            course_drafts::OfferDrafts,
+            job_files::{is_file_name, role_in, usual_role},
         },
         team::proposal,
         workforce::maps::map_in,

@@ -33,13 +33,13 @@ pub mod growth {
             minting::{Minted, Minting},
         },
         jobs::{
+            course_files::{OfferFile, OfferLine, Offered},
             inputs::{Answering, holding, holdings_of},
-            offers::{OfferFile, OfferLine, Offered},
+            job_files::{NeedLine, RoleFile, usual_role},
             postings::{Application, Board, Fit, Job},
             report::{
                 DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness,
             },
-            roles::{NeedLine, RoleFile, usual_role},
         },
         workforce::maps::{MapReport, Planned, WhatIfReport, map_in, map_of},
     };

@@ -6,19 +6,19 @@ mod advert_text;
 pub mod adverts;
 mod applications;
 pub(crate) mod catalogue;
+pub mod course_drafts;
+pub mod course_files;
 pub(crate) mod courses;
 pub mod inputs;
+pub mod job_files;
 pub mod job_list;
 mod matching;
 pub(crate) mod money;
-pub mod offer_drafts;
-pub mod offers;
 mod own_postings;
 mod planning;
 pub mod posting_files;
 pub mod postings;
 pub mod report;
-pub mod roles;
 mod selection;
 mod trends;
 
@@ -27,13 +27,13 @@ use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
 pub use self::{
     advert_facts::read_pay,
+    course_files::{GainLine, OfferFile, OfferLine, Offered},
     inputs::Input,
+    job_files::{NeedLine, Noted, RoleEdit, RoleFile},
     matching::{Assumed, Matches},
-    offers::{GainLine, OfferFile, OfferLine, Offered},
     planning::{Catalogue, Comparable},
     postings::{Application, Board, Fit, Job},
     report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices},
-    roles::{NeedLine, Noted, RoleEdit, RoleFile},
 };
 pub use self::{advert_facts::stated_pay, planning::PathRequest};
 use super::Client;
@@ -154,7 +154,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the input is neither, or names no skill.
     pub fn role_in(&self, input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
-        roles::role_in(input, vocabulary)
+        job_files::role_in(input, vocabulary)
     }
 
     /// Drafts the usual role for a job title.
@@ -162,7 +162,7 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::UNKNOWN_OCCUPATION`] when the title names no occupation.
     pub fn role_for(&self, title: &str, vocabulary: &Vocabulary) -> Result<Noted, Error> {
-        roles::titled_role(title, vocabulary)
+        job_files::titled_role(title, vocabulary)
     }
 
     /// The role that was `read` under a name. If that failed or is a guess, a posted job of that title or id takes precedence.

@@ -1,20 +1,20 @@
 //! The issuer's transparency log, and witnessing the logs of others.
 
-mod cosigners;
-mod disavowal;
 mod entries;
+mod key_compromise;
 mod mirror;
 mod proofs;
 mod publication;
 mod recovery;
+mod witnesses;
 
 use knackmesh_protocol::log::{
     Policy, SignedCheckpoint, VerifierKey,
     call::{Answer, Call},
 };
 
-pub use self::cosigners::Place;
-use self::{cosigners::Cosigners, entries::Entries};
+pub use self::witnesses::Place;
+use self::{entries::Entries, witnesses::Cosigners};
 use super::{Client, mismatch};
 pub use crate::api::tlog::outcome::{
     CheckReport, CosignReport, ExportReport, PublishReport, RecoverReport, StartReport,

@@ -22,7 +22,7 @@ pub use self::maps::{CourseRow, LackingRow, MapReport, MapRow, SkillRow, Staff, 
 use self::maps::{Planned, map_in, map_of};
 use super::{
     Client,
-    jobs::{Comparable, Input, roles::usual_level},
+    jobs::{Comparable, Input, job_files::usual_level},
 };
 pub use crate::api::workforce::{JoinedReport, SurveyCode, SurveyReport};
 use crate::api::{

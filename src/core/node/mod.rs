@@ -5,13 +5,13 @@
 
 mod applications;
 mod calls;
+mod durability;
 mod error;
 mod events;
 mod extensions;
 mod hiring;
 mod hub;
 mod joining;
-mod keeping;
 mod methods;
 mod obtaining;
 mod opened;
@@ -22,7 +22,7 @@ mod publication;
 mod recovery;
 mod requests;
 mod search;
-mod shelf;
+mod summary_store;
 mod team;
 mod trends;
 mod watching;
@@ -58,10 +58,12 @@ use self::{
     outbox::Post,
     recovery::Extent,
     requests::Wait,
-    shelf::Shelf,
+    summary_store::Shelf,
     team::Rounds,
 };
-pub use self::{error::NodeError, opened::Opened, requests::read_query, shelf::ShelfError, witness::Witness};
+pub use self::{
+    error::NodeError, opened::Opened, requests::read_query, summary_store::ShelfError, witness::Witness,
+};
 // Released under these paths.
 use crate::{
     api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Method},

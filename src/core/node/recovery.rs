@@ -5,7 +5,7 @@ mod tests;
 
 use knackmesh_protocol::{limits::SUMMARIES_MAX, peer::Peer};
 
-use super::{Node, ShelfError, methods, shelf::Shelf};
+use super::{Node, ShelfError, methods, summary_store::Shelf};
 use crate::{
     api::{
         Request,

@@ -14,7 +14,6 @@ mod credentials;
 mod database;
 mod disclosures;
 mod erasure;
-mod former;
 pub(crate) mod hub;
 mod inquiries;
 mod issued;
@@ -22,6 +21,7 @@ mod item_table;
 mod items;
 mod journal;
 mod log;
+mod migration;
 mod names;
 pub(crate) mod pickups;
 mod postings;
@@ -229,7 +229,7 @@ impl Store {
     /// # Errors
     /// When another process has it open, the disk refuses, or it is of another version.
     pub fn open(home: &Home) -> Result<Self, StoreError> {
-        Ok(Self::over(match former::bring(home)? {
+        Ok(Self::over(match migration::bring(home)? {
             Some(elsewhere) => Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM)?,
             None => Database::open(&home.own(), &FORM)?,
         }))

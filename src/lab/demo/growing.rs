@@ -23,8 +23,8 @@ use crate::{
     client::{
         inquiry::Accept,
         jobs::{
+            course_files::Offered,
             inputs::holding,
-            offers::Offered,
             report::{PathReport, readiness},
         },
     },

@@ -18,7 +18,7 @@ use knackmesh_protocol::{
 use super::{
     Jobs, PostingOptions, advert_facts,
     inputs::Input,
-    roles::{NeedLine, Noted, RoleFile, is_role_json, nothing_in, occupation, parsed},
+    job_files::{NeedLine, Noted, RoleFile, is_role_json, nothing_in, occupation, parsed},
 };
 use crate::{
     api::{Code, Error, Exit, jobs::Advert},

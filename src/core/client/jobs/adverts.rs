@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 
 use super::{
     inputs::Input,
-    roles::{is_role_json, nothing_in, parsed, role_in},
+    job_files::{is_role_json, nothing_in, parsed, role_in},
 };
 use crate::api::{Exit, Refusal};
 

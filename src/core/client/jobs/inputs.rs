@@ -148,7 +148,7 @@ pub(crate) fn need(
 /// # Errors
 /// [`Refusal`] where no occupation is called so.
 pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Holding>, Refusal> {
-    let (occupation, _) = super::roles::occupation(occupation, vocabulary)?;
+    let (occupation, _) = super::job_files::occupation(occupation, vocabulary)?;
     let usual = Level::try_from(3).unwrap_or(Level::MIN);
     let holding = |id: &SkillId| Holding { skill: id.clone(), level: usual, tier: Tier::Claimed };
     Ok(vocabulary.essential(occupation).map(|skill| &skill.id).chain([&occupation.id]).map(holding).collect())

@@ -14,9 +14,9 @@ use knackmesh_protocol::{
 use super::{
     Jobs,
     inputs::{holding, holdings_of},
+    job_files::occupation,
     postings::{Application, Board, Fit, Job},
     report::{DemandReport, GapReport},
-    roles::occupation,
 };
 use crate::{
     api::{

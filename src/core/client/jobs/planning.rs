@@ -9,9 +9,9 @@ use knackmesh_protocol::{
 
 use super::{
     Assumed, Jobs,
+    course_drafts::{OfferDrafts, currency_or_default},
+    course_files::Offered,
     inputs::Input,
-    offer_drafts::{OfferDrafts, currency_or_default},
-    offers::Offered,
     report::PathReport,
 };
 use crate::api::{Error, Exit};

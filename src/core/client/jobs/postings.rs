@@ -24,8 +24,8 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
+    course_files::Offered,
     inputs::{Answering, mismatch},
-    offers::Offered,
     report::{DemandReport, GapReport, label_through},
 };
 use crate::api::{

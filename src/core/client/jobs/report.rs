@@ -18,7 +18,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::offers::{Offered, courses_of};
+use super::course_files::{Offered, courses_of};
 use crate::api::{jobs::selection::DemandCounts, schemas};
 
 /// What of a role somebody has and lacks.

@@ -15,7 +15,7 @@ use serde::Deserialize;
 
 use crate::{
     api::{Exit, Proposal, Refusal, TrustRow},
-    client::jobs::{inputs::need, roles::usual_level},
+    client::jobs::{inputs::need, job_files::usual_level},
 };
 
 /// A seat as a sponsor states it, in a file or in a form.

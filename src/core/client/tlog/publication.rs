@@ -9,10 +9,10 @@ use knackmesh_protocol::{
 
 use super::{
     Progress, PublishReport, Tlog,
-    cosigners::{Collected, Cosigners},
     entries::{Entries, published},
     proofs::{credential, prove},
     signed,
+    witnesses::{Collected, Cosigners},
 };
 use crate::{
     api::{Error, Exit, LogOrder, LogReply, LogState},

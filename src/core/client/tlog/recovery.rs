@@ -14,8 +14,8 @@ use knackmesh_protocol::{
 
 use super::{
     Observer, Progress, RecoverReport, Tlog,
-    cosigners::{Cosigner, Cosigners, why_not},
     entries::{Entries, published},
+    witnesses::{Cosigner, Cosigners, why_not},
 };
 use crate::{
     api::{Error, Exit, LogOrder},

@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     api::{Exit, Refusal, rfc3339, schemas},
-    client::jobs::offers::Offered,
+    client::jobs::course_files::Offered,
 };
 
 /// What a map says, with names.
@@ -322,7 +322,7 @@ mod tests {
         let vocabulary = Vocabulary::standard();
         let first = map(1, &[("PostgreSQL", 3, 10), ("MySQL", 3, 5)], &vocabulary);
         let second = map(2, &[("SQL", 3, 5)], &vocabulary);
-        let sql = crate::client::jobs::roles::NeedLine::named("SQL", Level::MIN, &vocabulary).unwrap();
+        let sql = crate::client::jobs::job_files::NeedLine::named("SQL", Level::MIN, &vocabulary).unwrap();
         let planned = [("Analyst".to_owned(), vec![sql.need(&vocabulary).unwrap()], 20)];
         let nothing = Cost { amount: 0, currency: "EUR".parse().unwrap() };
         let report = WhatIfReport::new([&first, &second], Level::MIN, &planned, &[], nothing, &vocabulary);

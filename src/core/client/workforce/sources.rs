@@ -30,7 +30,7 @@ use crate::{
     batch::proficiency::Scale,
     client::jobs::{
         Catalogue, Comparable, Input, Noted,
-        roles::{role_in, titled_role},
+        job_files::{role_in, titled_role},
     },
     files::{encoding, table::is_workbook},
 };

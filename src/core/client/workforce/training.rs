@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::shortfall::Finding;
 use crate::{
     api::schemas,
-    client::jobs::{Offered, offers::courses_of},
+    client::jobs::{Offered, course_files::courses_of},
 };
 
 /// A course of the training plan.

@@ -12,7 +12,7 @@ use crate::{
     api::{Error, NoticeRow, place},
     client::{
         Client,
-        jobs::{PostingOptions, offer_drafts::OfferDrafts},
+        jobs::{PostingOptions, course_drafts::OfferDrafts},
     },
 };
 

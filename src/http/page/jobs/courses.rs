@@ -27,7 +27,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error},
-    client::jobs::{Board, NeedLine, OfferFile, OfferLine, PostingOptions, offer_drafts::OfferDrafts},
+    client::jobs::{Board, NeedLine, OfferFile, OfferLine, PostingOptions, course_drafts::OfferDrafts},
 };
 
 /// The courses whose title or skills have the words asked for, those of recognised schools first.

@@ -24,7 +24,7 @@ use crate::{
     api::Error,
     client::jobs::{
         Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
-        roles::usual_level,
+        job_files::usual_level,
     },
 };
 

@@ -18,8 +18,8 @@ use crate::{
         inquiry::OrganisationProfile,
         issuer::{Certificate, CollectionState},
         jobs::{
+            course_files::{GainLine, OfferFile, OfferLine},
             inputs::Input,
-            offers::{GainLine, OfferFile, OfferLine},
         },
     },
     demo::{Actor, PATIENCE, broken, inquiries},

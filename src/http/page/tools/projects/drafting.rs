@@ -15,7 +15,7 @@ use super::PLACE;
 use crate::{
     api::Proposal,
     client::{
-        jobs::roles::usual_level,
+        jobs::job_files::usual_level,
         team::{
             issuers::KnownIssuer,
             proposal::{self, SeatDraft},

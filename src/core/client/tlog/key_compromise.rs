@@ -13,8 +13,8 @@ use knackmesh_protocol::{
 
 use super::{
     Observer, Progress, Tlog,
-    cosigners::{Cosigners, why_not},
     entries::Entries,
+    witnesses::{Cosigners, why_not},
 };
 use crate::{
     api::{Error, Exit, LogOrder, LogReply, tlog::outcome::DisavowReport},

@@ -17,11 +17,11 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     catalogue,
+    course_files::{GainLine, OfferFile, OfferLine},
     courses::{self, Course},
     inputs::{Input, known_as, need},
+    job_files::{NeedLine, usual_level},
     money,
-    offers::{GainLine, OfferFile, OfferLine},
-    roles::{NeedLine, usual_level},
 };
 use crate::{
     api::{Code, Error, Exit, schemas},

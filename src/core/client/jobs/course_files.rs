@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     inputs::known_as,
-    roles::{NeedLine, usual_level},
+    job_files::{NeedLine, usual_level},
 };
 use crate::{
     api::{Code, Error, Exit, schemas},
