@@ -16,9 +16,9 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     let mut config = Config { listen: vec!["/ip4/127.0.0.1/tcp/0".into()], ..Config::default() };
     config.network.upnp = false;
-    let first = holder.start(&config).await?;
+    let first = holder.run(&config).await?;
     config.bootstrap.clone_from(&first.listen);
-    let mut second = employer.start(&config).await?;
+    let mut second = employer.run(&config).await?;
     second.summaries.wait_for(|held| *held > 0).await?;
 
     let found = employer.search().search(Query::new("rust>=3")).await?;

@@ -198,7 +198,7 @@ impl Args {
                 "the system allows {few} open files and connections, and a busy node needs {needed}: it may have to stop (`ulimit -n {needed}` before it starts)"
             ));
         }
-        let running = node.start(&config).await?;
+        let running = Client::run_node(home, node, &config).await?;
         for failure in running.network.iter().flat_map(Network::failed_listeners) {
             screen.say(&format!("{failure}; continuing with the other transport"));
         }
@@ -243,7 +243,6 @@ impl Args {
             }
         };
         let (network, news) = (running.network.clone(), running.news.clone());
-        let upkeep = Client::of_node(home, &running);
         let (mut restoring, mut door) = (None, None);
         let ended = async {
             let chosen = async {
@@ -258,7 +257,6 @@ impl Args {
                 () = company(network, !config.bootstrap.is_empty(), screen) => {}
                 () = tell(news, self.notify.as_deref(), screen) => {}
                 () = super::lease::announce(home, screen) => {}
-                () = upkeep.upkeep() => {}
                 () = fitting::tell(home, screen) => {}
                 () = site.maintain(|line| screen.say(line)) => {}
             }

@@ -96,7 +96,27 @@ impl Client {
         Client { home: home.cloned(), connection }
     }
 
-    /// Runs the home's node in this process, until it is stopped. This client's requests go to it meanwhile.
+    /// Runs the home's node and its [upkeep](Client::upkeep) in this process, as `knack up` does, until it is stopped.
+    /// This client's requests go to it meanwhile.
+    ///
+    /// # Errors
+    /// When a node runs already, or an address cannot be listened on.
+    pub async fn run(&self, config: &Config) -> Result<Running, Error> {
+        self.release().await;
+        let home = self.home()?;
+        Client::run_node(home, Node::open(home)?, config).await
+    }
+
+    /// [`Client::run`] for a node that is open already.
+    #[doc(hidden)]
+    pub async fn run_node(home: &Home, node: Node, config: &Config) -> Result<Running, Error> {
+        let mut running = node.start(config).await?;
+        let client = Client::of_node(home, &running);
+        running.attach(async move { client.upkeep().await });
+        Ok(running)
+    }
+
+    /// [`Client::run`] without the upkeep: the node exchanges no messages with hubs, and renews nothing.
     ///
     /// # Errors
     /// When a node runs already, or an address cannot be listened on.

@@ -3,7 +3,10 @@
 use super::Client;
 
 impl Client {
-    /// Does the work that `knack up` does beside its node, for as long as it is polled.
+    /// The periodic work beside a node, for as long as it is polled. [`Client::run`] includes it.
+    ///
+    /// It exchanges messages with hubs, renews postings, series, memberships and survey consents, searches for saved jobs,
+    /// retries applications and collections, and sends a hub's e-mails.
     pub async fn upkeep(&self) {
         tokio::join!(
             self.jobs().renew_postings(),

@@ -158,9 +158,22 @@ pub struct Running {
     pub network: Option<Network>,
     stop: watch::Sender<bool>,
     task: tokio::task::JoinHandle<Result<(), NodeError>>,
+    attached: tokio::task::JoinSet<()>,
 }
 
 impl Running {
+    /// Runs `work` for as long as the node runs.
+    pub(crate) fn attach(&mut self, work: impl Future<Output = ()> + Send + 'static) {
+        let mut summaries = self.summaries.clone();
+        self.attached.spawn(async move {
+            // The node drops the sender when it ends.
+            tokio::select! {
+                () = work => {}
+                () = async { while summaries.changed().await.is_ok() {} } => {}
+            }
+        });
+    }
+
     /// Stops the node and waits until it has let go of everything.
     ///
     /// # Errors
@@ -180,10 +193,11 @@ impl Running {
     /// # Errors
     /// Why it ended before, or what it could not make durable.
     pub async fn run_until(self, signal: impl Future<Output = ()>) -> Result<(), NodeError> {
-        let Running { stop, mut task, .. } = self;
+        let Running { stop, mut task, mut attached, .. } = self;
         let ended = tokio::select! {
             ended = &mut task => ended,
             () = signal => {
+                attached.shutdown().await;
                 let _ = stop.send(true);
                 task.await
             }
@@ -338,7 +352,16 @@ impl Node {
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
         let task = tokio::spawn(self.run(listener, handle.clone(), pending, events, stopped));
-        Ok(Running { handle, listen, summaries, news, network: Some(network), stop, task })
+        Ok(Running {
+            handle,
+            listen,
+            summaries,
+            news,
+            network: Some(network),
+            stop,
+            task,
+            attached: Default::default(),
+        })
     }
 
     /// Serves without a network until stopped, so that one process keeps the home and others can ask it.
@@ -357,7 +380,16 @@ impl Node {
             let _silence = silence;
             node.await
         });
-        Ok(Running { handle, listen: Vec::new(), summaries, news, network: None, stop, task })
+        Ok(Running {
+            handle,
+            listen: Vec::new(),
+            summaries,
+            news,
+            network: None,
+            stop,
+            task,
+            attached: Default::default(),
+        })
     }
 
     async fn run(

@@ -16,6 +16,7 @@ use self::data::{Answer, Person, Stage};
 use super::Actor;
 use crate::{
     api::{Error, Exit},
+    client::Client,
     descriptors,
     home::{Config, Home, NetworkSettings, ReplicaSetting, write_new},
     node::Node,
@@ -113,10 +114,6 @@ impl SampleNetwork {
                 person.clone(),
             ));
         }
-        for actor in self.organisations.iter().chain([nurse]) {
-            let client = actor.client.clone();
-            self.tasks.spawn(async move { client.upkeep().await });
-        }
         for actor in others {
             self.tasks.spawn(replies::as_employer(actor.client.clone(), actor.node.news.clone()));
         }
@@ -190,7 +187,12 @@ async fn start_node(folder: &Path, name: &str, config: &Config) -> Result<Actor,
     home.make()?;
     write_new(&home.settings(), toml::to_string(config).map_err(data::invalid)?.as_bytes())?;
     home.init()?;
-    let node = Node::open(&home)?.without_discovery().start(config).await?;
+    let node = Node::open(&home)?.without_discovery();
+    let node = match config.keeping.replica {
+        // People who only reply need no upkeep.
+        ReplicaSetting::None => node.start(config).await?,
+        _ => Client::run_node(&home, node, config).await?,
+    };
     Ok(Actor::of(name, home, node)?)
 }
 
