@@ -8,6 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use futures::future::BoxFuture;
 use serde_json::Value;
 use tokio::sync::Mutex;
 
@@ -59,21 +60,27 @@ impl Connection {
         Connection::Home(Arc::new(Direct { home: home.clone(), opened: Mutex::new(None), on_repair }))
     }
 
-    pub(super) async fn request(&self, request: Request) -> Result<Reply, Error> {
-        match self {
-            Connection::Node(node) => node.request(request).await,
-            Connection::Socket(path) => socket::request(path, &request).await.ok_or_else(socket::stopped)?,
-            // The future is large, and every workflow would hold it many times.
-            Connection::Home(direct) => Box::pin(direct.request(&request)).await,
-        }
+    /// Boxed, like `call`: otherwise every workflow's future would contain the whole node, and take long to compile.
+    pub(super) fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>> {
+        Box::pin(async move {
+            match self {
+                Connection::Node(node) => node.request(request).await,
+                Connection::Socket(path) => {
+                    socket::request(path, &request).await.ok_or_else(socket::stopped)?
+                }
+                Connection::Home(direct) => Box::pin(direct.request(&request)).await,
+            }
+        })
     }
 
-    pub(super) async fn call(&self, call: Call) -> Result<Value, Error> {
-        match self {
-            Connection::Node(node) => node.call(call).await,
-            Connection::Socket(path) => socket::call(path, &call).await.ok_or_else(socket::stopped)?,
-            Connection::Home(direct) => Box::pin(direct.call(call)).await,
-        }
+    pub(super) fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>> {
+        Box::pin(async move {
+            match self {
+                Connection::Node(node) => node.call(call).await,
+                Connection::Socket(path) => socket::call(path, &call).await.ok_or_else(socket::stopped)?,
+                Connection::Home(direct) => Box::pin(direct.call(call)).await,
+            }
+        })
     }
 
     pub(super) async fn release(&self) {
