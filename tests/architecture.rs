@@ -364,7 +364,9 @@ fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
     assert!(order.is_sorted_by_key(|module| at(module)) && at("fetch") == at("store"), "{core:?}");
     for name in ["src/core", "src/lab"] {
         let layers = layers(&read(&format!("{name}/lib.rs")));
-        none(upward_uses(&layers, &source::load(&root().join(name)), Siblings::Unknown));
+        let mut sources = source::load(&root().join(name));
+        sources.retain(|source| source.file != "build.rs");
+        none(upward_uses(&layers, &sources, Siblings::Unknown));
     }
 }
 

@@ -300,7 +300,7 @@ mod tests {
             "--home status --json peers",
             "query status --top 3 --json",
             "accept 1",
-            "consent",
+            "consent list",
             "consent recipients",
             "credential add a.json",
             "inquiry show 2",

@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn every_name_that_the_screens_use_is_there() {
-        let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/http/page");
+        let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("page");
         let known = names(Language::English);
         let mut used = BTreeSet::new();
         let mut paths = vec![folder];

@@ -175,8 +175,7 @@ mod tests {
         for (did, state) in
             [("did:key:yes", WebsiteState::Verified), ("did:key:no", WebsiteState::NotConfirmed)]
         {
-            let check =
-                serde_json::json!({ "domain": "park.example", "state": state, "at": Timestamp::EPOCH });
+            let check = serde_json::json!({ "domain": "park.example", "state": state, "at": Timestamp::EPOCH.to_string() });
             let check = serde_json::from_value(check).expect("a check");
             names.directory.websites.insert(did.to_owned(), check);
         }
