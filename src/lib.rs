@@ -21,6 +21,7 @@
 //! | [`client`] | every workflow, a module for each feature |
 //! | [`api`] | requests, reports and [`Error`]: plain data |
 //! | [`node`] | the running node, which carries out what [`knackmesh_protocol`] decides |
+//! | [`protocol`] | the crate `knackmesh-protocol`, whose types the signatures name |
 //! | [`http`], [`cli`] | the web UI, the HTTP APIs and the command line |
 //!
 //! `docs/library.md` is the guide, and `docs/examples/` has whole programs.
@@ -28,5 +29,6 @@
 mod facade;
 
 pub use knackmesh_core::{Client, Error};
+pub use knackmesh_protocol as protocol;
 
 pub use self::facade::*;

@@ -26,7 +26,7 @@ use crate::{
     clock::now,
     home::Home,
     http::wallets::{Scope, WalletServer},
-    openid::{asking::request_link, link},
+    openid::link,
     qr, taxonomies,
     wallet_settings::Served,
 };
@@ -132,11 +132,8 @@ impl Args {
 }
 
 fn print_links(ask: &Ask, screen: &Screen) -> Result<(), Error> {
-    let links = Links {
-        url: link::interaction(&ask.url, &ask.id),
-        request: request_link(ask, None),
-        expires: ask.expires,
-    };
+    let links =
+        Links { url: link::interaction(&ask.url, &ask.id), request: ask.link(), expires: ask.expires };
     if screen.json {
         data!("{}", crate::api::method::encode(&links)?);
         return Ok(());
@@ -192,7 +189,7 @@ fn print(ask: &Ask, outcome: &openid4vp::Outcome) {
     }
 }
 
-fn print_received(Received { report, stated }: &Received) {
+fn print_received(Received { report, stated, .. }: &Received) {
     for (row, stated) in report.credentials.iter().zip(stated) {
         let name = stated
             .issuer_name

@@ -72,7 +72,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (role, _) = announced::role(home, &self.role, &vocabulary, screen).await?;
-        let request = PathRequest {
+        let request = update!(PathRequest {
             catalogues: inputs(&self.offers)?,
             any_issuer: self.any_issuer,
             confirm: self.confirm,
@@ -83,7 +83,8 @@ impl Args {
             currency: self.currency,
             assumed: self.having.assumed(),
             issuer_name: short,
-        };
+            ..PathRequest::default()
+        });
         let report =
             client(home).jobs().learning_path(&role, &request, &vocabulary, |note| screen.say(note)).await?;
         screen.show(&report, || print(&report));

@@ -148,14 +148,15 @@ impl Args {
         if let Some(region) = region.iter().flatten().find(|region| !is_known(region)) {
             screen.say(&format!("{region} is no known ISO 3166 code; searches for your region may miss you"));
         }
-        let edit = ProfileEdit {
+        let edit = update!(ProfileEdit {
             region,
             languages,
             modes: self.mode,
             available: self.available,
             claim: self.claim,
             drop: self.drop,
-        };
+            ..ProfileEdit::default()
+        });
         let on_reading = |reading: Reading<'_>| match reading {
             Reading::As { name, kind, label } => {
                 screen.say(&format!("`{}` is read as the {kind} {label}", shown(name)));
@@ -163,6 +164,7 @@ impl Args {
             Reading::NotLicence(label) => {
                 screen.say(&format!("if you hold the credential, too: `knack profile --claim \"{label}\"`"));
             }
+            _ => {}
         };
         if let Some(title) = self.certificate {
             let expires = self.expires.map(|day| day.to_string());
@@ -180,7 +182,7 @@ impl Args {
         let papers = session.wallet().declare(Vec::new()).await?;
         for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
             for skill in skills {
-                session.publication().choose_level(ChooseLevel { skill, own }).await?;
+                session.publication().choose_level(ChooseLevel::new(skill, own)).await?;
             }
         }
         let place = if place == before { place } else { session.wallet().set_place(place).await? };

@@ -97,7 +97,7 @@ impl Args {
             true => Ok((Wanted::Described(announced::input(name.as_ref())?), people)),
             false => Ok((Wanted::Named(name), people)),
         };
-        let question = Question {
+        let question = update!(Question {
             level: Some(self.level),
             wanted: self.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues: self
@@ -106,7 +106,8 @@ impl Args {
                 .map(|file| announced::input(file))
                 .collect::<Result<_, Error>>()?,
             currency: self.currency,
-        };
+            ..Question::default()
+        });
         let report = question.answer(&maps, &settled, &vocabulary, |note| screen.say(note))?;
         for (file, text) in
             [(&self.plot, report.svg()), (&self.csv, report.csv()), (&self.plan, report.plan_csv())]

@@ -5,7 +5,7 @@
 pub mod asking;
 pub mod issuing;
 pub mod link;
-pub(crate) mod offer;
+pub mod offer;
 pub mod request;
 #[cfg(test)]
 mod tests;
@@ -55,6 +55,6 @@ fn unsupported(message: impl Into<String>) -> Error {
 }
 
 /// The other party's message breaks the standard.
-pub(crate) fn malformed(message: impl Into<String>) -> Error {
+pub fn malformed(message: impl Into<String>) -> Error {
     Error::new(Exit::Refused, message, "tell whoever sent you the link").with_code(Code::WALLET_PEER_REFUSED)
 }

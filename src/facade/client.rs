@@ -4,7 +4,9 @@ pub use knackmesh_core::client::Client;
 
 /// The home and its node: status, backups and joining a network.
 pub mod admin {
-    pub use knackmesh_core::client::admin::{Admin, BackupReport, InviteReport, JoinReport, RestoreReport};
+    pub use knackmesh_core::client::admin::{
+        Admin, AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,
+    };
 }
 
 /// Saved jobs: their matches, and the pipeline from first contact to a filled position.
@@ -46,6 +48,15 @@ pub mod issuer {
         PickupFilter, PickupPage, PickupPlan, PickupRow, PickupState, Prepared, Roster, SkipReason, Skipped,
         Standing, StatusChange, StatusExport, TableFault, Template, Verdict, WalletLinks,
     };
+    pub use knackmesh_core::client::issuer::{
+        minting::{Minted, MintedFile, Minting, Repeat},
+        reissue::{Reissue, ReissuePlan},
+    };
+
+    /// The issuer's DIDs, and the documents of a `did:web`.
+    pub mod did {
+        pub use knackmesh_core::client::issuer::did::{Identifiers, Place, Web};
+    }
 }
 
 /// Job and course postings, and how the holder fits them.
@@ -56,10 +67,29 @@ pub mod jobs {
         Jobs, Matches, NeedLine, Noted, NoticeRow, OfferFile, OfferLine, OfferRow, Offered, OwnPosting,
         PathReport, Posted, PostedAdvert, PostingOptions, RoleEdit, RoleFile, Step, Voices, read_pay,
     };
+    pub use knackmesh_core::{
+        api::jobs::trends::{
+            PostingImport, SampleSize, SkillShare, Trend, TrendPeriod, TrendReport, TrendRow, TrendSamples,
+            TrendSource,
+        },
+        client::jobs::{PathRequest, posting_files::PostingFiles},
+    };
+}
+
+/// Asking phone wallets for credentials, and verifying what they answer.
+pub mod openid4vp {
+    pub use knackmesh_core::{
+        api::openid4vp::{Ask, Outcome, Received, Stated},
+        client::openid4vp::{Asks, Question, Wanted},
+    };
 }
 
 /// Publishing and withdrawing the holder's summary, and the records of consent.
 pub mod publication {
+    pub use knackmesh_core::api::publication::{
+        certified::{ChooseLevel, LevelChoice},
+        state::PublicationState,
+    };
     pub use knackmesh_core::client::publication::{
         ClaimsOrder, ErasureReport, ProofsOrder, Publication, Publish, PublishReport, RecordCheck,
         WithdrawReport, verify_records,
@@ -82,13 +112,14 @@ pub mod team {
 /// The issuer's transparency log, and witnessing the logs of others.
 pub mod tlog {
     pub use knackmesh_core::client::tlog::{
-        CheckReport, CosignReport, ExportReport, Progress, PublishReport, RecoverReport, Start, StartReport,
-        Tlog,
+        CheckReport, CosignReport, DisavowReport, Draft, ExportReport, Progress, PublishReport,
+        RecoverReport, Start, StartReport, Tlog,
     };
 }
 
 /// The trust list, and verifying credentials against it.
 pub mod trust {
+    pub use knackmesh_core::api::trust::{anchors::AnchorRow, witnesses::WitnessPolicy};
     pub use knackmesh_core::client::trust::{Entry, Examined, Follow, Trust, Verify, VerifyReport, verify};
 }
 
@@ -98,6 +129,22 @@ pub mod wallet {
         Claim, ClaimOutcome, Claims, File, Import, ImportOutcome, ImportReport, Imported, PaperCertificate,
         PassedOver, Wallet,
     };
+    pub use knackmesh_core::{
+        api::wallet::paper::PaperRow,
+        client::wallet::{
+            profile::{ProfileEdit, Reading},
+            source::Fetching,
+        },
+    };
+
+    /// The links of other issuers and verifiers: collecting by OpenID4VCI, and presenting by OpenID4VP.
+    pub mod openid {
+        pub use knackmesh_core::{
+            api::openid4vp::{Shared, SharedRow},
+            client::wallet::openid::{Offering, Opened},
+            openid::{offer::Offer, request::Request},
+        };
+    }
 }
 
 /// Workforce surveys and maps.
@@ -105,5 +152,13 @@ pub mod workforce {
     pub use knackmesh_core::client::workforce::{
         Comparison, CourseRow, JoinedReport, LackingRow, MapReport, MapRow, SkillRow, Staff, SurveyCode,
         SurveyReport, WhatIfReport, Workforce,
+    };
+    pub use knackmesh_core::{
+        api::workforce::{NameKind, Sense, SettledName},
+        batch::proficiency::Scale,
+        client::workforce::{
+            analysis::Analysis,
+            sources::{Mapped, Question, StaffFile, Wanted},
+        },
     };
 }

@@ -15,9 +15,10 @@ pub mod demo {
 /// Simulations as a researcher has them: runs of scenario files, sweeps over seeds and settings, folders of results, reports.
 pub mod sim {
     pub use knackmesh_lab::sim::{
-        Assignment, Comparison, Count, Difference, Duration, Ending, File, Folder, FolderError, Job, Kind,
-        METRICS, Manifest, Metric, Named, NodeRow, NotAnAssignment, Plan, PlanError, Plot, Progress, Record,
-        Replayed, SHIPPED, ScenarioError, Seeds, Shipped, Sweep, SweepRow, Swept, attacks, compare, find,
+        Assignment, Comparison, Count, Difference, Duration, Ending, File, Folder, FolderError, IntervalLine,
+        Job, Kind, LoadLine, LookUpLine, METRICS, Manifest, MessageLine, Metric, Named, NodeRow,
+        NotAnAssignment, Orders, Plan, PlanError, Plot, Progress, QueryLine, Record, Replayed, SHIPPED,
+        ScenarioError, Seeds, Shipped, SpreadLine, Sweep, SweepRow, Swept, TimeLine, attacks, compare, find,
         jobs, replay, run, scenario, streams, sweep, write_report, write_validation,
     };
 

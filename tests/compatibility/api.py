@@ -23,6 +23,13 @@ from typing import Any
 LIBRARIES = ["knackmesh", "knackmesh_protocol", "knackmesh_simulations"]
 HERE = Path(__file__).parent
 Json = dict[str, Any]
+# Signatures of 0.3.0 name these types, which never had a public path.
+UNNAMEABLE = {
+    "knackmesh_lab::bench::network::hostile::Turned",
+    "knackmesh_lab::bench::network::people::Person",
+    "knackmesh_lab::bench::network::people::Skills",
+    "knackmesh_lab::sim::plots::Chart",
+}
 
 
 @dataclass
@@ -245,7 +252,7 @@ def main() -> int:
         if library == "knackmesh":
             private = {name for name in crates if name not in LIBRARIES}
             named = {name for one in crates.values() for name in one.named_types if name.split("::")[0] in private}
-            missing = sorted(named - {entry.definition for entry in ordered})
+            missing = sorted(named - UNNAMEABLE - {entry.definition for entry in ordered})
             faults += [f"a public signature names `{name}`, which src/facade/ does not export" for name in missing]
             faults += sorted(f"{place} has no documentation" for one in crates.values() for place in one.undocumented)
     if faults:

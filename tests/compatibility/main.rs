@@ -2,6 +2,8 @@
 
 #![allow(deprecated)]
 
+mod workflows;
+
 use std::collections::BTreeSet;
 
 use knackmesh::{

@@ -81,7 +81,7 @@ fn print_skills(report: &TrendReport) {
             Trend::Rising => "rising",
             Trend::Falling => "falling",
             Trend::NoClearChange => "no clear change",
-            Trend::TooLittleData => "too little data",
+            _ => "too little data",
         };
         let earlier = if report.earlier.is_some() { share(&row.earlier) } else { "-".to_owned() };
         let change =
@@ -130,15 +130,19 @@ const fn source(source: TrendSource) -> &'static str {
     match source {
         TrendSource::Trusted => "jobs of employers on your trust list",
         TrendSource::Imported => "imported jobs",
-        TrendSource::Anyone => "jobs of anyone on the network",
+        _ => "jobs of anyone on the network",
     }
 }
 
-fn size(SampleSize { postings, employers }: SampleSize) -> String {
+fn size(SampleSize { postings, employers, .. }: SampleSize) -> String {
     format!("{} by {}", counted(postings, "posting"), counted(employers, "employer"))
 }
 
 fn period(period: &TrendPeriod) -> String {
-    let sample = SampleSize { postings: period.postings, employers: period.employers };
+    let sample = update!(SampleSize {
+        postings: period.postings,
+        employers: period.employers,
+        ..SampleSize::default()
+    });
     format!("{} to {}, {}", period.from, period.to, size(sample))
 }

@@ -98,7 +98,7 @@ impl FromExport {
             return Err(Error::new(crate::api::Exit::Usage, message, "name another file"));
         }
         let settled = client.workforce().settle(self.meanings.read(&vocabulary)?, Vec::new()).await?;
-        let Mapped { census, view } = file.mapped(&settled, &vocabulary)?;
+        let Mapped { census, view, .. } = file.mapped(&settled, &vocabulary)?;
         if self.confirm {
             client.workforce().settle(view.readings(), Vec::new()).await?;
         }

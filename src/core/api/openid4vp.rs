@@ -17,31 +17,42 @@ impl Code {
 
 /// A presentation request, as its verifier keeps it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Ask {
     /// The last part of its links. Whoever has it can answer, and cannot read the outcome.
     pub id: String,
     /// The origin of the wallet server.
     pub url: String,
+    #[doc(hidden)]
     pub verifier: VerifierName,
     /// What is asked, for people.
     pub description: String,
     /// The skills that are asked for; `None` where the owner wrote the DCQL query.
+    #[doc(hidden)]
     pub skills: Option<Query>,
+    #[doc(hidden)]
     pub dcql: Value,
+    #[doc(hidden)]
     pub nonce: String,
     /// The seed of the key that the response must be encrypted for.
+    #[doc(hidden)]
     pub encryption: Option<[u8; 32]>,
+    /// Until when it can be answered.
     pub expires: Timestamp,
     /// The web UI session that began it.
+    #[doc(hidden)]
     pub session: Option<String>,
     /// Why the latest response was not accepted.
     pub refused: Option<String>,
+    /// The wallet's answer.
     pub outcome: Option<Outcome>,
+    #[doc(hidden)]
     pub viewer: Option<Viewer>,
 }
 
 impl Ask {
     /// Whether it can still be answered.
+    #[doc(hidden)]
     pub fn check_open(&self, now: Timestamp) -> Result<(), Error> {
         match self.outcome {
             Some(_) => Err(closed("was already answered")),
@@ -73,7 +84,9 @@ pub struct Viewer {
 
 /// What came of a presentation request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Outcome {
+    /// When the wallet answered.
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
     /// The wallet's error code, such as `access_denied`, if it sent no presentation.
@@ -82,22 +95,28 @@ pub struct Outcome {
     pub meets: bool,
     /// Whether those of issuers on the trust list alone do.
     pub recognised: bool,
+    /// What it sent.
     pub presentations: Vec<Received>,
 }
 
 /// A presentation with its checks.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Received {
+    /// The checks.
     #[serde(flatten)]
     pub report: PresentationReport,
     /// What each credential of the report states, in the same order.
     pub stated: Vec<Stated>,
 }
 
+/// What a presented credential states.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Stated {
     /// What the issuer calls itself.
     pub issuer_name: Option<String>,
+    /// Its skills.
     pub skills: Vec<SkillRow>,
     /// All that was disclosed, where the owner wrote the DCQL query.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -121,7 +140,9 @@ pub(crate) struct ShareOrder {
 
 /// What answers a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Shared {
+    /// The credentials that would be sent.
     pub rows: Vec<SharedRow>,
     /// Credentials that have expired or were revoked, each with the reason.
     pub left_out: Vec<String>,
@@ -129,12 +150,17 @@ pub struct Shared {
 
 /// One credential for one part of a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct SharedRow {
     /// The part of the DCQL query.
     pub query: String,
+    /// The credential's id in the wallet.
     pub id: String,
+    /// Its name.
     pub credential: String,
+    /// Its issuer's DID.
     pub issuer: String,
+    /// What the issuer calls itself.
     pub issuer_name: Option<String>,
     /// Whether its format discloses all of it.
     pub whole: bool,
@@ -145,6 +171,7 @@ pub struct SharedRow {
     /// Names exactly this disclosure, and begins with `id`.
     pub consent: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
+    #[doc(hidden)]
     pub presentation: String,
 }
 

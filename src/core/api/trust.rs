@@ -2,7 +2,7 @@
 
 pub mod anchors;
 pub(crate) mod report;
-pub(crate) mod witnesses;
+pub mod witnesses;
 
 use knackmesh_protocol::{
     credential::{Format, TrustEntry},

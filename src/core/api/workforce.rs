@@ -35,13 +35,18 @@ methods! {
 /// What a name in a staff export is a name of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum NameKind {
+    /// A skill.
     Skill,
+    /// A job title.
     Title,
+    /// A word for a proficiency.
     Level,
 }
 
 impl NameKind {
+    #[doc(hidden)]
     pub const fn name(self) -> &'static str {
         match self {
             NameKind::Skill => "skill",
@@ -54,11 +59,15 @@ impl NameKind {
 /// What such a name is counted as.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
+#[non_exhaustive]
 pub enum Sense {
+    /// A skill or an occupation of the taxonomy.
     Concept(SkillId),
+    /// A level.
     Level(Level),
     /// A skill or a job of the organisation's own, which no taxonomy has.
     Own,
+    /// It is not counted.
     Omit,
 }
 
@@ -99,12 +108,22 @@ impl From<Sense> for String {
 
 /// A name whose meaning the owner has stated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct SettledName {
+    /// What it is a name of.
     pub kind: NameKind,
+    /// As the export writes it.
     pub name: String,
     /// A URI, a level, `own` or `omit`.
     #[schemars(with = "String")]
     pub means: Sense,
+}
+
+impl SettledName {
+    /// States what a name means.
+    pub fn new(kind: NameKind, name: impl Into<String>, means: Sense) -> Self {
+        SettledName { kind, name: name.into(), means }
+    }
 }
 
 /// Names are equal whatever their case and spacing. Signs count: C, C++ and C# are three skills.

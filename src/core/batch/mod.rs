@@ -23,7 +23,7 @@ pub use self::compat::{OrderedRow, rows};
 pub use self::{
     row::{Batch, Row, is_same_achievement, valid_for_ms},
     table::Table,
-    template::{Template, template_text},
+    template::{Template, TemplateError, template_text},
 };
 use crate::api::Code;
 

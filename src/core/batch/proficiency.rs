@@ -89,6 +89,7 @@ fn numbered(text: &str) -> Option<Rating> {
 
 /// The numbers for the worst and the best proficiency. `6-1` is a scale of German school marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Scale {
     worst: u16,
     best: u16,
@@ -96,6 +97,7 @@ pub struct Scale {
 
 impl Scale {
     /// The smallest usual scale with room for `highest`.
+    #[doc(hidden)]
     pub fn holding(highest: f64) -> Option<Scale> {
         [1, 3, 4, 5, 10, 100]
             .into_iter()
@@ -104,11 +106,13 @@ impl Scale {
     }
 
     /// The scale in a heading such as `Rating (1-4)`.
+    #[doc(hidden)]
     pub fn in_heading(heading: &str) -> Option<Scale> {
         heading.split(['(', ')', '[', ']']).chain(heading.split(' ')).find_map(|part| part.parse().ok())
     }
 
     /// `None` for a number outside the scale. Zero always means that the skill is absent.
+    #[doc(hidden)]
     pub fn rate(self, number: f64) -> Option<Rating> {
         let (worst, best) = (f64::from(self.worst), f64::from(self.best));
         if number == 0.0 {

@@ -11,7 +11,9 @@ use std::{
 };
 
 use super::{Client, Connection, PATIENCE};
-pub use crate::api::admin::outcome::{BackupReport, InviteReport, JoinReport, RestoreReport};
+pub use crate::api::admin::outcome::{
+    AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,
+};
 use crate::{
     api::{
         Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State, StatusReport,
@@ -177,7 +179,6 @@ impl Admin<'_> {
     }
 
     /// Rebuilds the index from the store. Nobody may have the home open.
-    #[doc(hidden)]
     pub fn rebuild_index(&self) -> Result<IndexReport, Error> {
         Ok(Node::rebuild_index(self.client.home()?)?)
     }

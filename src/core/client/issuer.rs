@@ -117,7 +117,6 @@ impl Issuer<'_> {
     }
 
     /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
-    #[doc(hidden)]
     pub async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
         reply!(self, Request::Attest(AttestOrder { promise, passed }), Reply::Attested(key) => key)
     }

@@ -37,6 +37,7 @@ use crate::{
 
 /// What is asked of a wallet.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub enum Wanted {
     /// Skills in the query language.
     Text(String),
@@ -48,17 +49,22 @@ pub enum Wanted {
 
 /// A request that was checked, and has no link yet.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Question {
     description: String,
     skills: Option<Query>,
     dcql: Value,
+    /// Have the wallet encrypt its answer.
     pub encrypted: bool,
+    /// How long it can be answered.
     pub valid_for_ms: u64,
     /// The web UI session that alone may read the outcome.
+    #[doc(hidden)]
     pub session: Option<String>,
 }
 
 impl Question {
+    /// Checks what is wanted, and writes it as a DCQL query.
     pub fn new(wanted: Wanted, vocabulary: &Vocabulary) -> Result<Self, Error> {
         let usage =
             |e: &dyn std::fmt::Display| Error::new(Exit::Usage, e.to_string(), "see `knack ask --help`");
@@ -107,12 +113,20 @@ impl Question {
 
 /// The home's presentation requests.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Asks<'a> {
     client: &'a Client,
 }
 
+impl Ask {
+    /// The `openid4vp:` link that a wallet opens.
+    pub fn link(&self) -> String {
+        asking::request_link(self, None)
+    }
+}
+
 impl Client {
-    #[doc(hidden)]
+    /// Asking phone wallets for credentials. They answer to `knack node serve wallets`.
     pub fn asks(&self) -> Asks<'_> {
         Asks { client: self }
     }
@@ -145,15 +159,18 @@ impl Asks<'_> {
         Ok(ask)
     }
 
+    #[doc(hidden)]
     pub async fn verifier(&self) -> Result<VerifierName, Error> {
         self.client.call(&GetVerifierName {}).await
     }
 
+    /// A request, with its outcome once a wallet has answered.
     pub async fn get(&self, id: &str) -> Result<Option<Ask>, Error> {
         self.client.call(&GetAsk { id: id.to_owned() }).await
     }
 
     /// A request that can still be answered.
+    #[doc(hidden)]
     pub async fn get_open(&self, id: &str) -> Result<Ask, Error> {
         let ask = self.get(id).await?.ok_or_else(|| closed("is unknown"))?;
         ask.check_open(now()).map(|()| ask)
@@ -164,11 +181,13 @@ impl Asks<'_> {
         self.client.call(&ForgetAsk { id: id.to_owned() }).await
     }
 
+    #[doc(hidden)]
     pub async fn request_object(&self, ask: &Ask, browser: Option<&str>) -> Result<String, Error> {
         self.client.call(&SignRequestObject { claims: asking::request_object(ask, browser, now()) }).await
     }
 
     /// Tells whoever waits why a response was not accepted. The request stays open.
+    #[doc(hidden)]
     pub async fn note_refusal(&self, ask: &Ask, reason: &str) -> Result<(), Error> {
         self.client.call(&NoteRefusedResponse { id: ask.id.clone(), reason: reason.to_owned() }).await
     }
@@ -177,6 +196,7 @@ impl Asks<'_> {
     ///
     /// # Errors
     /// [`Exit::NotVerified`] when a presentation is not by its holder for this request, which stays open then.
+    #[doc(hidden)]
     pub async fn settle(
         &self,
         ask: &Ask,

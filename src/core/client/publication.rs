@@ -234,7 +234,6 @@ impl Publication<'_> {
     }
 
     /// What is published now, and the state of its lease.
-    #[doc(hidden)]
     pub async fn state(&self) -> Result<PublicationState, Error> {
         self.client.call_if_known(&GetPublication).await
     }

@@ -13,11 +13,11 @@ use knackmesh_protocol::log::{
     call::{Answer, Call},
 };
 
-pub use self::witnesses::Place;
 use self::{entries::Entries, witnesses::Cosigners};
+pub use self::{key_compromise::Draft, witnesses::Place};
 use super::{Client, mismatch};
 pub use crate::api::tlog::outcome::{
-    CheckReport, CosignReport, ExportReport, PublishReport, RecoverReport, StartReport,
+    CheckReport, CosignReport, DisavowReport, ExportReport, PublishReport, RecoverReport, StartReport,
 };
 use crate::api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request};
 

@@ -143,7 +143,6 @@ impl Trust<'_> {
     }
 
     /// Signs the owner's entries as a list that others can follow.
-    #[doc(hidden)]
     pub async fn export(
         &self,
         name: Option<String>,
@@ -155,7 +154,6 @@ impl Trust<'_> {
     }
 
     /// The stored witness policy.
-    #[doc(hidden)]
     pub async fn witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(&Witnesses::Get).await
     }
@@ -166,7 +164,6 @@ impl Trust<'_> {
     }
 
     /// Stores a witness policy, with the issuers whose credentials need an inclusion proof.
-    #[doc(hidden)]
     pub async fn set_witness_policy(
         &self,
         file: &File,
@@ -183,7 +180,7 @@ impl Trust<'_> {
         self.client.call(&Witnesses::Set(Some(policy))).await
     }
 
-    #[doc(hidden)]
+    /// Removes the witness policy.
     pub async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(&Witnesses::Set(None)).await
     }

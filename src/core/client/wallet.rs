@@ -104,7 +104,6 @@ impl Wallet<'_> {
     }
 
     /// Asks the issuers of all stored credentials for their current status.
-    #[doc(hidden)]
     pub async fn refresh(&self, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) -> Result<(), Error> {
         let fetcher = source::fetcher(Some(self.client.home()?), false)?;
         let mut skip = 0;
@@ -119,7 +118,6 @@ impl Wallet<'_> {
     }
 
     /// Opens an escrowed credential with its assessor's key, in hexadecimal, and stores it. `name` is its file's.
-    #[doc(hidden)]
     pub async fn redeem(&self, name: String, promise: &Promise, key: &str) -> Result<ImportedRow, Error> {
         let key: Option<[u8; 32]> = wire::unhex(key.trim()).and_then(|key| key.try_into().ok());
         let key = key.ok_or_else(|| {
@@ -156,7 +154,6 @@ impl Wallet<'_> {
     }
 
     /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
-    #[doc(hidden)]
     pub async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
         let is_listing = certificates.is_empty();
         match self.client.call(&DeclarePapers { certificates }).await {
@@ -166,7 +163,6 @@ impl Wallet<'_> {
     }
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.
-    #[doc(hidden)]
     pub async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
         reply!(self, Request::Show(order), Reply::Shown { rows, left_out } => (rows, left_out))
     }

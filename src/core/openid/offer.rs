@@ -14,7 +14,9 @@ const CLIENT_ID: &str = "knackmesh";
 
 /// A credential offer with a pre-authorized code.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Offer {
+    /// The issuer's identifier.
     pub issuer: String,
     /// The host of the issuer, which TLS authenticates.
     pub host: String,
@@ -28,6 +30,7 @@ pub struct Offer {
 }
 
 impl Offer {
+    #[doc(hidden)]
     pub fn read(offer: &Value) -> Result<Self, Error> {
         let issuer = offer["credential_issuer"].as_str().unwrap_or_default();
         let host = link::host(issuer).ok_or_else(|| malformed("the offer names no `credential_issuer`"))?;
@@ -60,6 +63,7 @@ impl Offer {
         })
     }
 
+    #[doc(hidden)]
     pub fn token_request(&self, server: &Server, pin: Option<&str>) -> String {
         let mut pairs = vec![("grant_type", PRE_AUTHORIZED), ("pre-authorized_code", self.code.as_str())];
         pairs.extend(pin.filter(|_| self.pin.is_some()).map(|pin| ("tx_code", pin)));

@@ -195,16 +195,22 @@ fn not_authentic(why: &str) -> Error {
 
 /// A request that may be put to the holder.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Request {
     /// Where the answer goes. TLS authenticates it, so it is what the holder is shown.
     pub host: String,
     /// What the verifier calls itself.
     pub name: Option<String>,
+    /// The verifier's identifier.
     pub client_id: String,
+    #[doc(hidden)]
     pub response_uri: String,
+    /// What it asks for.
     pub dcql: Value,
+    #[doc(hidden)]
     pub nonce: String,
     /// The form of Data Integrity proofs that the verifier takes.
+    #[doc(hidden)]
     pub proof: Format,
     /// The request by value, since its URI may work only once.
     pub link: String,
@@ -239,6 +245,7 @@ impl Encryption {
 
 impl Request {
     /// The form to post: presentations, each with its part of the query, or without any a refusal. `seed` is secret and random.
+    #[doc(hidden)]
     pub fn response(&self, presentations: &[(&str, &str)], seed: [u8; 32]) -> Result<String, Error> {
         let mut token = Map::new();
         for (part, text) in presentations {

@@ -39,6 +39,7 @@ pub(super) async fn answered(
     let claim = vec![(SKILL.to_owned(), Level::UNSTATED)];
     member.named(member.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
     member.publish(SERIES_DEFAULT_MS, None).await?;
+    hub.knows(known + 1).await?;
     let view = member.view.clone();
     member.node.stop().await?;
 

@@ -27,7 +27,10 @@ pub use self::{
     comparing::{Comparison, Difference, compare},
     folder::{Folder, FolderError, Plot},
     metrics::{METRICS, Metric},
-    record::{Ending, Manifest, Record, Sweep, SweepRow},
+    record::{
+        Ending, IntervalLine, LoadLine, LookUpLine, Manifest, MessageLine, Orders, QueryLine, Record,
+        SpreadLine, Sweep, SweepRow, TimeLine,
+    },
     replaying::{NodeRow, Replayed, replay},
     report::{write_report, write_validation},
     running::{Progress, run},

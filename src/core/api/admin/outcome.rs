@@ -21,7 +21,9 @@ pub struct InitReport {
 
 /// Whether a home's node starts when its owner logs in.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct AutostartReport {
+    /// Whether it does.
     pub enabled: bool,
     /// Whether the entry starts a program other than the running one.
     pub other_program: bool,

@@ -17,6 +17,7 @@ pub const EMPLOYERS_MIN: usize = 20;
 /// Whose postings are compared. Sources are never mixed, since a change of source would look like a trend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum TrendSource {
     /// The network's postings by employers on the trust list, and the home's own.
     Trusted,
@@ -27,8 +28,10 @@ pub enum TrendSource {
 }
 
 impl TrendSource {
+    #[doc(hidden)]
     pub const ALL: [TrendSource; 3] = [TrendSource::Trusted, TrendSource::Imported, TrendSource::Anyone];
 
+    #[doc(hidden)]
     pub const fn name(self) -> &'static str {
         match self {
             TrendSource::Trusted => "trusted",
@@ -49,15 +52,20 @@ impl FromStr for TrendSource {
 /// What the sample shows of a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum Trend {
+    /// It is asked for more often.
     Rising,
+    /// It is asked for less often.
     Falling,
     /// The change could be chance, or the work of one employer.
     NoClearChange,
+    /// Too few employers posted.
     TooLittleData,
 }
 
 impl Trend {
+    #[doc(hidden)]
     pub const fn is_clear(self) -> bool {
         matches!(self, Trend::Rising | Trend::Falling)
     }
@@ -65,24 +73,31 @@ impl Trend {
 
 /// The size of a sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct SampleSize {
+    /// How many postings it has.
     pub postings: u64,
+    /// How many employers posted them.
     pub employers: usize,
 }
 
 /// Some weeks, and the size of their sample.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct TrendPeriod {
     /// The first day, as `YYYY-MM-DD`.
     pub from: String,
     /// The last day.
     pub to: String,
+    /// How many postings they have.
     pub postings: u64,
+    /// How many employers posted them.
     pub employers: usize,
 }
 
 /// How much a skill was asked for in a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct SkillShare {
     /// The share of an employer's postings that ask for it, averaged over all employers.
     pub percent: f64,
@@ -94,12 +109,18 @@ pub struct SkillShare {
 
 /// A skill, a licence or an occupation over time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct TrendRow {
+    /// Its URI.
     #[schemars(with = "String")]
     pub skill: SkillId,
+    /// Its name.
     pub label: String,
+    /// How demand has changed.
     pub trend: Trend,
+    /// In the first period.
     pub earlier: SkillShare,
+    /// In the second.
     pub later: SkillShare,
     /// Its percentage in each of the report's intervals; null where too few employers posted.
     pub series: Vec<Option<f64>>,
@@ -107,6 +128,7 @@ pub struct TrendRow {
 
 impl TrendRow {
     /// In percentage points.
+    #[doc(hidden)]
     pub fn change(&self) -> f64 {
         self.later.percent - self.earlier.percent
     }
@@ -114,13 +136,18 @@ impl TrendRow {
 
 /// What each source has for the same weeks and region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct TrendSamples {
+    /// Of employers on the trust list, and of the home itself.
     pub trusted: SampleSize,
+    /// Of imported files.
     pub imported: SampleSize,
+    /// Of any key.
     pub anyone: SampleSize,
 }
 
 impl TrendSamples {
+    #[doc(hidden)]
     pub const fn of(&self, source: TrendSource) -> SampleSize {
         match source {
             TrendSource::Trusted => self.trusted,
@@ -132,12 +159,16 @@ impl TrendSamples {
 
 /// Which skills rise and fall.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct TrendReport {
     /// The Monday of the first week that was asked for.
     pub since: String,
+    /// Only postings of this region count.
     #[schemars(with = "Option<String>")]
     pub region: Option<Region>,
+    /// Whose postings count.
     pub source: TrendSource,
+    /// How many each source has.
     pub samples: TrendSamples,
     /// The first of the two periods that are compared; null unless two weeks have postings.
     pub earlier: Option<TrendPeriod>,
@@ -180,6 +211,7 @@ pub(crate) enum Counted {
 
 /// The result of importing job postings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[non_exhaustive]
 pub struct PostingImport {
     /// Postings that were counted now.
     pub added: usize,

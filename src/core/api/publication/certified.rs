@@ -41,11 +41,19 @@ impl Method for GetOwnLevels {
 /// Which level of a skill is published where its credential states a lower one than the profile.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+#[non_exhaustive]
 pub struct ChooseLevel {
     /// A skill of the profile, by name or URI.
     pub skill: String,
     /// The self-declared level, without proof; otherwise the credential's.
     pub own: bool,
+}
+
+impl ChooseLevel {
+    /// The choice for one skill.
+    pub fn new(skill: impl Into<String>, own: bool) -> Self {
+        ChooseLevel { skill: skill.into(), own }
+    }
 }
 
 impl Method for ChooseLevel {
@@ -55,6 +63,7 @@ impl Method for ChooseLevel {
 
 /// A skill whose credential states a lower level than the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct LevelChoice {
     /// Its URI.
     #[schemars(with = "String")]

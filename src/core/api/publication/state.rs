@@ -19,7 +19,9 @@ impl Method for GetPublication {
     type Output = PublicationState;
 }
 
+/// What is published, and the state of its lease.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct PublicationState {
     /// What others can read now.
     #[schemars(with = "Option<schemas::Content>")]
@@ -62,11 +64,13 @@ pub enum Change {
 
 impl PublicationState {
     /// Whether something is published, and it is not this draft.
+    #[doc(hidden)]
     pub fn differs_from(&self, draft: &Content) -> bool {
         !self.changes(Some(draft)).is_empty()
     }
 
     /// How a draft differs from what is published; `None` is an empty draft. Proofs are attached only when publishing.
+    #[doc(hidden)]
     pub fn changes(&self, draft: Option<&Content>) -> Vec<Change> {
         let Some(old) = &self.published else { return Vec::new() };
         let stated = |claim: &Claim| (claim.level(), claim.tier(), claim.backing().map(|b| b.issuer.clone()));

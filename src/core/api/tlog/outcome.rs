@@ -92,6 +92,7 @@ pub struct ExportReport {
 
 /// What a disavowal leaves standing.
 #[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
 pub struct DisavowReport {
     /// The log's name.
     pub log: String,

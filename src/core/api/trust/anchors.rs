@@ -11,6 +11,7 @@ use crate::api::{Error, Exit, method::Method, rfc3339};
 
 /// A trust anchor, as it is stored and listed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct AnchorRow {
     /// The certificate's SHA-256 fingerprint, in hexadecimal.
     pub fingerprint: String,
@@ -18,6 +19,7 @@ pub struct AnchorRow {
     pub name: String,
     /// Whether it is a certificate authority, and not one issuer's own certificate.
     pub authority: bool,
+    /// When the certificate expires.
     #[serde(with = "rfc3339")]
     pub valid_until: Timestamp,
     /// Patterns of the subjects that are recognised under it.

@@ -7,6 +7,7 @@ use crate::api::{PresentedReport, method::Method};
 
 /// The witnesses that count wherever this home verifies a credential.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct WitnessPolicy {
     /// In the C2SP tlog-policy format.
     pub policy: String,

@@ -30,7 +30,9 @@ pub struct PaperCertificate {
 
 /// A certificate on paper in the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
 pub struct PaperRow {
+    /// What it states.
     pub certificate: PaperCertificate,
     /// The licence or named credential that it claims, without proof.
     #[schemars(with = "String")]

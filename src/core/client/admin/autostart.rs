@@ -10,7 +10,6 @@ use crate::{
 
 impl Admin<'_> {
     /// Whether the home's node starts when its owner logs in.
-    #[doc(hidden)]
     pub fn autostart(&self) -> Result<AutostartReport, Error> {
         let entry = self.login_entry()?;
         let state = entry.state().map_err(|e| refusal("read", Some(&entry), &e))?;
@@ -22,7 +21,6 @@ impl Admin<'_> {
     }
 
     /// Has the running program start the home's node at login, or ends that. The entry of a deleted home can still be removed.
-    #[doc(hidden)]
     pub fn set_autostart(&self, enabled: bool) -> Result<AutostartReport, Error> {
         let entry = self.login_entry()?;
         if enabled {

@@ -139,7 +139,6 @@ impl Admin<'_> {
     }
 
     /// Makes a home with the DID of this root key, and nothing else.
-    #[doc(hidden)]
     pub fn restore_key(&self, root: &SecretKey) -> Result<RestoreReport, Error> {
         let home = self.client.home()?;
         vacate(home)?;

@@ -53,7 +53,6 @@ impl Hubs<'_> {
 
     /// Fetches and sends now. A member whose node is stopped gets one for as long as that takes.
     /// Returns what could not be done.
-    #[doc(hidden)]
     pub async fn catch_up(&self) -> Result<Vec<String>, Error> {
         let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
         let Some(node) = temporary else {

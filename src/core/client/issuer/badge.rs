@@ -53,7 +53,6 @@ impl Issuer<'_> {
     }
 
     /// Issues a badge, and the same to each single-use key. The original comes first.
-    #[doc(hidden)]
     pub async fn issue_with_copies(&self, badge: Badge, keys: &[Did]) -> Result<Vec<String>, Error> {
         let order = badge.order(self.client)?;
         let copy = |(to, n): (&Did, usize)| IssueOrder {
@@ -66,7 +65,6 @@ impl Issuer<'_> {
     }
 
     /// Signs a badge and seals it until `assessor` attests it. Returns the escrowed credential as hexadecimal CBOR.
-    #[doc(hidden)]
     pub async fn escrow(
         &self,
         badge: Badge,

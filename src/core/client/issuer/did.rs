@@ -29,7 +29,9 @@ use crate::{
 /// How long the statement that a domain and a DID are in the same hands holds: a year.
 const LINKAGE_MS: u64 = 365 * 24 * 3600 * 1000;
 
+/// The DIDs of a home.
 #[derive(Serialize)]
+#[non_exhaustive]
 pub struct Identifiers {
     /// As whom this home issues.
     pub issuer: String,
@@ -39,8 +41,11 @@ pub struct Identifiers {
     pub p256: String,
 }
 
+/// The two documents of a `did:web`.
 #[derive(Serialize)]
+#[non_exhaustive]
 pub struct Web {
+    /// The DID of the domain.
     pub did: Did,
     /// Whether the home's settings name this DID.
     #[serde(skip)]
@@ -48,22 +53,27 @@ pub struct Web {
     /// Keys of other homes that stay in the document.
     #[serde(skip_serializing_if = "is_none")]
     pub others: usize,
+    /// Its keys.
     pub did_document: Place,
+    /// The proof that it controls the domain.
     pub did_configuration: Place,
 }
 
 /// A document, and where it must appear.
 #[derive(Serialize)]
+#[non_exhaustive]
 pub struct Place {
+    /// Where the web server must serve it.
     pub url: String,
+    /// Where it was written.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
+    /// The document.
     pub content: Map<String, Value>,
 }
 
 impl Issuer<'_> {
     /// The DIDs that this home issues with.
-    #[doc(hidden)]
     pub fn identifiers(&self) -> Result<Identifiers, Error> {
         let home = self.client.home()?;
         let (root, settings) = (home.keys()?.root, home.config()?.issuer);
@@ -76,7 +86,6 @@ impl Issuer<'_> {
     }
 
     /// The DID document and the DID configuration for `domain`. With `out`, both are merged into the files there, or `replace` them.
-    #[doc(hidden)]
     pub fn did_web(&self, domain: &str, out: Option<&Path>, replace: bool) -> Result<Web, Error> {
         let home = self.client.home()?;
         let (root, settings) = (home.keys()?.root, home.config()?.issuer);

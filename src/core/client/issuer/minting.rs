@@ -194,7 +194,6 @@ impl Minted {
 
 impl Issuer<'_> {
     /// Signs a credential for each skill of `minting`, whether or not it was signed before.
-    #[doc(hidden)]
     pub async fn mint(&self, minting: &Minting) -> Result<Vec<Minted>, Error> {
         let mut client = self.client;
         let attestor = attestor(&mut client).await?;

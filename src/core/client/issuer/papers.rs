@@ -255,7 +255,6 @@ impl Papers {
     }
 
     /// Writes every recipient's files into a private folder, and the tables if asked.
-    #[doc(hidden)]
     pub fn write(&self, dir: &Path, pickups: &[Pickup], with_table: bool) -> Result<(), Error> {
         private_dir(dir)?;
         for pickup in pickups {

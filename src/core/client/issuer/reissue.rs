@@ -22,20 +22,25 @@ use crate::{
 };
 
 /// To whom a badge is issued again, and how.
+#[non_exhaustive]
 pub struct Reissue {
+    /// The holder's DID.
     pub to: Did,
     /// The holder's address, to be compared with the one that the badge was awarded to.
     pub email: Option<String>,
+    /// Add a status list entry, so that it can be revoked.
     pub status: bool,
     /// Issue it although the badge that was issued for it before is revoked.
     pub award_revoked: bool,
 }
 
 /// A badge that was checked, and is ready to be signed.
+#[non_exhaustive]
 pub struct ReissuePlan {
     order: SignOrder,
     /// The achievement's name.
     pub name: String,
+    /// Who awarded the original.
     pub original_issuer: String,
     /// The id of this home's own badge that it replaces.
     pub replaced: Option<String>,
@@ -47,7 +52,6 @@ pub struct ReissuePlan {
 
 impl Issuer<'_> {
     /// Verifies the original and drafts the new badge. Signs nothing.
-    #[doc(hidden)]
     pub async fn check_reissue(
         &self,
         opened: &Opened,
@@ -95,7 +99,6 @@ impl Issuer<'_> {
     }
 
     /// Signs the new badge. The old one is revoked only after `deliver` has taken the text.
-    #[doc(hidden)]
     pub async fn reissue(
         &self,
         plan: &ReissuePlan,
@@ -170,6 +173,11 @@ impl ReissuePlan {
 }
 
 impl Reissue {
+    /// To this DID, without an address to compare or a new status.
+    pub fn new(to: Did) -> Self {
+        Reissue { to, email: None, status: false, award_revoked: false }
+    }
+
     /// Whether the badge is one to vouch for; what remains unknown.
     fn check(&self, award: &Award) -> Result<Option<&'static str>, Error> {
         let refuse = |exit, message: &str, hint: &str| Err(Error::new(exit, message, hint));

@@ -40,6 +40,7 @@ pub struct Comparable {
 
 /// The options of a learning path.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct PathRequest {
     /// Files with courses. Without any, the courses posted by issuers on the trust list count.
     pub catalogues: Vec<Input>,
@@ -47,16 +48,32 @@ pub struct PathRequest {
     pub any_issuer: bool,
     /// Count the skills that were guessed from the descriptions in `catalogues`.
     pub confirm: bool,
+    /// Whether money or time is saved first.
     pub by: By,
+    /// Only courses in this currency count.
     pub currency: Option<Currency>,
+    /// Skills to count beside those of the wallet.
     pub assumed: Assumed,
     /// How the report names the DID that posted a course.
     pub issuer_name: fn(&str) -> String,
 }
 
+impl Default for PathRequest {
+    fn default() -> Self {
+        PathRequest {
+            catalogues: Vec::new(),
+            any_issuer: false,
+            confirm: false,
+            by: By::default(),
+            currency: None,
+            assumed: Assumed::default(),
+            issuer_name: str::to_owned,
+        }
+    }
+}
+
 impl Jobs<'_> {
     /// The courses that close the holder's gap to a role. `on_note` is told what was left out or assumed.
-    #[doc(hidden)]
     pub async fn learning_path(
         &self,
         role: &Role,

@@ -41,6 +41,7 @@ const TIME_ZONES: &str = "utc gmt cet cest bst est edt cst cdt pst pdt";
 
 /// The postings of some files.
 #[derive(Default)]
+#[non_exhaustive]
 pub struct PostingFiles {
     /// Each with the name by which a report refers to it.
     pub(super) jobs: Vec<(String, DatedJob)>,

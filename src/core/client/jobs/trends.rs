@@ -24,7 +24,6 @@ const WEEK_MS: u64 = 7 * 86_400_000;
 
 impl Jobs<'_> {
     /// Which skills rise and fall since a date (`2026-01-31`), or over a duration up to now (`26w`, `6months`).
-    #[doc(hidden)]
     pub async fn trends(
         &self,
         since: &str,
@@ -36,7 +35,6 @@ impl Jobs<'_> {
     }
 
     /// Adds postings to the weekly counts. Those that were imported before change nothing.
-    #[doc(hidden)]
     pub async fn import_postings(&self, files: PostingFiles) -> Result<PostingImport, Error> {
         let (mut jobs, mut report) =
             (files.jobs, PostingImport { skipped: files.skipped, ..PostingImport::default() });
@@ -67,7 +65,6 @@ impl Jobs<'_> {
     }
 
     /// Deletes the counts of all imported postings. Those from the network stay.
-    #[doc(hidden)]
     pub async fn forget_imported_postings(&self) -> Result<(), Error> {
         self.client.call(&ForgetImported {}).await
     }

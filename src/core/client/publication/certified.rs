@@ -27,7 +27,6 @@ impl Publication<'_> {
     }
 
     /// The skills whose credential states a lower level than the profile.
-    #[doc(hidden)]
     pub async fn level_choices(&self) -> Result<Vec<LevelChoice>, Error> {
         self.client.call(&GetLevelChoices).await
     }
@@ -39,7 +38,6 @@ impl Publication<'_> {
     }
 
     /// Chooses the level for later publications.
-    #[doc(hidden)]
     pub async fn choose_level(&self, choice: ChooseLevel) -> Result<(), Error> {
         self.client.call(&choice).await
     }

@@ -23,6 +23,7 @@ use crate::{
 };
 
 /// A disavowal that is not signed yet.
+#[non_exhaustive]
 pub struct Draft {
     /// What would stand.
     pub report: DisavowReport,
@@ -34,7 +35,6 @@ pub struct Draft {
 
 impl Tlog<'_> {
     /// Drafts the disavowal of all entries after the checkpoint in the file `last`, or else after the last one cosigned before `since`.
-    #[doc(hidden)]
     pub async fn draft_disavowal(
         &self,
         last: Option<&Path>,
@@ -65,7 +65,6 @@ impl Tlog<'_> {
     }
 
     /// Signs a draft, writes it into the new file `out`, ends the log and tells its witnesses.
-    #[doc(hidden)]
     pub async fn disavow(
         &self,
         draft: Draft,

@@ -20,7 +20,6 @@ use crate::{
 
 impl Tlog<'_> {
     /// Writes the proof of the credential in each file beside it. Returns the files written.
-    #[doc(hidden)]
     pub async fn write_proofs(&self, files: &[String]) -> Result<Vec<String>, Error> {
         let size = self.state(LogOrder::State).await?.size;
         let tree = Entries::own(self, size).await?.tree;
@@ -50,7 +49,6 @@ impl Tlog<'_> {
     }
 
     /// Forgets to whom the credential in a file was issued. Returns whether there was anything to erase.
-    #[doc(hidden)]
     pub async fn erase(&self, file: &str) -> Result<bool, Error> {
         let credential = credential(file)?;
         let order = LogOrder::Erase { credential: credential.id(), id: id_of(&credential) };

@@ -17,13 +17,11 @@ use crate::{
 
 impl Trust<'_> {
     /// The home's anchors; none where the node predates them.
-    #[doc(hidden)]
     pub async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
         self.client.call_if_known(&Anchors::List).await
     }
 
     /// Trusts every certificate in `file`, and recognises `subjects` or any subject under each.
-    #[doc(hidden)]
     pub async fn add_anchors(
         &self,
         file: &File,
@@ -49,7 +47,7 @@ impl Trust<'_> {
         self.client.call(&Anchors::Add(certificates.into_iter().map(row).collect())).await
     }
 
-    #[doc(hidden)]
+    /// Stops trusting the anchor with this fingerprint.
     pub async fn remove_anchor(&self, fingerprint: String) -> Result<Vec<AnchorRow>, Error> {
         self.client.call(&Anchors::Remove(fingerprint)).await
     }

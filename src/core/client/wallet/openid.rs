@@ -40,22 +40,27 @@ const RECEIVED: &str = "received";
 
 /// What a link asks of the holder.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub enum Opened {
+    /// To collect credentials.
     Offer(Box<Offering>),
+    /// To present credentials.
     Presentation(Box<Request>),
 }
 
 /// An offer, with all that is needed to accept it. Its code is unused.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Offering {
+    /// What is offered.
     pub offer: Offer,
+    #[doc(hidden)]
     pub issuer: Issuer,
     server: Server,
 }
 
 impl Wallet<'_> {
     /// Reads the link in a text, and fetches what it names. Nothing about the holder is sent.
-    #[doc(hidden)]
     pub async fn open_link(&self, text: &str) -> Result<Opened, Error> {
         let (link, web) = (Link::find(text)?, self.web()?);
         let link = match link {
@@ -72,7 +77,6 @@ impl Wallet<'_> {
     }
 
     /// Collects what is offered, and imports it with its issuer's keys and status.
-    #[doc(hidden)]
     pub async fn accept_offer(&self, offering: &Offering, pin: Option<&str>) -> Result<ImportReport, Error> {
         let (Offering { offer, issuer, server }, web) = (offering, self.web()?);
         let digits =
@@ -160,13 +164,11 @@ impl Wallet<'_> {
     }
 
     /// What would answer a request, of the credentials whose ids begin with one of `only`, or of all.
-    #[doc(hidden)]
     pub async fn preview_answer(&self, request: &Request, only: Vec<String>) -> Result<Shared, Error> {
         self.client.call(&Share { order: ShareOrder { only, ..order(request) } }).await
     }
 
     /// Records the consent and sends the previewed rows that are named. Returns the page at which the verifier goes on, if any.
-    #[doc(hidden)]
     pub async fn answer(&self, request: &Request, agreed: Vec<String>) -> Result<Option<String>, Error> {
         let shared =
             self.client.call(&Share { order: ShareOrder { agreed: Some(agreed), ..order(request) } }).await?;
@@ -175,7 +177,6 @@ impl Wallet<'_> {
     }
 
     /// Tells the verifier that there is no answer, and not why.
-    #[doc(hidden)]
     pub async fn decline(&self, request: &Request) -> Result<Option<String>, Error> {
         self.respond(request, &[]).await
     }

@@ -20,29 +20,41 @@ pub const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
 
 /// Changes to single terms and claims. What is not set stays.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct ProfileEdit {
     /// `Some(None)` removes the region.
     pub region: Option<Option<Region>>,
+    /// Replaces the languages, unless it is empty.
     pub languages: Vec<Language>,
+    /// Replaces the work modes, unless it is empty.
     pub modes: Vec<WorkMode>,
+    /// When the holder can start.
     pub available: Option<Availability>,
     /// By name or URI. An occupation or a licence needs no level.
     pub claim: Vec<(String, Option<Level>)>,
+    /// The claims to remove, by name or URI.
     pub drop: Vec<String>,
 }
 
 /// How a claim was read, where it is not a skill's exact name.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum Reading<'a> {
     /// As the `occupation`, `credential` or `skill` with this label.
-    As { name: &'a str, kind: &'static str, label: &'a str },
+    As {
+        /// What was typed.
+        name: &'a str,
+        /// One of the three words.
+        kind: &'static str,
+        /// The taxonomy's name.
+        label: &'a str,
+    },
     /// Not as the licence with this label, which has that name too.
     NotLicence(&'a str),
 }
 
 impl Wallet<'_> {
     /// Changes single terms and claims, and returns the profile.
-    #[doc(hidden)]
     pub async fn edit_profile(
         &self,
         edit: ProfileEdit,

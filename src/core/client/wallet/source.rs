@@ -177,6 +177,7 @@ impl Source {
 
 /// What happens while issuers are asked.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum Fetching<'a> {
     /// A server is about to be asked.
     Asking(&'a Question<'a>),

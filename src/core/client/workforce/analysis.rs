@@ -27,8 +27,11 @@ const WHOLE: u64 = 1_000_000;
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "WorkforceAnalysis")]
+#[non_exhaustive]
 pub struct Analysis {
+    #[doc(hidden)]
     pub first: Side,
+    #[doc(hidden)]
     pub second: Option<Side>,
     /// Skills count from this level on.
     #[schemars(with = "schemas::Level")]
@@ -44,9 +47,12 @@ pub struct Analysis {
     /// Whether `roles` are the jobs that were asked for. Otherwise they are the present jobs, with the skills that at least half
     /// of their holders have in one of the organisations.
     pub is_planned: bool,
+    #[doc(hidden)]
     pub roles: Vec<JobRow>,
+    #[doc(hidden)]
     pub lacking: Vec<Shortfall>,
     /// The training plan.
+    #[doc(hidden)]
     pub courses: Vec<Booking>,
     /// Its total; null without a catalogue.
     #[schemars(with = "Option<schemas::Cost>")]
@@ -57,6 +63,7 @@ pub struct Analysis {
 
 impl Analysis {
     /// The offers are all in the currency of `nothing`.
+    #[doc(hidden)]
     pub fn new(
         first: &Census,
         second: Option<&Census>,
@@ -117,11 +124,13 @@ impl Analysis {
         }
     }
 
+    #[doc(hidden)]
     pub fn sides(&self) -> Vec<&Side> {
         std::iter::once(&self.first).chain(&self.second).collect()
     }
 
     /// `skills` without the occupations.
+    #[doc(hidden)]
     pub fn only_skills(&self) -> &[SkillRow] {
         &self.skills[..self.skills.partition_point(|row| !row.skill.is_occupation())]
     }

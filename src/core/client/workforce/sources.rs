@@ -37,10 +37,14 @@ use crate::{
 
 /// A file of an organisation's staff. None of them holds a person's name.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub enum StaffFile {
+    #[doc(hidden)]
     Consented(Box<Signed<Map>>),
+    #[doc(hidden)]
     Built(Census),
     /// An export with the name of its organisation.
+    #[doc(hidden)]
     Export(String, Export),
 }
 
@@ -57,9 +61,24 @@ pub enum MapView {
 }
 
 /// The numbers of a file, and how they are shown.
+#[non_exhaustive]
 pub struct Mapped {
+    #[doc(hidden)]
     pub census: Census,
+    #[doc(hidden)]
     pub view: MapView,
+}
+
+impl Mapped {
+    /// The text of a map file, which [`StaffFile::read`] reads.
+    pub fn file(&self) -> String {
+        self.census.file()
+    }
+
+    /// The report that `knack workforce build --json` prints.
+    pub fn report(&self) -> impl Serialize {
+        &self.view
+    }
 }
 
 impl StaffFile {
@@ -171,16 +190,21 @@ impl MapView {
 
 /// What is asked of one or two maps.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Question {
     /// The default is 3.
     pub level: Option<Level>,
     /// Jobs or skills with their headcounts.
     pub wanted: Vec<(Wanted, u32)>,
+    /// Files with courses that could teach what is lacking.
     pub catalogues: Vec<Input>,
+    /// Only courses in this currency count.
     pub currency: Option<Currency>,
 }
 
+/// A job or a skill for which a headcount is planned.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub enum Wanted {
     /// An occupation or a skill.
     Named(String),
@@ -298,7 +322,6 @@ fn named(
 
 impl Workforce<'_> {
     /// The names whose meaning the owner has settled. Maps can be built before a home is set up.
-    #[doc(hidden)]
     pub async fn settled_names(&self) -> Result<Vec<SettledName>, Error> {
         if self.client.home().is_ok_and(|home| !home.dir().exists()) {
             return Ok(Vec::new());
@@ -307,7 +330,6 @@ impl Workforce<'_> {
     }
 
     /// Forgets some names and remembers others. Returns all.
-    #[doc(hidden)]
     pub async fn settle(
         &self,
         names: Vec<SettledName>,

@@ -259,7 +259,7 @@ pub(super) async fn path(
     Body(body): Body<FindPath>,
     notes: Notes,
 ) -> Result<PathReport, Error> {
-    let request = PathRequest {
+    let request = update!(PathRequest {
         catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, _>>()?,
         any_issuer: body.any_issuer,
         confirm: body.confirm,
@@ -269,8 +269,8 @@ pub(super) async fn path(
         },
         currency: body.currency,
         assumed: assumed(body.assume),
-        issuer_name: str::to_owned,
-    };
+        ..PathRequest::default()
+    });
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {
         let (role, _) = job.read(client, vocabulary, &notes).await?;

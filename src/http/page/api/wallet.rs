@@ -98,17 +98,19 @@ pub(super) async fn edit_profile(
     notes: Notes,
 ) -> Result<ProfileReport, Error> {
     let region = |name: &str| (name != "none").then(|| place::region(name)).transpose();
-    let edit = ProfileEdit {
+    let edit = update!(ProfileEdit {
         region: change.region.as_deref().map(region).transpose()?,
         languages: change.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: change.modes,
         available: parsed("available", change.available)?,
         claim: change.claim.into_iter().map(|claim| (claim.skill, claim.level)).collect(),
         drop: change.drop,
-    };
+        ..ProfileEdit::default()
+    });
     let on_reading = |reading: Reading<'_>| match reading {
         Reading::As { name, kind, label } => notes.add(&format!("`{name}` is read as the {kind} {label}")),
         Reading::NotLicence(label) => notes.add(&format!("the credential {label} was not claimed")),
+        _ => {}
     };
     client.wallet().edit_profile(edit, &on_reading).await
 }
@@ -128,8 +130,8 @@ pub(super) async fn refresh(client: Client, page: Page, notes: Notes) -> Result<
 /// Says of which issuer no status came.
 pub(super) fn note_problem(event: Fetching<'_>, notes: &Notes) {
     match event {
-        Fetching::Asking(_) => {}
         Fetching::Problem(reason) => notes.add(reason),
         Fetching::Failed(error) => notes.add(&error.message),
+        _ => {}
     }
 }

@@ -190,7 +190,7 @@ pub(super) async fn build(client: Client, Body(body): Body<StaffExport>) -> Resu
             parsed("scale", body.scale)?,
             &vocabulary,
         )?;
-        let Mapped { census, view } = file.mapped(&settled, &vocabulary)?;
+        let Mapped { census, view, .. } = file.mapped(&settled, &vocabulary)?;
         Ok(BuiltMap { map: view, file: census.file() })
     })
     .await
@@ -222,12 +222,13 @@ pub(super) async fn whatif(
             (None, Some(file)) => Ok((Wanted::Described(Upload::input(file)?), people)),
             _ => Err(invalid("want", "give either `name` or `file`")),
         };
-        let question = Question {
+        let question = update!(Question {
             level: body.level,
             wanted: body.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, Error>>()?,
             currency: parsed("currency", body.currency)?,
-        };
+            ..Question::default()
+        });
         question.answer(&maps, &settled, &vocabulary, |note| notes.add(note))
     })
     .await

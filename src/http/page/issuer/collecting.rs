@@ -122,9 +122,9 @@ pub(super) async fn refresh(site: &Site, language: Language) -> Outcome {
     let failures = Mutex::new(Vec::new());
     let note = |event: Fetching<'_>| {
         let failure = match event {
-            Fetching::Asking(_) => return,
             Fetching::Problem(reason) => reason.to_owned(),
             Fetching::Failed(error) => error.to_string(),
+            _ => return,
         };
         failures.lock().unwrap_or_else(PoisonError::into_inner).push(failure);
     };

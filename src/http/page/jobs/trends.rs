@@ -184,7 +184,7 @@ fn table(language: Language, labels: Labels<'_>, report: &TrendReport) -> Markup
                                 Trend::Rising => { b { (language.say("trends-rising")) } }
                                 Trend::Falling => { b { (language.say("trends-falling")) } }
                                 Trend::NoClearChange => { (language.say("trends-unclear")) }
-                                Trend::TooLittleData => { (language.say("trends-little")) }
+                                _ => { (language.say("trends-little")) }
                             }
                         }
                     }

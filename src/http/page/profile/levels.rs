@@ -43,7 +43,7 @@ pub(super) async fn choices(site: &Site, language: Language, step: &str) -> Resu
 
 /// Saves the choice, and shows the card that results.
 pub(super) async fn choose(site: &Site, sent: &Sent) -> Outcome {
-    let choice = ChooseLevel { skill: sent.get("skill").to_owned(), own: sent.get("own") == "yes" };
+    let choice = ChooseLevel::new(sent.get("skill"), sent.get("own") == "yes");
     site.client().publication().choose_level(choice).await?;
     Ok(Answer::Go(if sent.get("step").is_empty() { "/others-see" } else { "/others-see?step=4" }.to_owned()))
 }

@@ -132,7 +132,7 @@ pub(super) fn list(language: Language, rows: &[PaperRow]) -> Markup {
     html! {
         @if !rows.is_empty() {
             ul.list {
-                @for PaperRow { certificate: PaperCertificate { title, issuer, expires, .. }, claim, expired } in rows {
+                @for PaperRow { certificate: PaperCertificate { title, issuer, expires, .. }, claim, expired, .. } in rows {
                     li.panel {
                         div.row-head { h3 { (title) } (tag("care", &language.say("paper-self-declared"))) }
                         @if let Some(name) = issuer { p { (language.with("profile-issued-by", [("who", name.clone().into())])) } }

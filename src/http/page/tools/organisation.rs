@@ -153,8 +153,12 @@ fn analysed(site: &Site, form: &mut Form, settled: &[SettledName]) -> Option<Fou
         form.sent.parsed("currency").map_err(|error| form.error("currency", &error)).ok()?;
     let answer = |planned: &[(String, u32)], catalogues: &[Input], notes: &mut Vec<String>| {
         let wanted = planned.iter().map(|(name, people)| (Wanted::Named(name.clone()), *people)).collect();
-        let question =
-            Question { wanted, catalogues: catalogues.to_vec(), currency: currency.clone(), level: None };
+        let question = update!(Question {
+            wanted,
+            catalogues: catalogues.to_vec(),
+            currency: currency.clone(),
+            ..Question::default()
+        });
         question.answer(&maps, settled, vocabulary, |note| notes.push(note.to_owned()))
     };
     let typed = form.sent.get("role").to_owned();

@@ -28,7 +28,9 @@ use crate::{
 
 /// What becomes of a skill that was signed before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Repeat {
+    /// It gets another credential.
     SignAgain,
     /// It is signed again only at a higher level.
     OnlyNew,
@@ -36,10 +38,15 @@ pub enum Repeat {
 
 /// A credential that was written.
 #[derive(Debug, Serialize)]
+#[non_exhaustive]
 pub struct MintedFile {
+    /// The label of its skill.
     pub skill: String,
+    /// The level that the policy gives.
     pub level: Level,
+    /// `evidence`; `claimed` where the attestor is the subject.
     pub tier: Tier,
+    /// Its path.
     pub file: String,
     /// It was signed by an earlier run, and its file was missing.
     pub restored: bool,
@@ -47,7 +54,6 @@ pub struct MintedFile {
 
 impl Issuer<'_> {
     /// Signs, and writes a file for each credential into `dir`. No file is replaced.
-    #[doc(hidden)]
     pub async fn mint_into(
         &self,
         minting: &Minting,

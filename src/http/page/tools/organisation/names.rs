@@ -87,6 +87,7 @@ fn table(form: &Form, rows: &[&NameRow], first: usize, labels: Labels<'_>) -> Ma
         Sense::Level(level) => parts::level(language, *level),
         Sense::Own => language.say("maps-names-own"),
         Sense::Omit => language.say("maps-names-omit"),
+        _ => row.label.clone(),
     };
     html! {
         table.table {
