@@ -29,10 +29,17 @@ pub enum Connection {
     Node(Handle),
     Socket(PathBuf),
     /// The home's node while one runs; otherwise the home, which stays open once it is opened.
-    Home(Arc<Direct>),
+    Home(Arc<dyn Transport>),
 }
 
-pub struct Direct {
+/// [`Direct`] without its type. Otherwise the compiler proves `Send` for all of a node in each future that holds a client.
+pub trait Transport: fmt::Debug + Send + Sync {
+    fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>>;
+    fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>>;
+    fn release(&self) -> BoxFuture<'_, ()>;
+}
+
+struct Direct {
     home: Home,
     opened: Mutex<Option<Opened>>,
     /// Is told what had to be repaired when the home was opened.
@@ -68,7 +75,7 @@ impl Connection {
                 Connection::Socket(path) => {
                     socket::request(path, &request).await.ok_or_else(socket::stopped)?
                 }
-                Connection::Home(direct) => Box::pin(direct.request(&request)).await,
+                Connection::Home(direct) => direct.request(request).await,
             }
         })
     }
@@ -78,47 +85,57 @@ impl Connection {
             match self {
                 Connection::Node(node) => node.call(call).await,
                 Connection::Socket(path) => socket::call(path, &call).await.ok_or_else(socket::stopped)?,
-                Connection::Home(direct) => Box::pin(direct.call(call)).await,
+                Connection::Home(direct) => direct.call(call).await,
             }
         })
     }
 
     pub(super) async fn release(&self) {
         if let Connection::Home(direct) = self {
-            *direct.opened.lock().await = None;
+            direct.release().await;
         }
     }
 }
 
+impl Transport for Direct {
+    fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>> {
+        Box::pin(async move {
+            let end = Instant::now() + PATIENCE;
+            loop {
+                if let Some(home) = &mut *self.opened.lock().await {
+                    let answer = home.answer(&request).await;
+                    home.notice().into_iter().for_each(self.on_repair);
+                    return answer;
+                }
+                if let Some(answer) = socket::request(&self.home.socket(), &request).await {
+                    return answer;
+                }
+                self.open_or_wait(end).await?;
+            }
+        })
+    }
+
+    fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>> {
+        Box::pin(async move {
+            let end = Instant::now() + PATIENCE;
+            loop {
+                if let Some(home) = &mut *self.opened.lock().await {
+                    return home.call(call).await;
+                }
+                if let Some(answer) = socket::call(&self.home.socket(), &call).await {
+                    return answer;
+                }
+                self.open_or_wait(end).await?;
+            }
+        })
+    }
+
+    fn release(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async { *self.opened.lock().await = None })
+    }
+}
+
 impl Direct {
-    async fn request(&self, request: &Request) -> Result<Reply, Error> {
-        let end = Instant::now() + PATIENCE;
-        loop {
-            if let Some(home) = &mut *self.opened.lock().await {
-                let answer = home.answer(request).await;
-                home.notice().into_iter().for_each(self.on_repair);
-                return answer;
-            }
-            if let Some(answer) = socket::request(&self.home.socket(), request).await {
-                return answer;
-            }
-            self.open_or_wait(end).await?;
-        }
-    }
-
-    async fn call(&self, call: Call) -> Result<Value, Error> {
-        let end = Instant::now() + PATIENCE;
-        loop {
-            if let Some(home) = &mut *self.opened.lock().await {
-                return home.call(call).await;
-            }
-            if let Some(answer) = socket::call(&self.home.socket(), &call).await {
-                return answer;
-            }
-            self.open_or_wait(end).await?;
-        }
-    }
-
     async fn open_or_wait(&self, end: Instant) -> Result<(), Error> {
         let mut opened = self.opened.lock().await;
         if opened.is_some() {

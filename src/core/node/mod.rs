@@ -331,7 +331,12 @@ impl Node {
     ///
     /// # Errors
     /// When an address cannot be listened on, or the control socket cannot be opened.
-    pub async fn start(mut self, config: &Config) -> Result<Running, NodeError> {
+    pub fn start(self, config: &Config) -> impl Future<Output = Result<Running, NodeError>> + Send {
+        // Boxed, so that the futures of callers do not contain the node's type.
+        futures::FutureExt::boxed(self.start_networked(config))
+    }
+
+    async fn start_networked(mut self, config: &Config) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
         self.load_hub()?;
         self.mode = hub::client_mode::Mode::new(config, &self.own)?;

@@ -40,7 +40,7 @@ impl Admin<'_> {
             Err(error) if error.code == Code::NODE_STOPPED && may_start => {
                 self.client.release().await;
                 let config = home.config()?;
-                let node = Box::pin(Node::open(home)?.start(&config)).await?;
+                let node = Node::open(home)?.start(&config).await?;
                 let nodes = Client::of_node(home, &node).admin().company(&addresses).await;
                 node.stop().await?;
                 (nodes?, false)

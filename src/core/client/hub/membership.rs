@@ -188,7 +188,7 @@ impl Hubs<'_> {
         let config = Config { listen: Vec::new(), ..home.config()? };
         self.client.release().await;
         // With discovery it would dial the hub's neighbours before it is a member.
-        Ok(Some(Box::pin(Node::open(home)?.without_discovery().start(&config)).await?))
+        Ok(Some(Node::open(home)?.without_discovery().start(&config).await?))
     }
 
     async fn become_member(
