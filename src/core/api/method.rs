@@ -33,7 +33,7 @@ pub(crate) use methods;
 
 /// A method call as it travels.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Call {
+pub struct Call {
     pub method: String,
     pub params: Value,
 }
