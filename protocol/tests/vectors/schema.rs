@@ -1,6 +1,14 @@
 //! The schema accepts every legal encoding of the vectors, and refuses what differs in shape.
 
-use cddl::validate_cbor_from_slice;
+use cddl::{
+    ast::CDDL,
+    cddl_from_str,
+    validator::{
+        Validator,
+        cbor::{self, CBORValidator},
+        cbor_value::decode_cbor,
+    },
+};
 use knackmesh_protocol::{query::Query, wire, workforce::Map};
 
 use super::{
@@ -11,19 +19,26 @@ use super::{
     workforce::{signed_map, survey},
 };
 
-const SCHEMA: &str = include_str!("../../schema.cddl");
+thread_local! {
+    /// Parsing it takes most of a second.
+    static SCHEMA: CDDL<'static> = cddl_from_str(include_str!("../../schema.cddl"), true).expect("CDDL");
+}
 
-/// The schema with `root` as the rule that a document must satisfy, which is the first.
-fn rooted(root: &str) -> String {
-    format!("document = {root}\n{SCHEMA}")
+/// Validates against the rule `root`. A document must satisfy a schema's first rule.
+fn validate(root: &str, bytes: &[u8]) -> cbor::Result<std::io::Error> {
+    let first = format!("document = {root}\n");
+    let mut schema = SCHEMA.with(CDDL::clone);
+    let mut rooted = cddl::pest_bridge::cddl_from_pest_str(&first).expect("a rule");
+    rooted.rules.append(&mut schema.rules);
+    CBORValidator::new(&rooted, decode_cbor(bytes).expect("CBOR"), None).validate()
 }
 
 fn accepts(root: &str, bytes: &[u8]) {
-    validate_cbor_from_slice(&rooted(root), bytes, None).unwrap_or_else(|e| panic!("{root}: {e}"));
+    validate(root, bytes).unwrap_or_else(|e| panic!("{root}: {e}"));
 }
 
 fn refuses(root: &str, item: Cbor) {
-    assert!(validate_cbor_from_slice(&rooted(root), &item.write(), None).is_err(), "{root} accepts {item:?}");
+    assert!(validate(root, &item.write()).is_err(), "{root} accepts {item:?}");
 }
 
 #[test]
