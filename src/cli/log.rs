@@ -83,7 +83,7 @@ Examples:
     /// Become a witness of another issuer's log, and print your witness key
     #[command(after_help = "\
 Examples:
-  knack issuer log cosign --name chamber.example/cosigner    print your key, for others' `knack issuer log start`
+  knack issuer log cosign --name chamber.example/cosigner    print your key, for the owners of logs
   knack issuer log cosign VKEY                               cosign the log with this key from now on")]
     Cosign {
         /// The log's key, which `knack issuer log start` printed

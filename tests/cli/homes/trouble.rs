@@ -50,7 +50,7 @@ fn on_a_read_only_disk_what_is_kept_is_read() {
         r#"
         knack() { "$K" --home "$D/home" "$@"; }
         knack init; knack profile --claim rust=3
-        mount -o remount,ro "$D"
+        mount --options-mode ignore -o remount,ro "$D"
         knack profile | grep -q Rust
         knack status; knack credential list; knack trust list; knack issuer list; knack preview
         if knack profile --claim python=2; then exit 1; fi
