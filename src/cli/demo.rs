@@ -60,8 +60,9 @@ impl Args {
         }
         let tells_steps = self.verbose || screen.json || self.story.is_some();
         if !tells_steps {
-            screen
-                .say("Starting a network of sample people on this machine. This takes about half a minute.");
+            screen.say(
+                "Starting a network of sample people on this machine. This takes half a minute or more.",
+            );
         }
         let bar = screen.progress("the demonstration begins");
         let say = |progress: Progress<'_>| match progress {

@@ -339,7 +339,7 @@ pub fn placed(placement: &PlacementRow) -> String {
         (true, 0) => "looking for replicas".to_owned(),
         (false, 0) => "nowhere yet: it is placed once other nodes are connected".to_owned(),
         (_, 1) if short == 0 => "in the shard of 1 skill".to_owned(),
-        (_, all) if short == 0 => format!("in the shards of all {all} skills"),
+        (_, all) if short == 0 => format!("in the shards of {all} skills"),
         (_, all) => format!(
             "in the shards of {} of {}; under-replicated, to be retried: {}",
             placement.replicated,

@@ -91,7 +91,7 @@ impl Args {
             }
             if !report.hubs.is_empty() {
                 data!(
-                    "withdrawn; {acknowledged} of {} asked signed that they no longer list you",
+                    "withdrawn; signed confirmations that you are no longer listed: {acknowledged} of {} asked",
                     counted(asked, "node")
                 );
                 lease::print_receipts(&report.hubs, "has confirmed the withdrawal");
@@ -99,7 +99,7 @@ impl Args {
                 data!("withdrawn here; queued, but no node has confirmed it yet: keep your node running");
             } else if announced {
                 data!(
-                    "withdrawn; {acknowledged} of {} asked signed that they no longer list you",
+                    "withdrawn; signed confirmations that you are no longer listed: {acknowledged} of {} asked",
                     counted(asked, "node")
                 );
             } else if was_published {

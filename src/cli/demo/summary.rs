@@ -25,8 +25,7 @@ pub(super) fn print_hiring(whole: &WholeReport) {
     heading(&format!("2. An employer searches with a job advert: {title}"));
     columns(sections(advert).map(|(name, items)| [name.to_owned(), items]));
 
-    let answered = counted(search.found.coverage.answered, "node");
-    heading(&format!("3. {answered} answer, and the matches are ranked"));
+    heading("3. The employer's node finds the matches, and ranks them by points");
     let mut people: Vec<_> = search
         .people
         .iter()

@@ -24,6 +24,7 @@ const WEEK_MS: u64 = 7 * 86_400_000;
 
 impl Jobs<'_> {
     /// Which skills rise and fall since a date (`2026-01-31`), or over a duration up to now (`26w`, `6months`).
+    /// Without a `source`, the larger of the imported and the trusted sample counts. At most `top` skills are listed.
     pub async fn trends(
         &self,
         since: &str,
