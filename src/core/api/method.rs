@@ -39,7 +39,7 @@ pub struct Call {
 }
 
 impl Call {
-    pub fn of<M: Method>(params: &M) -> Result<Call, Error> {
+    pub(crate) fn of<M: Method>(params: &M) -> Result<Call, Error> {
         Ok(Call { method: M::NAME.to_owned(), params: encode(params)? })
     }
 }
