@@ -51,7 +51,8 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
 
     assert!(home.json(&["open", "--print"])["started"].is_null());
     crate::harness::machine::signal("TERM", u32::try_from(process).expect("a process id"));
-    until("the node to end", || (home.status()["running"] == false).then_some(()));
+    // A request that meets the node while it ends is cut off, and prints an error instead.
+    until("the node to end", || (home.run(&["status", "--json"]).json()["running"] == false).then_some(()));
 }
 
 #[test]
