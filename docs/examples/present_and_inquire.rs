@@ -21,7 +21,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let badge = school.issuer().issue(Badge::new(did, "welding", 4.try_into()?)).await?;
     holder.wallet().import(vec![File::new("badge.json", badge)], Default::default()).await?;
 
-    // The verifier chooses a fresh challenge, so that nobody can replay the presentation.
+    // A real verifier draws a random challenge each time, so that nobody can replay the presentation.
     let (challenge, domain) = ("4f1c9a27d3b85e60".to_owned(), "works.example".to_owned());
     let mut options = Verify::default();
     options.binding = Some((challenge.clone(), domain.clone()));

@@ -67,7 +67,7 @@ impl Connection {
         Connection::Home(Arc::new(Direct { home: home.clone(), opened: Mutex::new(None), on_repair }))
     }
 
-    /// Boxed, like `call`: otherwise every workflow's future would contain the whole node, and take long to compile.
+    /// Boxed, like `call`: every workflow awaits it many times, and would take longer to compile.
     pub(super) fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>> {
         Box::pin(async move {
             match self {

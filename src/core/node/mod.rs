@@ -196,6 +196,11 @@ impl Running {
         let Running { stop, mut task, mut attached, .. } = self;
         let ended = tokio::select! {
             ended = &mut task => ended,
+            // Without its upkeep the node would look healthy, and exchange no messages with hubs.
+            Some(Err(panicked)) = attached.join_next() => {
+                let _ = stop.send(true);
+                task.await.and(Err(panicked))
+            }
             () = signal => {
                 attached.shutdown().await;
                 let _ = stop.send(true);
