@@ -14,6 +14,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import genders
 import numpy as np
 
 HERE = Path(__file__).resolve().parent
@@ -96,9 +97,21 @@ def translated(path: Path, number: dict[str, int]) -> list[list[list[str]]]:
     names: list[list[list[str]]] = [[[], [], []] for _ in number]
     for uri, listed in table(path):
         if uri in number:
-            for at, genders in enumerate(listed.split("|")):
-                names[number[uri]][min(at, 1)] += genders.split("/")
+            for at, forms in enumerate(listed.split("|")):
+                names[number[uri]][min(at, 1)] += forms.split("/")
     return names
+
+
+def masculine_forms(language: str, translations: Path, everyday: list[list[str]]) -> dict[str, str]:
+    listed = [name for _, names in table(translations / f"{language}.tsv") for name in names.split("|")]
+    listed += [title for row in everyday if row[0] == language for title in row[2].split("|")]
+    return genders.masculine_forms(language, listed, normalised)
+
+
+def masculine(language: str, title: str, forms: dict[str, str]) -> str:
+    words = normalised(title).split()
+    end = next((at for at, word in enumerate(words) if word in genders.PREPOSITIONS), len(words))
+    return " ".join([genders.masculine_word(language, word, forms) or word for word in words[:end]] + words[end:])
 
 
 def write_titles(language: str, names: list[list[list[str]]]) -> str:
@@ -146,6 +159,15 @@ def main(esco: Path, onet: Path, translations: Path) -> None:
     names = {"en": english} | {language: translated(translations / f"{language}.tsv", number) for language in LANGUAGES[1:]}
     labelled = {row["preferredLabel"].strip(): at for at, row in enumerate(rows)}
     everyday = [["en", *row[1:]] for row in table(ASSETS / "own.tsv") if row[0] == "job"] + table(HERE / "everyday.tsv")
+    forms = {language: masculine_forms(language, translations, everyday) for language in LANGUAGES[1:]}
+    lines = [f"{language}\t{word}\t{form}\n" for language in forms for word, form in sorted(forms[language].items())]
+    (HERE / "genders.tsv.gz").write_bytes(gzip.compress("".join(lines).encode(), 9, mtime=0))
+    # Titles are read in their masculine form, and some are listed only in the feminine one.
+    for row in everyday:
+        row[2] += "".join("|" + masculine(row[0], title, forms.get(row[0], {})) for title in row[2].split("|"))
+    for language in forms:
+        for column in (column for columns in names[language] for column in columns):
+            column += [masculine(language, title, forms[language]) for title in column]
     settled = {(language, normalised(title)) for language, _, titles in everyday for title in titles.split("|")}
     for language, occupations in names.items():
         for columns in occupations:

@@ -32,12 +32,13 @@ pub mod did;
 pub mod evidence;
 pub mod jose;
 pub mod log;
-pub mod place;
 pub mod rdf;
 
 pub mod credential;
 pub mod extraction;
+pub mod keywords;
 pub mod linking;
+pub mod place;
 pub mod query;
 pub mod titles;
 

@@ -6,6 +6,7 @@
 //! Specification: `spec/summary.md`, "Area and hours", and `spec/query.md`, "Places".
 
 mod area;
+mod distance;
 mod hours;
 mod lookup;
 mod mentions;
@@ -14,14 +15,18 @@ mod spelling;
 mod town;
 
 pub(crate) use self::mentions::INHABITANTS_ALONE;
-pub(crate) use self::{area::split_distance, lookup::by_own_name};
 pub use self::{
     area::{Area, NotAnArea, Within},
+    distance::distance_km,
     hours::{Hours, NotHours},
-    lookup::{complete, find},
+    lookup::{complete, find, is_postcode},
     mentions::in_text,
     names::{country, language, language_name, region_name},
     town::{Town, UnknownTown},
+};
+pub(crate) use self::{
+    distance::{Distance, Radius},
+    lookup::{by_own_name, is_name},
 };
 
 /// What a name stands for.

@@ -20,6 +20,7 @@ use crate::{
 mod error;
 mod filter;
 mod job;
+mod job_words;
 mod lexer;
 mod matching;
 mod parser;
@@ -31,6 +32,7 @@ mod words;
 
 pub use error::{QueryError, QueryErrorKind};
 pub use job::Job;
+pub(crate) use job_words::JobWords;
 pub use matching::{ClaimFacts, Profile};
 pub use parser::{Parsed, parse};
 pub(crate) use reach::Shards;
@@ -211,6 +213,11 @@ impl Query {
         self.0.country()
     }
 
+    /// Whether it has a job with words, which version 5 of the ranking scores.
+    pub(crate) fn has_job_words(&self) -> bool {
+        self.jobs().any(|job| !job.words.is_empty())
+    }
+
     /// Whether [`matching::Profile::texts`] make a difference.
     pub(crate) fn reads_texts(&self) -> bool {
         self.0.reads_texts()
@@ -249,7 +256,8 @@ impl Expr {
                 Some(term.any_of.iter().skip(1).filter(|_| term.begins_with(job::REACH_NEAR)).collect())
             }
             Expr::Skill(term) if term.is_collection() => {
-                let mut skills: Vec<&SkillId> = term.any_of.iter().skip(1).collect();
+                let mut skills: Vec<&SkillId> =
+                    term.any_of.iter().skip(1).filter(|id| !JobWords::is_uri(id)).collect();
                 match Job::decode(&term.any_of) {
                     Some(job) => skills.sort_by_key(|skill| job.members().position(|id| id == *skill)),
                     None => skills.sort_by_key(|skill| std::cmp::Reverse(idf(skill))),
@@ -259,7 +267,10 @@ impl Expr {
             }
             Expr::Skill(term) => Some(term.any_of.iter().skip(usize::from(term.is_topic())).collect()),
             Expr::Or(parts) => {
-                parts.iter().map(|part| part.cover(idf)).collect::<Option<Vec<_>>>().map(|all| all.concat())
+                // Words have no shard. Those beside a job or a topic only add to whom its shards hold.
+                let parts = parts.iter().filter(|part| !part.repeats(parts));
+                let cover = parts.map(|part| part.cover(idf)).collect::<Option<Vec<_>>>()?.concat();
+                (!cover.is_empty()).then_some(cover)
             }
             Expr::And(parts) => parts.iter().filter_map(|part| part.cover(idf)).max_by_key(|cover| {
                 let rarity = cover.iter().map(|skill| idf(skill)).min();
@@ -267,6 +278,29 @@ impl Expr {
             }),
             _ => None,
         }
+    }
+
+    /// Whether it is a text whose words one of these jobs or topics has.
+    fn repeats(&self, alternatives: &[Expr]) -> bool {
+        let Expr::Text(words) = self else { return false };
+        let topic = format!("{TOPIC}{}", words.as_str().replace(' ', "-"));
+        let is_topic = |part: &Expr| matches!(part, Expr::Skill(term) if term.any_of.first().is_some_and(|id| id.as_str() == topic));
+        self.jobs_with(alternatives).next().is_some() || alternatives.iter().any(is_topic)
+    }
+
+    /// Whether it is a word of an unrecognised title among these alternatives. It finds people, and the job scores them.
+    pub(crate) fn widens(&self, alternatives: &[Expr]) -> bool {
+        self.jobs_with(alternatives).any(|job| job.occupations.is_empty())
+    }
+
+    /// The jobs among these alternatives that have all words of this text.
+    fn jobs_with(&self, alternatives: &[Expr]) -> impl Iterator<Item = Job> {
+        alternatives.iter().filter_map(move |part| match (self, part) {
+            (Expr::Text(words), Expr::Skill(term)) => {
+                Job::decode(&term.any_of).filter(|job| job.words.has(words.as_str()))
+            }
+            _ => None,
+        })
     }
 
     fn country(&self) -> Option<&str> {

@@ -6,7 +6,7 @@
 //!
 //! Specification: `spec/summary.md`.
 
-use std::{collections::BTreeSet, fmt, str::FromStr};
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +15,7 @@ use crate::{
     credential::VerifiedCredential,
     id::{Id, NodeId},
     key::{Did, PublicKey, SecretKey},
+    keywords::OwnWords,
     limits::{
         CLAIMS_MAX, CLOCK_SKEW_MAX_MS, HEADLINE_BYTES_MAX, LANGUAGES_MAX, LEASE_MAX_MS, SUMMARY_BYTES_MAX,
         SUMMARY_PROOF_BYTES_MAX, SUMMARY_PROOFS_MAX, TOMBSTONE_GRACE_MS,
@@ -27,70 +28,13 @@ use crate::{
     vocabulary::{Vocabulary, licence},
 };
 
+mod month;
 mod selection;
 
-pub use self::selection::Selection;
-
-/// A calendar month, `YYYY-MM`: as fine as a public date of award gets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
-pub struct Month {
-    year: u16,
-    month: u8,
-}
-
-/// Not a month.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a month is written YYYY-MM, from 1970-01")]
-pub struct NotAMonth;
-
-impl Month {
-    /// The month, in UTC, that holds the instant.
-    pub fn of(t: Timestamp) -> Self {
-        // An instant prints as RFC 3339, hence begins with YYYY-MM, by its own bounds.
-        t.to_string().get(..7).and_then(|s| s.parse().ok()).unwrap_or(Month { year: 1970, month: 1 })
-    }
-
-    /// Whole months from `self` until `later`; zero when it is not later.
-    pub fn until(self, later: Month) -> u32 {
-        let index = |m: Month| u32::from(m.year) * 12 + u32::from(m.month);
-        index(later).saturating_sub(index(self))
-    }
-}
-
-impl FromStr for Month {
-    type Err = NotAMonth;
-
-    fn from_str(s: &str) -> Result<Self, NotAMonth> {
-        let digits = |s: &str| s.bytes().all(|b| b.is_ascii_digit());
-        let (year, month) = s.split_once('-').ok_or(NotAMonth)?;
-        if year.len() != 4 || month.len() != 2 || !digits(year) || !digits(month) {
-            return Err(NotAMonth);
-        }
-        let (year, month) = (year.parse().map_err(|_| NotAMonth)?, month.parse().map_err(|_| NotAMonth)?);
-        if year >= 1970 && (1..=12).contains(&month) { Ok(Month { year, month }) } else { Err(NotAMonth) }
-    }
-}
-
-impl TryFrom<String> for Month {
-    type Error = NotAMonth;
-
-    fn try_from(s: String) -> Result<Self, NotAMonth> {
-        s.parse()
-    }
-}
-
-impl From<Month> for String {
-    fn from(m: Month) -> String {
-        m.to_string()
-    }
-}
-
-impl fmt::Display for Month {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:04}-{:02}", self.year, self.month)
-    }
-}
+pub use self::{
+    month::{Month, NotAMonth},
+    selection::Selection,
+};
 
 /// A commitment's salt: 256 fresh random bits, so that nobody can guess the credential behind it or link two views.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -352,7 +296,7 @@ impl Content {
         Selection::new(credentials, bare, vocabulary, view).content(terms, vocabulary)
     }
 
-    /// The same with no other claims than those that `keep` names, and a headline of these.
+    /// The same with no other claims than those that `keep` names, and a headline of these without own words.
     ///
     /// # Errors
     /// When nothing is left to publish.
@@ -363,7 +307,7 @@ impl Content {
     ) -> Result<Content, SummaryError> {
         let mut claims: Vec<Claim> =
             self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
-        let headline = selection::headline(&claims, vocabulary);
+        let headline = selection::headline(&claims, &OwnWords::default(), vocabulary);
         if !claims.is_empty() {
             claims.extend_from_slice(self.place_claims());
         }
@@ -409,9 +353,14 @@ impl Content {
         self.place_claims().iter().find_map(|claim| Hours::of_id(&claim.skill))
     }
 
-    /// A line of skill labels.
+    /// A line of skill labels, which ends with the own words if there are any.
     pub fn headline(&self) -> &str {
         &self.headline
+    }
+
+    /// The holder's own job titles and keywords.
+    pub fn own_words(&self) -> OwnWords {
+        OwnWords::split(&self.headline).1
     }
 
     /// What the holder calls a skill, for those whose vocabulary lacks it: the headline has the labels in the order of the claims.
@@ -420,7 +369,7 @@ impl Content {
             let occupation = || vocabulary.occupation(&claim.skill).map(|one| one.label.as_str());
             vocabulary.get(&claim.skill).map(|skill| skill.label.as_str()).or_else(occupation)
         };
-        let mut rest = self.headline.as_str();
+        let (mut rest, _) = OwnWords::split(&self.headline);
         for (at, claim) in self.claims().iter().enumerate() {
             let own = known(claim).filter(|label| rest.starts_with(label)).map(str::len);
             let next =

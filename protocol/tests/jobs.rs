@@ -240,10 +240,10 @@ fn an_advert_is_read_below_the_name_of_its_firm_and_an_empty_one_is_no_job() {
 fn a_slogan_is_no_job_title() {
     let mut linker = Linker::new();
     for (text, occupation) in [
-        ("We're hiring!\nChef de Partie\nRequirements\n- Cooking", Some("chef")),
+        ("We're hiring!\nChef de Partie\nRequirements\n- Cooking", Some("cook")),
         (
             "We're hiring!\nThe Crown is a busy pub and we need a Chef de Partie to join our brigade.",
-            Some("chef"),
+            Some("cook"),
         ),
         ("Join our team\nWe are looking for an experienced electrician.", Some("electrician")),
         (

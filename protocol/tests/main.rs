@@ -4,10 +4,12 @@
 
 mod copies;
 mod extraction;
+mod fairness;
 mod hub;
 mod jobs;
 mod licences;
 mod messages;
+mod own_words;
 mod pickup;
 mod place;
 mod professions;

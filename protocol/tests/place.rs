@@ -68,6 +68,28 @@ fn towns_are_found_as_people_write_them() {
         ("London, United Kingdom", &["London", "London, UK", "Londres"]),
         ("Springfield, Illinois, United States", &["Springfield, IL 62701", "Springfield Illinois"]),
         ("Frankfurt (Oder), Germany", &["Frankfurt/Oder", "Frankfurt, Brandenburg"]),
+        ("Dublin, Ireland", &["Ireland - Dublin", "Dublin - Ireland", "IE-Dublin", "Ireland / Dublin"]),
+        ("Santa Clara, California, United States", &["US, CA, Santa Clara", "US-CA-Santa Clara"]),
+        ("Winston-Salem, North Carolina, United States", &["US-NC-Winston-Salem", "USA - Winston-Salem"]),
+        (
+            "Stuttgart, Germany",
+            &["Baden-Württemberg, Stuttgart", "Großraum Stuttgart", "Stuttgart und Umgebung"],
+        ),
+        (
+            "New York City, New York, United States",
+            &["NYC", "New York, NY", "New York City Metropolitan Area"],
+        ),
+        ("San Francisco, California, United States", &["SF", "SF Bay Area", "San Francisco Bay Area"]),
+        ("Los Angeles, California, United States", &["LA", "L.A.", "LA, CA"]),
+        ("Washington, Washington DC, United States", &["DC", "Washington, D.C.", "Washington DC"]),
+        ("London, United Kingdom", &["Greater London", "Greater London, England, United Kingdom"]),
+        ("Boston, Massachusetts, United States", &["Greater Boston Area", "Greater Boston"]),
+        ("Bradford, United Kingdom", &["Bradford, West Yorkshire"]),
+        ("Pune, India", &["Pune, Maharashtra", "India, Maharashtra, Pune"]),
+        ("Clonmel, Ireland", &["Clonmel", "Cluain Meala", "Clonmel, Co. Tipperary"]),
+        ("Droichead Nua, Ireland", &["Newbridge, Ireland"]),
+        ("Kapfenberg, Austria", &["Kapfenberg", "8605 Kapfenberg", "Kapfenberg, Steiermark"]),
+        ("Bremen, Indiana, United States", &["Bremen, IN"]),
     ] {
         names.iter().for_each(|name| assert_eq!(town(name).to_string(), label, "{name}"));
     }
@@ -78,6 +100,97 @@ fn towns_are_found_as_people_write_them() {
     assert_eq!(place::find(""), Lookup::Unknown(Vec::new()));
     assert_eq!(place::complete("münc", 1), [town("Munich")]);
     assert_eq!(town("Munich").label(true), "München, Deutschland");
+}
+
+#[test]
+fn a_region_or_a_way_of_working_is_no_town() {
+    for name in [
+        "Bay Area",
+        "Ireland",
+        "Texas",
+        "Remote",
+        "Home",
+        "US-Remote",
+        "US - Washington",
+        "Bremen, France",
+        "France - Bremen",
+    ] {
+        assert!(matches!(place::find(name), Lookup::Unknown(_)), "{name}: {:?}", place::find(name));
+    }
+}
+
+#[test]
+fn a_village_is_a_town_like_any_other() {
+    let village = town("Kapfenberg");
+    assert_eq!(Town::by_id(village.id()), Some(village));
+    assert_eq!(place::complete("kapfenb", 8), [village]);
+    assert_eq!(place::find("Kapfenbreg"), Lookup::Unknown(vec![village]));
+}
+
+#[test]
+fn a_postcode_alone_is_refused_as_one() {
+    for code in ["10115", "D-10115", "SW1A 1AA", "sw1a 1aa", "90210-1234", "K1A 0B1", "1012 LA", "90210, USA"]
+    {
+        assert!(place::is_postcode(code), "{code}");
+        assert_eq!(place::find(code), Lookup::Unknown(Vec::new()), "{code}");
+    }
+    for text in ["", "LA", "10115 Berlin", "9434 Au", "10115, Berlin Mitte"] {
+        assert!(!place::is_postcode(text), "{text}");
+    }
+    for text in [
+        "nurse within:10115",
+        "nurse near 10115",
+        "nurse in SW1A 1AA",
+        "nurse K1A 0B1 + 30 km",
+        "nurse 10115 20 km",
+        "nurse within 10 miles of 90210",
+    ] {
+        let error = parse(text, &VOCABULARY, now()).unwrap_err().to_string();
+        assert!(error.contains("postcodes are not known"), "{text}: {error}");
+    }
+}
+
+#[test]
+fn distances_are_in_kilometres_or_miles() {
+    for (text, km) in
+        [("30", 30), ("30km", 30), ("30 KM", 30), ("50mi", 80), ("20 miles", 32), ("2.5 miles", 4)]
+    {
+        assert_eq!(place::distance_km(text), Some(km), "{text}");
+    }
+    for text in ["", "km", "-5", "20 minutes", "1.000 km", "20 km or so"] {
+        assert_eq!(place::distance_km(text), None, "{text}");
+    }
+    for (text, name, km) in [
+        ("nurse within 50 miles of Louisville, KY", "Louisville, KY", 80),
+        ("nurse Louisville, KY + 50 miles", "Louisville, KY", 80),
+        ("nurse, within a 50-mile radius of Portland, OR", "Portland, OR", 80),
+        ("nurse Portland, OR + 10 miles", "Portland, OR", 16),
+        ("nurse within 25 km of Bremen", "Bremen", 25),
+        ("nurse 25 km from Bremen", "Bremen", 25),
+        ("nurse im Umkreis von 20 km um München", "Munich", 20),
+        ("nurse in Bremen im Umkreis von 20 km", "Bremen", 20),
+        ("nurse Leeds 10 mi", "Leeds", 16),
+        ("nurse in Leeds within 10 miles", "Leeds", 16),
+        ("nurse within:\"Leeds + 10 miles\"", "Leeds", 16),
+        ("nurse within:\"Leeds + 10\"", "Leeds", 10),
+        ("nurse within:\"10 miles of Leeds\"", "Leeds", 16),
+        ("nurse Kapfenberg 20 km", "Kapfenberg", 20),
+        ("nurse Kapfenberg, Austria", "Kapfenberg", 30),
+        ("nurse NYC", "NYC", 30),
+        ("nurse New York", "NYC", 30),
+        ("nurse in LA", "Los Angeles", 30),
+        ("nurse London", "London", 30),
+        ("nurse München", "Munich", 30),
+        ("nurse Washington DC", "DC", 30),
+        ("nurse Greater Boston Area", "Boston", 30),
+        ("nurse Greater London", "London", 30),
+        ("nurse Ireland - Dublin", "Dublin", 30),
+        ("nurse US-CA-Santa Clara", "Santa Clara, California", 30),
+    ] {
+        assert_eq!(query(text), query(&format!("nurse {}", Within::new(town(name), km).term())), "{text}");
+    }
+    let notes = parse("nurse Leeds + 10 miles", &VOCABULARY, now()).unwrap().notes;
+    assert!(notes.iter().any(|note| note.contains("about 16 km (10 miles) of Leeds")), "{notes:?}");
 }
 
 /// This also shows that the asset is sorted by the keys that the program computes.
@@ -102,6 +215,14 @@ fn the_town_of_a_cv_or_an_advert_is_that_of_its_address_or_title() {
         ("Pat Doe\nMobile: 0170 1234567\nBaltimore, MD 21201", Some("Baltimore")),
         ("Pat Doe\nNurse\nSkills\nWound care\nSchool of Nursing, Hamburg, 2014", None),
         ("Pat Doe\nSales Manager\nSpringfield", None),
+        ("Kellner (m/w/d)\nGasthof Sonnblick, Leoben", Some("Leoben")),
+        ("Plumber\nAire & Sons Ltd - Bradford, West Yorkshire", Some("Bradford")),
+        ("Eva Berger\nAhornweg 2, 8605 Kapfenberg", Some("Kapfenberg")),
+        ("Welder\nLocation: Canada - London", Some("London, Ontario")),
+        ("Welder\nLocation: Home", None),
+        ("Pat Doe\nSenior Developer, Leoben", None),
+        ("Pat Doe\nKapfenberg\nJenkins", None),
+        ("Pat Doe\n4100 Jenkins", None),
     ] {
         assert_eq!(place::in_text(text), expected.map(town), "{text}");
     }
@@ -168,15 +289,25 @@ fn a_town_at_the_end_of_a_title_is_a_place_unless_it_is_part_of_the_work() {
     ] {
         assert_eq!(query(text).within().map(|within| within.town), Some(town(name)), "{text}");
     }
-    for text in
-        ["Developer Mobile", "teacher Reading", "Sales Manager Enterprise", "Apache Cordova", "\"Bremen\""]
-    {
+    for text in [
+        "Developer Mobile",
+        "teacher Reading",
+        "Sales Manager Enterprise",
+        "Apache Cordova",
+        "\"Bremen\"",
+        "electrician DC",
+        "Developer Jenkins",
+        "Driver 50 miles",
+        "developer in S3",
+    ] {
         assert_eq!(query(text).within(), None, "{text}");
     }
     for (text, said) in [
         ("nurse Frankfurt", "Frankfurt (Oder), Germany"),
         ("nurse Bremn + 30 km", "Bremen, Germany"),
         ("nurse Bremen + 201 km", "200 km"),
+        ("nurse Bremen + 125 miles", "200 km"),
+        ("nurse within 10 miles of Bremn", "Bremen, Germany"),
     ] {
         let error = parse(text, &VOCABULARY, now()).unwrap_err().to_string();
         assert!(error.contains(said), "{text}: {error}");
@@ -240,9 +371,9 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_read_or_refused(text in "(Bremen|nurse|in|km|within:|hours:|DE|ü|İ|[0-9]{1,11}|[ ,+()\"\n:-]| |\\PC){0,12}") {
+    fn any_text_is_read_or_refused(text in "(Bremen|nurse|in|km|mi|within|of|OR|Greater|US|within:|hours:|DE|ü|İ|[0-9]{1,11}|[ ,.+()\"\n:-]| |\\PC){0,12}") {
         let _ = (place::find(&text), place::in_text(&text), place::complete(&text, 3), place::country(&text));
-        let _ = (place::language(&text), text.parse::<Area>(), text.parse::<Hours>());
+        let _ = (place::language(&text), text.parse::<Area>(), text.parse::<Hours>(), place::distance_km(&text));
         if let Err(error) = parse(&text, &VOCABULARY, now()) {
             prop_assert!(error.at + error.length <= text.len());
         }

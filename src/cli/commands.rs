@@ -148,6 +148,7 @@ commands! {
                 "verify" = "explain" (explain::Args, async home),
             ],
         },
+        "feedback" (feedback::Args, async home),
         "inquiry" {
             about: "Contact candidates, and answer employers",
             examples: ["inbox", "show 1", "accept 1"],

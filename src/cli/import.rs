@@ -23,7 +23,7 @@ use crate::{
 /// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
 /// nothing, and contacts no server without --fetch. A badge that is bound to an e-mail address (give it with
 /// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
-/// are taken, and only after you confirm them. A photo or a scan of a certificate on paper becomes the draft of a
+/// are taken, and only after you confirm them; its job titles and keywords are offered. A photo or a scan of a certificate on paper becomes the draft of a
 /// self-declared claim; that needs the program `tesseract`.
 ///
 /// In place of files, give a collection code, or the link that an issuer sent for a wallet (OpenID4VCI). Either
@@ -51,11 +51,11 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS", value_parser = address)]
     email: Option<String>,
 
-    /// Add the skills found in a CV to your profile, as self-asserted claims
+    /// Add the skills found in a CV to your profile, as self-asserted claims; job titles and keywords are never added
     #[arg(long)]
     claim_all: bool,
 
-    /// Show every skill found in a CV, not only the best 12
+    /// Show every skill and keyword found in a CV, not only the best 12
     #[arg(long)]
     all: bool,
 

@@ -175,6 +175,14 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
         counted(report.retention_days, "day"),
         report.contact
     );
+    data!(
+        "ranking    the sender's program scored and ranked published profiles automatically{}",
+        if row.sent {
+            "; the candidate is told so"
+        } else {
+            "; you can ask the contact for your signed score"
+        }
+    );
     if let Some(promises) = row.promises.filter(|promises| promises.kept + promises.broken > 0) {
         let (kept, all) = (promises.kept, promises.kept + promises.broken);
         data!("history    this sender replied by the promised date in {kept} of {}", counted(all, "case"));

@@ -37,6 +37,7 @@ mod ending;
 mod evidence;
 mod explain;
 mod export;
+mod feedback;
 mod fitting;
 mod forget;
 mod gap;

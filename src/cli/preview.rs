@@ -85,6 +85,12 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary) {
     }
     data!("  presents    {}", p.present);
     data!("  headline    {}", p.content.headline());
+    let own = p.content.own_words();
+    for (kind, texts) in [("job titles", own.titles()), ("keywords", own.keywords())] {
+        if !texts.is_empty() {
+            data!("  {kind:<11} {}", texts.join(", "));
+        }
+    }
     let terms = p.content.terms();
     let list = |items: Vec<String>| if items.is_empty() { "not stated".to_owned() } else { items.join(", ") };
     data!("  region      {}", list(terms.region.iter().map(ToString::to_string).collect()));
@@ -121,6 +127,11 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary) {
         data!("{STRONG}These proofs link{STRONG:#} your pseudonym to your DID, or to an earlier publication");
     }
     data!("{STRONG}A stranger will not see{STRONG:#} your DID, your credentials, your name, anything else");
+    if !own.is_empty() {
+        data!(
+            "  {WEAK}people who know you may recognise your job titles and keywords; --leave-out WORD removes one{WEAK:#}"
+        );
+    }
     for line in &p.left_out {
         data!("  left out    {line}");
     }

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use knackmesh_protocol::{
+    keywords::OwnWords,
     place::Lookup,
     skill::Level,
     terms::{Availability, Region, WorkMode},
@@ -25,14 +26,15 @@ use crate::{
 /// Show or change your profile: working conditions and self-asserted skills
 ///
 /// The profile holds your working conditions (town, region, languages, hours, mode, availability) and the
-/// occupations, licences and skills that you claim without proof. Changing it publishes nothing; see
-/// `knack preview`.
+/// occupations, licences and skills that you claim without proof, and your own job titles and keywords.
+/// Changing it publishes nothing; see `knack preview`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack profile --town Delmenhorst --travel 30 --hours part-time --language German
   knack profile --region DE-BE --language de --language en --mode remote
   knack profile --claim haskell=3 --drop cobol
+  knack profile --title 'Java Developer' --keyword Spring,Hibernate,Kafka
   knack profile --claim electrician --claim 'driving licence'")]
 pub struct Args {
     /// Your town; only an area of at least 20 km across is published; `none` removes it
@@ -43,7 +45,7 @@ pub struct Args {
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     publish_area: Option<bool>,
 
-    /// How far you would travel, which is not published; `none` removes it
+    /// How far you would travel, such as 30 or 20mi, which is not published; `none` removes it
     #[arg(long, value_name = "KM")]
     travel: Option<String>,
 
@@ -71,6 +73,14 @@ pub struct Args {
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
     claim: Vec<(String, Option<Level>)>,
 
+    /// A job title in your own words, the latest first; it is published as text, so it can identify you; at most 3
+    #[arg(long, value_name = "TITLE")]
+    title: Vec<String>,
+
+    /// A product, method or speciality that recruiters search for, published as text; at most 12
+    #[arg(long, value_name = "WORD", value_delimiter = ',')]
+    keyword: Vec<String>,
+
     /// The title of a certificate on paper, claimed without proof; `knack import PHOTO` drafts it
     #[arg(long, value_name = "TITLE")]
     certificate: Option<String>,
@@ -83,7 +93,7 @@ pub struct Args {
     #[arg(long, value_name = "DAY", requires = "certificate")]
     expires: Option<Availability>,
 
-    /// A claim to drop; may be repeated
+    /// A job title or keyword to drop, or else a claim; may be repeated
     #[arg(long, value_name = "NAME")]
     drop: Vec<String>,
 
@@ -122,6 +132,8 @@ struct Report<'a> {
     place: Option<PlaceReport>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     paper_certificates: &'a [PaperRow],
+    #[serde(skip_serializing_if = "OwnWords::is_empty")]
+    own_words: &'a OwnWords,
 }
 
 impl Args {
@@ -155,16 +167,24 @@ impl Args {
             available: self.available,
             claim: self.claim,
             drop: self.drop,
+            titles: self.title,
+            keywords: self.keyword,
             ..ProfileEdit::default()
         });
-        let on_reading = |reading: Reading<'_>| match reading {
+        let on_reading = |reading: Reading<'_>| {
+            match reading {
             Reading::As { name, kind, label } => {
                 screen.say(&format!("`{}` is read as the {kind} {label}", shown(name)));
             }
             Reading::NotLicence(label) => {
                 screen.say(&format!("if you hold the credential, too: `knack profile --claim \"{label}\"`"));
             }
+            Reading::Keyword(name) => screen.say(&format!(
+                "the taxonomy lacks `{}`, so it is kept as a keyword: it has no level, and is published as you typed it",
+                shown(name)
+            )),
             _ => {}
+        }
         };
         if let Some(title) = self.certificate {
             let expires = self.expires.map(|day| day.to_string());
@@ -179,6 +199,7 @@ impl Args {
                 .await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
+        let own = session.wallet().own_words().await?;
         let papers = session.wallet().declare(Vec::new()).await?;
         for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
             for skill in skills {
@@ -190,6 +211,7 @@ impl Args {
             profile: &profile,
             place: (place != Place::default()).then(|| (&place).into()),
             paper_certificates: &papers,
+            own_words: &own,
         };
         screen.show(&report, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
@@ -206,6 +228,11 @@ impl Args {
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
+            for (kind, texts) in [("job titles", own.titles()), ("keywords", own.keywords())] {
+                if !texts.is_empty() {
+                    data!("{kind:<10} {}", texts.join(", "));
+                }
+            }
             for PaperRow { certificate: PaperCertificate { title, issuer, expires, .. }, expired, .. } in
                 &papers
             {

@@ -66,7 +66,7 @@ pub(super) struct Chosen {
     #[arg(long, value_name = "SKILL", value_delimiter = ',')]
     show: Vec<String>,
 
-    /// Publish all but these, by name or by number in the preview
+    /// Publish all but these claims, job titles and keywords, by name or by number in the preview
     #[arg(long, value_name = "SKILL|N", value_delimiter = ',', conflicts_with = "show")]
     leave_out: Vec<String>,
 }

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::place::{Hours, Within};
+use knackmesh_protocol::place::{Hours, Within, distance_km};
 
 use super::{Outcome, Screen, announced::input, client, duration_ms, screen::print_query};
 use crate::{
@@ -46,7 +46,7 @@ pub struct Args {
     #[arg(long, value_name = "TOWN")]
     near: Option<String>,
 
-    /// The distance from that town, at most 200 km [default: 30]
+    /// The distance from that town, such as 50 or 30mi; at most 200 km [default: 30]
     #[arg(long, value_name = "KM", requires = "near", value_parser = km)]
     within: Option<u32>,
 
@@ -59,7 +59,7 @@ pub struct Args {
     #[arg(long)]
     exact: bool,
 
-    /// Remove an occupation or skill from the interpretation of the job title or advert; may be repeated
+    /// Remove an occupation, skill or word from the interpretation of the job title or advert; may be repeated
     #[arg(long, value_name = "NAME")]
     without: Vec<String>,
 
@@ -93,10 +93,12 @@ pub struct Args {
     contact: String,
 }
 
-/// `30`, or `30km`.
+/// `30`, `30km` or `20 miles`.
 pub(super) fn km(text: &str) -> Result<u32, String> {
-    let km = text.trim_end_matches("km").trim().parse().ok().filter(|km| *km <= Within::KM_MAX);
-    km.ok_or_else(|| format!("a distance is a whole number of kilometres, at most {}", Within::KM_MAX))
+    let km = distance_km(text).filter(|km| *km <= Within::KM_MAX);
+    km.ok_or_else(|| {
+        format!("a distance is a number such as 30, 30km or 20mi, at most {} km", Within::KM_MAX)
+    })
 }
 
 impl Args {

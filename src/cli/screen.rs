@@ -228,6 +228,11 @@ pub fn print_query(report: &SearchReport) {
             if can_ask { "nobody found with proof yet; ask these people for it" } else { "nobody found" }
         );
     } else {
+        if report.has_only_weak_matches() {
+            data!(
+                "{STRONG}nobody is a good match{STRONG:#}: these people do other work, and share only some skills with the job"
+            );
+        }
         let mut rows = table(["#", "holder", "score", "verified", "recognised", "skills", "where"]);
         for r in &report.results {
             let is_partly_proven = r.claims.iter().any(|claim| claim.proven);
@@ -244,6 +249,11 @@ pub fn print_query(report: &SearchReport) {
             ]);
         }
         data!("{rows}");
+        let weak: Vec<String> =
+            report.results.iter().filter(|r| r.weak_match).map(|r| format!("#{}", r.rank)).collect();
+        if !weak.is_empty() && !report.has_only_weak_matches() {
+            data!("{WEAK}weak matches, who do other work: {}{WEAK:#}", weak.join(", "));
+        }
         for result in &report.results {
             if let Some(at) = result.confirmed {
                 data!(
@@ -386,7 +396,7 @@ pub fn print_why(result: &ResultRow) {
     }
 }
 
-fn skills(result: &Candidate) -> String {
+pub fn skills(result: &Candidate) -> String {
     let one = |c: &crate::api::ClaimRow| match (c.proven, c.own_level) {
         (proven, _) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
             format!("{}{}", c.label, if proven { "" } else { "?" })
@@ -412,7 +422,9 @@ fn skills(result: &Candidate) -> String {
     if result.claims.len() > 4 {
         shown.push(format!("+{}", result.claims.len() - 4));
     }
-    shown.join(", ")
+    let own = &result.own_words;
+    let title = own.titles().first().map(|title| format!("\"{title}\": ")).unwrap_or_default();
+    format!("{title}{}", shown.join(", "))
 }
 
 fn place(result: &Candidate) -> String {

@@ -99,8 +99,8 @@ pub mod publication {
 /// Searching for people, and the shortlist.
 pub mod search {
     pub use knackmesh_core::client::search::{
-        AreaAndHours, Candidate, Distance, Explanation, Place, Query, Reason, ScoreLine, ScoreReport, Search,
-        SearchReport, WhyReport,
+        AreaAndHours, Candidate, Distance, Explanation, Feedback, FeedbackReport, Place, Query, Reason,
+        Resorted, ScoreLine, ScoreReport, Search, SearchReport, Thumb, WhyReport,
     };
 }
 

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
 use super::{
     concepts::UNKNOWN,
     forward::{CLASSES, Claims, Row},
+    phrases::Wording,
     request::{Levels, Request, Signals},
 };
 
@@ -31,14 +32,28 @@ impl<'q> Ceilings<'q> {
         Ceilings { request, skills: SkillCeiling::new(request), jobs, is_choice: request.shape.is_choice() }
     }
 
-    /// At least what a document's claims earn.
+    /// At least what a document's claims and own words earn. The words are read only if it can reach `floor`.
     #[inline]
-    pub fn close(&mut self, claims: &Claims, document: u32, signals: &mut Signals) -> f32 {
+    pub fn close(
+        &mut self,
+        claims: &Claims,
+        (segment, document): (u32, u32),
+        floor: f32,
+        signals: &mut Signals,
+    ) -> f32 {
         let rows = claims.of(document);
         let mut ceiling = self.skills.as_mut().map_or(0.0, |skills| skills.of(rows, signals));
         for job in &mut self.jobs {
             let tally = job.tally(rows, self.request, signals);
-            let points = job.scorer.ceiling(&tally, job.focus(claims, document));
+            let mut points = job.scorer.ceiling(&tally, job.focus(claims, document));
+            if let Some(words) = &mut job.words {
+                let most = words.scorer.most();
+                let may_reach = !self.is_choice || points + most as f32 * MARGIN >= floor;
+                points +=
+                    if may_reach { words.points(claims.phrases.as_ref(), segment, document) } else { most }
+                        as f32
+                        * MARGIN;
+            }
             ceiling = join(ceiling, points, self.is_choice);
         }
         ceiling
@@ -120,6 +135,7 @@ impl SkillCeiling {
 /// One job term.
 pub(super) struct JobCeiling<'q> {
     scorer: &'q JobScorer,
+    pub words: Option<Wording<'q>>,
     levels: Levels,
     /// The numbers of the skills that meet a requirement, ascending.
     asked: Vec<u32>,
@@ -138,7 +154,14 @@ impl<'q> JobCeiling<'q> {
         potentials[UNKNOWN as usize] = unknown.unwrap_or(Potential::PENDING);
         let mut asked: Vec<u32> = scorer.asked().filter_map(|id| concepts.number(id)).collect();
         asked.sort_unstable();
-        JobCeiling { scorer, levels, asked, potentials, weights: vec![ClaimWeights::PENDING; CLASSES] }
+        JobCeiling {
+            scorer,
+            words: scorer.words().map(Wording::new),
+            levels,
+            asked,
+            potentials,
+            weights: vec![ClaimWeights::PENDING; CLASSES],
+        }
     }
 
     /// A stored focus is that of all claims, so it says nothing where some levels do not count.
@@ -175,7 +198,7 @@ impl<'q> JobCeiling<'q> {
                 };
             }
             if self.weights[class.0].is_pending() {
-                self.weights[class.0] = class.weights(self.levels, signals);
+                self.weights[class.0] = self.scorer.weights(class.weights(self.levels, signals));
             }
         }
     }

@@ -13,6 +13,7 @@ use tantivy::{Searcher, SegmentReader, TantivyError, index::SegmentId};
 
 use super::{
     concepts::Concepts,
+    phrases::Phrases,
     request::{Levels, Signals},
     schema::{ClaimColumns, Facts, Views, focus_column},
 };
@@ -78,6 +79,7 @@ impl Forward {
 pub(super) struct Claims {
     pub columns: ClaimColumns,
     pub views: Views,
+    pub phrases: Option<Phrases>,
     /// These three by document, apart because most matches need only one of them. `spans` has one more, to end the last.
     strongest: Vec<f32>,
     outlines: Vec<(Outline, Work)>,
@@ -186,7 +188,15 @@ impl Claims {
             outlines.push((outline, work(numbers.iter().map(skill)).unwrap_or(TOO_MUCH_WORK)));
         }
         spans.push(Span { first_row: rows.len() as u32, focus: Focus::UNKNOWN });
-        Ok(Some(Claims { columns, views, strongest, outlines, spans, rows }))
+        Ok(Some(Claims {
+            columns,
+            views,
+            phrases: Phrases::open(segment)?,
+            strongest,
+            outlines,
+            spans,
+            rows,
+        }))
     }
 
     /// A document's claims.

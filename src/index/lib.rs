@@ -17,6 +17,7 @@ mod concepts;
 mod directory;
 mod files;
 mod forward;
+mod phrases;
 mod plan;
 mod request;
 mod rough;

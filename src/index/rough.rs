@@ -38,6 +38,8 @@ pub(super) struct Rough<'q> {
 struct Job<'q> {
     scorer: &'q JobScorer,
     counts_all_levels: bool,
+    /// The most that own words earn.
+    words: f32,
     /// By the place in `Concepts::hinting`, from 1.
     hints: Vec<Hint>,
 }
@@ -71,7 +73,8 @@ impl<'q> Rough<'q> {
             let hint = |number: &u32| concepts.meaning(*number).map(|concept| scorer.hint(concept));
             let hints = concepts.hinting().iter().map(|number| hint(number).unwrap_or_default());
             let hints = std::iter::once(Hint::default()).chain(hints).collect();
-            Job { scorer, counts_all_levels: *levels == (Level::MIN, Level::MAX), hints }
+            let words = scorer.words().map_or(0.0, |words| words.most() as f32 * MARGIN);
+            Job { scorer, words, counts_all_levels: *levels == (Level::MIN, Level::MAX), hints }
         };
         Rough {
             terms: points
@@ -127,7 +130,8 @@ impl Job<'_> {
     fn ceiling(&self, claims: &Claims, document: u32) -> f32 {
         let Some((outline, work)) = claims.outline(document) else { return f32::INFINITY };
         let hints = work.iter().map(|place| self.hints[usize::from(*place)]).fold(Hint::default(), Hint::and);
-        self.scorer.rough_ceiling(if self.counts_all_levels { *outline } else { outline.unfocused() }, hints)
+        let outline = if self.counts_all_levels { *outline } else { outline.unfocused() };
+        self.scorer.rough_ceiling(outline, hints) + self.words
     }
 }
 

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     query::{NotWords, Words},
-    ranking::{self, Focus},
+    ranking::{self, Focus, Phrase},
     skill::{Level, SkillId, Tier},
     summary::{Claim, Month, Summary},
     time::Timestamp,
@@ -26,7 +26,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 2;
+pub(super) const VERSION: u32 = 3;
 
 /// The name under which [`WordsTokenizer`] is registered.
 const WORDS: &str = "words";
@@ -40,6 +40,8 @@ const SKILL: &str = "skill";
 const FACTS: &str = "facts";
 const ISSUER: &str = "issuer";
 const FOCUS: &str = "focus";
+pub(super) const PHRASE: &str = "phrase";
+pub(super) const PHRASE_WEIGHT: &str = "phrase_weight";
 
 /// The fields of the index.
 #[derive(Clone, Debug)]
@@ -58,6 +60,9 @@ pub(super) struct Fields {
     issuer: Field,
     /// Column: the [`Focus`] of the stated work.
     focus: Field,
+    /// Columns: each [`Phrase`]'s text, and twice its weight plus one for a title.
+    phrase: Field,
+    phrase_weight: Field,
     /// Terms: each claim's skill with each level up to the one stated.
     grade: Field,
     /// Terms: each tier up to the best of the claims.
@@ -89,6 +94,8 @@ impl Fields {
             facts: schema.add_u64_field(FACTS, FAST),
             issuer: schema.add_text_field(ISSUER, terms.clone().set_fast(WHOLE)),
             focus: schema.add_u64_field(FOCUS, FAST),
+            phrase: schema.add_text_field(PHRASE, TextOptions::default().set_fast(WHOLE)),
+            phrase_weight: schema.add_u64_field(PHRASE_WEIGHT, FAST),
             grade: schema.add_bytes_field("grade", BytesOptions::default().set_indexed()),
             tier: schema.add_text_field("tier", terms.clone()),
             text: schema.add_text_field("text", indexed(WORDS, IndexRecordOption::WithFreqsAndPositions)),
@@ -107,7 +114,7 @@ impl Fields {
         tokenizers
     }
 
-    /// What is kept of `summary`.
+    /// What is kept of `summary`. It has a `focus` under a ranking with jobs.
     pub fn document(
         &self,
         summary: &Summary,
@@ -120,10 +127,15 @@ impl Fields {
         for number in numbers_of(&view) {
             document.add_u64(self.view, number);
         }
+        let content = summary.content();
         if let Some(focus) = focus {
             document.add_u64(self.focus, focus.to_bits().into());
+            for phrase in Phrase::of(content, vocabulary) {
+                document.add_text(self.phrase, &phrase.text);
+                document
+                    .add_u64(self.phrase_weight, u64::from(phrase.weight) << 1 | u64::from(phrase.is_title));
+            }
         }
-        let content = summary.content();
         let mut best = Tier::Claimed;
         for claim in content.claims() {
             document.add_text(self.skill, claim.skill().as_str());

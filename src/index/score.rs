@@ -16,6 +16,7 @@ use super::{
     ceiling::Ceilings,
     concepts::UNKNOWN,
     forward::Claims,
+    phrases::Wording,
     request::{Request, Signals},
     schema::ClaimColumns,
 };
@@ -80,15 +81,20 @@ impl<'q> Scoring<'q> {
         let held: Vec<Vec<JobClaim<'_>>> =
             (0..request.jobs.len()).map(|job| self.job_claims(job, columns, signals)).collect();
         let scorers = || request.jobs.iter().map(|(_, scorer)| scorer).zip(&held);
-        let closer = scorers().zip(&mut ceilings.jobs).map(|((scorer, held), job)| {
+        let of_words =
+            |words: &mut Wording<'_>| words.points(claims.phrases.as_ref(), found.segment, found.document);
+        let words: Vec<u64> =
+            ceilings.jobs.iter_mut().map(|job| job.words.as_mut().map_or(0, of_words)).collect();
+        let closer = scorers().zip(&mut ceilings.jobs).zip(&words).map(|(((scorer, held), job), words)| {
             let tally = job.tally(claims.of(found.document), request, signals);
-            scorer.closer_ceiling(held, &tally, job.focus(claims, found.document))
+            scorer.closer_ceiling(held, &tally, job.focus(claims, found.document)) + words
         });
         let closer: Vec<u64> = closer.collect();
         if !held.is_empty() && request.shape.score(&self.skills, &self.texts, &closer) < floor {
             return Ok(None);
         }
-        let jobs: Vec<u64> = scorers().map(|(scorer, held)| scorer.points(held)).collect();
+        let jobs: Vec<u64> =
+            scorers().zip(&words).map(|((scorer, held), words)| scorer.points(held) + words).collect();
         debug_assert!(jobs.iter().zip(&closer).all(|(points, ceiling)| points <= ceiling));
         Ok(Some(request.shape.score(&self.skills, &self.texts, &jobs)).filter(|points| *points >= floor))
     }

@@ -169,7 +169,12 @@ impl Selection<'_> {
                 left.extend(reaching.map(|(document, _)| *document));
                 matches.claims.prefetch(&left);
                 for document in left.iter().copied() {
-                    let of_claims = self.ceilings.close(matches.claims, document, &mut self.signals);
+                    let of_claims = self.ceilings.close(
+                        matches.claims,
+                        (matches.ordinal, document),
+                        floor,
+                        &mut self.signals,
+                    );
                     if of_claims >= floor {
                         let texts = self.texts_of(document, matches.reader, &mut texts)?;
                         let ceiling = self.ceilings.with_texts(of_claims, texts) as u32;

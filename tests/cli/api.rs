@@ -41,6 +41,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
         let found = theirs.call("post", "query", &json!({ "query": "\"first aid\"" }));
         (found["results"].as_array()?.len() == 1).then_some(())
     });
+    assert_eq!(theirs.call("post", "query/feedback", &json!({ "like": [1] }))["results"][0]["thumb"], "up");
     for role in ["Medic", "Guard", "Driver"] {
         let question = json!({ "ranks": [1], "role": role, "contact": "data@clinic.example" });
         assert_eq!(theirs.call("post", "inquire", &question)[0]["role"], role);

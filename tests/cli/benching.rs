@@ -105,3 +105,46 @@ fn matching_is_measured_beside_bm25_and_a_query_that_finds_nobody_counts_zero() 
     assert_eq!(row["found_nobody"], 1, "{row}");
     assert_eq!([&row["knackmesh"], &row["bm25"]].map(|of| of["ndcg_at_10"].as_f64()), [Some(0.5), Some(0.0)]);
 }
+
+/// Sample CVs in each of the nine languages.
+#[test]
+fn the_fairness_audit_finds_no_difference_and_can_be_repeated() {
+    let dir = TempDir::new().expect("a folder");
+    let (cvs, file) = (dir.path().join("cvs"), dir.path().join("report.json"));
+    fs::create_dir(&cvs).expect("created");
+    for (name, text) in [
+        (
+            "developer",
+            "Experience\nSoftware Developer, 2014 - 2022\nBuilt REST APIs in Python and Django.\nReviewed code in Git.",
+        ),
+        (
+            "nurse",
+            "Experience\nStaff Nurse, 2019 - present\nDressed wounds and gave medication.\nSkills\nECMO, Pyxis",
+        ),
+        ("de", "Berufserfahrung\nseit 2019 Elektriker\nKenntnisse\nSchaltschrankbau, EPLAN"),
+        ("es", "Experiencia y formación\nMecánico, 2015 - actualidad\nHabilidades\nExcel"),
+        ("fr", "Expérience et formation\nComptable depuis 2015\nCompétences\nExcel"),
+        ("it", "Esperienze e formazione\nMeccanico, 2015 - oggi\nCompetenze\nExcel"),
+        ("nl", "Werkervaring en opleiding\nLasser, 2015 - heden\nVaardigheden\nExcel"),
+        ("pl", "Doświadczenie zawodowe\nMechanik, 2015 - obecnie\nUmiejętności\nExcel"),
+        ("pt", "Experiência profissional e formação\nContador, 2015 - hoje\nCompetências\nExcel"),
+        ("ro", "Experiență profesională și studii\nMecanic auto, 2015 - prezent\nCompetențe\nExcel"),
+        ("shopping", "3 x 1.99"),
+    ] {
+        fs::write(cvs.join(format!("{name}.txt")), text).expect("written");
+    }
+    let audit = |more: &[&std::ffi::OsStr]| {
+        finish(knack().args(["bench", "fairness", "--seed", "7", "--json", "--data"]).arg(&cvs).args(more))
+            .ok()
+            .json()
+    };
+    let report = audit(&["--report".as_ref(), file.as_ref()]);
+    assert_eq!((&report["differences"], &report["skipped"][0]["file"]), (&0.into(), &"shopping.txt".into()));
+    let attributes = report["attributes"].as_array().expect("attributes");
+    assert!(attributes.len() == 11 && attributes.iter().all(|row| row["pairs"] == 10), "{report:#}");
+    assert!(report["cvs"].as_array().expect("CVs").iter().all(|cv| cv["compared"].as_u64() > Some(6)));
+    assert_eq!(
+        serde_json::from_slice::<Value>(&fs::read(&file).expect("a report")).expect("JSON"),
+        audit(&[])
+    );
+}

@@ -3,9 +3,8 @@
 use std::fs;
 
 use knackmesh::files::{self, document};
-use lopdf::{Object, Stream, dictionary};
 
-use crate::harness::Knack;
+use crate::harness::{Knack, pdf::pdf};
 
 const UNSIGNED: &str = r#"{"@context": ["https://www.w3.org/ns/credentials/v2"], "type": "VerifiableCredential",
     "issuer": "did:web:school.example", "credentialSubject": {"name": "Ada"}}"#;
@@ -24,34 +23,6 @@ fn flipped(mut zip: Vec<u8>, field: usize, bits: u8) -> Vec<u8> {
         zip[header + offset] ^= bits;
     }
     zip
-}
-
-fn pdf(pages: &[&str], attachments: &[(&str, &str)]) -> Vec<u8> {
-    let mut file = lopdf::Document::with_version("1.7");
-    file.reference_table.cross_reference_type = lopdf::xref::XrefType::CrossReferenceTable;
-    let tree = file.new_object_id();
-    let scan = file.add_object(Stream::new(dictionary! { "Subtype" => "Image" }, vec![0]));
-    let mut kids = Vec::new();
-    for page in pages {
-        let content = file.add_object(Stream::new(dictionary! {}, (*page).into()));
-        kids.push(Object::from(
-            file.add_object(dictionary! { "Type" => "Page", "Parent" => tree, "Contents" => content }),
-        ));
-    }
-    for (name, text) in attachments {
-        let stream = file.add_object(Stream::new(dictionary! {}, (*text).into()));
-        file.add_object(
-            dictionary! { "F" => Object::string_literal(*name), "EF" => dictionary! { "F" => stream } },
-        );
-    }
-    let fonts = dictionary! { "F" => dictionary! { "BaseFont" => "Helvetica" } };
-    let resources = dictionary! { "Font" => fonts, "XObject" => dictionary! { "Scan" => scan } };
-    file.set_object(tree, dictionary! { "Type" => "Pages", "Kids" => kids, "Resources" => resources });
-    let catalog = file.add_object(dictionary! { "Type" => "Catalog", "Pages" => tree });
-    file.trailer.set("Root", catalog);
-    let mut bytes = Vec::new();
-    file.save_to(&mut bytes).expect("saved");
-    bytes
 }
 
 #[test]

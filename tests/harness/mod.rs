@@ -4,6 +4,7 @@
 
 pub mod https;
 pub mod machine;
+pub mod pdf;
 pub mod site;
 pub mod visitor;
 

@@ -209,7 +209,7 @@ fn the_consent_to_a_publication_never_leaves() {
 }
 
 #[test]
-fn a_search_by_advert_asks_a_limited_number_of_nodes_and_sends_none_of_its_text() {
+fn a_search_by_advert_asks_a_limited_number_of_nodes_and_sends_no_sentence_or_employer() {
     const ADVERT: &str = "Staff Nurse at Quillfeather\n\nRequirements\n- Knowledge of infection control";
     let vocabulary = Vocabulary::standard();
     let advert = extract(ADVERT, Genre::Advert, &mut Linker::new(), &vocabulary);
@@ -223,7 +223,7 @@ fn a_search_by_advert_asks_a_limited_number_of_nodes_and_sends_none_of_its_text(
         Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: String::new() };
     let search = Specification { query, top: 5, deadline_ms: 5_000, undertaking };
     let mut sent = leaving(&world.handle(NOW, Input::Command(CommandId(1), Command::Search(search))));
-    for text in ["staff nurse", "quillfeather", "infection"] {
+    for text in ["quillfeather", "knowledge of"] {
         assert!(sent.iter().all(|bytes| !contains(&bytes.to_ascii_lowercase(), text.as_bytes())), "{text}");
     }
     sent.retain(|bytes| matches!(Request::decode(bytes), Ok(Request::Find { .. })));

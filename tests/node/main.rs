@@ -17,6 +17,7 @@ mod licences;
 mod network;
 mod notices;
 mod obtaining;
+mod own_words;
 mod pair;
 mod people;
 mod places;

@@ -51,7 +51,13 @@ impl Node {
 
     fn change(self, value: &mut Value) {
         match value {
-            Value::Array(all) => all.iter_mut().for_each(|one| self.change(one)),
+            Value::Array(all) => {
+                // No earlier release scores own titles and keywords.
+                let is_new =
+                    |term: &str| ["title ", "words ", "all words"].iter().any(|s| term.starts_with(s));
+                all.retain(|one| self == Node::Reworded || !one["term"].as_str().is_some_and(is_new));
+                all.iter_mut().for_each(|one| self.change(one));
+            }
             Value::Object(fields) => {
                 fields.retain(|name, _| self == Node::Reworded || name != "score_lines");
                 for (name, field) in fields {

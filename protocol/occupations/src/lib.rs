@@ -30,3 +30,6 @@ pub static TITLES: [(&str, &[u8]); 9] = [
 
 /// For each language of [`TITLES`], the cost of each bucket of character 4-grams.
 pub static LANGUAGE_COSTS: &[u8] = include_bytes!("../languages.u8");
+
+/// Gendered words of job titles, gzip-compressed: a language, either form normalised, and the masculine form.
+pub static GENDERS: &[u8] = include_bytes!("../genders.tsv.gz");

@@ -24,9 +24,10 @@ use crate::{
         level::{Scale, Stated},
     },
     json::{self, JsonError, items},
+    keywords::{Offers, is_same},
     limits::{
         CV_NODES_MAX, CV_SECTIONS_MAX, CV_SKILL_NAME_CHARS_MAX, CV_SKILLS_MAX, CV_TEXT_BYTES_MAX,
-        IMPORT_BYTES_MAX,
+        IMPORT_BYTES_MAX, KEYWORD_OFFERS_MAX,
     },
     skill::{Level, SkillId},
     text::shown,
@@ -59,6 +60,10 @@ pub struct Review {
     pub unread: Vec<String>,
     /// The language of the prose, as in [`extraction::Extraction::language`].
     pub language: &'static str,
+    /// The job titles and keywords that it offers.
+    pub offers: Offers,
+    /// Its personal details, as in [`extraction::Extraction::ignored`].
+    pub ignored: Vec<String>,
 }
 
 /// A kind of curriculum.
@@ -470,8 +475,19 @@ impl<'v> Reading<'v> {
         found.skills.sort_by_key(|claim| !claim.skill.as_ref().is_some_and(SkillId::is_occupation));
         found.is_cut |= extraction.is_cut || found.skills.len() > CV_SKILLS_MAX;
         found.skills.truncate(CV_SKILLS_MAX);
-        let unread = if found.format == CvFormat::Text { extraction.unread } else { Vec::new() };
-        Review { curriculum: found, sentences, unread, language: extraction.language }
+        let unread = if found.format == CvFormat::Text { extraction.unread.clone() } else { Vec::new() };
+        let extraction::Extraction { mut offers, ignored, language, .. } = extraction;
+        // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
+        let unknown = found
+            .skills
+            .iter()
+            .filter(|claim| claim.skill.is_none() && extraction::may_be_keyword(&claim.name));
+        let mut keywords: Vec<String> = unknown.map(|claim| claim.name.clone()).collect();
+        offers.keywords.retain(|keyword| !keywords.iter().any(|known| is_same(known, keyword)));
+        keywords.append(&mut offers.keywords);
+        keywords.truncate(KEYWORD_OFFERS_MAX);
+        offers.keywords = keywords;
+        Review { curriculum: found, sentences, unread, language, offers, ignored }
     }
 
     fn take(&mut self, claimed: ClaimedSkill) {

@@ -29,7 +29,7 @@ pub(super) struct Line {
 
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
-    let mut previous = "";
+    let (mut previous, mut follows_colon) = ("", false);
     for (raw, number) in text.lines().map(str::trim).zip(1..) {
         let is_marked = raw.starts_with('#') || (raw.starts_with("**") && raw.ends_with("**"));
         let is_bullet =
@@ -40,14 +40,19 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             .split(|c| matches!(c, '\t' | '\r' | '\u{c}') || (self::is_bullet(c) && !is_rating(raw, c)));
         let cells =
             cells.flat_map(|cell| cell.split("  ").enumerate()).map(|(n, cell)| (n > 0, cleaned(cell)));
-        for (n, (is_close, text)) in cells.filter(|(_, text)| !text.is_empty()).enumerate() {
+        for (n, (is_close, text)) in
+            cells.filter(|(_, text)| !text.is_empty() && !is_page_number(text)).enumerate()
+        {
+            let is_open = std::mem::replace(&mut follows_colon, text == ":");
             let is_lower = text.starts_with(char::is_lowercase);
             let continues = |last: &Line| {
                 let dangles = last.text.ends_with(',') || ends_with_one_of(&last.text, DANGLING);
                 match n {
                     0 if is_bullet || is_marked || previous.is_empty() || last.is_marked => false,
                     0 => {
-                        (dangles && previous.len() > WRAPPED_BYTES / 2)
+                        (dangles
+                            && previous.len() > WRAPPED_BYTES / 2
+                            && (is_lower || !super::personal::is_detail(&text)))
                             || (is_lower && previous.len() >= WRAPPED_BYTES)
                     }
                     _ => is_close && (is_lower || dangles || is_typo),
@@ -57,6 +62,9 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                 Some(last) if !is_bullet && level::of_text(&text).is_some() => {
                     last.text.extend([": ", &text])
                 }
+                // `Label    :    value` in a table without lines.
+                Some(last) if n > 0 && text.starts_with(':') => last.text.push_str(&text),
+                Some(last) if n > 0 && is_open => last.text.extend([" ", &text]),
                 Some(last) if continues(last) => last.text.extend([" ", &text]),
                 _ => lines.push(Line { text, number, is_bullet: is_bullet && n == 0, is_marked }),
             }
@@ -71,6 +79,15 @@ fn is_bullet(c: char) -> bool {
         c,
         '•' | '·' | '●' | '○' | '◦' | '▪' | '■' | '➢' | '►' | '✓' | '✔' | '‣' | '\u{e000}'..='\u{f8ff}'
     )
+}
+
+/// `Page 1 of 2`, `Seite 2`, `Página 1/3`.
+fn is_page_number(cell: &str) -> bool {
+    let is_page = |word: &words::Word<'_>| word.is_in("page seite pagina strona");
+    let is_rest =
+        |word: &words::Word<'_>| word.is_in("of von de sur di van z din") || word.key.parse::<u8>().is_ok();
+    cell.len() < 24
+        && matches!(&words::split(cell)[..], [first, rest @ ..] if is_page(first) && !rest.is_empty() && rest.iter().all(is_rest))
 }
 
 /// Dots at the end of a line are a rating: `Python ●●●○○`.
@@ -121,6 +138,13 @@ fn ends_with_one_of(text: &str, list: &str) -> bool {
 
 /// The sentences of a line. One that would exceed `bytes_max` is split, at a comma or a space if possible.
 pub(super) fn sentences(line: &str, bytes_max: usize) -> Vec<&str> {
+    let mut found = whole_sentences(line, bytes_max);
+    found.retain(|sentence| sentence.contains(char::is_alphabetic));
+    found
+}
+
+/// The same with those that have no letters, such as dates.
+pub(super) fn whole_sentences(line: &str, bytes_max: usize) -> Vec<&str> {
     let (mut found, mut start) = (Vec::new(), 0);
     for (at, c) in line.char_indices() {
         let (end, length) = (at + c.len_utf8(), at - start);
@@ -137,6 +161,5 @@ pub(super) fn sentences(line: &str, bytes_max: usize) -> Vec<&str> {
             start = end;
         }
     }
-    found.retain(|sentence| sentence.contains(char::is_alphabetic));
     found
 }

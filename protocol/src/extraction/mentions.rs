@@ -144,6 +144,15 @@ impl Selection<'_> {
         if new.source == Source::Label && self.taken[new.words[0]] && !self.taken[new.span().end - 1] {
             return;
         }
+        // Who fits `door entry systems` fits no doors.
+        let modifies = |old: &Mention| {
+            old.words.len() > 2
+                && old.span().len() == old.words.len()
+                && new.words.last() == old.words.first()
+        };
+        if new.source == Source::Phrase && new.words.len() == 2 && self.mentions.iter().any(modifies) {
+            return;
+        }
         if new.source == Source::Linker {
             // It may share its verb, and `calibrate laboratory equipment` replaces `laboratory equipment`.
             let is_part = |old: &Mention| {
@@ -234,8 +243,12 @@ fn phrases(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
 
 /// The linker's candidates that the clause and the document support.
 fn linked(clause: &Clause<'_>, topic: &Topic<'_>, linker: &mut Linker) -> Vec<Mention> {
-    let candidates =
-        linker.link(clause.text, CANDIDATES).into_iter().filter(|linked| linked.score >= SCORE_MIN);
+    let text = if topic.genre == Genre::Cv {
+        super::personal::without_years(clause.text)
+    } else {
+        clause.text.to_owned()
+    };
+    let candidates = linker.link(&text, CANDIDATES).into_iter().filter(|linked| linked.score >= SCORE_MIN);
     let supported = candidates.filter_map(|linked| {
         let skill = topic
             .vocabulary
@@ -265,7 +278,7 @@ fn linked(clause: &Clause<'_>, topic: &Topic<'_>, linker: &mut Linker) -> Vec<Me
 }
 
 /// Whether a CV's line gives an employer, a school or dates rather than work.
-fn is_entry(clause: &Clause<'_>) -> bool {
+pub(super) fn is_entry(clause: &Clause<'_>) -> bool {
     let is_prose = clause.words.iter().filter(|word| word.text.starts_with(char::is_lowercase)).count() > 5;
     !is_prose
         && (clause.words.iter().any(Word::is_year)
@@ -285,7 +298,7 @@ fn is_used(clause: &Clause<'_>, mention: &Mention) -> bool {
 }
 
 /// For each word, whether it is negated, part of an organisation's name, or the subject of a required degree.
-fn excluded(clause: &Clause<'_>, genre: Genre) -> Vec<bool> {
+pub(super) fn excluded(clause: &Clause<'_>, genre: Genre) -> Vec<bool> {
     let (words, mut excluded) = (&clause.words, clause.denied.clone());
     let is_name = |at: usize| words[at].is_capitalised() || words[at].is_in("of and");
     for span in clause.cues.spans("organisation").filter(|_| genre != Genre::Course) {

@@ -7,12 +7,15 @@
 //! Specification: `spec/extraction.md`.
 
 mod clauses;
+mod keywords;
 mod layout;
 pub(crate) mod level;
 mod mentions;
 mod merging;
 mod names;
+mod owner;
 mod patterns;
+mod personal;
 mod sections;
 mod support;
 mod tally;
@@ -21,13 +24,18 @@ mod words;
 
 use std::sync::{LazyLock, Mutex, PoisonError};
 
-pub(crate) use self::{clauses::language_level, names::listed, sections::prefix};
+pub(crate) use self::{
+    clauses::language_level,
+    names::{listed, namesakes},
+    sections::prefix,
+};
+use self::{keywords::Keywords, sections::Outline, tally::Tally, topic::Topic};
 pub use self::{
     merging::{Merged, merge},
     names::phrased,
 };
-use self::{sections::Outline, tally::Tally, topic::Topic};
 use crate::{
+    keywords::Offers,
     limits::CLAIMS_MAX,
     linking::Linker,
     skill::{Level, SkillId},
@@ -102,6 +110,12 @@ pub struct Extraction {
     pub is_cut: bool,
     /// The ISO 639-1 code of its language. Unless it is `en`, only occupations, licences and names were looked for.
     pub language: &'static str,
+    /// The job titles and keywords that a CV offers its owner.
+    pub offers: Offers,
+    /// What a CV says of its owner's name, age, family, health, religion, origin or union. None of it was read.
+    pub ignored: Vec<String>,
+    /// An advert's keywords with their weights, heaviest first.
+    pub(crate) keywords: Vec<(String, u32)>,
     /// Whether an advert's title is unknown, and its text does not bear out the best reading.
     pub(crate) is_title_doubtful: bool,
 }
@@ -128,6 +142,32 @@ impl Extraction {
     /// Every proposal in the order in which they are claimed: occupations, then skills.
     pub fn proposals(&self) -> impl Iterator<Item = &Proposal> {
         self.occupations.iter().chain(&self.skills)
+    }
+
+    /// Adds what a clause of an advert asks for, as [`advert_clauses`] gave it: one of several skills. Nothing is added if
+    /// all of them are proposed already.
+    pub fn require(&mut self, mut any_of: Vec<SkillId>, mut importance: Importance, clause: &str) {
+        let is_new =
+            |id: &SkillId| self.skills.iter().all(|one| one.skill != *id && !one.alternatives.contains(id));
+        if !any_of.iter().any(is_new) {
+            return;
+        }
+        let (skill, mut weight) = (any_of.remove(0), tally::NAMED_WEIGHT);
+        if tally::is_trait(Vocabulary::standard().label(&skill)) {
+            (weight, importance) = (weight / 3, Importance::Preferred);
+        }
+        self.unread.retain(|unread| !clause.starts_with(unread.as_str()));
+        let (sentence, words) = (shown(clause), shown(clause));
+        self.skills.push(Proposal {
+            skill,
+            alternatives: any_of,
+            weight,
+            level: None,
+            importance,
+            sentence,
+            words,
+            line: 1,
+        });
     }
 
     /// What an empty profile takes from a CV: as many proposals as can be published, at their stated level or
@@ -158,6 +198,26 @@ pub fn advert_clauses(text: &str) -> Vec<(String, Importance)> {
     .collect()
 }
 
+/// The sentences of a CV that are about the work, without personal details, each with its line from 1. For callers that
+/// look up skills in a language of their own.
+pub fn cv_sentences(text: &str) -> Vec<(String, usize)> {
+    Outline::of(text, Genre::Cv)
+        .sentences
+        .into_iter()
+        .map(|sentence| (sentence.text, sentence.line))
+        .collect()
+}
+
+/// Whether an entry of a list of skills can be offered as a keyword.
+pub(crate) fn may_be_keyword(name: &str) -> bool {
+    crate::keywords::check(name, false).is_ok() && !personal::is_protected(&words::split(name))
+}
+
+/// The keywords of an advert with their weights, without the cost of the linker.
+pub(crate) fn advert_keywords(text: &str, vocabulary: &Vocabulary) -> Vec<(String, u32)> {
+    read(text, Genre::Advert, None, vocabulary).keywords
+}
+
 /// As [`extract`], for callers that have no linker. One is built on first use and kept; no result depends on earlier texts.
 pub(crate) fn extract_alone(text: &str, genre: Genre, vocabulary: &Vocabulary) -> Extraction {
     static LINKER: LazyLock<Mutex<Linker>> = LazyLock::new(Mutex::default);
@@ -185,11 +245,15 @@ pub(crate) fn read(
 ) -> Extraction {
     let outline = Outline::of(text, genre);
     let topic = Topic::of(&outline, genre, vocabulary);
-    let (mut tally, mut unread) = (Tally::default(), Vec::new());
+    let (mut tally, mut keywords, mut unread) = (Tally::default(), Keywords::default(), Vec::new());
+    let has_keywords = topic.has_model && matches!(genre, Genre::Cv | Genre::Advert);
     for sentence in &outline.sentences {
         for clause in clauses::split(sentence, genre, topic.is_english) {
             let mentions = mentions::find(&clause, &topic, linker.as_deref_mut());
             tally.add(&mentions, &clause, sentence, &topic);
+            if has_keywords {
+                keywords.add(&clause, &mentions, &topic);
+            }
             let is_expected = clause.is_listed || clause.importance == Importance::Required;
             let is_denial = clause.denied.iter().take(3).any(|is_denied| *is_denied);
             if mentions.is_empty() && is_expected && !is_denial && !clause.text.ends_with(':') {
@@ -197,10 +261,27 @@ pub(crate) fn read(
             }
         }
     }
-    let skills = tally.weighed(&topic);
+    let mut skills = tally.weighed(&topic);
     let is_title_doubtful = topic.doubts(&outline.title);
-    let Topic { occupations, language, .. } = topic;
+    let mut keywords = if has_keywords { keywords.weighed(&topic) } else { Vec::new() };
+    let Topic { mut occupations, titles, language, .. } = topic;
+    // The owner is shown their own words, not the placeholder.
+    let lines: Vec<(&str, &str)> = text.lines().zip(outline.screened.lines()).collect();
+    for proposal in occupations.iter_mut().chain(&mut skills).filter(|proposal| !proposal.sentence.is_empty())
+    {
+        if let Some((own, _)) = lines.get(proposal.line - 1).filter(|(own, screened)| own != screened) {
+            proposal.sentence =
+                tally::excerpt(own.trim_start_matches(|c: char| !c.is_alphanumeric()), &proposal.words);
+        }
+    }
+    let mut offers = Offers { titles, ..Offers::default() };
+    for keyword in keywords.extract_if(.., |_| genre == Genre::Cv) {
+        if keyword.is_telling { &mut offers.keywords } else { &mut offers.further }.push(keyword.text);
+    }
     Extraction {
+        offers,
+        ignored: outline.ignored,
+        keywords: keywords.into_iter().map(|keyword| (keyword.text, keyword.weight)).collect(),
         title: outline.title,
         occupations,
         skills,

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     limits::SUGGESTION_WORDS_MAX,
+    skill::SkillId,
     vocabulary::{Framework, IDF_UNKNOWN, Kind, Resolution, Skill, Vocabulary, licence},
 };
 
@@ -75,6 +76,19 @@ pub fn phrased<'v>(text: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> 
     skill(whole.min_by_key(|found| found.pattern.is_ambiguous)?.pattern.label, vocabulary)
 }
 
+/// The skills whose labels are everyday phrases for `skill`: a CV that says "apply wound dressings" claims *carry out wound
+/// care*, so whoever claims the former by its name has the latter.
+pub(crate) fn namesakes(skill: &SkillId, vocabulary: &Vocabulary) -> Vec<SkillId> {
+    let named = PHRASES
+        .literals(vocabulary.label(skill))
+        .flat_map(|text| [format!("{text}s"), text])
+        .filter_map(|text| {
+            self::skill(&text, vocabulary)
+                .filter(|other| other.label == text && other.kind == Kind::Skill && other.id != *skill)
+        });
+    named.map(|other| other.id.clone()).collect()
+}
+
 /// The one skill of a name.
 pub(super) fn skill<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> {
     let ids = match vocabulary.exact(name)? {
@@ -116,7 +130,12 @@ fn named(
     };
     // `Python (computer programming)` is one name, not two.
     let closed = || text.contains('(').then(|| skill(&format!("{text})"), vocabulary))?;
-    let skill = skill(text, vocabulary).or_else(closed).or_else(with_vendor)?;
+    let Some(skill) = skill(text, vocabulary).or_else(closed).or_else(with_vendor) else {
+        let may_be_short =
+            is_item && clause.is_listed && first.is_capitalised() && !is_common(first) && text.len() > 4;
+        let skill = may_be_short.then(|| shortened(text, vocabulary))??;
+        return Some(Mention { skill: skill.id.clone(), words: span.collect(), source: Source::Name });
+    };
     let is_short = text.chars().nth(SHORT_NAME_CHARS).is_none();
     if skill.kind == Kind::Group || licence::is_exact(&skill.id) || (is_short && is_glued(clause, &span)) {
         return None;
@@ -151,6 +170,17 @@ fn named(
         }
     };
     Some(Mention { skill: skill.id.clone(), words: span.collect(), source })
+}
+
+/// The one product whose longer name has these words: `Hibernate` is O*NET's `Hibernate ORM`.
+fn shortened<'v>(text: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> {
+    let has_words = |skill: &Skill| {
+        format!(" {} ", skill.label.to_lowercase()).contains(&format!(" {} ", text.to_lowercase()))
+    };
+    match vocabulary.about(text)[..] {
+        [only] if only.kind == Kind::Technology && has_words(only) => Some(only),
+        _ => None,
+    }
 }
 
 fn product(clause: &Clause<'_>, span: &Range<usize>, skill: &Skill) -> Option<Source> {

@@ -70,7 +70,11 @@ pub(super) struct Cues(Vec<Match>);
 
 impl Cues {
     pub fn of(words: &[Word<'_>]) -> Cues {
-        Cues(CUES.find(words))
+        Cues::in_table(&CUES, words)
+    }
+
+    pub fn in_table(table: &'static Table, words: &[Word<'_>]) -> Cues {
+        Cues(table.find(words))
     }
 
     pub fn spans(&self, cue: &str) -> impl Iterator<Item = Range<usize>> {
@@ -87,7 +91,7 @@ impl Cues {
 }
 
 impl Table {
-    fn read(text: &'static str) -> Table {
+    pub fn read(text: &'static str) -> Table {
         let (mut table, mut macros, mut group) = (Table::default(), BTreeMap::new(), "");
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             if let Some(name) = line.strip_prefix('[') {
@@ -121,6 +125,21 @@ impl Table {
             self.by_first.entry(words::key(choice)).or_default().push(self.patterns.len());
         }
         self.patterns.push(pattern);
+    }
+
+    /// The texts of the patterns of a label that allow no choice of words.
+    pub fn literals(&self, label: &str) -> impl Iterator<Item = String> {
+        let text = |pattern: &Pattern| {
+            let words = pattern
+                .slots
+                .iter()
+                .map(|slot| slot.choices.first().filter(|_| slot.choices.len() == 1).cloned());
+            Some(words.collect::<Option<Vec<_>>>()?.join(" "))
+        };
+        self.patterns
+            .iter()
+            .filter(move |pattern| pattern.label == label && !pattern.is_ambiguous)
+            .filter_map(text)
     }
 
     /// Every match, by the position of its first word.

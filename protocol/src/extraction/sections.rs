@@ -6,6 +6,7 @@ use super::{
     Genre,
     layout::{self, Line},
     patterns::Cues,
+    personal::Screened,
     words::{self, Word},
 };
 use crate::{
@@ -50,6 +51,10 @@ pub(super) struct Outline {
     pub sentences: Vec<Sentence>,
     pub is_cut: bool,
     pub language: &'static str,
+    /// A CV's personal details, which are in no sentence.
+    pub ignored: Vec<String>,
+    /// A CV's text with a placeholder for its owner, line for line.
+    pub screened: String,
 }
 
 impl Section {
@@ -61,10 +66,18 @@ impl Section {
 impl Outline {
     pub fn of(text: &str, genre: Genre) -> Outline {
         let start = prefix(text, EXTRACTION_BYTES_MAX);
-        let lines = layout::lines(start);
-        let mut outline =
-            Outline { title: title(&lines, genre), is_cut: start.len() < text.len(), ..Outline::default() };
-        outline.language = titles::language(start);
+        let mut outline = Outline { is_cut: start.len() < text.len(), ..Outline::default() };
+        let lines = if genre == Genre::Cv {
+            let Screened { lines, text, ignored } = Screened::of(start);
+            (outline.screened, outline.ignored) = (text, ignored);
+            outline.language =
+                titles::language(&lines.iter().flat_map(|line| [&line.text, "\n"]).collect::<String>());
+            lines
+        } else {
+            outline.language = titles::language(start);
+            layout::lines(start)
+        };
+        outline.title = title(&lines, genre);
         let mut section = Section::Opening;
         for line in &lines {
             section = outline.add(line, section, genre);
@@ -80,6 +93,19 @@ impl Outline {
     /// Adds the sentences of a line that count, and returns the section of the next line.
     fn add(&mut self, line: &Line, mut lasting: Section, genre: Genre) -> Section {
         let mut section = lasting;
+        // The dates of a job may have a line of their own.
+        if genre == Genre::Cv
+            && !line.text.contains(char::is_alphabetic)
+            && titles::Period::of(&line.text).is_some()
+        {
+            let is_counted = section.counts() && (section != Section::Skills || is_period(&line.text));
+            self.sentences.extend(is_counted.then(|| Sentence {
+                text: line.text.clone(),
+                line: line.number,
+                section: Section::Work,
+            }));
+            return if is_counted && section == Section::Skills { Section::Work } else { lasting };
+        }
         for mut text in layout::sentences(&line.text, EXTRACTION_SENTENCE_BYTES_MAX) {
             let is_announced = text.ends_with(':') || line.is_marked;
             let (label, rest) = text.split_once(':').unwrap_or((text, ""));
@@ -183,6 +209,11 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
     let is_offer =
         || words.iter().any(|word| word.is_in("get receive enjoy free eligible access benefit offered"));
     !cues.has("boilerplate") && !is_blurb && (section.counts() || (cues.has("demand") && !is_offer()))
+}
+
+/// Whether a line of a CV is a known heading.
+pub(super) fn is_heading(text: &str) -> bool {
+    heading(text, Genre::Cv).is_some()
 }
 
 /// The section that a known heading opens: all its words are heading words.

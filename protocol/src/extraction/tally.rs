@@ -25,6 +25,8 @@ const EVIDENCE_MAX: u32 = 12_000;
 /// The least nearness at which licences and names are weighed: their vectors say little.
 const LICENCE_NEARNESS: i32 = 700;
 const NAME_NEARNESS: i32 = 300;
+/// What one mention by name weighs at that nearness.
+pub(super) const NAMED_WEIGHT: u32 = 3000_u32.isqrt() * (100 + NAME_NEARNESS.unsigned_abs());
 
 #[derive(Default)]
 pub(super) struct Tally {
@@ -104,7 +106,7 @@ impl Tally {
                 proposal.weight.isqrt() * (100 + topic.nearness(&proposal.skill).max(least).unsigned_abs());
             let label = topic.vocabulary.label(&proposal.skill);
             // Nearly every advert asks for traits and few CVs state them, so they must not decide a match.
-            if PHRASES.patterns.iter().any(|pattern| pattern.group == "traits" && pattern.label == label) {
+            if is_trait(label) {
                 proposal.weight /= 3;
                 if topic.genre == Genre::Advert {
                     proposal.importance = Importance::Preferred;
@@ -116,6 +118,11 @@ impl Tally {
         proposals.sort_by_key(|proposal| Reverse(proposal.weight));
         proposals
     }
+}
+
+/// Whether a skill is a personal trait.
+pub(super) fn is_trait(label: &str) -> bool {
+    PHRASES.patterns.iter().any(|pattern| pattern.group == "traits" && pattern.label == label)
 }
 
 /// Whether the employer arranges the check at this word: `subject to an enhanced DBS check`.
@@ -154,7 +161,7 @@ fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize
 }
 
 /// A sentence fit to be shown; of a long one, the part with the given words.
-fn excerpt(sentence: &str, words: &str) -> String {
+pub(super) fn excerpt(sentence: &str, words: &str) -> String {
     match sentence.find(words) {
         Some(at) if at + words.len() > SHOWN_TEXT_BYTES_MAX => {
             let start = sentence[..at].rmatch_indices(' ').nth(6).map_or(at, |(start, _)| start);

@@ -3,11 +3,17 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Genre, Importance, Proposal,
+    Genre, Importance, Proposal, personal,
     sections::{Outline, Section},
     support, words,
 };
-use crate::{linking::Embedding, skill::SkillId, text::shown, titles, vocabulary::Vocabulary};
+use crate::{
+    linking::Embedding,
+    skill::SkillId,
+    text::shown,
+    titles::{self, Held, History},
+    vocabulary::Vocabulary,
+};
 
 /// Cosines with the gist, in thousandths, from which a skill is plausible in a document, and central to it.
 const PLAUSIBLE: i32 = 150;
@@ -23,6 +29,8 @@ pub(super) struct Topic<'v> {
     pub language: &'static str,
     pub is_english: bool,
     pub occupations: Vec<Proposal>,
+    /// A CV's job titles, to offer as its owner's own.
+    pub titles: Vec<String>,
     gist: Option<Embedding>,
     /// The skills that ESCO lists for the occupations.
     usual: BTreeSet<&'v SkillId>,
@@ -36,9 +44,20 @@ impl<'v> Topic<'v> {
         let has_model = !vocabulary.occupations().is_empty();
         let language = outline.language;
         let is_english = language == "en";
-        let gist = (has_model && is_english).then(|| Embedding::of_sentences(sentences.iter().copied()));
+        let gist = (has_model && is_english).then(|| match genre {
+            Genre::Cv => {
+                let plain: Vec<String> = sentences.iter().copied().map(personal::without_numbers).collect();
+                Embedding::of_sentences(plain.iter().map(String::as_str))
+            }
+            _ => Embedding::of_sentences(sentences.iter().copied()),
+        });
+        let History { held, titles } = if genre == Genre::Cv && has_model {
+            history(outline, gist.as_ref())
+        } else {
+            History::default()
+        };
         let occupations = match genre {
-            Genre::Cv if has_model => held(outline, gist.as_ref()),
+            Genre::Cv => held.into_iter().map(|held| claimed(held, outline)).collect(),
             // An opening sentence that names no person at work is not a job title.
             Genre::Advert if outline.title.ends_with('.') && !titles::is_title(&outline.title) => Vec::new(),
             // Outside English there is no gist to judge a doubtful title by.
@@ -56,7 +75,7 @@ impl<'v> Topic<'v> {
         let usual = usual.map(|skill| &skill.id).collect();
         let forms =
             sentences.iter().flat_map(|text| words::split(text)).flat_map(|word| word.forms).collect();
-        Topic { genre, vocabulary, has_model, language, is_english, occupations, gist, usual, forms }
+        Topic { genre, vocabulary, has_model, language, is_english, occupations, titles, gist, usual, forms }
     }
 
     /// The cosine of a skill and the gist, in thousandths; 0 without a gist.
@@ -90,7 +109,7 @@ impl<'v> Topic<'v> {
     }
 }
 
-fn held(outline: &Outline, gist: Option<&Embedding>) -> Vec<Proposal> {
+fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     let history = outline.sentences.iter().filter(|sentence| sentence.section != Section::Skills);
     let is_job = |line: &&str| {
         !["Student Council", "Student Government", "Fraternity", "Sorority"]
@@ -98,12 +117,13 @@ fn held(outline: &Outline, gist: Option<&Embedding>) -> Vec<Proposal> {
             .any(|body| line.contains(body))
     };
     let lines: Vec<&str> = history.map(|sentence| sentence.text.as_str()).filter(is_job).collect();
-    let proposals = titles::held(&lines, gist).into_iter().map(|held| {
-        let source = outline.sentences.iter().find(|sentence| sentence.text.contains(&held.line));
-        let line = source.map_or(1, |sentence| sentence.line);
-        Proposal { level: Some(held.level), line, ..occupation(held.occupation, held.weight, &held.line) }
-    });
-    proposals.collect()
+    History::of(&lines, gist, outline.language)
+}
+
+fn claimed(held: Held, outline: &Outline) -> Proposal {
+    let source = outline.sentences.iter().find(|sentence| sentence.text.contains(&held.line));
+    let line = source.map_or(1, |sentence| sentence.line);
+    Proposal { level: Some(held.level), line, ..occupation(held.occupation, held.weight, &held.line) }
 }
 
 fn advertised(title: &str, gist: Option<&Embedding>) -> Vec<Proposal> {

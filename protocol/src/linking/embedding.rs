@@ -79,6 +79,14 @@ impl Embedding {
         Embedding::of_sum(&weighted_sum(parts))
     }
 
+    /// The same less its component along `direction`.
+    pub(crate) fn without(&self, direction: &Embedding) -> Embedding {
+        let mut sum = [0; DIMENSIONS];
+        self.add_to(&mut sum, dot(&direction.components, &direction.components).into());
+        direction.add_to(&mut sum, -i64::from(dot(&self.components, &direction.components)));
+        Embedding::of_sum(&sum)
+    }
+
     /// The cosine in thousandths, rounded towards zero.
     pub fn cosine(&self, other: &Embedding) -> i32 {
         let product = 1000 * i64::from(dot(&self.components, &other.components));

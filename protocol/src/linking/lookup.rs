@@ -42,7 +42,7 @@ impl Lookup {
 
 /// FNV-1a, byte by byte, so that every beginning of a word has its hash on the way.
 #[derive(Clone, Copy)]
-pub(super) struct Hash(pub u64);
+pub(crate) struct Hash(pub u64);
 
 impl Hash {
     pub const EMPTY: Hash = Hash(0xcbf2_9ce4_8422_2325);

@@ -559,7 +559,7 @@ impl Peer {
             let statement = ScoreStatement {
                 seeker: self.identity.root.public(),
                 query: query.clone(),
-                weights: ranking::version_of(&standing, lent.vocabulary),
+                weights: ranking::version_for(&query, &standing, lent.vocabulary),
                 idf: lent.vocabulary.digest(),
                 time: now,
                 seed,

@@ -68,7 +68,7 @@ impl Area {
         Area { row, column: (point.east + CIRCLE / 2).rem_euclid(CIRCLE) * columns(row) / CIRCLE }
     }
 
-    /// The largest town in it, or else the nearest one within 50 km.
+    /// The largest town in it, or else the nearest one within 50 km. Villages are too little known to name an area.
     pub fn town(self) -> Option<Town> {
         let centre = self.centre();
         let band = || ROWS.iter().filter(move |row| (row.point.north - centre.north).abs() <= 2 * HEIGHT);
@@ -194,13 +194,4 @@ impl Within {
         let (town, km) = id.as_str().strip_prefix(WITHIN)?.split_once(':')?;
         Some(Within::new(Town::by_id(town.parse().ok()?)?, km.parse().ok()?))
     }
-}
-
-/// Splits `Bremen + 30 km` into the town and the digits of the distance. Either the `+` or the `km` may be missing.
-pub(crate) fn split_distance(text: &str) -> Option<(&str, &str)> {
-    let number = text.trim_end().strip_suffix("km").map(str::trim_end);
-    let whole = number.unwrap_or(text.trim_end());
-    let before = whole.trim_end_matches(|c: char| c.is_ascii_digit());
-    let town = before.trim_end().strip_suffix('+').or(number.map(|_| before))?;
-    (before.len() < whole.len()).then(|| (town.trim_end(), &whole[before.len()..]))
 }

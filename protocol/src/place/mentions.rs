@@ -1,6 +1,7 @@
 //! The town of a CV or a job advert.
 
 use super::{Lookup, Town, by_own_name, find, spelling::key};
+use crate::titles;
 
 /// Lines at the top in which an address is looked for, and those in which a town may stand alone.
 const ADDRESS_LINES: usize = 15;
@@ -26,15 +27,31 @@ pub fn in_text(text: &str) -> Option<Town> {
         LABELS.split('|').any(|known| known == label).then_some(value)
     });
     let is_likely = |piece: &str, town: Town| {
-        let is_word = WORDS.split('|').any(|word| word == key(town.name(false)));
-        piece.contains(',') || !is_word && town.inhabitants() >= INHABITANTS_ALONE
+        piece.contains(',') || !is_word(town) && town.inhabitants() >= INHABITANTS_ALONE
     };
     let is_address = |piece: &str, _: Town| piece.split(|c: char| !c.is_ascii_digit()).any(is_postcode);
     let mut labelled = labelled.take(ADDRESS_LINES);
     labelled
-        .find_map(|value| in_line(value, |_, _| true).or_else(|| find(value).found()))
+        .find_map(|value| find(value).found().or_else(|| in_line(value, |_, _| true)))
         .or_else(|| lines().take(ADDRESS_LINES).find_map(|line| in_line(line, is_address)))
         .or_else(|| lines().take(HEADING_LINES).find_map(|line| in_line(line, is_likely)))
+        // The first line may be a person's name, with the surname first.
+        .or_else(|| lines().take(HEADING_LINES).skip(1).find_map(after_employer))
+}
+
+fn is_word(town: Town) -> bool {
+    let name = key(town.name(false));
+    WORDS.split('|').any(|word| word == name)
+}
+
+/// The small town of `Gasthof Post, Leoben`. After a job title, such a name is more often a product or an employer.
+fn after_employer(line: &str) -> Option<Town> {
+    let (employer, name) =
+        [", ", " - ", " – ", " | ", " · "].iter().find_map(|mark| line.split_once(mark))?;
+    let is_alone = name.starts_with(char::is_uppercase) && !name.contains(',');
+    let town = by_own_name(name).and_then(Lookup::found).filter(|town| is_alone && !is_word(*town))?;
+    let is_employer = employer.contains(' ') && !employer.contains(':') && !titles::is_title(employer);
+    (is_employer && !titles::is_title_word(name)).then_some(town)
 }
 
 /// Four digits or more, unless they may be a year at a school or an employer.

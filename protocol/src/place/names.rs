@@ -127,8 +127,17 @@ pub(super) fn own_name(code: &str, german: bool) -> &str {
     REGIONS.name(code, german)
 }
 
-/// Whether a key is a region's name, or the last part of its code.
+/// Whether a key is a region's name, or the last part of its code. The key of `D.C.` has a space.
 pub(super) fn is_name_of(typed: &str, code: &str) -> bool {
-    code.rsplit('-').next().is_some_and(|last| last.eq_ignore_ascii_case(typed))
+    let letters = if typed.len() == 3 { typed.replace(' ', "") } else { typed.to_owned() };
+    code.rsplit('-').next().is_some_and(|last| last.eq_ignore_ascii_case(&letters))
         || REGIONS.get(code).is_some_and(|entry| entry.is_named(typed))
+}
+
+/// Whether a key names a subdivision of this country.
+pub(super) fn is_part_of(typed: &str, country: &str) -> bool {
+    let typed = ["county ", "co "].iter().find_map(|word| typed.strip_prefix(word)).unwrap_or(typed);
+    let from = REGIONS.0.partition_point(|entry| entry.code.as_str() <= country);
+    let mut parts = REGIONS.0[from..].iter().take_while(|entry| entry.code.starts_with(country));
+    parts.any(|entry| is_name_of(typed, &entry.code))
 }

@@ -1,6 +1,6 @@
-//! The table of towns.
+//! The tables of towns and of villages. Both hold a [`Town`]; the second is read only for what the first lacks.
 
-use std::{fmt, sync::LazyLock};
+use std::{fmt, iter, sync::LazyLock};
 
 use serde::{Deserialize, Serialize};
 
@@ -14,14 +14,22 @@ static TEXT: LazyLock<String> =
     LazyLock::new(|| asset::text(include_bytes!("../../assets/places/towns.tsv.gz")));
 
 /// Sorted by the key of the English name.
-pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| TEXT.lines().map(Row::read).collect());
+pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&TEXT));
 
-/// The id and the position of each row, sorted.
-static IDS: LazyLock<Vec<(u32, usize)>> = LazyLock::new(|| {
-    let mut ids: Vec<_> = ROWS.iter().map(|row| row.id).zip(0..).collect();
-    ids.sort_unstable();
+static VILLAGE_TEXT: LazyLock<String> =
+    LazyLock::new(|| asset::text(include_bytes!("../../assets/places/villages.tsv.gz")));
+
+/// Places of fewer than 5,000 people, in the same order.
+pub(super) static VILLAGE_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&VILLAGE_TEXT));
+
+static IDS: LazyLock<Vec<(u32, &Row)>> = LazyLock::new(|| sorted_by_id(&ROWS));
+static VILLAGE_IDS: LazyLock<Vec<(u32, &Row)>> = LazyLock::new(|| sorted_by_id(&VILLAGE_ROWS));
+
+fn sorted_by_id(rows: &[Row]) -> Vec<(u32, &Row)> {
+    let mut ids: Vec<_> = rows.iter().map(|row| (row.id, row)).collect();
+    ids.sort_unstable_by_key(|(id, _)| *id);
     ids
-});
+}
 
 pub(super) struct Row {
     pub name: &'static str,
@@ -39,9 +47,15 @@ pub(super) struct Row {
 }
 
 impl Row {
-    fn read(line: &'static str) -> Row {
-        let mut columns = line.split('\t');
-        let mut next = || columns.next().unwrap_or_default();
+    /// The text has a line for each column, without its last empty values.
+    fn read_all(text: &'static str) -> Vec<Row> {
+        let mut columns: Vec<_> = text.lines().map(|line| line.split('\t')).collect();
+        let row = || Row::read(columns.iter_mut().map(|column| column.next().unwrap_or_default()));
+        iter::repeat_with(row).take_while(|row| !row.name.is_empty()).collect()
+    }
+
+    fn read(mut values: impl Iterator<Item = &'static str>) -> Row {
+        let mut next = || values.next().unwrap_or_default();
         Row {
             name: next(),
             id: next().parse().unwrap_or_default(),
@@ -81,13 +95,14 @@ impl Town {
 
     /// The town with this GeoNames id.
     pub fn by_id(id: u32) -> Option<Town> {
-        let first = IDS.get(IDS.partition_point(|(other, _)| *other < id));
-        first.filter(|(found, _)| *found == id).map(|(_, at)| Town(&ROWS[*at]))
+        [&IDS, &VILLAGE_IDS]
+            .into_iter()
+            .find_map(|ids| ids.binary_search_by_key(&id, |(id, _)| *id).ok().map(|at| Town(ids[at].1)))
     }
 
     /// Every town.
     pub fn all() -> impl Iterator<Item = Town> {
-        ROWS.iter().map(Town)
+        ROWS.iter().chain(VILLAGE_ROWS.iter()).map(Town)
     }
 
     /// Its name alone.

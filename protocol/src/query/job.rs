@@ -11,9 +11,9 @@ use std::{
     fmt,
 };
 
-use super::{Expr, SkillTerm};
+use super::{Expr, JobWords, SkillTerm};
 use crate::{
-    extraction::{Extraction, Importance},
+    extraction::{self, Extraction, Importance},
     limits::{JOB_REQUIREMENTS_MAX, QUERY_EXPANSION_MAX, TITLE_OCCUPATIONS_MAX},
     linking::Embedding,
     skill::{Level, SkillId},
@@ -47,6 +47,7 @@ pub struct Job {
     pub(crate) occupations: Vec<(SkillId, u32)>,
     /// Alternatives of which one will do, with weights in thousandths of the score, heaviest first.
     pub(crate) requirements: Vec<(Vec<SkillId>, u32)>,
+    pub(crate) words: JobWords,
 }
 
 impl Job {
@@ -57,14 +58,46 @@ impl Job {
             (any_of, proposal.weight / if proposal.importance == Importance::Preferred { 2 } else { 1 })
         });
         let occupations = advert.occupations.iter().map(|proposal| (proposal.skill.clone(), proposal.weight));
-        Job::of_parts(occupations.collect(), requirements.collect())
+        let job = Job::of_parts(occupations.collect(), requirements.collect())?;
+        let is_title = !advert.occupations.is_empty() && titles::is_title(&advert.title);
+        job.titled(if is_title { &advert.title } else { "" }, Some(&advert.keywords))
+    }
+
+    /// The same job with the words of its title, and the keywords of its advert's `text`, which may be empty. People whose own
+    /// titles and keywords are like them come first.
+    #[must_use]
+    pub fn with_words(self, title: &str, text: &str, vocabulary: &Vocabulary) -> Job {
+        let title = if titles::is_title(title) { title } else { "" };
+        let keywords = (!text.is_empty()).then(|| extraction::advert_keywords(text, vocabulary));
+        self.clone().titled(title, keywords.as_deref()).unwrap_or(self)
+    }
+
+    /// A title in another language also gets the label of its occupation. Without a title, that label is one.
+    pub(super) fn titled(self, title: &str, keywords: Option<&[(String, u32)]>) -> Option<Job> {
+        let (share, vocabulary) = (self.requirements_share(), Vocabulary::standard());
+        let title = title.split(" at ").next().filter(|_| keywords.is_some()).unwrap_or(title);
+        let label = self.occupations.first().and_then(|(id, _)| vocabulary.occupation(id));
+        let label =
+            label.filter(|_| title.is_empty() || !titles::is_english(title)).map(|one| one.label.as_str());
+        Job::new(self.occupations, self.requirements, share, JobWords::new(title, label, keywords))
     }
 
     /// The job with these occupations and requirements, each with a relative weight. A requirement lists alternatives.
-    pub fn of_parts(occupations: Vec<(SkillId, u32)>, requirements: Vec<(Vec<SkillId>, u32)>) -> Option<Job> {
+    pub fn of_parts(
+        occupations: Vec<(SkillId, u32)>,
+        mut requirements: Vec<(Vec<SkillId>, u32)>,
+    ) -> Option<Job> {
+        for (any_of, _) in &mut requirements {
+            any_of.extend(
+                any_of
+                    .first()
+                    .map(|id| extraction::namesakes(id, &Vocabulary::standard()))
+                    .unwrap_or_default(),
+            );
+        }
         // One or two requirements say less about a job than its title does.
         let share = ADVERT_REQUIREMENTS * requirements.len().min(4) as u32 / 4;
-        Job::new(occupations, requirements, share)
+        Job::new(occupations, requirements, share, JobWords::default())
     }
 
     /// Keeps the heaviest that fit into one term. Requirements get `share` thousandths, or all without an occupation.
@@ -72,21 +105,24 @@ impl Job {
         mut occupations: Vec<(SkillId, u32)>,
         mut requirements: Vec<(Vec<SkillId>, u32)>,
         share: u32,
+        words: JobWords,
     ) -> Option<Job> {
+        // The words are one more requirement on the wire.
+        let (groups, uris) = if words.is_empty() { (0, 0) } else { (1, JobWords::URIS) };
         let mut seen = BTreeSet::new();
         occupations.sort_by_key(|(_, weight)| Reverse(*weight));
         occupations.retain(|(id, _)| seen.len() < TITLE_OCCUPATIONS_MAX && seen.insert(id.clone()));
         requirements.sort_by_key(|(_, weight)| Reverse(*weight));
-        requirements.truncate(JOB_REQUIREMENTS_MAX);
+        requirements.truncate(JOB_REQUIREMENTS_MAX - groups);
         requirements.retain_mut(|(any_of, _)| {
-            any_of.retain(|id| seen.len() < QUERY_EXPANSION_MAX - 1 && seen.insert(id.clone()));
+            any_of.retain(|id| seen.len() < QUERY_EXPANSION_MAX - 1 - uris && seen.insert(id.clone()));
             any_of.sort();
             !any_of.is_empty()
         });
         scale(&mut occupations, 1000);
         scale(&mut requirements, if occupations.is_empty() { 1000 } else { share });
         occupations.sort_by(|a, b| b.1.cmp(&a.1).then(a.0.cmp(&b.0)));
-        (!seen.is_empty()).then_some(Job { occupations, requirements })
+        (!seen.is_empty() || !words.is_empty()).then_some(Job { occupations, requirements, words })
     }
 
     /// Whether it names an occupation or a skill.
@@ -96,10 +132,11 @@ impl Job {
 
     /// The same job without some of its occupations and skills.
     pub(super) fn without(mut self, mut is_struck: impl FnMut(&SkillId) -> bool) -> Option<Job> {
-        let share = self.requirements_share();
+        let (share, had_members) = (self.requirements_share(), self.members().next().is_some());
         self.occupations.retain(|(id, _)| !is_struck(id));
         self.requirements.iter_mut().for_each(|(any_of, _)| any_of.retain(|id| !is_struck(id)));
-        Job::new(self.occupations, self.requirements, share)
+        let is_emptied = had_members && self.members().next().is_none();
+        Job::new(self.occupations, self.requirements, share, self.words).filter(|_| !is_emptied)
     }
 
     /// Only the likeliest occupation, where it has one.
@@ -117,23 +154,28 @@ impl Job {
             head.as_str().strip_prefix(JOB)?.chars().map(|c| c.to_digit(RADIX)).collect();
         let digits = digits.filter(|digits| digits.len() == 3 * members.len())?;
         let (mut occupations, mut groups) = (Vec::new(), BTreeMap::new());
-        for (id, code) in members.iter().zip(digits.chunks_exact(3)) {
+        for (id, code) in members.iter().zip(digits.chunks_exact(3)).filter(|(id, _)| !JobWords::is_uri(id)) {
             match (code[0], code[1] * RADIX + code[2]) {
                 (0, weight) => occupations.push((id.clone(), weight)),
                 (group, weight) => groups.entry(group).or_insert((Vec::new(), weight)).0.push(id.clone()),
             }
         }
         occupations.sort_by_key(|(_, weight)| Reverse(*weight));
-        let job = Job { occupations, requirements: groups.into_values().collect() };
+        let job = Job {
+            occupations,
+            requirements: groups.into_values().collect(),
+            words: JobWords::decode(members),
+        };
         let is_bounded =
             job.occupations.len() <= TITLE_OCCUPATIONS_MAX && job.requirements.len() <= JOB_REQUIREMENTS_MAX;
         (is_bounded && job.requirements_share() <= 1000).then_some(job)
     }
 
     fn encode(&self) -> Vec<SkillId> {
+        let words = (self.words.encode(), 0);
         let mut codes: BTreeMap<&SkillId, (u32, u32)> =
             self.occupations.iter().map(|(id, weight)| (id, (0, *weight))).collect();
-        for (group, (any_of, weight)) in (1..).zip(&self.requirements) {
+        for (group, (any_of, weight)) in (1..).zip(self.requirements.iter().chain([&words])) {
             codes.extend(any_of.iter().map(|id| (id, (group, *weight))));
         }
         let digits = codes.values().flat_map(|(group, weight)| [*group, weight / RADIX, weight % RADIX]);
@@ -254,13 +296,17 @@ impl Job {
                 [only] if self.requirements_share() == NAMESAKE_SHARE => {
                     format!("after them, people with the skill {only}")
                 }
-                [only] if !parts.is_empty() => format!("preferably with {only}"),
+                [only] if !parts.is_empty() || !self.words.is_empty() => format!("preferably with {only}"),
                 _ => format!(
                     "as many as possible of these {}, the most important first: {}",
                     listed.len(),
                     listed.join(", ")
                 ),
             });
+        }
+        if !self.words.keywords.is_empty() {
+            let words: Vec<&str> = self.words.keywords.iter().map(|(term, _)| term.word.as_str()).collect();
+            parts.push(format!("ranked also by the words {}", words.join(", ")));
         }
         parts.join("; ")
     }

@@ -52,7 +52,8 @@ pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Pa
     if !vocabulary.ranks_jobs() {
         return parse_with_titles(source, &[], &[], vocabulary, now);
     }
-    let (places, rest) = places::take(source, vocabulary);
+    let unmarked = jobs::without_gender_marks(source);
+    let (places, rest) = places::take(&unmarked, vocabulary);
     let source = rest.as_str();
     let mut spans = jobs::title_spans(source, vocabulary);
     spans.retain(|span| !names::is_skill_phrase(&source[span.at..span.end()], vocabulary));

@@ -87,7 +87,7 @@ impl Query {
         })
     }
 
-    fn jobs(&self) -> impl Iterator<Item = Job> {
+    pub(super) fn jobs(&self) -> impl Iterator<Item = Job> {
         self.terms().filter_map(|term| Job::decode(&term.any_of))
     }
 }

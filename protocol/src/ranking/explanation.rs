@@ -90,6 +90,18 @@ pub enum Reason {
     Typical,
     /// The job asks for the claim.
     AskedFor,
+    /// An own job title, or the label of an occupation, resembles the job's title.
+    Title {
+        /// How much.
+        percent: i32,
+    },
+    /// These words of the job are among the person's.
+    SameWords,
+    /// The person's words together resemble the job's.
+    LikeWords {
+        /// How much.
+        percent: i32,
+    },
     /// A reason of another version, which this one does not know.
     #[serde(other)]
     Other,
@@ -120,6 +132,9 @@ impl fmt::Display for ScoreLine {
             Reason::Text => write!(f, "text {label}")?,
             Reason::StatedText => write!(f, "text {label}: {reason}")?,
             Reason::Skills { .. } => write!(f, "all skills: {reason}")?,
+            Reason::Title { .. } => write!(f, "title {label}: {reason}")?,
+            Reason::SameWords => write!(f, "words {label}: {reason}")?,
+            Reason::LikeWords { .. } => write!(f, "all words: {reason}")?,
             Reason::Other => f.write_str(label)?,
             _ => write!(f, "{label}: {reason}")?,
         }
@@ -158,6 +173,9 @@ impl fmt::Display for Reason {
             Reason::ProofOfWork => f.write_str("proof of this work"),
             Reason::Typical => f.write_str("typical of this work"),
             Reason::AskedFor => f.write_str("asked for"),
+            Reason::Title { percent } => write!(f, "stated, {percent} % like the job's"),
+            Reason::SameWords => f.write_str("stated, as in the job"),
+            Reason::LikeWords { percent } => write!(f, "{percent} % like the job's"),
             Reason::Other => f.write_str("another reason"),
         }
     }

@@ -6,19 +6,21 @@
 
 mod ceiling;
 mod outline;
+mod words;
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
 pub use self::{
     ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole},
     outline::{Hint, Outline},
+    words::{Fit, Phrase, WordScorer},
 };
 use super::{Concept, Reason, SCALE, ScoreLine, Scored, Standing, points, signals};
 use crate::{
     linking::Embedding,
     query::{Job, SkillTerm},
     skill::{Level, SkillId, Tier},
-    summary::Month,
+    summary::{Content, Month},
     vocabulary::{Vocabulary, licence},
 };
 
@@ -27,6 +29,8 @@ const WORK: u64 = 800;
 const TYPICAL: u64 = 200;
 /// Thousandths that proof of the work adds, so that with the stated quarter it earns the whole of [`WORK`].
 const PROOF: u64 = WORK * (1000 - signals::BARE_WORD) / 1000;
+/// Thousandths that a bare word keeps where the job has words: those take the rest of its quarter.
+const BESIDE_WORDS: u64 = 385;
 /// Typical skills that count. Listing more earns nothing.
 const TYPICAL_SKILLS: usize = 12;
 /// What the best three proven skills each prove of the work: one first-aid badge does not make a nurse.
@@ -49,6 +53,9 @@ pub struct JobScorer {
     requirements: Vec<u64>,
     meeting: BTreeMap<SkillId, Vec<Meeting>>,
     asked: Level,
+    words: Option<WordScorer>,
+    /// Thousandths of its points that a claim without proof keeps.
+    bare: u64,
 }
 
 /// How a skill meets a requirement.
@@ -124,10 +131,14 @@ impl JobScorer {
         }
         let part = |thousandths: u32| share * u64::from(thousandths) / 1000;
         let rest = part(1000 - job.requirements_share());
+        let words = WordScorer::new(&job.words, share);
+        let bare = if words.is_some() { BESIDE_WORDS } else { 1000 };
         Some(JobScorer {
+            words,
+            bare,
             work: job.work(vocabulary),
             rest,
-            stated_share: rest * WORK / 1000 * signals::BARE_WORD / 1000,
+            stated_share: rest * WORK / 1000 * signals::BARE_WORD / 1000 * bare / 1000,
             requirements: job.requirements.iter().map(|(_, weight)| part(*weight)).collect(),
             meeting,
             asked: term.min,
@@ -153,7 +164,18 @@ impl JobScorer {
         self.meeting.keys()
     }
 
-    /// The score of a person with these claims, each skill once.
+    /// What scores a person's own words, if the job has words. Its points add to [`JobScorer::points`].
+    pub fn words(&self) -> Option<&WordScorer> {
+        self.words.as_ref()
+    }
+
+    pub(super) fn add_words(&self, content: &Content, vocabulary: &Vocabulary, score: &mut Scored) {
+        if let Some(words) = &self.words {
+            words.lines(&Phrase::of(content, vocabulary)).for_each(|line| score.add(line));
+        }
+    }
+
+    /// What a person earns with these claims, each skill once.
     pub fn points(&self, claims: &[JobClaim<'_>]) -> u64 {
         self.stated_work(claims).map_or(0, |(points, ..)| points) + self.points_by_claim(claims)
     }
@@ -230,6 +252,11 @@ impl JobScorer {
 
     /// Points for proof, requirements and typical skills, the claim that earns them, and why.
     fn credits<'c>(&self, claims: &[JobClaim<'c>]) -> Vec<(u64, usize, Ground<'c>)> {
+        let counted = |claim: &JobClaim<'c>| match claim.is_proven {
+            true => *claim,
+            false => JobClaim { strength: claim.strength * self.bare / 1000, ..*claim },
+        };
+        let claims = &claims.iter().map(counted).collect::<Vec<_>>();
         let mut credits = Vec::with_capacity(PROOF_PARTS.len() + self.requirements.len() + TYPICAL_SKILLS);
         let proof = self.rest * PROOF / 1000;
         let by_skills = best(claims, PROOF_PARTS.len(), PROVEN_SKILL_RAMP, |c| {
@@ -285,7 +312,7 @@ impl JobScorer {
 }
 
 /// The weighted parts of a person's stated work, from their claims with the levels.
-fn work_parts<'c>(
+pub(super) fn work_parts<'c>(
     claims: impl Iterator<Item = (&'c Concept, u8)> + Clone,
 ) -> impl Iterator<Item = (&'c Embedding, u32)> {
     let has_occupation = claims.clone().any(|(concept, _)| concept.is_occupation);

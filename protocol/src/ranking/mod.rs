@@ -7,13 +7,15 @@
 //! score exactly. No floating point, no randomness, no attribute of a person other than what the signed summary states.
 //!
 //! Two versions of the weights are in force: 1 for tables without occupations, which simulations and vectors use, and 4 for
-//! the standard taxonomy ([`Vocabulary::weights`]). Statements of versions 2 and 3 can still be recomputed.
+//! the standard taxonomy ([`Vocabulary::weights`]). There a job with words is scored by version 5.
+//! Statements of versions 2 and 3 can still be recomputed.
 //!
 //! Specification: `spec/ranking.md`.
 
 mod concept;
 mod evidence;
 mod explanation;
+mod feedback;
 mod job;
 mod likeness;
 mod shares;
@@ -27,12 +29,14 @@ use serde::{Deserialize, Serialize};
 pub use concept::Concept;
 pub use evidence::Evidence;
 pub use explanation::{Reason, ScoreLine};
+pub use feedback::Resemblance;
 pub use job::{
-    ClaimWeights, Focus, Hint, JobClaim, JobScorer, Outline, Potential, Relevance, Tally, WorkRole,
+    ClaimWeights, Fit, Focus, Hint, JobClaim, JobScorer, Outline, Phrase, Potential, Relevance, Tally,
+    WordScorer, WorkRole,
 };
 pub use likeness::likeness;
 pub use shares::Shares;
-pub use statement::{Recomputed, ScoreStatement, StatementError, version_of};
+pub use statement::{Recomputed, ScoreStatement, StatementError, version_for, version_of};
 
 use self::explanation::Scored;
 pub use crate::credential::Recognition;
@@ -61,6 +65,9 @@ pub const WEIGHTS_VERSION_3: u32 = 3;
 
 /// The third version with jobs (titles and adverts) and the table of related skills.
 pub const WEIGHTS_VERSION_4: u32 = 4;
+
+/// The fourth version for a job with words, which also scores own job titles and keywords.
+pub const WEIGHTS_VERSION_5: u32 = 5;
 
 /// Points that a query has to give, before the signals.
 pub const SCALE: u64 = 1_000_000;
@@ -383,7 +390,9 @@ impl Scorer<'_> {
                 known.entry(skill.clone()).or_insert(job.scorer.relevance(skill, self.vocabulary)).clone()
             };
             let claims = self.standing.iter().filter(|s| (term.min..=term.max).contains(&s.level));
-            return job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
+            let mut score = job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
+            job.scorer.add_words(self.summary.content(), self.vocabulary, &mut score);
+            return score;
         }
         let claims = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
         self.of_claims(claims, share, term.min, term.any_of.first(), |skill| {

@@ -44,7 +44,10 @@ fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<
             let part = |p| share_out(p, share * weight(p, vocabulary) / total, vocabulary);
             Shares::Sum(parts.iter().map(part).collect())
         }
-        Expr::Or(parts) => Shares::Best(parts.iter().map(|p| share_out(p, share, vocabulary)).collect()),
+        Expr::Or(parts) => {
+            let earning = parts.iter().filter(|part| !(vocabulary.ranks_jobs() && part.widens(parts)));
+            Shares::Best(earning.map(|p| share_out(p, share, vocabulary)).collect())
+        }
         _ => Shares::Sum(Vec::new()),
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, score};
+use super::{Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, WEIGHTS_VERSION_5, score};
 use crate::{
     id::Id,
     key::PublicKey,
@@ -20,6 +20,15 @@ pub fn version_of(standing: &[Standing], vocabulary: &Vocabulary) -> u32 {
         vocabulary.weights().max(WEIGHTS_VERSION_3)
     } else {
         vocabulary.weights()
+    }
+}
+
+/// The same under a query: version 5 where it has a job with words.
+pub fn version_for(query: &Query, standing: &[Standing], vocabulary: &Vocabulary) -> u32 {
+    if vocabulary.ranks_jobs() && query.has_job_words() {
+        WEIGHTS_VERSION_5
+    } else {
+        version_of(standing, vocabulary)
     }
 }
 
@@ -101,7 +110,7 @@ impl ScoreStatement {
             vocabulary.ranks_jobs() && matches!(self.weights, WEIGHTS_VERSION_2 | WEIGHTS_VERSION_3);
         let earlier = is_earlier.then(|| vocabulary.clone().weighing(WEIGHTS_VERSION_2));
         let vocabulary = earlier.as_ref().unwrap_or(vocabulary);
-        if self.weights != version_of(&self.standing, vocabulary) {
+        if self.weights != version_for(&self.query, &self.standing, vocabulary) {
             return Err(StatementError::Weights(self.weights));
         }
         if self.idf != vocabulary.digest() {

@@ -6,6 +6,7 @@ use super::{Backing, Claim, Content, ContentDraft, Month, Opening, Salt, Summary
 use crate::{
     credential::VerifiedCredential,
     key::SecretKey,
+    keywords::OwnWords,
     limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX},
     place::{Area, Hours},
     skill::{Level, SkillId},
@@ -20,6 +21,7 @@ pub struct Selection {
     openings: Vec<Opening>,
     /// The area and the hours, which follow the claims and count towards their limit.
     place: Vec<Claim>,
+    words: OwnWords,
 }
 
 /// The sections of a summary, in order.
@@ -79,6 +81,11 @@ impl Selection {
         self.place = ids.map(|id| Claim::bare(id, Level::MIN)).collect();
     }
 
+    /// States own job titles and keywords. They take no claim's room, only that of labels in the headline.
+    pub fn set_words(&mut self, words: OwnWords) {
+        self.words = words;
+    }
+
     /// How many claims fit.
     pub fn room(&self) -> usize {
         CLAIMS_MAX - self.place.len()
@@ -121,7 +128,7 @@ impl Selection {
         vocabulary: &Vocabulary,
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         self.sort();
-        let headline = headline(&self.claims, vocabulary);
+        let headline = headline(&self.claims, &self.words, vocabulary);
         if !self.claims.is_empty() {
             self.claims.append(&mut self.place);
         }
@@ -178,18 +185,19 @@ fn section(claim: &Claim, all: &[Claim]) -> Section {
     }
 }
 
-/// Labels joined by commas, as many whole ones as fit.
-pub(super) fn headline(claims: &[Claim], vocabulary: &Vocabulary) -> String {
+/// Labels joined by commas, as many whole ones as fit before the own words.
+pub(super) fn headline(claims: &[Claim], words: &OwnWords, vocabulary: &Vocabulary) -> String {
+    let end = if words.is_empty() { String::new() } else { format!(", {words}") };
     let mut line = String::new();
     for claim in claims.iter().take_while(|claim| section(claim, claims) != Section::CredentialName) {
         let label: String =
             vocabulary.display_name(&claim.skill).chars().filter(|c| !c.is_control()).collect();
         let separator = if line.is_empty() { "" } else { ", " };
-        if line.len() + separator.len() + label.len() > HEADLINE_BYTES_MAX {
+        if line.len() + separator.len() + label.len() + end.len() > HEADLINE_BYTES_MAX {
             break;
         }
         line.push_str(separator);
         line.push_str(&label);
     }
-    line
+    if line.is_empty() { end.trim_start_matches(", ").to_owned() } else { line + &end }
 }

@@ -1,15 +1,23 @@
 //! The occupations that a CV states, from the job titles in it.
 
-use std::collections::BTreeMap;
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
+
+use knackmesh_occupations::TITLES as TITLE_TABLES;
 
 use super::{
-    CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, NO_HEADS, PRIORS, SAME_FIELD, TOPIC_ROWS, Title,
-    TitleIndex, best, heaviest, is_among, is_head_word,
+    BROAD, CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, PRIORS, Period, SAME_FIELD, TOPIC_ROWS, Title,
+    TitleIndex, best,
+    entry::title_in,
+    heaviest, is_among, is_head_word,
     language::{self, words},
-    without_noise,
+    own,
 };
 use crate::{
-    limits::{OCCUPATIONS_MAX, TITLE_BYTES_MAX},
+    keywords::is_same,
+    limits::{CV_TITLES_MAX, OCCUPATIONS_MAX, OWN_TITLES_MAX},
     linking::{Embedding, occupation_id},
     skill::{Level, SkillId},
     stems::normalised,
@@ -19,12 +27,12 @@ use crate::{
 const TITLES: u32 = 8;
 /// Lines at the top of a CV, where people state what they are.
 const HEAD_LINES: usize = 3;
+/// Words of a line that may be an employer and a town.
+const EMPLOYER_WORDS: usize = 8;
 /// Lines from which a text is a whole CV.
 const FULL_LINES: usize = 10;
 /// The first title without a date counts as much as the one in this place with a date.
 const UNDATED_PLACE: u32 = 3;
-/// Words of a piece of a line that may be a title.
-const TITLE_WORDS: usize = 7;
 /// Points behind the best at which a second reading of a title weighs nothing, and the same for a preferred title.
 const SPAN: i32 = 600;
 const EXACT_SPAN: i32 = 300;
@@ -44,9 +52,10 @@ const SURNAMES: &str = "archer baker barber bishop brewer butcher butler carpent
     zapatero berger boucher boulanger charpentier couturier marchand meunier fabbro muratore pastore bakker boer brouwer kok \
     kuiper molenaar schipper smid timmerman visser ciesla gornik kowal krawiec rybak ferreiro cioban dulgher morar";
 
-/// Words that end a title: those of dates, and those before an employer.
-const SEPARATORS: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
-    october nov november dec december present current today now since at with bei chez presso bij seit heute depuis desde";
+/// Words for somebody who learns a trade, normalised.
+const LEARNERS: &str = "apprentice trainee intern improver azubi auszubildende auszubildender lehre praktikant praktikantin \
+    aprendiz becario becaria apprenti apprentie stagiaire apprendista tirocinante leerling stagiair praktykant \
+    praktykantka stazysta stazystka estagiario estagiaria ucenic ucenica stagiar stagiara";
 
 /// An occupation that a CV states.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,28 +71,126 @@ pub struct Held {
     pub line: String,
 }
 
+/// What the job titles of a CV say.
+#[derive(Default)]
+pub(crate) struct History {
+    /// The occupations, the main one first.
+    pub held: Vec<Held>,
+    /// The titles to offer as the owner's own, the latest first.
+    pub titles: Vec<String>,
+}
+
+/// A job title, and where it stands.
+struct Entry {
+    written: String,
+    title: Title,
+    line: usize,
+    /// Whether it is beside a date or at the top. Others may be a skill, a course or somebody else's job, and count less.
+    is_job: bool,
+}
+
 /// The occupations in the lines of a CV, the main one first. `gist` is that of an English CV.
 pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let language = if gist.is_some() { ENGLISH } else { language::of_document(lines.iter().copied()) };
+    History::of(lines, gist, TITLE_TABLES[language].0).held
+}
+
+impl History {
+    /// Reads the lines of a CV. `gist` is that of an English CV.
+    pub fn of(lines: &[&str], gist: Option<&Embedding>, language: &str) -> History {
+        let language = numbered(language);
+        let periods: Vec<Option<Period>> = lines.iter().map(|line| Period::of(line)).collect();
+        let (names, mut entries): (Vec<Entry>, Vec<Entry>) =
+            entries(lines, &periods, language).partition(|entry| {
+                let is_dated = periods[entry.line].is_some() || entry.is_job && entry.line >= HEAD_LINES;
+                !is_dated && may_be_name(&entry.title)
+            });
+        sort_by_date(&mut entries, lines, &periods);
+        let mut titles: Vec<String> = Vec::new();
+        let has_jobs = entries.iter().any(|entry| entry.is_job);
+        for entry in entries.iter().filter(|entry| entry.is_job || !has_jobs && entry.title.overlaps.is_known)
+        {
+            let title = own::offered(&entry.written, &entry.title, language);
+            titles.extend(title.filter(|title| !titles.iter().any(|known| is_same(known, title))));
+        }
+        titles.truncate(OWN_TITLES_MAX);
+        History { held: occupations(lines, &entries, &names, gist), titles }
+    }
+}
+
+fn entries<'l>(
+    lines: &'l [&str],
+    periods: &'l [Option<Period>],
+    language: usize,
+) -> impl Iterator<Item = Entry> + 'l {
+    let mut counts = [0, UNDATED_PLACE as usize - 1];
+    lines.iter().enumerate().filter_map(move |(at, line)| {
+        let is_job = at < HEAD_LINES
+            || is_labelled(line)
+            || periods[at - 1].or(periods[at]).or(following(lines, periods, at)).is_some();
+        let count = &mut counts[usize::from(!is_job)];
+        let most = if is_job { CV_TITLES_MAX } else { TITLES as usize };
+        let (written, title) = (*count < most).then(|| title_in(line, language, is_job))??;
+        *count += 1;
+        // Unpaid work beside a job must not become the main occupation.
+        let is_job = is_job && (at == 0 || !normalised(&written).starts_with("volunteer"));
+        Some(Entry { written, title, line: at, is_job })
+    })
+}
+
+fn numbered(language: &str) -> usize {
+    TITLE_TABLES.iter().position(|(tag, _)| *tag == language).unwrap_or(ENGLISH)
+}
+
+/// Whether a line says that it states a job: `Designation: Sales Manager`.
+fn is_labelled(line: &str) -> bool {
+    line.split_once(':').is_some_and(|(label, _)| {
+        words(&normalised(label))
+            .last()
+            .is_some_and(|last| is_among("designation position role title post", last))
+    })
+}
+
+/// The period in the next line, or in the one after a short line such as the employer's.
+fn following(lines: &[&str], periods: &[Option<Period>], at: usize) -> Option<Period> {
+    let is_short = |at: usize| !lines[at].ends_with('.') && lines[at].split(' ').count() <= EMPLOYER_WORDS;
+    let beyond = || periods.get(at + 2).copied().flatten().filter(|_| is_short(at) && is_short(at + 1));
+    periods.get(at + 1).copied().flatten().or_else(beyond)
+}
+
+/// The headline, then jobs by their ends, the latest first, then the other titles in the order of the text.
+fn sort_by_date(entries: &mut [Entry], lines: &[&str], periods: &[Option<Period>]) {
+    let around = |entry: &Entry| {
+        let before = entry.line.checked_sub(1).and_then(|at| periods[at]);
+        (before, following(lines, periods, entry.line))
+    };
+    // A title between two dates has its own on the side where the other titles do.
+    let undated = entries.iter().filter(|entry| periods[entry.line].is_none());
+    let lead: i32 = undated
+        .map(around)
+        .map(|(before, after)| i32::from(before.is_some()) - i32::from(after.is_some()))
+        .sum();
+    let titled: Vec<usize> = entries.iter().map(|entry| entry.line).collect();
+    entries.sort_by_key(|entry| {
+        let (before, after) = around(entry);
+        let after = after.filter(|_| {
+            entry.line >= HEAD_LINES
+                || !titled.iter().any(|line| (entry.line + 1..=entry.line + 2).contains(line))
+        });
+        let beside = if lead > 0 { before.or(after) } else { after.or(before) };
+        Reverse(entry.is_job.then(|| periods[entry.line].or(beside).unwrap_or(Period::HEADLINE)))
+    });
+}
+
+/// `names` are titles that may be the owner's name.
+fn occupations(lines: &[&str], entries: &[Entry], names: &[Entry], gist: Option<&Embedding>) -> Vec<Held> {
     let topical: Vec<i32> =
         gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
     let mut found: BTreeMap<usize, (u32, String)> = BTreeMap::new();
-    // Titles beside a date or at the top are jobs. Others may be a skill, a course or somebody else's job, and count less.
-    let mut places = [0, UNDATED_PLACE - 1];
-    let (mut doubtful, mut has_name) = (None, false);
-    for (at, line) in lines.iter().enumerate() {
-        let is_job =
-            at < HEAD_LINES || lines[at - 1..lines.len().min(at + 2)].iter().any(|line| has_year(line));
+    let (mut places, mut qualified) = ([0, UNDATED_PLACE - 1], BTreeSet::new());
+    for Entry { written, title, is_job, .. } in entries {
         let place = &mut places[usize::from(!is_job)];
-        let Some((written, title)) = (*place < TITLES).then(|| title_in(line, language, is_job)).flatten()
-        else {
-            continue;
-        };
-        let is_dated = has_year(line) || is_job && at >= HEAD_LINES;
-        if !is_dated && may_be_name(&title) {
-            // "Baker" alone is a headline only if the CV states no other job.
-            doubtful = doubtful.or(title.is_exact().then_some((written, title)));
-            has_name = true;
+        if *place == TITLES {
             continue;
         }
         *place += 1;
@@ -96,15 +203,19 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
             readings.truncate(1);
         }
         for (number, weight) in readings {
+            qualified.extend(Some(number).filter(|_| !is_learner(written, title)));
             found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
                 100 * weight / (10_000 * place.pow(3)).isqrt();
         }
     }
-    if let Some((written, title)) = doubtful.filter(|_| found.is_empty()) {
-        found.insert(title.overlaps.exact[0], (1000, written));
+    let learned: Vec<usize> = found.keys().copied().filter(|number| !qualified.contains(number)).collect();
+    // "Baker" alone is a headline only if the CV states no other job.
+    let doubtful = names.iter().find(|entry| entry.title.is_exact());
+    if let Some(Entry { written, title, .. }) = doubtful.filter(|_| found.is_empty()) {
+        found.insert(title.overlaps.exact[0], (1000, written.clone()));
     }
     let least = match lines {
-        [only] if !only.contains(',') && !has_name => CLEAR_HEADLINE,
+        [only] if !only.contains(',') && names.is_empty() => CLEAR_HEADLINE,
         _ if lines.len() >= FULL_LINES => CLEAR_GIST,
         _ => i32::MAX,
     };
@@ -118,10 +229,12 @@ pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let parts =
         heaviest(found.iter().map(|(number, (weight, _))| (*number, *weight)).collect(), OCCUPATIONS_MAX);
     let main = parts.first().map_or(1, |(_, weight)| (*weight).max(1));
+    // An apprentice is below the trade, and earlier work must not outweigh the apprenticeship.
+    let is_learning = parts.first().is_some_and(|(number, _)| learned.contains(number));
     let held = |(place, (number, weight)): (usize, (usize, u32))| {
         let level = match 100 * weight / main {
-            _ if place == 0 => 3,
-            35.. => 2,
+            _ if place == 0 => 3 - u8::from(is_learning),
+            35.. if !is_learning && !learned.contains(&number) => 2,
             15.. => 1,
             _ => return None,
         };
@@ -145,6 +258,28 @@ fn plausible(mut readings: Vec<(usize, u32)>, topical: &[i32]) -> Vec<(usize, u3
     heaviest(readings, READINGS)
 }
 
+/// Whether a title is that of somebody who learns a trade, or helps in it.
+fn is_learner(written: &str, title: &Title) -> bool {
+    let written = normalised(written);
+    let is_helper = !title.is_exact() && words(&written).skip(1).any(|word| is_among("mate helper", word));
+    is_helper || words(&written).any(|word| is_among(LEARNERS, word) || word.ends_with("lehrling"))
+}
+
+/// Whether two to four capitalised words at the top of a CV are a job title, and so not its owner's name.
+pub(crate) fn is_no_name(text: &str, language: &str) -> bool {
+    let title = Title::new(text, Some(numbered(language)));
+    let words: Vec<&str> = words(&title.text).collect();
+    // Driver and Nurse are surnames, too.
+    let is_no_surname = |word: &&str| is_among(BROAD, word) && !is_among("driver nurse", word);
+    let is_head = |word: &&str| is_head_word(title.language, word) && !is_surname(word);
+    title.overlaps.is_known && words.len() > 1
+        || words.iter().any(is_head) && (words.iter().any(is_no_surname) || !may_be_name(&title))
+}
+
+pub(super) fn is_surname(word: &str) -> bool {
+    is_among(SURNAMES, &normalised(word))
+}
+
 /// Whether what looks like a title may be a person's name. As an occupation it would publish their surname.
 fn may_be_name(title: &Title) -> bool {
     if title.overlaps.is_known && title.text.contains(' ') {
@@ -154,89 +289,4 @@ fn may_be_name(title: &Title) -> bool {
     let is_given_name = |word: &str| word.len() <= 9 && !index.has_word(word);
     words(&title.text).any(|word| is_among(SURNAMES, word))
         || matches!(words(&title.text).collect::<Vec<_>>()[..], [first, _] if is_given_name(first))
-}
-
-fn has_year(line: &str) -> bool {
-    let mut numbers = line.split(|c: char| !c.is_ascii_digit());
-    numbers.any(|number| number.len() == 4 && (number.starts_with("19") || number.starts_with("20")))
-}
-
-/// The first short piece of a line that names a person at work and is half of a known title.
-fn title_in(line: &str, language: usize, is_job: bool) -> Option<(String, Title)> {
-    let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
-    let candidates = pieces(line).into_iter().take(3).flat_map(|piece| {
-        // "Manager, Investments" is a title as a whole; in "Staff nurse, Northgate Infirmary" the first part is.
-        let parts: Vec<&str> =
-            piece.split([',', '–', '—']).flat_map(|part| part.split(" - ")).map(str::trim).collect();
-        let mut readings: Vec<String> = Vec::new();
-        for (at, part) in parts.iter().enumerate().take(if parts.len() > 5 { 0 } else { 3 }) {
-            if let (1, Some(next)) = (words(&without_noise(part)).count(), parts.get(at + 1))
-                && ends_in_head(part, language)
-                && !Title::new(part, Some(language)).is_exact()
-            {
-                readings.push(format!("{part}, {next}"));
-            }
-            readings.push((*part).to_owned());
-        }
-        readings
-    });
-    candidates.filter(is_short).find_map(|piece| {
-        let is_prose =
-            piece.starts_with(char::is_lowercase) && !piece.starts_with("iOS") || piece.ends_with('.');
-        let is_other =
-            ["associate of", "associate in", "master of", "doctor of", "reporting to", "reported to"]
-                .iter()
-                .any(|start| piece.to_lowercase().starts_with(start))
-                || is_among("advisor adviser supervisor mentor", &piece.to_lowercase())
-                    && line.contains(&format!("{piece}:"))
-                || line.contains(&format!(" with {piece}"));
-        let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
-        let is_one = title.is_exact()
-            || title.overlaps.best >= 500 && ends_in_head(&piece, title.language)
-            || is_job && title.overlaps.is_known && has_agent_suffix(&title.text);
-        // A single word is a title only if it is a known one, and no chance abbreviation.
-        let is_one = is_one
-            && (title.text.contains(' ')
-                || title.is_exact()
-                || title.overlaps.is_known && piece.len() > 3
-                || piece.len() > 12);
-        is_one.then_some((piece, title))
-    })
-}
-
-/// Whether a word for a person at work stands where a title has it. In English that is last, or before "of" or a comma.
-fn ends_in_head(piece: &str, language: usize) -> bool {
-    piece.split([',', '/', '&', '-']).map(without_noise).any(|part| {
-        let words: Vec<&str> = words(&part).collect();
-        let is_last = |at: usize| words.get(at + 1).is_none_or(|next| is_among("of for in and", next));
-        words
-            .iter()
-            .enumerate()
-            .any(|(at, word)| (language != ENGLISH || is_last(at)) && is_head_word(language, word))
-    })
-}
-
-/// Whether it ends as English words for people do. "Server" and "processor" are jobs only within a known title.
-fn has_agent_suffix(text: &str) -> bool {
-    ["ist", "man", "er", "or"].iter().any(|end| text.ends_with(end)) && !is_among(NO_HEADS, text)
-}
-
-/// A line cut at dates, column gaps and separators.
-fn pieces(line: &str) -> Vec<String> {
-    let is_separator = |word: &&str| {
-        word.chars().filter(char::is_ascii_digit).count() > 1
-            || is_among(SEPARATORS, &normalised(word.trim_matches(|c: char| !c.is_alphabetic())))
-    };
-    let mut found = Vec::new();
-    for cell in line.split(['|', '(', ')', ':', ';', '\t', '•', '·', '@']).flat_map(|cell| cell.split("  "))
-    {
-        for run in cell.split_whitespace().collect::<Vec<_>>().split(is_separator) {
-            let piece = run.join(" ");
-            let piece = piece.trim_matches(|c: char| !c.is_alphanumeric() && c != '.');
-            if piece.len() > 2 || piece.len() == 2 && piece.chars().all(char::is_uppercase) {
-                found.push(piece.to_owned());
-            }
-        }
-    }
-    found
 }

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use knackmesh_occupations::{PRIORS, TITLES};
 
 use super::language::{self, ENGLISH, hash, words};
-use crate::{asset, stems};
+use crate::{asset, keywords::lexicon::log_ratio, stems};
 
 /// What a full overlap is worth, by the column of the title: preferred or everyday, ESCO's alternative, O*NET's.
 const WORTH: [u32; 3] = [1000, 930, 880];
@@ -76,7 +76,7 @@ impl TitleIndex {
         postings.sort_unstable();
         postings.dedup();
         for list in postings.chunk_by(|a, b| a >> 32 == b >> 32) {
-            let weight = rarity(titles.len(), list.len());
+            let weight = log_ratio(titles.len(), list.len());
             list.iter().for_each(|posting| titles[*posting as u32 as usize].weight += weight);
         }
         let least = if language == ENGLISH { 3 } else { 1 };
@@ -111,7 +111,7 @@ impl TitleIndex {
         for feature in features {
             let rest = &self.postings[self.postings.partition_point(|posting| posting >> 32 < feature)..];
             let list = &rest[..rest.partition_point(|posting| posting >> 32 == feature)];
-            let weight = rarity(self.titles.len(), list.len().max(1));
+            let weight = log_ratio(self.titles.len(), list.len().max(1));
             *if list.is_empty() { &mut unknown } else { &mut known } += u64::from(weight);
             for title in list.iter().map(|posting| *posting as u32 as usize) {
                 if shared[title] == 0 {
@@ -156,11 +156,4 @@ fn spelling(words: &[&str]) -> u32 {
         .iter()
         .filter(|word| **word != "of")
         .fold(0, |sum: u32, word| sum.wrapping_add(hash(word.as_bytes())))
-}
-
-/// log2(all / some) in 256ths, interpolated linearly between powers of two.
-fn rarity(all: usize, some: usize) -> u32 {
-    let ratio = (256 * all / some).max(256) as u32;
-    let doublings = ratio.ilog2() - 8;
-    256 * doublings + (ratio >> doublings) - 256
 }

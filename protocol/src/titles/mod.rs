@@ -5,15 +5,26 @@
 //!
 //! Specification: `spec/titles.md`.
 
+mod entry;
+mod field;
+mod gender;
 mod history;
 mod index;
 mod language;
+mod own;
+mod period;
 
 use std::{cmp::Reverse, sync::LazyLock};
 
 use knackmesh_occupations::{CENTRED, PRIORS, TITLES, TOPICS};
 
+pub(crate) use self::{
+    gender::{in_english, is_gendered, replacing},
+    history::{History, is_no_name},
+    period::Period,
+};
 pub use self::{
+    gender::{is_gender_mark, neutral, without_gender_marks},
     history::{Held, held},
     language::language,
 };
@@ -22,6 +33,7 @@ use self::{
     language::{ENGLISH, words},
 };
 use crate::{
+    keywords::lexicon,
     limits::{TITLE_BYTES_MAX, TITLE_OCCUPATIONS_MAX},
     linking::{Embedding, occupation_id},
     skill::SkillId,
@@ -30,6 +42,8 @@ use crate::{
 
 /// Points behind the best at which an occupation weighs nothing.
 const SPAN: i32 = 900;
+/// Thousandths below which a reading is dropped.
+const WEIGHT_MIN: u32 = 15;
 /// The cosine from which two occupations are in one field.
 const SAME_FIELD: i32 = 400;
 /// The cosine from which the text of a document without a title is about an occupation.
@@ -39,6 +53,10 @@ const EXACT: i32 = 300;
 /// The best readings that make up a title's field, and the part of its cosine with that field which an occupation gains.
 const FIELD_READINGS: usize = 10;
 const FIELD_PERCENT: i32 = 15;
+/// The part of its cosine with the field of the skills in an unknown title that an occupation gains.
+const SKILLS_PERCENT: i32 = 120;
+/// An occupation is outside that field below this part of the greatest such cosine.
+const IN_FIELD_PERCENT: i32 = 50;
 /// The least cosine of a further reading of an unknown title with its best one.
 const RELATED_FIELD: i32 = 100;
 /// Below this overlap a reading needs this part of the greatest cosine of any occupation with the advert.
@@ -75,6 +93,24 @@ const RANKS: [(&str, &str); 9] = [
     (" head of ", " director of "),
     (" assistant director of ", " director of "),
     (" assistant manager ", " manager "),
+];
+/// Words for a person that other languages put beside English words, as in "Ingénieur DevOps", with the English one.
+const BORROWING: [(&str, &str); 8] = [
+    (
+        "engineer",
+        "ingenieur ingenieure ingenieurin ingeniero ingeniera ingegnere engenheiro engenheira inzynier inginer",
+    ),
+    (
+        "developer",
+        "entwickler entwicklerin developpeur developpeuse desarrollador desarrolladora sviluppatore sviluppatrice \
+         ontwikkelaar programista programistka desenvolvedor desenvolvedora dezvoltator",
+    ),
+    ("analyst", "analystin analyste analista analist analityk analityczka"),
+    ("consultant", "berater beraterin consultante consultor consultora consulente konsultant konsultantka"),
+    ("architect", "architekt architektin architecte arquitecto arquitecta architetto arquiteto arhitect"),
+    ("administrator", "administrateur administratrice administrador administradora amministratore beheerder"),
+    ("specialist", "spezialist spezialistin specialiste especialista specialista specjalista specjalistka"),
+    ("manager", "responsable responsabile"),
 ];
 /// Titles whose meaning depends on what follows them.
 const BROAD: &str = "manager director consultant engineer developer designer teacher lecturer professor researcher driver nurse \
@@ -134,6 +170,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
         best.retain(|(number, _)| CENTRED_ROWS[*number].cosine(&CENTRED_ROWS[first]) >= RELATED_FIELD);
         best = heaviest(best, TITLE_OCCUPATIONS_MAX);
     }
+    best.retain(|(_, weight)| *weight >= WEIGHT_MIN);
     Reading {
         occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
         overlap: title.overlaps.best,
@@ -170,6 +207,11 @@ pub(crate) fn is_known(text: &str) -> bool {
     Title::new(text, None).overlaps.is_known
 }
 
+/// Whether a title is read in English.
+pub(crate) fn is_english(text: &str) -> bool {
+    Title::new(text, None).language == ENGLISH
+}
+
 /// Whether it is a preferred or everyday title.
 pub(crate) fn is_preferred(text: &str) -> bool {
     Title::new(text, None).is_exact()
@@ -180,7 +222,21 @@ pub(crate) fn has_english_head(text: &str) -> bool {
     words(&without_noise(text)).any(|word| is_head_word(ENGLISH, word))
 }
 
-/// Whether it ends in such a word.
+/// Whether it has a word for a person that other languages put beside English words.
+pub(crate) fn has_borrowing_head(text: &str) -> bool {
+    words(&normalised(text)).any(|word| BORROWING.iter().any(|(_, heads)| is_among(heads, word)))
+}
+
+/// The words of a title that are compared with people's own titles: the same in either gender, and without seniority.
+pub(crate) fn plain(title: &str) -> String {
+    let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
+    let mut words: Vec<String> =
+        normalised(&gender::masculine(&title.text, title.language)).split(' ').map(str::to_owned).collect();
+    words.dedup();
+    gender::neutral_in(&format!(" {} ", words.join(" ")).replace(" it ", " IT "), ENGLISH)
+}
+
+/// Whether it ends in an English word for a person at work.
 pub(crate) fn ends_in_person(text: &str) -> bool {
     words(&without_noise(text)).last().is_some_and(|word| is_head_word(ENGLISH, word))
 }
@@ -212,9 +268,10 @@ struct Title {
 
 impl Title {
     /// English is always tried, since every language borrows its titles.
-    fn new(title: &str, language: Option<usize>) -> Title {
-        let text = without_noise(title);
-        let english = TitleIndex::of(ENGLISH).overlaps(&text);
+    fn new(written: &str, language: Option<usize>) -> Title {
+        let written = crate::extraction::prefix(written, 2 * TITLE_BYTES_MAX);
+        let text = without_noise(&gender::masculine(written, language.unwrap_or(ENGLISH)));
+        let (english, is_typed) = (TitleIndex::of(ENGLISH).overlaps(&text), language.is_none());
         let others = match language {
             None if english.is_known => Vec::new(),
             None => language::of_title(&text),
@@ -228,16 +285,39 @@ impl Title {
         };
         let mut title = Title { text, language: ENGLISH, overlaps: english };
         for language in others.into_iter().filter(|language| *language != ENGLISH) {
-            let overlaps = TitleIndex::of(language).overlaps(&title.text);
+            // A typed title with both forms is neutral already, and matches the classification best as it is.
+            let has_both = is_typed && written.contains('/');
+            let text = without_noise(&if has_both {
+                written.to_owned()
+            } else {
+                gender::masculine(written, language)
+            });
+            let overlaps = TitleIndex::of(language).overlaps(&text);
             if overlaps.best >= least {
                 least = overlaps.best + FOREIGN_MARGIN;
-                (title.language, title.overlaps) = (language, overlaps);
+                title = Title { text, language, overlaps };
             }
             if least > KNOWN {
                 break;
             }
         }
-        title
+        title.borrowed().unwrap_or(title)
+    }
+
+    /// An unknown title in English, if only its word for the person is not.
+    fn borrowed(&self) -> Option<Title> {
+        let english = |word: &str| BORROWING.iter().find(|(_, heads)| is_among(heads, word));
+        let (head, _) = words(&self.text).find_map(english).filter(|_| !self.overlaps.is_known)?;
+        let rest: Vec<&str> = words(&self.text).filter(|word| english(word).is_none()).collect();
+        let is_english = |word: &&str| {
+            let is_own = self.language != ENGLISH && TitleIndex::of(self.language).has_word(word);
+            is_among("data cloud web", word)
+                || !is_own && lexicon::terms(word).iter().any(|term| lexicon::is_listed(&term.stem))
+        };
+        let text = format!("{} {head}", rest.join(" "));
+        let overlaps = (!rest.is_empty() && rest.iter().all(is_english))
+            .then(|| TitleIndex::of(ENGLISH).overlaps(&text))?;
+        Some(Title { text, language: ENGLISH, overlaps })
     }
 
     /// The first part of "Electrician - Social Housing", if that says by itself what the work is.
@@ -265,6 +345,14 @@ impl Title {
             overlap + meaning + EXACT * exact + i32::from(PRIORS[number]) * 5 / 4
         };
         let mut points: Vec<i32> = self.overlaps.by_occupation.iter().enumerate().map(points).collect();
+        let is_compound = self.language == ENGLISH && !self.overlaps.is_known;
+        if let Some(field) = is_compound.then(|| field::of(&self.text)).flatten() {
+            let cosines: Vec<i32> = CENTRED_ROWS.iter().map(|row| field.cosine(row)).collect();
+            let least = cosines.iter().max().map_or(0, |most| most * IN_FIELD_PERCENT / 100);
+            for (points, cosine) in points.iter_mut().zip(cosines) {
+                *points += cosine * SKILLS_PERCENT / 100 - if cosine < least { SPAN } else { 0 };
+            }
+        }
         // Readings in one field support each other, so that a chance word does not make an analyst a street vendor.
         let likely = best(&points, FIELD_READINGS, SPAN);
         let field =

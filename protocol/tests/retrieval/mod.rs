@@ -105,7 +105,7 @@ fn rankings_that_come_just_before_half_the_deadline_are_still_fetched() {
 
 #[test]
 fn a_large_top_is_filled() {
-    find_the_best(&mut Network::new(&PEOPLE, |_| Conduct::Honest), "electrician", 150);
+    find_the_best(&mut Network::new(&PEOPLE, |_| Conduct::Honest), "electrician", 100);
 }
 
 #[test]

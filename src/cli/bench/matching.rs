@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use super::super::{Outcome, Screen, screen::table};
-use knackmesh_lab::bench::matching::{MatchingReport, measure};
+use knackmesh_lab::bench::matching::{Confirming, MatchingReport, measure};
 
 /// Measure how well adverts and job titles find the right CVs
 ///
@@ -16,11 +16,28 @@ pub struct Args {
     /// A folder of labelled collections
     #[arg(long, value_name = "DIR")]
     data: PathBuf,
+
+    /// Who confirms the own job titles and the keywords that are proposed from their CV
+    #[arg(long, value_name = "WHO", default_value = "all")]
+    own_words: Who,
+
+    /// How many job titles each of them confirms
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(0..=3))]
+    titles: u8,
+}
+
+/// The discriminant counts them in each two people.
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum Who {
+    None,
+    Half,
+    All,
 }
 
 impl Args {
     pub fn run(self, screen: &Screen) -> Outcome {
-        let report = measure(&self.data)?;
+        let report =
+            measure(&self.data, Confirming { of_two: self.own_words as usize, titles: self.titles.into() })?;
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }

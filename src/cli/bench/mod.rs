@@ -1,5 +1,6 @@
 //! `knack bench`.
 
+mod fairness;
 mod matching;
 mod network;
 mod skills;
@@ -9,7 +10,7 @@ use clap::Subcommand;
 
 use super::{Outcome, Screen};
 
-/// Benchmark real nodes, skill extraction and matching
+/// Benchmark real nodes, skill extraction, matching and fairness
 ///
 /// Counts (people found, messages, bytes) are the same on any machine. Times, memory and CPU time depend on this
 /// machine and its load, which the report states.
@@ -26,6 +27,7 @@ pub struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Action {
+    Fairness(fairness::Args),
     Matching(matching::Args),
     Network(network::Args),
     Skills(skills::Args),
@@ -35,6 +37,7 @@ enum Action {
 impl Args {
     pub async fn run(self, screen: &Screen) -> Outcome {
         match self.action {
+            Action::Fairness(args) => args.run(screen),
             Action::Matching(args) => args.run(screen),
             Action::Network(args) => args.run(screen).await,
             Action::Skills(args) => args.run(screen),

@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     extraction::SHOWN,
+    keywords::Offers,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place,
     skill::{Level, SkillId},
@@ -25,6 +26,7 @@ pub(super) fn print(claims: &Claims, all: bool) {
         (None, true) => print_claimed(claims, &known),
         (None, false) => print_proposed(claims, &known, all),
     }
+    print_offers(&claims.offers, all);
     claims.notes.iter().for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
     print_circumstances(claims);
     if claims.format == "text" && claims.language == "de" {
@@ -36,6 +38,9 @@ pub(super) fn print(claims: &Claims, all: bool) {
     }
     if !claims.unread.is_empty() {
         data!("  {WEAK}not understood: {}{WEAK:#}", claims.unread.join("; "));
+    }
+    if !claims.ignored.is_empty() {
+        data!("  {WEAK}personal details, not read: {}{WEAK:#}", claims.ignored.join("; "));
     }
     if !unknown.is_empty() {
         let names: Vec<&str> = unknown.iter().map(|claim| claim.name.as_str()).collect();
@@ -78,6 +83,44 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
     for (claim, skill) in skills.iter().filter_map(|claim| Some((claim, claim.skill.as_ref()?))) {
         let name = if claim.is_label_unique { title_of(claim) } else { skill.as_str() };
         data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.level), source(claim));
+    }
+}
+
+/// The command that confirms the proposed words, and the further ones.
+fn print_offers(offers: &Offers, all: bool) {
+    let proposed = offers.proposed(1);
+    if offers.is_empty() {
+        return;
+    }
+    // No shell expands anything between double quotation marks that own words may have.
+    let title = proposed.titles().iter().map(|title| format!(" --title \"{title}\"")).collect::<String>();
+    let keywords = Some(proposed.keywords().join(",")).filter(|list| !list.is_empty());
+    let keywords = keywords.map(|list| format!(" --keyword \"{list}\"")).unwrap_or_default();
+    if !proposed.is_empty() {
+        data!(
+            "  your own words help recruiters to find you. Anybody can read them, so remove what would identify you, and run:"
+        );
+        data!("    knack profile{title}{keywords}");
+    }
+    if let [_, earlier @ ..] = &offers.titles[..]
+        && !earlier.is_empty()
+    {
+        data!(
+            "  {WEAK}earlier titles: {}; three titles single out nearly anybody{WEAK:#}",
+            earlier.join("; ")
+        );
+    }
+    let more: Vec<&str> = offers
+        .keywords
+        .iter()
+        .chain(&offers.further)
+        .filter(|one| !proposed.keywords().contains(one))
+        .map(String::as_str)
+        .collect();
+    let (listed, rest) = more.split_at(if all { more.len() } else { more.len().min(SHOWN) });
+    if !listed.is_empty() {
+        let rest = if rest.is_empty() { String::new() } else { format!("; --all shows {} more", rest.len()) };
+        data!("  {WEAK}further words for --keyword: {}{rest}{WEAK:#}", listed.join(", "));
     }
 }
 

@@ -5,6 +5,7 @@ pub(crate) mod methods;
 use std::{fmt, str::FromStr};
 
 use knackmesh_protocol::{
+    keywords::OwnWords,
     place::{Area, Hours, Within},
     ranking::{ScoreLine, Term},
     skill::{Level, SkillId},
@@ -320,6 +321,10 @@ pub struct CandidateProfile {
     #[serde(default)]
     #[schemars(with = "Vec<schemas::ScoreLine>")]
     pub score_lines: Vec<ScoreLine>,
+    /// Their own job titles and keywords.
+    #[serde(default, skip_serializing_if = "OwnWords::is_empty")]
+    #[schemars(with = "schemas::OwnWords")]
+    pub own_words: OwnWords,
 }
 
 impl CandidateProfile {

@@ -20,6 +20,8 @@ impl Code {
     pub const PLACE_UNKNOWN: Code = Code::new("place_unknown");
     /// Several have this name.
     pub const PLACE_AMBIGUOUS: Code = Code::new("place_ambiguous");
+    /// A postcode was given where a town is needed.
+    pub const PLACE_POSTCODE: Code = Code::new("place_postcode");
 }
 
 /// The owner's town, travel distance and hours. Of these, only the town's area and the hours are published.
@@ -133,6 +135,10 @@ impl Method for SetPlace {
 
 /// The town with this name.
 pub fn town(name: &str) -> Result<Town, Error> {
+    if place::is_postcode(name) {
+        let message = format!("`{}` looks like a postcode, and postcodes are not known", shown(name));
+        return Err(Error::new(Exit::Usage, message, "the name of the town").with_code(Code::PLACE_POSTCODE));
+    }
     one(place::find(name), "town", name, Town::to_string, "the nearest larger town")
 }
 

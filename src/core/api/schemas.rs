@@ -225,6 +225,26 @@ pub(crate) struct Points {
     points: i64,
 }
 
+/// Job titles and keywords in a person's own words.
+#[derive(serde::Serialize, JsonSchema)]
+pub struct OwnWords {
+    /// The latest first.
+    pub titles: Vec<String>,
+    /// The most important first.
+    pub keywords: Vec<String>,
+}
+
+/// The job titles and keywords that a CV offers.
+#[derive(JsonSchema)]
+pub(crate) struct Offers {
+    /// The latest first, in a gender-neutral form.
+    titles: Vec<String>,
+    /// The most telling first.
+    keywords: Vec<String>,
+    /// Further words, of which fewer are of use.
+    further: Vec<String>,
+}
+
 /// One term of a score, as data.
 #[derive(JsonSchema)]
 pub(crate) struct ScoreLine {
@@ -261,6 +281,9 @@ enum ScoreReason {
     ProofOfWork,
     Typical,
     AskedFor,
+    Title { percent: i32 },
+    SameWords,
+    LikeWords { percent: i32 },
     Other,
 }
 

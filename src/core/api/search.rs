@@ -3,6 +3,7 @@
 pub(crate) mod candidate;
 pub mod confirmation;
 pub(crate) mod explanation;
+pub(crate) mod feedback;
 pub(crate) mod report;
 pub(crate) mod shortlist;
 

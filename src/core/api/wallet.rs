@@ -5,6 +5,7 @@ pub mod paper;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub(crate) mod report;
+pub(crate) mod words;
 
 use knackmesh_protocol::{
     extraction::{self, Merged},

@@ -16,9 +16,13 @@ use super::Client;
 pub use crate::api::search::{
     candidate::{Candidate, Distance, SearchReport},
     explanation::{Explanation, ScoreReport, WhyReport},
+    feedback::{Feedback, FeedbackReport, Resorted, Thumb},
 };
 use crate::{
-    api::{Error, QueryOrder, QueryReport, RecordReport, Reply, Request, search::candidate::RunSearch},
+    api::{
+        Error, QueryOrder, QueryReport, RecordReport, Reply, Request,
+        search::{candidate::RunSearch, feedback::GiveFeedback},
+    },
     compat,
     node::read_query,
     taxonomies,
@@ -50,7 +54,7 @@ pub struct Query {
     pub text: String,
     /// Leave out related skills and similar occupations.
     pub exact: bool,
-    /// Occupations and skills to strike out of how a job title is read.
+    /// Occupations, skills and words to strike out of how a job title is read.
     pub without: Vec<String>,
     /// Only people whose published area is near a town.
     pub near: Option<Within>,
@@ -178,6 +182,16 @@ impl Search<'_> {
     /// When there was no query, or it has no such rank.
     pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
         reply!(self, Request::Why { rank }, Reply::Why { query, result } => WhyReport { query, result: *result })
+    }
+
+    /// Re-sorts the results of the last query by their resemblance to those that the searcher likes and dislikes.
+    ///
+    /// Feedback adds up until the next query. Nothing is sent, and ranks and signed scores stay.
+    ///
+    /// # Errors
+    /// When there was no query, or it has no such rank.
+    pub async fn feedback(&self, feedback: Feedback) -> Result<FeedbackReport, Error> {
+        self.client.call(&GiveFeedback { feedback }).await
     }
 
     /// The newest record of a pseudonym in the DHT.

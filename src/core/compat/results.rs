@@ -37,7 +37,16 @@ fn candidate(row: ResultRow) -> Candidate {
         line.skill =
             row.claims.iter().find(|claim| claim.label == line.label).map(|claim| claim.skill.clone());
     }
-    Candidate { area, distance, hours, confirmed: row.confirmed(), score_lines, row }
+    Candidate {
+        own_words: Default::default(),
+        weak_match: false,
+        area,
+        distance,
+        hours,
+        confirmed: row.confirmed(),
+        score_lines,
+        row,
+    }
 }
 
 impl ResultRow {

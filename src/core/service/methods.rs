@@ -13,8 +13,9 @@ use crate::api::{
     method::{Call, Method, decode, encode, not_understood},
     openid4vci, openid4vp, place,
     publication::{certified, state},
+    search::feedback,
     trust::{anchors, witnesses},
-    wallet::paper,
+    wallet::{paper, words},
     workforce,
 };
 
@@ -121,6 +122,9 @@ impl OpenHome {
             membership::ChangeMembership => self.change_membership(&params.hub, params.change),
             membership::ListMemberships => self.memberships(),
             paper::DeclarePapers => self.declare_papers(params.certificates),
+            words::GetOwnWords => self.own_words(),
+            words::SetOwnWords => self.set_own_words(params.words),
+            feedback::GiveFeedback => self.give_feedback(&params.feedback),
             place::GetPlace => self.get_place(params),
             place::SetPlace => self.set_place(params.0),
             certified::GetTitles => self.titles(params.0).await,

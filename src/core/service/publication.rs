@@ -6,3 +6,4 @@ pub(crate) mod consent_record;
 pub(crate) mod draft;
 pub(crate) mod proofs;
 pub(crate) mod state;
+pub(crate) mod words;

@@ -1,3 +1,4 @@
-//! The searcher's shortlist.
+//! The searcher's shortlist and feedback.
 
+mod feedback;
 pub(crate) mod shortlist;

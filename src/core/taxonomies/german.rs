@@ -4,7 +4,7 @@ use std::{collections::HashMap, sync::LazyLock};
 
 use knackmesh_protocol::{
     skill::SkillId,
-    vocabulary::{Kind, Resolution, Vocabulary},
+    vocabulary::{Kind, Resolution, Vocabulary, licence},
 };
 use unicode_normalization::UnicodeNormalization;
 
@@ -32,7 +32,11 @@ pub static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
     let vocabulary = Vocabulary::standard();
     let read = |line: &'static str| {
         let (english, names) = line.split_once('\t')?;
-        let id = match vocabulary.exact(english)? {
+        let licence = licence::named(english).filter(|licence| licence.label == english);
+        let id = match licence
+            .map(|licence| Resolution::Unique(licence.id.clone()))
+            .or_else(|| vocabulary.exact(english))?
+        {
             Resolution::Unique(id) => id,
             Resolution::Ambiguous(ids) => ids
                 .into_iter()
@@ -140,6 +144,20 @@ pub(crate) fn skills_in(text: &str) -> Vec<Mention> {
     let mut found: Vec<Mention> = Vec::new();
     for phrase in text.split(['\n', ',', ';', ':', '|']) {
         let words = words(phrase);
+        // `Fleisch- und Fischgerichte`: the first word has the end of the third.
+        for (at, (start, end, _)) in
+            words.iter().enumerate().filter(|(_, (_, end, _))| phrase[*end..].starts_with("- "))
+        {
+            let Some((_, to, last)) = words.get(at + 2) else { continue };
+            let first = fold(&phrase[*start..*end]);
+            let id = last
+                .char_indices()
+                .skip(3)
+                .find_map(|(cut, _)| STEMMED.get(&format!("{first}{}", &last[cut..])));
+            if let Some(id) = id.filter(|id| found.iter().all(|known| known.id != ***id)) {
+                found.push(Mention { id: (*id).clone(), words: phrase[*start..*to].to_owned() });
+            }
+        }
         let mut at = 0;
         while at < words.len() {
             let longest = (1..=NAME_WORDS_MAX.min(words.len() - at)).rev().find_map(|count| {

@@ -63,6 +63,7 @@ operations! {
     GET "/status", Read => home::status, "The state of the node, as `knack status`";
     GET "/peers", Read => home::peers, "Connected nodes, as `knack node peers`";
     GET "/profile", Read => home::profile, "The self-asserted profile, as `knack profile`";
+    GET "/profile/words", Read => wallet::own_words, "The own job titles and keywords, as in `knack profile`";
     GET "/place", Read => search::place, "The town, travel distance and hours, as in `knack profile`";
     POST "/place", Publish => search::set_place, "Replace the town, travel distance and hours; nothing is published yet";
     GET "/credentials", Read => home::credentials,
@@ -117,6 +118,7 @@ operations! {
     GET "/joined-hubs", Read => joined_hubs::list, "The members-only hubs that searches ask, as `knack hub join`";
     POST "/joined-hubs", Publish => joined_hubs::join, "Join a members-only hub as an employer, as `knack hub join LINK`";
     POST "/query", Query => search::query, "Search the network for candidates, as `knack query`";
+    POST "/query/feedback", Query => search::feedback, "Re-sort the last results by thumbs up and down, as `knack feedback`";
 
     GET "/jobs", Read => jobs::list, "At most 256 posted jobs: near ones first, then the best matches";
     GET "/postings", Read => jobs::postings, "The open postings of this home";

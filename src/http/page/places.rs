@@ -68,6 +68,7 @@ pub(crate) fn read_town(form: &mut Form, name: &str) -> Option<Town> {
     let (offered, message) = match place::find(&typed) {
         Lookup::Found(town) => return Some(taken(form, name, town)),
         Lookup::Ambiguous(towns) => (towns, "places-town-ambiguous"),
+        Lookup::Unknown(towns) if place::is_postcode(&typed) => (towns, "places-town-postcode"),
         Lookup::Unknown(towns) => (towns, "places-town-unknown"),
     };
     // A choice is void once another name has been typed.

@@ -338,7 +338,15 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
             )
         });
         let area = (areas[usize::from(view.is_multiple_of(3))].clone(), Level::MIN, Tier::Claimed, None);
-        summary(view, stated.chain([area]).collect(), "patient care", Terms::default())
+        let own = [
+            "",
+            ", [ICU Nurse; Cook|ECMO; wound care]",
+            ", [|pastry]",
+            ", [Koch (m/w/d)|]",
+            ", [Ward Manager|ward]",
+        ];
+        let headline = format!("patient care{}", own[usize::from(view) % own.len()]);
+        summary(view, stated.chain([area]).collect(), &headline, Terms::default())
     };
     for (serial, view) in (1..).zip((0..150).chain(0..20)) {
         let summary = person(view);
@@ -358,7 +366,12 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
         let occupations = draw(runner, vec((select(occupations.clone()), 1..9_u32), 0..4));
         let requirements = draw(runner, vec((vec(select(skills.clone()), 1..3), 1..9_u32), 0..8));
         if let Some(job) = Job::of_parts(occupations, requirements) {
-            break job.to_string();
+            let advert = "Requirements\n- Experience of wound care, pastry and ECMO on a busy ward";
+            break match draw(runner, 0..3) {
+                0 => job.to_string(),
+                1 => job.with_words("ICU Nurse", "", &vocabulary).to_string(),
+                _ => job.with_words("Pastry Cook", advert, &vocabulary).to_string(),
+            };
         }
     };
     let patterns = [

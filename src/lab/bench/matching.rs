@@ -1,6 +1,6 @@
 //! Search quality on labelled collections of CVs, adverts and job titles, beside a BM25 baseline.
 //!
-//! A CV takes the path of `import --claim-all` and `publish`; an advert or a title that of `query`. Only the network is left out.
+//! A CV takes the path of `import --claim-all`, `profile` and `publish`; an advert or a title that of `query`. Only the network is left out.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -11,23 +11,21 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    consent::{Consent, Present},
     extraction::{Genre, extract},
-    id::{Id, NodeId},
-    key::SecretKey,
-    limits::LEASE_DEFAULT_MS,
+    id::Id,
+    keywords::OwnWords,
     linking::Linker,
     query::Job,
-    ranking,
-    signed::Signed,
-    skill::{Level, SkillId},
-    summary::{Content, Reach, Summary, Terms},
+    ranking::{self, Ranker},
     titles,
     vocabulary::Vocabulary,
 };
 use serde::{Deserialize, Serialize};
 
-use super::retrieval::{Bm25, Quality};
+use super::{
+    applicant::Applicant,
+    retrieval::{Bm25, Quality},
+};
 use crate::{
     api::{Exit, Refusal},
     clock::now,
@@ -44,6 +42,15 @@ struct Collection {
     #[serde(default)]
     titles: BTreeMap<String, String>,
     relevant: BTreeMap<String, BTreeSet<String>>,
+}
+
+/// Who confirms the own words that are proposed from their CV.
+#[derive(Clone, Copy)]
+pub struct Confirming {
+    /// So many of each two people.
+    pub of_two: usize,
+    /// With at most so many job titles.
+    pub titles: usize,
 }
 
 #[derive(Default, Serialize)]
@@ -78,10 +85,10 @@ pub struct TitleRow {
 }
 
 /// Measures every `*.json` in `folder` and every `*.tsv` in its subfolder `titles`.
-pub fn measure(folder: &Path) -> Result<MatchingReport, Refusal> {
+pub fn measure(folder: &Path, confirming: Confirming) -> Result<MatchingReport, Refusal> {
     let (vocabulary, mut report) = (Vocabulary::standard(), MatchingReport::default());
     for file in files(folder, "json")? {
-        report.searches.extend(searches(&file, &vocabulary)?);
+        report.searches.extend(searches(&file, confirming, &vocabulary)?);
     }
     if folder.join("titles").is_dir() {
         report.titles = files(&folder.join("titles"), "tsv")?
@@ -95,26 +102,32 @@ pub fn measure(folder: &Path) -> Result<MatchingReport, Refusal> {
     Ok(report)
 }
 
-fn searches(file: &Path, vocabulary: &Vocabulary) -> Result<Vec<SearchRow>, Refusal> {
+fn searches(file: &Path, confirming: Confirming, vocabulary: &Vocabulary) -> Result<Vec<SearchRow>, Refusal> {
     let Collection { cvs, jobs, titles, relevant } =
         serde_json::from_str(&text(file)?).map_err(|e| unusable(file, e))?;
     if let Some(unknown) = relevant.values().flatten().find(|id| !cvs.contains_key(*id)) {
         return Err(unusable(file, format!("`relevant` names the CV `{unknown}`, which is not in `cvs`")));
     }
     let mut linker = Linker::new();
-    let mut read = |text: &str, genre| {
+    let mut read_advert = |text: &str| {
         let document = document::read(text.as_bytes()).ok()?;
-        Some(extract(&document.text, genre, &mut linker, vocabulary))
+        Some(extract(&document.text, Genre::Advert, &mut linker, vocabulary))
     };
     let (ids, cvs): (Vec<&String>, Vec<String>) =
         cvs.iter().map(|(id, cv)| (id, without_placeholders(cv))).unzip();
     let (mut people, mut times) = (Vec::new(), Vec::new());
-    for cv in &cvs {
+    for (at, cv) in cvs.iter().enumerate() {
         let began = Instant::now();
-        let claims = read(cv, Genre::Cv).map(|found| found.claims()).unwrap_or_default();
+        let person =
+            document::read(cv.as_bytes()).map(|cv| Applicant::read(&cv.text, vocabulary)).unwrap_or_default();
         times.push(began.elapsed());
+        let words = if at % 2 < confirming.of_two {
+            person.offers.proposed(confirming.titles)
+        } else {
+            OwnWords::default()
+        };
         people.push(
-            published(&claims, vocabulary).map(|summary| (ranking::stated_for_anyone(&summary), summary)),
+            person.summary(words, vocabulary).map(|summary| (ranking::stated_for_anyone(&summary), summary)),
         );
     }
     times.sort_unstable();
@@ -128,17 +141,17 @@ fn searches(file: &Path, vocabulary: &Vocabulary) -> Result<Vec<SearchRow>, Refu
             };
             let asked = without_placeholders(asked);
             let typed = match asked_by {
-                "advert" => read(&asked, Genre::Advert)
-                    .and_then(|advert| Job::of_advert(&advert))
-                    .map(|job| job.to_string()),
+                "advert" => {
+                    read_advert(&asked).and_then(|advert| Job::of_advert(&advert)).map(|job| job.to_string())
+                }
                 _ => Some(asked.clone()),
             };
             let query =
                 typed.and_then(|typed| read_query(&typed, vocabulary).ok()).map(|parsed| parsed.query);
+            let ranker = query.as_ref().map(|query| (query, Ranker::new(query, vocabulary, now())));
             let found = people.iter().enumerate().filter_map(|(at, person)| {
-                let ((standing, summary), query) = person.as_ref().zip(query.as_ref())?;
-                let score =
-                    || (at, ranking::score(query, summary, standing, vocabulary, now()).points as f64);
+                let ((standing, summary), (query, ranker)) = person.as_ref().zip(ranker.as_ref())?;
+                let score = || (at, ranker.points(summary, standing) as f64);
                 ranking::matches(query, summary, standing, vocabulary).then(score)
             });
             let found: Vec<(usize, f64)> = found.collect();
@@ -166,15 +179,6 @@ fn searches(file: &Path, vocabulary: &Vocabulary) -> Result<Vec<SearchRow>, Refu
         }));
     }
     Ok(rows)
-}
-
-/// The summary of a person with these claims; `None` without any.
-fn published(claims: &[(SkillId, Level)], vocabulary: &Vocabulary) -> Option<Summary> {
-    let (key, now) = (SecretKey::from_seed([1; 32]), now());
-    let (content, _) = Content::draft(&[], claims, Terms::default(), vocabulary, &key).ok()?;
-    let consent = Consent::give(key.public(), content, Present::Ask, now, LEASE_DEFAULT_MS).ok()?;
-    let node = NodeId::from_bytes(vec![0; 34])?;
-    Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(node), now).ok()
 }
 
 fn title_row(file: &Path) -> Result<TitleRow, Refusal> {

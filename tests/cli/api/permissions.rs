@@ -10,7 +10,7 @@ use crate::harness::{Knack, text};
 /// What the first five permissions allow besides GET. Tokens with them exist, so a new kind of power never goes here.
 const POSTS: [(&str, &str); 5] = [
     ("read", "/courses/draft /jobs/draft /jobs/gap /jobs/matches /jobs/path /jobs/show"),
-    ("query", "/jobs/advert /query /saved-jobs /saved-jobs/{number}/search"),
+    ("query", "/jobs/advert /query /query/feedback /saved-jobs /saved-jobs/{number}/search"),
     (
         "inquire",
         "/end /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/shortlist",

@@ -1,8 +1,10 @@
 //! The job titles and descriptions of a structured CV, gathered into one text for the extractor.
 
+use std::cmp::Reverse;
+
 use serde_json::Value;
 
-use crate::{json::items, skill::Level};
+use crate::{json::items, skill::Level, titles::Period};
 
 /// Paths to titles and descriptions in JSON Resume, Reactive Resume and Europass. A step may hold a list.
 const PATHS: [&str; 22] = [
@@ -57,9 +59,16 @@ impl Prose {
     }
 
     pub fn add_json(&mut self, document: &Value) {
+        // So that the extractor knows the name where a summary repeats it.
+        if let Some(name) = document.pointer("/basics/name").and_then(Value::as_str) {
+            self.add_work(&format!("Name: {name}"), "basics.name");
+        }
         for path in PATHS {
             let values = path.split('.').fold(vec![document], |values, step| {
-                values.into_iter().flat_map(|value| items(value.get(step))).collect()
+                let mut next: Vec<&Value> =
+                    values.into_iter().flat_map(|value| items(value.get(step))).collect();
+                next.sort_by_cached_key(|job| Reverse(period(job)));
+                next
             });
             values.into_iter().filter_map(Value::as_str).for_each(|text| self.add_work(text, path));
         }
@@ -75,6 +84,21 @@ impl Prose {
             self.origins.push(origin.clone());
         }
     }
+}
+
+/// When a job was held. One without an end goes on.
+fn period(job: &Value) -> Option<Period> {
+    let dates = ["/startDate", "/Period/From/Year", "/date", "/period", "/endDate", "/Period/To/Year"];
+    let [start, from, date, period, end, to] = dates.map(|path| match job.pointer(path) {
+        Some(Value::String(text)) => text.clone(),
+        Some(Value::Number(year)) => year.to_string(),
+        _ => String::new(),
+    });
+    Period::of(&if start.is_empty() && from.is_empty() {
+        date + &period
+    } else {
+        format!("{start}{from} - {end}{to}")
+    })
 }
 
 /// Rich text as plain text: a block tag ends a line.

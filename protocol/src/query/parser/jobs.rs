@@ -1,10 +1,12 @@
 //! Job titles in a query. Plain words that name a person at work are one title, whatever punctuation they contain.
 
-use super::{Parser, error, filter::shown};
+use super::{Parser, error, filter::shown, names::misspelled};
 use crate::{
+    extraction::{namesakes, phrased},
+    keywords::lexicon,
     limits::{QUERY_NODES_MAX, TITLE_BYTES_MAX},
     query::{
-        Expr, Job, QueryError, QueryErrorKind, SkillTerm,
+        Expr, Job, JobWords, QueryError, QueryErrorKind, SkillTerm,
         job::NAMESAKE_SHARE,
         lexer::{self, Span, Token, TokenKind},
     },
@@ -17,6 +19,8 @@ use crate::{
 pub(super) const TITLE: &str = "title";
 /// Thousandths of the score for the skills that a title names, as in "Java Developer".
 const NAMED_SHARE: u32 = 250;
+/// A shorter word is no compound, so its likeness to a foreign title is chance: Zendesk is no Dutch missionary.
+const COMPOUND_BYTES: usize = 10;
 /// Words of a skill's name within a title.
 const NAME_WORDS: usize = 4;
 
@@ -27,12 +31,24 @@ pub(super) fn without_marks(source: &str) -> String {
     source.char_indices().map(|(at, c)| if is_mark(at, c) { ' ' } else { c }).collect()
 }
 
+/// The text with spaces for its gender marks, such as `F/H`.
+pub(super) fn without_gender_marks(source: &str) -> String {
+    let blank = |word: &str| {
+        if titles::is_gender_mark(word.trim_end()) { " ".repeat(word.len()) } else { word.to_owned() }
+    };
+    source.split_inclusive(' ').map(blank).collect()
+}
+
 /// Where the titles of a query are.
 pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
     let plain = without_marks(source);
     let tokens = lexer::tokens(&plain).unwrap_or_default();
     let text = |span: Span| &source[span.at..span.end()];
     let (mut spans, mut at) = (Vec::new(), 0);
+    // With these, words are the name of a credential, or must all be there.
+    let is_bound = tokens
+        .iter()
+        .any(|token| matches!(token.kind, TokenKind::Filter { key: "issuer" | "tier" | "match", .. }));
     while at < tokens.len().min(4 * QUERY_NODES_MAX) {
         let mut run = &tokens[at..at + plain_length(&tokens[at..])];
         let is_operand = at > 0 && matches!(tokens[at - 1].kind, TokenKind::Not | TokenKind::Tilde);
@@ -58,9 +74,10 @@ pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
             }
         }
         if let (Some(first), Some(last), false) = (run.first(), run.last(), is_operand) {
-            spans.extend(
-                Some(first.span.through(last.span)).filter(|span| names_job(text(*span), vocabulary)),
-            );
+            let is_job = |span: &Span| {
+                names_job(text(*span), vocabulary) || !is_bound && has_unknown_word(text(*span), vocabulary)
+            };
+            spans.extend(Some(first.span.through(last.span)).filter(is_job));
         }
     }
     spans
@@ -105,7 +122,7 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
     if rest.is_empty() || licence::is_credential_name(text) && !titles::ends_in_person(text) {
         return false;
     }
-    if titles::is_known(text) || titles::has_english_head(&rest) {
+    if titles::is_known(text) || titles::has_english_head(&rest) || titles::has_borrowing_head(&rest) {
         return true;
     }
     let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
@@ -115,12 +132,40 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
     let reading = titles::read(text, None);
     let least = if text.contains(", ") || text.contains(" - ") {
         300
-    } else if reading.language == "en" {
+    } else if reading.language == "en" || !text.contains(' ') && text.len() < COMPOUND_BYTES {
         600
     } else {
         450
     };
     (reading.overlap >= least || titles::is_title(text)) && vocabulary.misspelled(text).is_none()
+}
+
+/// Whether several words, which are no name together, include one that means nothing. As an AND they would find nobody.
+fn has_unknown_word(text: &str, vocabulary: &Vocabulary) -> bool {
+    let is_operator = |word: &str| matches!(word, "and" | "or" | "not");
+    text.len() <= TITLE_BYTES_MAX
+        && text.contains(' ')
+        && !text.split(' ').any(is_operator)
+        && vocabulary.meaning(text).is_none()
+        && vocabulary.about(text).is_empty()
+        && !licence::is_credential_name(text)
+        && !unknown_words(text, vocabulary).is_empty()
+        && misspelled(text, vocabulary).is_none()
+}
+
+/// The words of a title that are in no name of a skill or an occupation, and no slips of one.
+fn unknown_words(title: &str, vocabulary: &Vocabulary) -> Vec<String> {
+    // In `Java Wizard` the second word is not meant to find the skills that have it.
+    let is_capitalised = title.split(' ').all(|word| word.starts_with(char::is_uppercase));
+    let is_unknown = |word: &String| {
+        !lexicon::terms(word).is_empty()
+            && vocabulary.meaning(word).is_none()
+            && (is_capitalised || vocabulary.about(word).is_empty())
+            && phrased(word, vocabulary).is_none()
+            && misspelled(word, vocabulary).is_none()
+    };
+    let words = pieces(title, vocabulary).into_iter().filter(|(_, skill)| skill.is_none());
+    words.map(|(word, _)| word).filter(is_unknown).collect()
 }
 
 /// Whether the name of a skill is better known as a job: a chef is a cook before it is a program, but Docker is no docker.
@@ -180,13 +225,21 @@ fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
         .then_some(last)
 }
 
-/// The occupations that a title means, and the skills that it names besides.
-fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
+/// The occupations that a title means, the skills that it names besides, and its words. `is_typed`: it follows `title:`.
+fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
     let pieces = pieces(title, vocabulary);
     let is_known = titles::is_known(title);
     // A Rust developer is no rustproofer.
     let plain = words_of(&pieces, |skill| skill.is_none_or(|skill| !is_proper_name(skill)));
-    let reading = titles::read(if !is_known && titles::is_preferred(&plain) { &plain } else { title }, None);
+    let mut reading =
+        titles::read(if !is_known && titles::is_preferred(&plain) { &plain } else { title }, None);
+    // A chance likeness of letters makes no SAP consultant a forester.
+    let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
+    if !is_typed && !names_job(title, vocabulary)
+        || has_product && reading.language != "en" && !titles::is_title(&plain)
+    {
+        reading.occupations.clear();
+    }
     let is_meant = |words: &str, skill: &Skill| {
         let is_in_label = skill.label.to_lowercase().split(' ').any(|word| word.eq_ignore_ascii_case(words));
         match is_proper_name(skill) {
@@ -194,9 +247,10 @@ fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
                 is_in_label || words.contains(' ') || !words.contains(char::is_lowercase) && words.len() > 2
             }
             false => {
-                !is_known
-                    && reading.language == "en"
-                    && (words.contains(' ') || skill.label.eq_ignore_ascii_case(words))
+                reading.occupations.is_empty()
+                    || !is_known
+                        && reading.language == "en"
+                        && (words.contains(' ') || skill.label.eq_ignore_ascii_case(words))
             }
         }
     };
@@ -211,24 +265,39 @@ fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
     if let Some(Meaning::Skill(namesake)) = vocabulary.meaning(title) {
         (named, share) = (vec![namesake], NAMESAKE_SHARE);
     }
-    Job::new(reading.occupations, named.into_iter().map(|skill| (vec![skill.id.clone()], 1)).collect(), share)
+    let any_of = |skill: &Skill| ([vec![skill.id.clone()], namesakes(&skill.id, vocabulary)].concat(), 1);
+    let words = JobWords::new(title, None, None);
+    Job::new(reading.occupations, named.into_iter().map(any_of).collect(), share, words)?.titled(title, None)
 }
 
 impl Parser<'_> {
     /// People who do the work that a title names, or hold a credential of that name.
     pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
-        let job =
-            Some(title).filter(|_| self.settings.reads_jobs).and_then(|title| job_of(title, self.vocabulary));
+        let is_typed = self.tokens.get(self.next - 1).is_some_and(|token| token.span != span);
+        let job = self.settings.reads_jobs.then(|| job_of(title, is_typed, self.vocabulary)).flatten();
         let Some(job) = job else {
             let found = format!("`{}` is like no known job title", shown(title));
             let hint = "a more common title, or the skills that the job needs";
             return Err(QueryError { kind: QueryErrorKind::UnknownSkill, ..error(span, &found, &[], hint) });
         };
         let has_levels = matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)));
-        let mut any = vec![self.job(job, &format!("`{}`: ", shown(title)), span)?];
+        let is_unrecognised = job.occupations.is_empty();
+        let heading = format!(
+            "`{}`: {}",
+            shown(title),
+            if is_unrecognised { "no known job title, so any of its words counts; " } else { "" }
+        );
+        let mut any = vec![self.job(job, &heading, span)?];
+        if is_unrecognised {
+            let is_struck =
+                |word: &str| self.settings.struck.iter().any(|(name, _)| name.eq_ignore_ascii_case(word));
+            let words =
+                lexicon::terms(title).into_iter().filter(|term| !is_struck(&term.word)).take(NAME_WORDS * 2);
+            any.extend(words.filter_map(|term| term.word.parse().ok().map(Expr::Text)));
+        }
         if let Some(place) = place_in(title, self.vocabulary) {
             self.notes.push(format!(
-                "`{}` is not searched for; to search by place, add within:TOWN or region:COUNTRY",
+                "`{}` is not searched for as a place; to search by place, add within:TOWN or region:COUNTRY",
                 shown(place)
             ));
         }
@@ -259,10 +328,20 @@ impl Parser<'_> {
             used.extend(struck.iter().filter(|(name, _)| means(name)).map(|(_, span)| *span));
             used.len() > before
         };
-        let job = job
+        let mut job = job
             .without(is_struck)
             .ok_or_else(|| error(span, "all of this job is struck out", &[], "strike out less"))?;
+        for (name, span) in struck {
+            if job.words.remove(name) {
+                self.used_strikes.push(*span);
+            }
+        }
         let job = if self.is_negated || self.settings.is_exact { job.narrowed() } else { job };
+        let job = if self.is_negated && job.members().next().is_some() {
+            Job { words: JobWords::default(), ..job }
+        } else {
+            job
+        };
         let levels = self.noted_levels(format!("{heading}{}", job.describe(self.room() > 0, vocabulary)))?;
         Ok(job.expr(levels, self.room(), vocabulary))
     }

@@ -5,13 +5,13 @@
 
 use super::{Parser, error, filter::shown, lexer::Span, unknown};
 use crate::{
-    extraction::phrased,
+    extraction::{namesakes, phrased},
     limits::QUERY_EXPANSION_MAX,
     linking::occupation_number,
-    query::{Expr, Job, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
+    query::{Expr, Job, JobWords, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
     skill::SkillId,
     titles,
-    vocabulary::{Meaning, Occupation, Skill, Vocabulary, licence},
+    vocabulary::{Kind, Meaning, Occupation, Skill, Vocabulary, licence},
 };
 
 /// Words that one name can have without quotation marks.
@@ -41,7 +41,7 @@ impl<'a> Parser<'a> {
         }
         let is_unknown = !is_operator(first) && self.vocabulary.meaning(first).is_none();
         for (name, end, more) in if is_unknown { self.runs(first) } else { Vec::new() } {
-            if let Some(meaning) = self.vocabulary.misspelled(&name) {
+            if let Some(meaning) = misspelled(&name, self.vocabulary) {
                 self.next += more;
                 return self.slipped(&name, span.through(end), &meaning);
             }
@@ -85,7 +85,15 @@ impl<'a> Parser<'a> {
     /// Any skill whose label has the words.
     fn about(&mut self, name: &str, skills: &[&Skill]) -> Result<Expr, QueryError> {
         let note = format!("`{}`: no skill has just this name, so any skill about it counts", shown(name));
-        self.topic(name, skills, &note)
+        let is_bare = !matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)))
+            && !self.has_filter("issuer")
+            && !self.has_filter("tier");
+        // A product's short name is also a keyword. Other words would find every label that has them.
+        let is_product =
+            name.contains(char::is_uppercase) || skills.iter().all(|skill| skill.kind == Kind::Technology);
+        let keyword = name.parse().ok().filter(|_| is_bare && is_product && self.room() > 0).map(Expr::Text);
+        let topic = self.topic(name, skills, &note)?;
+        Ok(Expr::Or([topic].into_iter().chain(keyword).collect()))
     }
 
     /// The word with those that follow it, the longest run first, without the word alone: name, last word's place, and how many
@@ -120,7 +128,7 @@ impl<'a> Parser<'a> {
             return self.about(name, &about);
         }
         if !is_operator(name)
-            && let Some(meaning) = self.vocabulary.misspelled(name)
+            && let Some(meaning) = misspelled(name, self.vocabulary)
         {
             return self.slipped(name, span, &meaning);
         }
@@ -156,6 +164,10 @@ impl<'a> Parser<'a> {
                 {
                     note = format!("{note}, or {}", other.label);
                     any_of.push(other.id.clone());
+                }
+                for other in namesakes(&skill.id, self.vocabulary).into_iter().filter(|_| self.room() > 0) {
+                    note = format!("{note}, or {}", self.vocabulary.label(&other));
+                    any_of.push(other);
                 }
                 self.with_related(any_of, note).and_then(|skill| self.or_certificate(name, skill))
             }
@@ -198,8 +210,14 @@ impl<'a> Parser<'a> {
         span: Span,
         occupations: &[&Occupation],
     ) -> Result<Expr, QueryError> {
-        let job = Job::new(occupations.iter().map(|one| (one.id.clone(), 1)).collect(), Vec::new(), 0);
-        let job = job.ok_or_else(|| unknown(name, span, Vec::new()))?;
+        let job = Job::new(
+            occupations.iter().map(|one| (one.id.clone(), 1)).collect(),
+            Vec::new(),
+            0,
+            JobWords::default(),
+        );
+        let job =
+            job.and_then(|job| job.titled(name, None)).ok_or_else(|| unknown(name, span, Vec::new()))?;
         self.job(job, &format!("`{}`: ", shown(name)), span)
     }
 
@@ -332,6 +350,12 @@ impl<'a> Parser<'a> {
 /// Whether words that resemble a job title are an everyday phrase for a skill: `RF scanner`.
 pub(super) fn is_skill_phrase(text: &str, vocabulary: &Vocabulary) -> bool {
     phrased(text, vocabulary).is_some() && !titles::is_known(text)
+}
+
+/// What a name was meant to be. A model number or an acronym is no slip: `Siemens S7` is not `Siemens NX`.
+pub(super) fn misspelled<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<Meaning<'v>> {
+    let is_code = |word: &str| word.len() <= 4 && !word.contains(char::is_lowercase);
+    (!name.split(' ').any(is_code)).then(|| vocabulary.misspelled(name))?
 }
 
 /// Whether a word would be an operator in capitals.

@@ -229,6 +229,14 @@ impl JobScorer {
         Potential(lanes)
     }
 
+    /// The weights of a claim in this job, where a bare word may count less.
+    pub fn weights(&self, mut weights: ClaimWeights) -> ClaimWeights {
+        if weights.proven_strength() == 0.0 {
+            weights.0[ADDITIVE] *= self.bare as f32 / 1000.0;
+        }
+        weights
+    }
+
     /// The most that a claim of `id` at full strength earns in the requirements.
     pub fn required_points(&self, id: &SkillId) -> u64 {
         let meetings = self.meeting.get(id).into_iter().flatten();

@@ -31,6 +31,7 @@ pub struct Outline {
     strongest: f32,
     /// What each thousandth of an occupation's cosine adds to that part.
     gain: f32,
+    has_proof: bool,
 }
 
 impl Outline {
@@ -56,6 +57,7 @@ impl Outline {
         Outline {
             base: (proof * PROOF as f32 + typical * TYPICAL as f32) / 1000.0 + stated * STATED,
             strongest,
+            has_proof: claims.iter().any(|(weights, _)| weights.proven_strength() > 0.0),
             gain: focus.gain() * heaviest * STATED / 1000.0,
         }
     }
@@ -105,11 +107,12 @@ impl JobScorer {
         Hint(part << 16 | (proof.ceil() as u64).min(SCALE).div_ceil(UNIT) as u32)
     }
 
-    /// At least what a person earns apart from the requirements, given the hints of all their claims together.
+    /// At least what a person earns apart from the requirements and the words, given the hints of all their claims together.
     #[inline]
     pub fn rough_ceiling(&self, outline: Outline, hints: Hint) -> f32 {
         let (points, cosines) = ((hints.0 & 0xffff) as f32 * UNIT as f32, (hints.0 >> 16) as f32);
+        let kept = if outline.has_proof { 1.0 } else { self.bare as f32 / 1000.0 };
         (self.rest as u32 as f32 * (outline.base + outline.gain * cosines) + outline.strongest * points)
-            * MARGIN
+            * (kept * MARGIN)
     }
 }

@@ -60,6 +60,8 @@ pub enum Change {
     Languages,
     Modes,
     Available,
+    /// Own job titles and keywords.
+    Words,
 }
 
 impl PublicationState {
@@ -89,6 +91,7 @@ impl PublicationState {
             (Change::Languages, was.languages != is.languages),
             (Change::Modes, was.modes != is.modes),
             (Change::Available, was.available != is.available),
+            (Change::Words, old.own_words() != new.own_words()),
         ];
         changes.extend(terms.into_iter().filter_map(|(change, differs)| differs.then_some(change)));
         changes

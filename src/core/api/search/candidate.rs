@@ -3,9 +3,10 @@
 use std::{fmt, ops::Deref};
 
 use knackmesh_protocol::{
+    keywords::OwnWords,
     peer::{Found, Outcome},
     place::{Area, Hours, Town},
-    ranking::{Ranker, ScoreLine},
+    ranking::{Ranker, Reason, ScoreLine},
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -16,6 +17,13 @@ use super::{QueryOrder, confirmation};
 use crate::api::{
     ClockRow, CoverageRow, FetchedRow, QueryReport, ResultRow, WithheldRow, method::methods, rfc3339, schemas,
 };
+
+/// How like the job an occupation, a title, or the skills of somebody without an occupation must be, in per cent.
+const SAME_OCCUPATION: i32 = 60;
+const SAME_TITLE: i32 = 80;
+const SAME_SKILLS: i32 = 35;
+/// What one proof must earn. A loosely related certificate earns less.
+const PROOF_POINTS: i64 = 40_000;
 
 /// The outcome of a search.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -68,6 +76,13 @@ pub struct Candidate {
     /// The terms of the score as data. Their points sum to it.
     #[schemars(with = "Vec<schemas::ScoreLine>")]
     pub score_lines: Vec<ScoreLine>,
+    /// Their own job titles and keywords.
+    #[serde(default, skip_serializing_if = "OwnWords::is_empty")]
+    #[schemars(with = "schemas::OwnWords")]
+    pub own_words: OwnWords,
+    /// Whether the query names an occupation, and neither theirs nor their title, skills or proof is like it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub weak_match: bool,
 }
 
 /// About how far an area is from a town.
@@ -93,26 +108,45 @@ impl Deref for Candidate {
     }
 }
 
+/// Whether a line of a score shows that somebody does the work, or meets another part of the query.
+fn shows_fit(line: &ScoreLine) -> bool {
+    match line.reason {
+        Reason::Occupation { percent, .. } => percent >= SAME_OCCUPATION,
+        Reason::Title { percent } => percent >= SAME_TITLE,
+        Reason::Skills { percent } => percent >= SAME_SKILLS,
+        Reason::ProofOfWork => line.points >= PROOF_POINTS,
+        Reason::Covered | Reason::StatedText => true,
+        _ => false,
+    }
+}
+
 impl SearchReport {
+    /// Whether people were found, and all of them are weak matches.
+    pub fn has_only_weak_matches(&self) -> bool {
+        !self.results.is_empty() && self.results.iter().all(|result| result.weak_match)
+    }
+
     /// Adds the data of `outcome` to its report, whose rows are in the order of its results.
     pub(crate) fn new(mut report: QueryReport, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
         let town = outcome.query.within().map(|within| within.town);
         // All results were scored at one time.
         let at = outcome.results.first().map(|found| found.statement.body().time);
         let ranker = at.map(|at| Ranker::new(&outcome.query, vocabulary, at));
+        let names_occupation = outcome.query.skills().iter().any(|id| id.is_occupation());
         let candidate = |(row, found): (ResultRow, &Found)| {
             let summary = found.summary.body();
             let area = summary.content().area();
+            let score_lines: Vec<ScoreLine> =
+                ranker.iter().flat_map(|ranker| ranker.lines(summary, &found.standing)).collect();
             Candidate {
+                own_words: summary.content().own_words(),
+                weak_match: names_occupation && !score_lines.iter().any(shows_fit),
                 row,
                 area,
                 distance: area.zip(town).map(|(area, town)| Distance::between(area, town)),
                 hours: summary.content().hours(),
                 confirmed: confirmation::of(summary),
-                score_lines: ranker
-                    .iter()
-                    .flat_map(|ranker| ranker.lines(summary, &found.standing))
-                    .collect(),
+                score_lines,
             }
         };
         let results = report.results.drain(..).zip(&outcome.results).map(candidate).collect();

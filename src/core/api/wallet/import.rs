@@ -1,6 +1,7 @@
 //! What became of the files of an import.
 
 use knackmesh_protocol::{
+    keywords::Offers,
     place::{Hours, Town},
     skill::{Level, SkillId},
     terms::Language,
@@ -92,6 +93,13 @@ pub struct Claims {
     pub claimed: bool,
     /// Lines of its skills section in which nothing was recognised.
     pub unread: Vec<String>,
+    /// Job titles and keywords that its owner may confirm. No import stores them, not even with `claim_all`.
+    #[serde(skip_serializing_if = "Offers::is_empty")]
+    #[schemars(with = "schemas::Offers", default)]
+    pub offers: Offers,
+    /// What it says of its owner's name, age, family, health, religion, origin or union. No claim comes from these.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub ignored: Vec<String>,
     /// The language of its text.
     pub language: &'static str,
     /// The town of its address. Like the following, it is reported and not stored.

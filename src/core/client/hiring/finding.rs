@@ -72,11 +72,18 @@ impl Find {
             Some(advert) => vec![Criteria::new(advert, vocabulary).query()],
             None => self.advert.required.iter().map(skill).collect(),
         };
-        terms.extend(self.words.iter().map(|word| quoted(word)));
+        // Several plain words are an unknown title, which ranks by its words.
+        let is_plain =
+            |word: &str| word.chars().all(char::is_alphanumeric) && !["AND", "OR", "NOT"].contains(&word);
+        let term = |words: &String| match words.contains(' ') && words.split(' ').all(is_plain) {
+            true => format!("AND ({words})"),
+            false => quoted(words),
+        };
+        terms.extend(self.words.iter().map(term));
         terms.extend(self.within.map(Within::term));
         terms.extend(self.region.iter().map(|region| format!("region:{region}")));
         terms.extend(self.languages.iter().map(|language| format!("lang:{language}")));
-        terms.join(" ")
+        terms.join(" ").trim_start().trim_start_matches("AND ").to_owned()
     }
 
     /// `None` if it has no such filter.
@@ -121,6 +128,7 @@ impl Hiring<'_> {
                 preferred,
                 explanation: row.explanation.clone(),
                 score_lines: row.score_lines.clone(),
+                own_words: row.own_words.clone(),
             }
         };
         let profiles: Vec<_> = report.results.iter().map(profile).collect();

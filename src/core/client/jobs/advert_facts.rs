@@ -51,18 +51,7 @@ pub(crate) const MONTHS: [&str; 12] = [
 
 /// The job title in an advert's headline: without `(m/f/d)`, and without a department or town behind it.
 pub(super) fn title(headline: &str, town: Option<Town>) -> String {
-    let is_gender = |word: &&str| {
-        let letters = word.trim_matches(['(', ')', ',']).to_lowercase();
-        letters == "gn"
-            || (letters.contains('/') && letters.split('/').all(|one| has("m f w d x h v gn", one)))
-    };
-    let headline = headline.replace('(', " (").replace("(all genders)", "");
-    let words = headline.split_whitespace().map(|word| match is_gender(&word) {
-        true if word.ends_with(',') => ",",
-        true => "",
-        false => word,
-    });
-    let title = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ").replace(" ,", ",");
+    let title = titles::without_gender_marks(headline);
     let cut = [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| title.find(mark)).min();
     let title = cut.map(|at| &title[..at]).filter(|head| titles::is_title(head)).unwrap_or(&title);
     let is_town = |name: &str| town.is_some() && place::find(name).found() == town;

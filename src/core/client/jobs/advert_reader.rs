@@ -133,7 +133,8 @@ impl Advert {
 }
 
 pub(super) fn read(text: String, linker: &mut Linker, vocabulary: &Vocabulary) -> Advert {
-    let found = extract(&text, Genre::Advert, linker, vocabulary);
+    let mut found = extract(&text, Genre::Advert, linker, vocabulary);
+    add_german(&mut found, &text);
     let (town, lower) = (place::in_text(&text), text.to_lowercase());
     let title = advert_facts::title(&found.title, town);
     let mut advert = Advert {
@@ -150,7 +151,7 @@ pub(super) fn read(text: String, linker: &mut Linker, vocabulary: &Vocabulary) -
         ..Advert::default()
     };
     let mut asked: Vec<Asked> = Vec::new();
-    for one in proposals(&found, &text) {
+    for one in proposals(&found) {
         if let Some(language) = language(&one.any_of[0], vocabulary) {
             advert.languages.extend(Some(language).filter(|_| one.importance != Importance::Preferred));
         } else if let Some(known) = asked.iter_mut().find(|known| is_duplicate(known, &one, vocabulary)) {
@@ -177,23 +178,23 @@ fn occupation_of(title: &str, found: &Extraction, vocabulary: &Vocabulary) -> Op
     german::occupation(title).filter(|_| found.language != "en").cloned().or(read).or_else(named)
 }
 
-/// Heaviest first. The extractor reads only English prose, so German skill names are looked up.
-fn proposals(found: &Extraction, text: &str) -> Vec<Asked> {
+/// Heaviest first.
+fn proposals(found: &Extraction) -> Vec<Asked> {
     let mut all: Vec<Asked> = Vec::new();
     for one in &found.skills {
         let any_of = std::iter::once(&one.skill).chain(&one.alternatives).cloned().collect();
         let level = one.level.filter(|_| !licence::is_exact(&one.skill)).unwrap_or(Level::MIN);
         all.push(Asked { any_of, level, importance: one.importance });
     }
-    let clauses = if found.language == "de" { advert_clauses(text) } else { Vec::new() };
-    let is_new =
-        |id: &SkillId| found.skills.iter().all(|one| one.skill != *id && !one.alternatives.contains(id));
-    for (clause, importance) in clauses {
-        for any_of in german_choices(&clause).into_iter().filter(|any_of| any_of.iter().any(is_new)) {
-            all.push(Asked { any_of, level: Level::MIN, importance });
-        }
-    }
     all
+}
+
+/// The extractor reads only English prose, so German skill names are looked up.
+pub(super) fn add_german(found: &mut Extraction, text: &str) {
+    let clauses = if found.language == "de" { advert_clauses(text) } else { Vec::new() };
+    for (clause, importance) in clauses {
+        german_choices(&clause).into_iter().for_each(|any_of| found.require(any_of, importance, &clause));
+    }
 }
 
 /// The skills that a German clause names. Those that only `oder` separates are alternatives.

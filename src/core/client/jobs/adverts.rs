@@ -9,6 +9,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
+    advert_reader,
     inputs::Input,
     job_files::{is_role_json, nothing_in, parsed, role_in},
 };
@@ -27,22 +28,19 @@ impl JobQuery {
         let (job, asked): (_, Vec<_>) = if is_role_json(&text) {
             let role = parsed(&text, file, vocabulary)?.role(vocabulary)?;
             (
-                job_of_role(&role, vocabulary),
+                job_of_role(&role, vocabulary).map(|job| job.with_words(role.title(), "", vocabulary)),
                 role.must().iter().chain(role.nice()).map(|need| need.skill().clone()).collect(),
             )
         } else {
             let mut advert = extract(&text, Genre::Advert, &mut Linker::new(), vocabulary);
+            advert_reader::add_german(&mut advert, &text);
             let asked = advert.skills.iter().map(|proposal| proposal.skill.clone()).collect();
             advert.skills.truncate(top);
             if advert.language == "en" {
-                notes.extend(
-                    advert.unread.iter().map(|line| format!("not understood, so not searched for: {line}")),
-                );
+                notes.extend(advert.unread.iter().map(|line| format!("not understood as a skill: {line}")));
             } else {
-                notes.push(
-                    "the advert is not in English: only its title, licences and product names were read"
-                        .to_owned(),
-                );
+                let skills = if advert.language == "de" { ", common skills" } else { "" };
+                notes.push(format!("the advert is not in English: only its title, licences{skills} and product names were read"));
             }
             notes.extend(advert.title.is_empty().then(|| {
                 "no job title was found: put it on the first line, or check the reading below".to_owned()

@@ -14,6 +14,8 @@ const TOWNS: [&str; 4] = [
     "/Identification/ContactInfo/Address/Contact/Municipality",
 ];
 const SUMMARIES: [&str; 3] = ["/basics/summary", "/summary/content", "/sections/summary/content"];
+/// More than a number and the longest unit have.
+const DISTANCE_CHARS_MAX: usize = 24;
 
 /// Words by which a sentence states a wish. Without one, "part-time" may describe an earlier job.
 const WISHES: [&str; 16] = [
@@ -80,12 +82,12 @@ fn is_wish(sentence: &str) -> bool {
 
 /// The distance in `within 30 km` or `20 miles`, if a search can use it.
 fn kilometres(sentence: &str) -> Option<u32> {
-    [("km", 10u32), ("kilomet", 10), ("miles", 16)].into_iter().find_map(|(unit, tenths)| {
-        sentence.match_indices(unit).find_map(|(at, _)| {
-            let digits = sentence[..at].trim_end().rsplit(|c: char| !c.is_ascii_digit()).next()?;
-            let km = digits.parse::<u32>().ok()?.checked_mul(tenths)? / 10;
-            (1..=Within::KM_MAX).contains(&km).then_some(km)
-        })
+    let digits = sentence.match_indices(|c: char| c.is_ascii_digit()).map(|(at, _)| at);
+    digits.filter(|at| !sentence[..*at].ends_with(|c: char| c.is_ascii_digit() || c == '.')).find_map(|at| {
+        let text: String = sentence[at..].chars().take(DISTANCE_CHARS_MAX).collect();
+        let unit = text.find(char::is_alphabetic)?;
+        let end = text[unit..].find(|c: char| !c.is_alphabetic()).map_or(text.len(), |length| unit + length);
+        place::distance_km(&text[..end]).filter(|km| (1..=Within::KM_MAX).contains(km))
     })
 }
 
@@ -101,6 +103,7 @@ mod tests {
             ("A nurse. Looking for a part-time post within 30 km of home.", Some(30), Some(Hours::PartTime)),
             ("Ich suche eine Stelle in Vollzeit, bis 50km.", Some(50), Some(Hours::FullTime)),
             ("Willing to travel 20 miles", Some(32), None),
+            ("Looking for work in a 25-mile radius", Some(40), None),
             ("Jobs such as part-time courier, 80 km a day", None, None),
         ] {
             let found = Circumstances::read(CvFormat::Text, text);

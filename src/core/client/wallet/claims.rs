@@ -2,8 +2,9 @@
 
 use knackmesh_protocol::{
     credential::cv::{self, ClaimedSkill, Curriculum, CvFormat, Review},
-    extraction::Merged,
-    limits::{CV_SKILLS_MAX, EXTRACTION_BYTES_MAX, LANGUAGES_MAX},
+    extraction::{Merged, cv_sentences},
+    keywords::Offers,
+    limits::{CV_SKILLS_MAX, LANGUAGES_MAX},
     place,
     skill::{Level, SkillId},
     terms::Language,
@@ -22,26 +23,17 @@ use crate::{
     taxonomies::german,
 };
 
-/// German headings of sections that say nothing about work.
-const PRIVATE: [&str; 6] = ["hobby", "interessen", "freizeit", "hobbies", "referenzen", "persönlich"];
-/// German headings that end such a section.
-const WORK: [&str; 7] =
-    ["erfahrung", "werdegang", "bildung", "kenntnisse", "fähigkeiten", "kompetenzen", "qualifikation"];
-
 impl Claims {
     /// Reads the text of a CV.
-    pub(super) fn read(
-        file: &str,
-        format: CvFormat,
-        text: &str,
-        vocabulary: &Vocabulary,
-    ) -> Result<Self, Error> {
+    #[doc(hidden)]
+    pub fn read(file: &str, format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<Self, Error> {
         let mut review = cv::review(format, text, vocabulary)
             .map_err(|e| Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again"))?;
         if format == CvFormat::Text && review.language == "de" {
             add_german(&mut review, text);
         }
-        if format == CvFormat::Text && review.curriculum.skills.is_empty() {
+        if format == CvFormat::Text && review.curriculum.skills.is_empty() && review.offers.titles.is_empty()
+        {
             let note = language_note(review.language).map(|note| format!("; {note}")).unwrap_or_default();
             let message = format!("{file}: it is a text that names no skill, and no credential{note}");
             let hint = "claim skills with `knack profile --claim NAME=LEVEL`; a credential is JSON, a token, or in an image";
@@ -73,6 +65,7 @@ impl Claims {
         review.curriculum.skills.iter_mut().for_each(|claim| "certificate".clone_into(&mut claim.place));
         review.curriculum.dropped.clear();
         review.unread.clear();
+        (review.offers, review.ignored) = (Offers::default(), Vec::new());
         review.language = "en";
         Some(Claims {
             certificate: Some(certificate),
@@ -116,6 +109,8 @@ impl Claims {
             dropped,
             claimed: false,
             unread: review.unread,
+            offers: review.offers,
+            ignored: review.ignored,
             language: review.language,
             town: None,
             travel_km: None,
@@ -152,26 +147,13 @@ impl Claim {
     }
 }
 
-/// Adds the skills that a German CV names outside its private sections. The extractor knows only English names.
+/// Adds the skills that a German CV names outside its private sections and personal details. The extractor knows only English names.
 fn add_german(review: &mut Review, text: &str) {
-    let (mut is_private, mut read) = (false, 0);
     // They say more about the work than languages and programs do, so they follow the occupations.
     let is_title = |claim: &&ClaimedSkill| claim.skill.as_ref().is_some_and(|id| id.is_occupation());
     let mut at = review.curriculum.skills.iter().take_while(is_title).count();
-    for (line, number) in text.lines().zip(1..) {
-        read += line.len();
-        if read > EXTRACTION_BYTES_MAX {
-            break;
-        }
-        let label = line.split(':').next().unwrap_or(line).to_lowercase();
-        let is_heading = |words: &[&str]| {
-            label.split_whitespace().count() <= 3 && words.iter().any(|word| label.contains(word))
-        };
-        is_private = !is_heading(&WORK) && (is_private || is_heading(&PRIVATE));
-        if is_private {
-            continue;
-        }
-        for german::Mention { id, words } in german::skills_in(line) {
+    for (line, number) in cv_sentences(text) {
+        for german::Mention { id, words } in german::skills_in(&line) {
             review.unread.retain(|unread| !unread.contains(&words));
             let skills = &mut review.curriculum.skills;
             if skills.iter().any(|known| known.skill.as_ref() == Some(&id)) {
@@ -181,7 +163,7 @@ fn add_german(review: &mut Review, text: &str) {
                 review.curriculum.is_cut = true;
                 return;
             }
-            review.sentences.insert(id.clone(), shown(line.trim_start_matches(['-', '*', '•', ' '])));
+            review.sentences.insert(id.clone(), shown(&line));
             let (name, place) = (shown(&words), format!("line {number}"));
             skills
                 .insert(at, ClaimedSkill { name, skill: Some(id), place, level: None, unclear_level: None });

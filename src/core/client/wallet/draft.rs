@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use knackmesh_protocol::{
+    keywords::Offers,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     linking::Embedding,
     place::{Hours, Town},
@@ -12,7 +13,7 @@ use knackmesh_protocol::{
     vocabulary::{Kind, Vocabulary},
 };
 
-use super::{Claims, ImportOutcome, ImportReport, Wallet};
+use super::{Claims, ImportOutcome, ImportReport, Wallet, profile::WordsEdit};
 use crate::{
     api::{Code, Error, Exit, ProfileOrder, place::Place},
     taxonomies::german,
@@ -39,6 +40,10 @@ pub struct ProfileDraft {
     pub languages: Vec<Language>,
     /// Listed skills that were not recognised.
     pub unread: Vec<String>,
+    /// Job titles and keywords in the CV's words.
+    pub offers: Offers,
+    /// Personal details, which were not read.
+    pub ignored: Vec<String>,
     /// Whether the end of a CV was not read.
     pub is_cut: bool,
 }
@@ -63,6 +68,7 @@ pub struct ConfirmedProfile {
     pub shown: Vec<SkillId>,
     pub terms: Terms,
     pub place: Place,
+    pub words: WordsEdit,
 }
 
 impl ProfileDraft {
@@ -84,7 +90,11 @@ impl ProfileDraft {
         if draft.stated() < EVERYDAY {
             draft.add_everyday(vocabulary);
         }
-        (draft.title.is_some() || !draft.skills.is_empty() || !draft.languages.is_empty()).then_some(draft)
+        (draft.title.is_some()
+            || !draft.skills.is_empty()
+            || !draft.languages.is_empty()
+            || !draft.offers.is_empty())
+        .then_some(draft)
     }
 
     /// An occupation with its everyday skills, for somebody without a CV.
@@ -119,6 +129,10 @@ impl ProfileDraft {
             self.languages.clone_from(&cv.languages);
         }
         self.unread.extend(cv.unread.iter().cloned());
+        if self.offers.is_empty() {
+            self.offers = cv.offers.clone();
+        }
+        self.ignored.extend(cv.ignored.iter().cloned());
         self.is_cut |= cv.cut;
     }
 
@@ -175,7 +189,8 @@ impl Wallet<'_> {
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
-        let ConfirmedProfile { claims, shown, terms, place } = profile;
+        let ConfirmedProfile { claims, shown, terms, place, words } = profile;
+        let words = self.edited_words(&words).await?;
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);
         let (dropped, kept): (Vec<&SkillId>, Vec<&SkillId>) =
@@ -196,6 +211,7 @@ impl Wallet<'_> {
             drop: dropped.iter().map(ToString::to_string).collect(),
         };
         self.profile(order).await?;
+        self.store_words(words).await?;
         self.set_place(place).await.map(drop)
     }
 }

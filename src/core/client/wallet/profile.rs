@@ -2,17 +2,22 @@
 
 use knackmesh_protocol::{
     extraction::Merged,
+    keywords::{OwnWords, is_same},
     skill::{Level, SkillId},
     summary::Terms,
     terms::{Availability, Language, Region, WorkMode},
     text::shown,
+    titles,
     vocabulary::{Vocabulary, licence},
 };
 
 use super::Wallet;
 use crate::{
-    api::{Error, Exit, ProfileOrder, ProfileReport},
-    service::names,
+    api::{
+        Error, Exit, ProfileOrder, ProfileReport,
+        wallet::words::{GetOwnWords, SetOwnWords},
+    },
+    service::{names, publication::words},
     taxonomies,
 };
 
@@ -32,7 +37,19 @@ pub struct ProfileEdit {
     pub available: Option<Availability>,
     /// By name or URI. An occupation or a licence needs no level.
     pub claim: Vec<(String, Option<Level>)>,
-    /// The claims to remove, by name or URI.
+    /// The claims, own job titles and keywords to remove, by name or URI. An own word goes before a claim of its name.
+    pub drop: Vec<String>,
+    /// Own job titles to add, the latest first. They are published as free text, so their owner must have confirmed each.
+    pub titles: Vec<String>,
+    /// Keywords to add, likewise.
+    pub keywords: Vec<String>,
+}
+
+/// Changes to the own words: those in `drop` go, then the others are added.
+#[derive(Clone, Debug, Default)]
+pub struct WordsEdit {
+    pub titles: Vec<String>,
+    pub keywords: Vec<String>,
     pub drop: Vec<String>,
 }
 
@@ -51,6 +68,8 @@ pub enum Reading<'a> {
     },
     /// Not as the licence with this label, which has that name too.
     NotLicence(&'a str),
+    /// As a keyword, since it is written as a name and the taxonomy lacks it.
+    Keyword(&'a str),
 }
 
 impl Wallet<'_> {
@@ -63,9 +82,53 @@ impl Wallet<'_> {
         let before = self.profile(ProfileOrder::default()).await?.terms;
         let terms = edit.terms(before.clone());
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
-        let claims = edit.claim.iter().map(|(name, level)| read(name, *level, &vocabulary, on_reading));
-        let claim = claims.collect::<Result<_, _>>()?;
-        self.profile(ProfileOrder { terms: (terms != before).then_some(terms), claim, drop: edit.drop }).await
+        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
+        let mut claim = Vec::new();
+        for (name, level) in typed {
+            if is_keyword(&name, &vocabulary) {
+                on_reading(Reading::Keyword(&name));
+                keywords.push(name);
+            } else {
+                claim.push(read(&name, level, &vocabulary, on_reading)?);
+            }
+        }
+        let own = self.own_words().await?;
+        let edited = self.edited_words(&WordsEdit { titles, keywords, drop: drop.clone() }).await?;
+        // A claim of the same name stays, until it is dropped too.
+        drop.retain(|name| words::named(&own, name).is_none());
+        let report =
+            self.profile(ProfileOrder { terms: (terms != before).then_some(terms), claim, drop }).await?;
+        self.store_words(edited).await?;
+        Ok(report)
+    }
+
+    /// The owner's own job titles and keywords. [`Wallet::edit_profile`] changes them.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn own_words(&self) -> Result<OwnWords, Error> {
+        self.client.call_if_known(&GetOwnWords {}).await
+    }
+
+    /// The own words after an edit; `None` if it changes nothing. New titles come first, and new keywords last.
+    pub(super) async fn edited_words(&self, edit: &WordsEdit) -> Result<Option<OwnWords>, Error> {
+        let before = self.own_words().await?;
+        let mut kept = before.clone();
+        kept.retain(|text| {
+            !edit.drop.iter().any(|name| words::named(&before, name) == Some(text) || is_same(name, text))
+        });
+        let after = OwnWords::new(
+            &[&edit.titles, kept.titles()].concat(),
+            &[kept.keywords(), &edit.keywords].concat(),
+        )?;
+        Ok((after != before).then_some(after))
+    }
+
+    pub(super) async fn store_words(&self, words: Option<OwnWords>) -> Result<(), Error> {
+        match words {
+            Some(words) => self.client.call(&SetOwnWords { words }).await.map(drop),
+            None => Ok(()),
+        }
     }
 
     /// Claims skills by the rules of an import, or none of them if they do not all fit. Returns how many are too many.
@@ -100,6 +163,19 @@ impl ProfileEdit {
 pub fn claim_without_level(name: &str) -> Option<(knackmesh_protocol::skill::SkillId, Level)> {
     let id = names::requirement(name, &Vocabulary::standard()).ok()?.into_iter().next()?;
     names::without_level(name, id)
+}
+
+/// Whether a claim is kept as a keyword: it is written as a name, such as `Bluebeam` or `SAP FICO`, and is neither in the
+/// taxonomy nor a slip of something in it.
+pub fn is_keyword(name: &str, vocabulary: &Vocabulary) -> bool {
+    let is_code = name.split(' ').any(|word| !word.contains(char::is_lowercase));
+    name.contains(char::is_uppercase)
+        && vocabulary.meaning(name).is_none()
+        && names::everyday(name, vocabulary).is_none()
+        && !licence::is_credential_name(name)
+        && OwnWords::new(&[], &[name.to_owned()]).is_ok()
+        && (is_code || vocabulary.misspelled(name).is_none())
+        && (is_code && !titles::is_title(name) || names::claim(name, vocabulary).is_err())
 }
 
 /// Resolves a claim, and reports any reading other than a skill's exact name.

@@ -39,12 +39,12 @@ impl<'a> Criteria<'a> {
 
     /// The job in the query language. Skills weigh by rarity, and a required one twice as much as a preferred one.
     pub fn query(&self) -> String {
-        let Advert { occupation, required, preferred, .. } = self.advert;
+        let Advert { title, text, occupation, required, preferred, .. } = self.advert;
         let needs = required.iter().map(|need| (need, 2)).chain(preferred.iter().map(|need| (need, 1)));
         let needs =
             needs.map(|(need, factor)| (need.any_of().to_vec(), factor * self.vocabulary.idf(need.skill())));
         let job = Job::of_parts(occupation.iter().map(|id| (id.clone(), 1)).collect(), needs.collect());
-        job.map(|job| job.to_string()).unwrap_or_default()
+        job.map(|job| job.with_words(title, text, self.vocabulary).to_string()).unwrap_or_default()
     }
 
     /// How many required skills a match meets; `None` for somebody who is no match.

@@ -239,6 +239,7 @@ impl OpenHome {
             preferred,
             explanation,
             score_lines,
+            own_words: content.own_words(),
         }
     }
 

@@ -187,6 +187,7 @@ impl OpenHome {
     pub(crate) fn remember_query(&mut self, report: &SearchReport) {
         let remember = || {
             self.store_query(report.clone())?;
+            self.forget_feedback()?;
             self.store.set("last_query_at", &now())?;
             self.store.inquiries.sweep_by(self.query_retention_end(report)?)?;
             self.store.flush()

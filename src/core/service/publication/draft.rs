@@ -14,11 +14,11 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::proofs::Attached;
+use super::{proofs::Attached, words};
 use crate::{
     api::{
         ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, Reply, SkillRow,
-        hub::series::publishing_hubs,
+        hub::series::publishing_hubs, search::candidate::SearchReport,
     },
     clock::now,
     service::{
@@ -151,10 +151,21 @@ impl OpenHome {
             Err(_) => self.own_claim(name, |id| all.contains(id)),
         };
         let skills = |names: &[String]| names.iter().map(skill).collect::<Result<BTreeSet<SkillId>, _>>();
+        // An own word takes along only the claim of that very name.
+        let own = self.own_words()?;
+        let hidden = |name: &String| match words::named(&own, name).and_then(words::id) {
+            Some(word) => {
+                Ok([Some(word), skill(name).ok().filter(|id| all.contains(id) && self.is_called(id, name))])
+            }
+            None => skill(name).map(|id| [None, Some(id)]),
+        };
         let is_all = claims.show.len() == 1 && claims.show[0].eq_ignore_ascii_case("all");
         Ok(match (claims.show.is_empty(), claims.leave_out.is_empty()) {
             (true, true) => self.store.setting("chosen_claims")?.unwrap_or_default(),
-            (true, false) => Chosen::Without(skills(&claims.leave_out)?),
+            (true, false) => {
+                let hidden = claims.leave_out.iter().map(hidden).collect::<Result<Vec<_>, Error>>()?;
+                Chosen::Without(hidden.into_iter().flatten().flatten().collect())
+            }
             _ if is_all => Chosen::All,
             _ => Chosen::Only(skills(&claims.show)?),
         })
@@ -235,6 +246,8 @@ impl OpenHome {
             selection.prefer_own(skill, *level);
         }
         selection.set_place(place.area(), place.hours);
+        let mut own = self.own_words()?;
+        selection.set_words(own.clone());
         let mut all = selection.clone();
         all.truncate();
         let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
@@ -253,6 +266,22 @@ impl OpenHome {
         if !hidden.is_empty() {
             left_out.push(format!("{}: by your choice; `--show all` shows everything", self.labels(&hidden)));
         }
+        let titles = own.titles().to_vec();
+        let is_left_out = |text: &str| matches!(&chosen, Chosen::Without(ids) if words::id(text).is_some_and(|id| ids.contains(&id)));
+        let mut unsaid = own.retain(|text| !is_left_out(text));
+        if !unsaid.is_empty() {
+            left_out.push(format!("{}: by your choice; `--show all` shows everything", unsaid.join(", ")));
+        }
+        let revealing =
+            own.retain(|text| !self.reveals(text, titles.iter().any(|title| title == text), &hidden));
+        if !revealing.is_empty() {
+            left_out.push(format!(
+                "{}: these words would reveal a claim that you leave out",
+                revealing.join(", ")
+            ));
+        }
+        unsaid.extend(revealing);
+        selection.set_words(own);
         excess.extend(selection.truncate());
         let excess = (!excess.is_empty()).then(|| {
             let limit = format!("{} claims or {OCCUPATIONS_MAX} occupations", selection.room());
@@ -261,7 +290,7 @@ impl OpenHome {
                 self.labels(&excess)
             )
         });
-        let all = Some(all).filter(|_| !hidden.is_empty());
+        let all = Some(all).filter(|_| !hidden.is_empty() || !unsaid.is_empty());
         let (content, mut openings) = selection.content(profile.terms, &self.vocabulary).map_err(|e| {
             Error::new(Exit::NoConsent, e.to_string(), "choose more with --show, or `--show all`")
         })?;
@@ -305,14 +334,16 @@ impl OpenHome {
         })))
     }
 
-    pub(crate) fn why(&self, rank: usize) -> Answer {
-        let Some(report) = self.last_query()? else {
-            return Err(Error::new(
-                Exit::Failed,
-                "no query has been run in this home yet",
-                "run one: `knack query QUERY`",
-            ));
+    /// The last query, which there must be.
+    pub(crate) fn queried(&self) -> Result<SearchReport, Error> {
+        let none = || {
+            Error::new(Exit::Failed, "no query has been run in this home yet", "run one: `knack query QUERY`")
         };
+        self.last_query()?.ok_or_else(none)
+    }
+
+    pub(crate) fn why(&self, rank: usize) -> Answer {
+        let report = self.queried()?;
         let found = report.results.len();
         let query = report.wording();
         match report.results.into_iter().find(|r| r.rank == rank) {

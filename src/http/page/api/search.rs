@@ -12,7 +12,7 @@ use crate::{
     },
     client::{
         Client,
-        search::{Query, SearchReport},
+        search::{Feedback, FeedbackReport, Query, SearchReport},
     },
 };
 
@@ -52,6 +52,13 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         ..Query::new(search.query)
     });
     client.search().search(query).await
+}
+
+pub(super) async fn feedback(
+    client: Client,
+    Body(feedback): Body<Feedback>,
+) -> Result<FeedbackReport, Error> {
+    client.search().feedback(feedback).await
 }
 
 /// A new town, travel distance and hours. What is left out is removed.

@@ -42,7 +42,13 @@ pub(super) struct ImportFiles {
 pub(super) struct ProfileChange {
     #[serde(default)]
     claim: Vec<NewClaim>,
-    /// Claims to drop, by name or URI.
+    /// Own job titles to add, the latest first. They are published as text, so their owner must have confirmed each.
+    #[serde(default)]
+    titles: Vec<String>,
+    /// Keywords to add, likewise.
+    #[serde(default)]
+    keywords: Vec<String>,
+    /// Claims, job titles and keywords to drop, by name or URI.
     #[serde(default)]
     drop: Vec<String>,
     /// A country or subdivision, by name or ISO 3166 code; `none` removes it.
@@ -92,6 +98,11 @@ pub(super) async fn import(
     Ok(report.rows)
 }
 
+pub(super) async fn own_words(client: Client) -> Result<schemas::OwnWords, Error> {
+    let words = client.wallet().own_words().await?;
+    Ok(schemas::OwnWords { titles: words.titles().to_vec(), keywords: words.keywords().to_vec() })
+}
+
 pub(super) async fn edit_profile(
     client: Client,
     Body(change): Body<ProfileChange>,
@@ -105,10 +116,15 @@ pub(super) async fn edit_profile(
         available: parsed("available", change.available)?,
         claim: change.claim.into_iter().map(|claim| (claim.skill, claim.level)).collect(),
         drop: change.drop,
+        titles: change.titles,
+        keywords: change.keywords,
         ..ProfileEdit::default()
     });
     let on_reading = |reading: Reading<'_>| match reading {
         Reading::As { name, kind, label } => notes.add(&format!("`{name}` is read as the {kind} {label}")),
+        Reading::Keyword(name) => {
+            notes.add(&format!("the taxonomy lacks `{name}`, so it is kept as a keyword"))
+        }
         Reading::NotLicence(label) => notes.add(&format!("the credential {label} was not claimed")),
         _ => {}
     };

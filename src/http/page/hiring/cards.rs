@@ -51,6 +51,7 @@ impl Cards<'_> {
             profile.claims.iter().map(claim),
         )
         .at(update!(AreaAndHours { area: profile.area, hours: profile.hours, ..AreaAndHours::default() }))
+        .in_words(profile.own_words.clone())
         .seen_from(self.town)
         .confirmed_at(profile.confirmed)
     }

@@ -74,6 +74,9 @@ fn reason(language: Language, reason: &Reason) -> Option<String> {
         Reason::Skills { percent } => language.with("why-skills", [("percent", (*percent).into())]),
         Reason::ProofOfWork => language.say("why-proof"),
         Reason::Typical => language.say("why-typical"),
+        Reason::Title { percent } => language.with("why-title", [("percent", (*percent).into())]),
+        Reason::SameWords => language.say("why-same-words"),
+        Reason::LikeWords { percent } => language.with("why-like-words", [("percent", (*percent).into())]),
         _ => return None,
     })
 }

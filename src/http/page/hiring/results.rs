@@ -87,6 +87,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if total > 0 && !search.find.words.is_empty() {
                 p.note { (language.with("find-as-text", [("words", search.find.words.join(", ").into())])) }
             }
+            @if report.has_only_weak_matches() { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", TOP.into())])) } }
             @if total == 0 { div.empty { (nobody(language, &search, &findings)) } } @else {
                 ol.list {

@@ -87,6 +87,7 @@ impl Conversation<'_> {
             ("asks-skills", skills.join(", ")),
             ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
             ("ask-contact", report.contact.clone()),
+            ("asks-ranking", language.say("asks-ranking-used")),
         ];
         html! { dl.facts.stacked { @for (name, value) in facts { div { dt { (language.say(name)) } dd { (value) } } } } }
     }

@@ -1,6 +1,7 @@
 //! A field for the name of a skill or an occupation: what a typed name means, and what is offered for a part of one.
 
 use knackmesh_protocol::{
+    extraction,
     skill::SkillId,
     text::shown,
     titles,
@@ -66,6 +67,17 @@ impl Labels<'_> {
 
     /// Reads names that lines, semicolons or commas separate. The first unknown one marks the field.
     pub(crate) fn read_all(&self, form: &mut Form, field: &str, wanted: Wanted) -> Vec<Picked> {
+        self.read_all_but(form, field, wanted, |_| false)
+    }
+
+    /// The same without the unknown names that `is_taken` accepts.
+    pub(crate) fn read_all_but(
+        &self,
+        form: &mut Form,
+        field: &str,
+        wanted: Wanted,
+        mut is_taken: impl FnMut(&str) -> bool,
+    ) -> Vec<Picked> {
         let (text, mut all) = (form.sent.get(field).to_owned(), Vec::new());
         for line in text.split(['\n', ';']) {
             let parts: Vec<&str> = line.split(',').filter(|part| !part.trim().is_empty()).collect();
@@ -81,6 +93,7 @@ impl Labels<'_> {
                 match found {
                     Ok(picked) if all.contains(&picked) => {}
                     Ok(picked) => all.push(picked),
+                    Err(_) if is_taken(first.trim()) => {}
                     Err(sentence) => {
                         form.fault(field, sentence);
                         return all;
@@ -99,6 +112,11 @@ impl Labels<'_> {
             return Ok(self.picked(id));
         }
         let typed: String = typed.chars().take(LETTERS_MAX).collect();
+        // As a CV with these words is read: "solar PV".
+        let is_unknown = wanted != Wanted::Occupation && self.vocabulary.meaning(&typed).is_none();
+        if let Some(skill) = extraction::phrased(&typed, self.vocabulary).filter(|_| is_unknown) {
+            return Ok(self.picked(skill.id.clone()));
+        }
         let (language, name) = (self.language, shown(&typed));
         let (message, close) = match (wanted, self.vocabulary.meaning(&typed)) {
             (Wanted::Skill | Wanted::Either, Some(Meaning::OneOf(skills))) => {

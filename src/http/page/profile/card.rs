@@ -3,6 +3,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
+    keywords::OwnWords,
     place::Town,
     skill::{Level, SkillId},
     summary::{Content, Terms},
@@ -24,6 +25,7 @@ pub(crate) struct Card {
     /// The highest level first.
     pub occupations: Vec<CardSkill>,
     pub skills: Vec<CardSkill>,
+    pub words: OwnWords,
     pub terms: Terms,
     pub area_and_hours: AreaAndHours,
     /// The town from which the distance is given.
@@ -100,7 +102,9 @@ impl Card {
                 backing,
             )
         });
-        Card::new(site, language, label, content.terms().clone(), claims).at(AreaAndHours::of(content))
+        Card::new(site, language, label, content.terms().clone(), claims)
+            .at(AreaAndHours::of(content))
+            .in_words(content.own_words())
     }
 
     /// With certificates under the titles that their issuers wrote.
@@ -115,6 +119,10 @@ impl Card {
 
     pub(crate) fn at(self, area_and_hours: AreaAndHours) -> Card {
         Card { area_and_hours, ..self }
+    }
+
+    pub(crate) fn in_words(self, words: OwnWords) -> Card {
+        Card { words, ..self }
     }
 
     pub(crate) fn confirmed_at(self, confirmed: Option<Timestamp>) -> Card {
@@ -176,8 +184,11 @@ impl Card {
                         (facts.join(" · "))
                     }
                 }
-                @if !groups.is_empty() {
+                @if !groups.is_empty() || !self.words.is_empty() {
                     dl.facts {
+                        @for (name, texts) in [("profile-own-titles", self.words.titles()), ("profile-keywords", self.words.keywords())] {
+                            @if !texts.is_empty() { div { dt { (language.say(name)) } dd { (texts.join(" · ")) } } }
+                        }
                         @for (backing, levels) in &groups {
                             div {
                                 dt { (backing.say(language)) }

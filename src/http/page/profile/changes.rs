@@ -23,8 +23,9 @@ pub(super) async fn read(
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let own_levels = site.client().publication().own_levels().await?;
+    let words = wallet.own_words().await?;
     let inputs =
-        (&state.published, profile, place, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
+        (&state.published, profile, place, words, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
     let key = blake3::hash(&serde_json::to_vec(&inputs).unwrap_or_default());
     let known = site.profile().changes.clone().filter(|(known, _)| *known == key);
     if let Some((_, changes)) = known {
@@ -78,6 +79,7 @@ pub(super) async fn list(
             Change::Hours => return language.say("changes-hours"),
             Change::Languages => return language.say("changes-languages"),
             Change::Modes => return language.say("changes-modes"),
+            Change::Words => return language.say("changes-words"),
             Change::Available => return language.say("changes-available"),
         };
         let fallback = match &state.published {

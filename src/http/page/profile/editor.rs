@@ -17,13 +17,16 @@ use maud::{Markup, html};
 use super::{
     form::Form,
     labels::{self, Labels, Wanted},
-    parts, places,
+    own_words, parts, places,
     site::Site,
     words::Language,
 };
 use crate::{
     api::{Code, Error, ProfileOrder, SkillRow, place::Place},
-    client::wallet::draft::{ConfirmedProfile, ProfileDraft},
+    client::wallet::{
+        draft::{ConfirmedProfile, ProfileDraft},
+        profile::is_keyword,
+    },
 };
 
 /// Lines of one form. Each has up to four fields.
@@ -42,6 +45,7 @@ pub(super) async fn filled(
     let (mut form, empty) = (Form::new(language), ProfileDraft::default());
     let draft = draft.unwrap_or(&empty);
     fill_skills(site, &mut form, &profile.claims, draft);
+    own_words::fill(&mut form, &wallet.own_words().await?, &draft.offers);
 
     let (terms, sent) = (&profile.terms, &mut form.sent);
     if let Some(town) = draft.town.or(place.town) {
@@ -175,6 +179,7 @@ pub(super) fn fields(site: &Site, form: &Form) -> Markup {
             (labels.pack_hint(&offered))
             (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
         }
+        (own_words::fields(form))
     }
 }
 
@@ -216,7 +221,9 @@ pub(super) fn level(text: &str) -> Option<Level> {
 /// Saves the form, or marks its faults. With `needs_claim` an empty profile is a fault.
 pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     let language = form.language;
-    let claims = claims(site, form, needs_claim);
+    let mut keywords = Vec::new();
+    let claims = claims(site, form, needs_claim, &mut keywords);
+    let words = own_words::read(form, keywords);
     let mut shown = ids(form, "offer");
     shown.extend(ids(form, "was-title"));
     let place = update!(Place {
@@ -231,23 +238,38 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         return;
     }
     let count = claims.len();
-    match site.client().wallet().save_profile(ConfirmedProfile { claims, shown, terms, place }).await {
+    match site.client().wallet().save_profile(ConfirmedProfile { claims, shown, terms, place, words }).await {
         Err(error) if error.code == Code::PROFILE_FULL => {
             let values =
                 [("n", count.into()), ("most", CLAIMS_MAX.into()), ("titles", OCCUPATIONS_MAX.into())];
             form.fault("word", language.with("profile-too-many", values));
+        }
+        Err(error) if [Code::OWN_WORD_INVALID, Code::OWN_WORDS_FULL].contains(&error.code) => {
+            form.error("own-words", &error)
         }
         Err(error) => form.error("", &error),
         Ok(()) => {}
     }
 }
 
-fn claims(site: &Site, form: &mut Form, needs_claim: bool) -> Vec<(SkillId, Level)> {
+/// Added names that the taxonomy lacks go to `keywords`.
+fn claims(
+    site: &Site,
+    form: &mut Form,
+    needs_claim: bool,
+    keywords: &mut Vec<String>,
+) -> Vec<(SkillId, Level)> {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     // A name may stand for several occupations, so one that was not edited keeps its own.
     let unedited = ids(form, "was-title").pop().filter(|was| labels.of(was) == form.sent.get("title"));
     let title = unedited.or_else(|| Some(labels.read(form, "title", Wanted::Occupation)?.id));
-    let added = labels.read_all(form, "add", Wanted::Either).into_iter().map(|picked| picked.id);
+    let as_keyword = |name: &str| {
+        let is_one = is_keyword(name, site.vocabulary());
+        keywords.extend(is_one.then(|| name.to_owned()));
+        is_one
+    };
+    let added =
+        labels.read_all_but(form, "add", Wanted::Either, as_keyword).into_iter().map(|picked| picked.id);
     let general = level(form.sent.get("level"));
     let mut wanted: Vec<(SkillId, Option<Level>)> = title.into_iter().map(|id| (id, general)).collect();
     for id in ids(form, "skill").into_iter().chain(added) {

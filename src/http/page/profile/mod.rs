@@ -6,6 +6,7 @@ mod editor;
 mod levels;
 pub(super) mod memory;
 pub(super) mod overview;
+mod own_words;
 mod paper;
 mod review;
 mod seen_by;

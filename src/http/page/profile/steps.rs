@@ -165,6 +165,7 @@ fn draw_check(site: &Site, form: &Form) -> Outcome {
         form.flow.narrow method="post" action="/start/check" {
             (editor::fields(site, form))
             @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
+            @if !draft.ignored.is_empty() { p.hint { (language.with("upload-ignored", [("details", draft.ignored.join("; ").into())])) } }
             @if draft.is_cut { p.hint { (language.say("upload-cut")) } }
             p.actions.stays-in-view { button.main-action { (language.say("start-save")) } }
         }

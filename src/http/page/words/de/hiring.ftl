@@ -204,6 +204,7 @@ found = { $people ->
 }
 found-none = Keine Treffer
 found-none-why = Kein veröffentlichtes Profil passt. Versuchen Sie es mit weniger Kenntnissen, oder speichern Sie die Suche als Stelle, dann sucht Knack weiter.
+found-weak = Niemand passt gut. Diese Personen arbeiten in anderen Berufen und haben nur einige passende Kenntnisse.
 found-unproven = Nachweis auf Anfrage
 found-unproven-why = Diese Personen passen nach eigener Angabe und zeigen ihre Nachweise erst mit ihrer Antwort.
 why-no-badge = Ihnen wurde kein Nachweis gezeigt.
@@ -229,6 +230,9 @@ why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
 why-skills = Die Kenntnisse passen zu { $percent } % zur Stelle
 why-proof = Nachweis für diese Tätigkeit
 why-typical = typisch für die Stelle
+why-title = Berufsbezeichnung, zu { $percent } % wie die der Stelle
+why-same-words = Wörter, die auch die Stelle nennt
+why-like-words = Die Stichwörter ähneln denen der Stelle zu { $percent } %
 why-proven = Nachweis
 why-covered = im Profil
 why-word = kein Nachweis gezeigt

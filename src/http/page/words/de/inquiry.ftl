@@ -68,6 +68,8 @@ asks-known = Dieser Arbeitgeber steht auf Ihrer Vertrauensliste, oder ein Ausste
 asks-unknown = Jeder kann jeden Namen angeben. Fragen Sie im Zweifel per Telefon oder E-Mail nach.
 asks-purpose = Zweck
 asks-skills = Betreffende Kenntnisse
+asks-ranking = Automatische Rangfolge
+asks-ranking-used = Das Programm des Arbeitgebers hat veröffentlichte Profile für diese Stelle bewertet und gereiht. Sie können beim Kontakt nach Ihrer Bewertung und deren Gründen fragen.
 promises-kept = Sie haben in { $kept } von { $all } Gesprächen rechtzeitig Antwort erhalten.
 said-no = Der Arbeitgeber wurde nicht benachrichtigt. Für ihn sieht es aus wie keine Antwort.
 

@@ -11,6 +11,7 @@ places-any-distance = Beliebige Entfernung
 places-choose = Welchen Ort meinen Sie?
 places-town-ambiguous = Mehrere Orte heißen „{ $name }“. Wählen Sie einen aus, oder ergänzen Sie Bundesland oder Land.
 places-town-unknown = „{ $name }“ wurde nicht gefunden. Prüfen Sie die Schreibweise, oder geben Sie den nächsten größeren Ort ein.
+places-town-postcode = „{ $name }“ sieht wie eine Postleitzahl aus. Postleitzahlen können wir nicht nachschlagen. Geben Sie den Namen des Ortes ein.
 places-country-ambiguous = Mehrere Regionen heißen „{ $name }“.
 places-country-unknown = Das Land oder Bundesland „{ $name }“ wurde nicht gefunden.
 places-language-unknown = Die Sprache „{ $name }“ wurde nicht gefunden.
@@ -31,4 +32,5 @@ places-km-away = { $km ->
    *[other] { $km } km entfernt
 }
 error-place-unknown = Dieser Name wurde nicht gefunden. Prüfen Sie die Schreibweise.
+error-place-postcode = Postleitzahlen können wir nicht nachschlagen. Geben Sie den Namen des Ortes ein.
 error-place-ambiguous = Mehrere Orte heißen so. Ergänzen Sie Bundesland oder Land.

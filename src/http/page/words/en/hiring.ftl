@@ -204,6 +204,7 @@ found = { $people ->
 }
 found-none = No matches
 found-none-why = No published profile fits. Try fewer skills, or save this search as a job and Knack keeps looking.
+found-weak = Nobody is a good match. These people do other work, and share only some skills with the job.
 found-unproven = Certificate on request
 found-unproven-why = These people say that they match, and show their certificates only when they reply.
 why-no-badge = No certificate was shown to you.
@@ -229,6 +230,9 @@ why-occupation = their occupation, { $percent } % like the job
 why-skills = Their skills are { $percent } % like the job
 why-proof = certificate for this kind of work
 why-typical = typical of the job
+why-title = job title, { $percent }% like the job's
+why-same-words = words that the job has too
+why-like-words = Their keywords are { $percent }% like the job's
 why-proven = certificate
 why-covered = listed
 why-word = no certificate shown

@@ -68,6 +68,8 @@ asks-known = This employer is on your trust list, or an issuer on it vouches for
 asks-unknown = Anybody can use any name. If in doubt, check with them by phone or e-mail.
 asks-purpose = Purpose
 asks-skills = Skills concerned
+asks-ranking = Automated ranking
+asks-ranking-used = The employer’s program scored and ranked published profiles for this job. You can ask the contact for your score and its reasons.
 promises-kept = They answered you on time in { $kept } of { $all } conversations.
 said-no = The employer was not told. To them it looks like no reply.
 

@@ -11,6 +11,7 @@ places-any-distance = Any distance
 places-choose = Which town do you mean?
 places-town-ambiguous = Several towns are called “{ $name }”. Choose one, or add the state or country.
 places-town-unknown = We could not find “{ $name }”. Check the spelling, or enter the nearest larger town.
+places-town-postcode = “{ $name }” looks like a postcode. We cannot look up postcodes. Enter the name of the town.
 places-country-ambiguous = Several regions are called “{ $name }”.
 places-country-unknown = We could not find the country or state “{ $name }”.
 places-language-unknown = We could not find the language “{ $name }”.
@@ -31,4 +32,5 @@ places-km-away = { $km ->
    *[other] { $km } km away
 }
 error-place-unknown = We could not find this name. Check the spelling.
+error-place-postcode = We cannot look up postcodes. Enter the name of the town.
 error-place-ambiguous = Several places have this name. Add the state or country.

@@ -1,0 +1,135 @@
+//! The words of a job: its title's, and an advert's keywords.
+//!
+//! They travel as URIs in a requirement without weight, which nodes of version 4 accept and nobody meets.
+//!
+//! Specification: `spec/query.md`, "Jobs".
+
+use std::cmp::Reverse;
+
+use crate::{
+    keywords::lexicon::{self, Term},
+    limits::{JOB_WORDS_MAX, SKILL_ID_BYTES_MAX},
+    skill::SkillId,
+    stems::normalised,
+    titles,
+};
+
+/// How the URI of a title, and that of the keywords, begins.
+const TITLE: &str = "urn:knackmesh:job:title:";
+const KEYWORDS: &str = "urn:knackmesh:job:words:";
+/// Titles of a job: as it was typed, and in English.
+const TITLES: usize = 2;
+/// Words of a title that count.
+const TITLE_WORDS: usize = 8;
+/// The weight of the heaviest keyword.
+const HEAVIEST: u32 = 99;
+
+/// Normalised words, within their bounds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct JobWords {
+    /// Each with spaces between its words; sorted.
+    pub titles: Vec<String>,
+    /// Heaviest first, each stem once.
+    pub keywords: Vec<(Term, u32)>,
+}
+
+impl JobWords {
+    /// The URIs that they take at most.
+    pub const URIS: usize = TITLES + 1;
+
+    /// `english` is the label of the occupation that a title in another language means. Without an `advert`'s keywords, the title's
+    /// words weigh by rarity.
+    pub fn new(title: &str, english: Option<&str>, advert: Option<&[(String, u32)]>) -> JobWords {
+        let (keywords, is_typed) = (advert.unwrap_or_default(), advert.is_none());
+        let titles = [Some(titles::plain(title)), english.map(titles::plain)].into_iter().flatten();
+        let titles: Vec<Vec<Term>> = titles.map(|title| lexicon::terms(&title)).collect();
+        // The rarest word of a title weighs twice as much as the heaviest of the text.
+        let heaviest = keywords.first().map_or(lexicon::RARITY_MAX, |(_, weight)| 2 * weight);
+        let of_title = |term: &Term| {
+            let part =
+                u64::from(heaviest) * u64::from(lexicon::rarity(&term.stem)) / u64::from(lexicon::RARITY_MAX);
+            (term.clone(), part as u32)
+        };
+        let of_advert =
+            keywords.iter().filter_map(|(word, weight)| Some((lexicon::terms(word).pop()?, *weight)));
+        // An advert's title may name the employer.
+        let is_safe = |term: &&Term| is_typed || lexicon::is_listed(&term.stem);
+        let mut all: Vec<(Term, u32)> =
+            titles.iter().flatten().filter(is_safe).map(of_title).chain(of_advert).collect();
+        all.sort_by_key(|(_, weight)| Reverse(*weight));
+        let most = u64::from(all.first().map_or(1, |(_, weight)| (*weight).max(1)));
+        all.iter_mut().for_each(|(_, weight)| {
+            *weight = (u64::from(*weight) * u64::from(HEAVIEST) / most).max(1) as u32
+        });
+        let titles = titles.iter().map(|terms| terms.iter().filter(is_safe).cloned().collect());
+        JobWords::bounded(titles.collect(), all)
+    }
+
+    /// Whether a URI is one of theirs.
+    pub fn is_uri(id: &SkillId) -> bool {
+        id.as_str().starts_with(TITLE) || id.as_str().starts_with(KEYWORDS)
+    }
+
+    /// Reads the URIs of a stranger's term.
+    pub fn decode(ids: &[SkillId]) -> JobWords {
+        let after = |prefix: &'static str| ids.iter().filter_map(move |id| id.as_str().strip_prefix(prefix));
+        let keywords = after(KEYWORDS).take(1).flat_map(|list| list.split(',')).filter_map(|entry| {
+            let (word, weight) = entry.split_once('=')?;
+            Some((lexicon::terms(word).pop()?, weight.parse::<u32>().ok()?.clamp(1, HEAVIEST)))
+        });
+        JobWords::bounded(after(TITLE).take(TITLES).map(lexicon::terms).collect(), keywords.collect())
+    }
+
+    pub fn encode(&self) -> Vec<SkillId> {
+        let titles = self.titles.iter().map(|title| format!("{TITLE}{}", title.replace(' ', ",")));
+        let keywords = (!self.keywords.is_empty()).then(|| list(&self.keywords));
+        titles.chain(keywords).map(SkillId::known).collect()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.titles.is_empty() && self.keywords.is_empty()
+    }
+
+    /// Whether all words of a text are among them.
+    pub fn has(&self, text: &str) -> bool {
+        let terms = lexicon::terms(text);
+        !terms.is_empty()
+            && terms.iter().all(|term| self.keywords.iter().any(|(own, _)| own.stem == term.stem))
+    }
+
+    /// Strikes a word out; false if it is none of theirs.
+    pub fn remove(&mut self, word: &str) -> bool {
+        let [struck] = &lexicon::terms(&normalised(word))[..] else { return false };
+        let (before, is_kept) = (self.clone(), |term: &Term| term.stem != struck.stem);
+        let titles =
+            before.titles.iter().map(|title| lexicon::terms(title).into_iter().filter(is_kept).collect());
+        *self = JobWords::bounded(
+            titles.collect(),
+            before.keywords.iter().filter(|(term, _)| is_kept(term)).cloned().collect(),
+        );
+        *self != before
+    }
+
+    fn bounded(titles: Vec<Vec<Term>>, all: Vec<(Term, u32)>) -> JobWords {
+        let titles = titles.iter().map(|terms| lexicon::joined(&terms[..terms.len().min(TITLE_WORDS)]));
+        let mut titles: Vec<String> = titles.filter(|title| !title.is_empty()).collect();
+        titles.sort();
+        titles.dedup();
+        let mut keywords: Vec<(Term, u32)> = Vec::new();
+        for (term, weight) in all {
+            if keywords.len() < JOB_WORDS_MAX && keywords.iter().all(|(known, _)| known.stem != term.stem) {
+                keywords.push((term, weight));
+            }
+        }
+        while list(&keywords).len() > SKILL_ID_BYTES_MAX {
+            keywords.pop();
+        }
+        JobWords { titles, keywords }
+    }
+}
+
+fn list(keywords: &[(Term, u32)]) -> String {
+    let entries: Vec<String> =
+        keywords.iter().map(|(term, weight)| format!("{}={weight}", term.word)).collect();
+    format!("{KEYWORDS}{}", entries.join(","))
+}

@@ -1,0 +1,212 @@
+//! How well a person's own job titles and keywords fit the words of a job.
+//!
+//! The score is a sum over the person's [`Phrase`]s, so an index stores those and computes each distinct one's [`Fit`] once.
+//!
+//! Specification: `spec/ranking.md`, "Version 5".
+
+use super::super::{Reason, SCALE, ScoreLine, points};
+use crate::{
+    keywords::{
+        OwnWords,
+        lexicon::{self, Term},
+    },
+    limits::{JOB_WORDS_MAX, KEYWORDS_MAX, OCCUPATIONS_MAX},
+    linking::Embedding,
+    query::JobWords,
+    skill::{Level, SkillId},
+    summary::Content,
+    vocabulary::Vocabulary,
+};
+
+/// Of [`SCALE`] points: for the title, for the same words, and for like words.
+const TITLE: u64 = 96_000;
+const SAME: u64 = 29_000;
+const LIKE: u64 = 29_000;
+/// What is left of a title's cosine for each place that it is behind the first, in thousandths.
+const PLACES: [u32; 3] = [1000, 850, 722];
+
+// A match has a bit for each word.
+const _: () = assert!(JOB_WORDS_MAX <= u16::BITS as usize);
+
+/// A title or a word that a person is scored by.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Phrase {
+    /// Normalised words.
+    pub text: String,
+    /// Whether it is a job title.
+    pub is_title: bool,
+    /// What its cosine with the job counts, in thousandths.
+    pub weight: u32,
+}
+
+/// How a phrase fits one job, whoever has it.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Fit {
+    cosine: i16,
+    /// The bit of the job's word that has the same stem.
+    asked: u16,
+}
+
+/// Scores people's phrases for one job.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct WordScorer {
+    share: u64,
+    titles: Vec<Embedding>,
+    keywords: Vec<(Term, u32)>,
+    mixture: Embedding,
+}
+
+/// What a person's phrases add up to.
+#[derive(Default)]
+struct Sums {
+    /// The greatest weighted cosine of a title.
+    title: u64,
+    asked: u16,
+    /// The cosine of the mixtures, in millionths.
+    like: i64,
+}
+
+impl Phrase {
+    /// The phrases of a summary.
+    pub fn of(content: &Content, vocabulary: &Vocabulary) -> Vec<Phrase> {
+        let claims = content.claims().iter().map(|claim| (claim.skill(), claim.level()));
+        Phrase::of_parts(&content.own_words(), claims, vocabulary)
+    }
+
+    /// The labels of occupations count as titles too, and those of all claims fill up the keywords.
+    /// So nobody loses by keeping their own words to themselves, or by having them in another language.
+    pub(in crate::ranking) fn of_parts<'c>(
+        own: &OwnWords,
+        claims: impl Iterator<Item = (&'c SkillId, Level)> + Clone,
+        vocabulary: &Vocabulary,
+    ) -> Vec<Phrase> {
+        let occupations = claims.clone().filter_map(|(id, level)| Some((vocabulary.occupation(id)?, level)));
+        let behind = |level: Level| usize::from(Level::UNSTATED.get().saturating_sub(level.get()));
+        let labelled =
+            occupations.take(OCCUPATIONS_MAX).map(|(one, level)| (one.label.as_str(), PLACES[behind(level)]));
+        let titles = own.titles().iter().map(String::as_str).zip(PLACES).chain(labelled);
+        let title =
+            |(text, weight)| Phrase { text: lexicon::joined(&lexicon::terms(text)), is_title: true, weight };
+        let mut phrases: Vec<Phrase> = titles.map(title).collect();
+
+        let labels = claims.filter_map(|(id, _)| {
+            vocabulary.occupation(id).map(|one| &one.label).or(vocabulary.get(id).map(|one| &one.label))
+        });
+        let stated = own.titles().iter().take(1).chain(own.keywords()).map(|text| (text, JOB_WORDS_MAX));
+        let mut terms: Vec<Term> = Vec::new();
+        for (text, most) in stated.chain(labels.map(|label| (label, KEYWORDS_MAX))) {
+            if terms.len() >= most {
+                break;
+            }
+            for term in lexicon::terms(text) {
+                if terms.len() < most && terms.iter().all(|known| known.stem != term.stem) {
+                    terms.push(term);
+                }
+            }
+        }
+        let weight = |(term, n): (&Term, u32)| {
+            (lexicon::vector(&term.word), 1000 * lexicon::rarity(&term.stem) / (1_000_000 * n).isqrt())
+        };
+        let parts: Vec<(Embedding, u32)> = terms.iter().zip(1..).map(weight).collect();
+        // The mixture's length is the sum of its parts' projections on it.
+        let mixture = Embedding::mixture(parts.iter().map(|(vector, weight)| (vector, *weight)));
+        let length: i64 =
+            parts.iter().map(|(vector, weight)| i64::from(*weight) * i64::from(mixture.cosine(vector))).sum();
+        let word = |(term, (_, weight)): (Term, &(Embedding, u32))| {
+            let weight = (1_000_000 * i64::from(*weight) / length.max(1)).min(2000) as u32;
+            Phrase { text: term.word, is_title: false, weight }
+        };
+        phrases.extend(terms.into_iter().zip(&parts).map(word));
+        phrases.retain(|phrase| !phrase.text.is_empty());
+        phrases
+    }
+}
+
+impl WordScorer {
+    pub(super) fn new(words: &JobWords, share: u64) -> Option<WordScorer> {
+        let vectors: Vec<Embedding> =
+            words.keywords.iter().map(|(term, _)| lexicon::vector(&term.word)).collect();
+        (!words.is_empty()).then(|| WordScorer {
+            share,
+            titles: words.titles.iter().map(|title| lexicon::vector(title)).collect(),
+            keywords: words.keywords.clone(),
+            mixture: Embedding::mixture(vectors.iter().zip(words.keywords.iter().map(|(_, weight)| *weight))),
+        })
+    }
+
+    /// The most that anybody earns.
+    pub fn most(&self) -> u64 {
+        self.share * (TITLE + SAME + LIKE) / SCALE
+    }
+
+    /// How the text of a phrase fits.
+    pub fn fit(&self, text: &str, is_title: bool) -> Fit {
+        let vector = lexicon::vector(text);
+        if is_title {
+            let cosine = self.titles.iter().map(|title| title.cosine(&vector)).max().unwrap_or(0);
+            return Fit { cosine: cosine as i16, asked: 0 };
+        }
+        let stem = lexicon::terms(text).pop().map(|term| term.stem);
+        let asked = self.keywords.iter().position(|(term, _)| Some(&term.stem) == stem.as_ref());
+        Fit { cosine: self.mixture.cosine(&vector) as i16, asked: asked.map_or(0, |at| 1 << at) }
+    }
+
+    /// What a person earns: for each phrase its fit, whether it is a title, and its weight.
+    #[inline]
+    pub fn points(&self, phrases: impl Iterator<Item = (Fit, bool, u32)>) -> u64 {
+        self.earned(&Sums::of(phrases)).iter().sum()
+    }
+
+    /// The same with a line for each term that earns something.
+    pub(super) fn lines(&self, phrases: &[Phrase]) -> impl Iterator<Item = ScoreLine> {
+        let fits: Vec<(Fit, bool, u32)> =
+            phrases.iter().map(|one| (self.fit(&one.text, one.is_title), one.is_title, one.weight)).collect();
+        let sums = Sums::of(fits.iter().copied());
+        let best = fits
+            .iter()
+            .zip(phrases)
+            .find(|(fit, one)| one.is_title && Sums::of([**fit].into_iter()).title == sums.title);
+        let (percent, title) =
+            best.map_or((0, ""), |((fit, ..), one)| (i32::from(fit.cosine) / 10, &one.text));
+        let same: Vec<&str> = self.asked(sums.asked).map(|(term, _)| term.word.as_str()).collect();
+        let lines = [
+            (title.to_owned(), Reason::Title { percent }),
+            (same.join(", "), Reason::SameWords),
+            (String::new(), Reason::LikeWords { percent: (sums.like.clamp(0, 1_000_000) / 10_000) as i32 }),
+        ];
+        let earning = lines.into_iter().zip(self.earned(&sums)).filter(|(_, earned)| *earned > 0);
+        earning.map(|((label, reason), earned)| ScoreLine::new(label, reason, points(earned)))
+    }
+
+    fn earned(&self, sums: &Sums) -> [u64; 3] {
+        let weight = |asked: u16| self.asked(asked).map(|(_, weight)| u64::from(*weight)).sum::<u64>();
+        let part = |most: u64| self.share * most / SCALE;
+        [
+            part(TITLE) * sums.title * sums.title / 1_000_000,
+            if sums.asked == 0 { 0 } else { part(SAME) * weight(sums.asked) / weight(u16::MAX) },
+            part(LIKE) * sums.like.clamp(0, 1_000_000).unsigned_abs() / 1_000_000,
+        ]
+    }
+
+    fn asked(&self, bits: u16) -> impl Iterator<Item = &(Term, u32)> {
+        self.keywords.iter().enumerate().filter(move |(at, _)| bits >> at & 1 == 1).map(|(_, asked)| asked)
+    }
+}
+
+impl Sums {
+    #[inline]
+    fn of(phrases: impl Iterator<Item = (Fit, bool, u32)>) -> Sums {
+        let mut sums = Sums::default();
+        for (Fit { cosine, asked }, is_title, weight) in phrases {
+            let weighted = i64::from(cosine) * i64::from(weight);
+            match is_title {
+                true => sums.title = sums.title.max(weighted.clamp(0, 1_000_000).unsigned_abs() / 1000),
+                false => (sums.asked, sums.like) = (sums.asked | asked, sums.like + weighted),
+            }
+        }
+        sums
+    }
+}

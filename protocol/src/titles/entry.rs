@@ -1,0 +1,145 @@
+//! The job title in a line of a CV.
+
+use super::{ENGLISH, GRADES, NO_HEADS, Title, is_among, is_head_word, language::words, without_noise};
+use crate::{limits::TITLE_BYTES_MAX, stems::normalised};
+
+/// Words of a piece of a line that may be a title.
+const TITLE_WORDS: usize = 7;
+/// The overlap from which the singular of a plural is a title.
+const PLURAL_OVERLAP: u32 = 600;
+/// How degrees begin, normalised and without dots.
+const DEGREES: &str = "btech mtech bsc msc beng meng bcom mcom bed barch bpharm bba mba bca mca phd dipl diploma diplom diplome bachelor \
+    bachelors masters certificate";
+
+/// Words that end a title: those of dates, and those before an employer.
+const SEPARATORS: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
+    october nov november dec december present current today now since at with bei chez presso bij seit heute depuis desde";
+
+/// The first short piece of a line that names a person at work. Away from a date it must be half of a known title.
+pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(String, Title)> {
+    let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
+    let candidates = pieces(line).into_iter().take(3).flat_map(|piece| {
+        // "Manager, Investments" is a title as a whole; in "Staff nurse, Northgate Infirmary" the first part is.
+        let parts: Vec<&str> =
+            piece.split([',', '–', '—']).flat_map(|part| part.split(" - ")).map(str::trim).collect();
+        let mut readings: Vec<String> = Vec::new();
+        for (at, part) in parts.iter().enumerate().take(if parts.len() > 5 { 0 } else { 3 }) {
+            if let (1, Some(next)) = (words(&without_noise(part)).count(), parts.get(at + 1))
+                && ends_in_head(part, language)
+                && !Title::new(part, Some(language)).is_exact()
+            {
+                readings.push(format!("{part}, {next}"));
+            }
+            readings.push((*part).to_owned());
+        }
+        readings
+    });
+    candidates.filter(is_short).find_map(|piece| {
+        let is_prose =
+            piece.starts_with(char::is_lowercase) && !piece.starts_with("iOS") || piece.ends_with('.');
+        let is_other =
+            ["reporting to", "reported to"].iter().any(|start| piece.to_lowercase().starts_with(start))
+                || is_among("advisor adviser supervisor mentor", &piece.to_lowercase())
+                    && line.contains(&format!("{piece}:"))
+                || line.contains(&format!(" with {piece}"))
+                || is_degree(&piece);
+        let piece = is_job.then(|| singular(&piece, language)).flatten().unwrap_or(piece);
+        let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
+        let is_one = title.is_exact()
+            || (title.overlaps.best >= 500 || is_job && is_written_as_title(&piece))
+                && ends_in_head(&piece, title.language)
+            || is_job
+                && title.language == ENGLISH
+                && super::has_borrowing_head(&piece)
+                && ends_in_head(&title.text, ENGLISH)
+            || is_job && title.overlaps.is_known && has_agent_suffix(&title.text)
+            // A compound that no classification has: `Frontendentwickler`.
+            || is_job && !title.text.contains(' ') && super::gender::is_person(&title.text, language);
+        // A single word is a title only if it is a known one, and no chance abbreviation.
+        let is_one = is_one
+            && (title.text.contains(' ')
+                || title.is_exact()
+                || title.overlaps.is_known && piece.len() > 3
+                || is_job && title.overlaps.best >= 300 && super::gender::is_person(&title.text, language)
+                || piece.len() > 12);
+        is_one.then_some((piece, title))
+    })
+}
+
+/// Whether it begins as a degree does: `B.Tech`, `M. Tech`, `Dipl.-Ing.`.
+pub(super) fn is_degree(piece: &str) -> bool {
+    let plain = normalised(piece).replace(". ", "").replace('.', "");
+    if ["associate of", "associate in", "master of", "doctor of"].iter().any(|start| plain.starts_with(start))
+    {
+        return true;
+    }
+    let plain = ["b ", "m "]
+        .iter()
+        .find_map(|grade| Some(format!("{}{}", grade.trim(), plain.strip_prefix(grade)?)))
+        .unwrap_or(plain);
+    words(&plain).next().is_some_and(|first| is_among(DEGREES, first))
+}
+
+/// `Roofer` for `Roofers`, as classifications and official forms name a job.
+fn singular(piece: &str, language: usize) -> Option<String> {
+    let singular =
+        piece.strip_suffix(['s', 'S']).filter(|rest| language == ENGLISH && !rest.ends_with(['s', 'S']))?;
+    let is_task = words(piece).next().is_some_and(|first| first.ends_with("ed") || first.ends_with("ing"));
+    let last = normalised(words(singular).last()?);
+    let is_one =
+        !is_task && (is_head_word(ENGLISH, &last) || has_agent_suffix(&last) && singular.len() == last.len());
+    let title = is_one.then(|| Title::new(singular, Some(language)))?;
+    let is_title =
+        if title.text.contains(' ') { title.overlaps.best >= PLURAL_OVERLAP } else { title.is_exact() };
+    is_title.then(|| singular.to_owned())
+}
+
+/// Whether two to four words are capitalised, the last of which is an English word for a person.
+fn is_written_as_title(piece: &str) -> bool {
+    let words: Vec<&str> = piece.split(' ').collect();
+    (2..=4).contains(&words.len())
+        && !piece.contains(',')
+        && words.iter().all(|word| word.starts_with(char::is_uppercase))
+        && super::ends_in_person(piece)
+        && !super::history::is_surname(words[words.len() - 1])
+}
+
+/// Whether a word for a person at work stands where a title has it. In English that is last, or before "of" or a comma.
+fn ends_in_head(piece: &str, language: usize) -> bool {
+    piece.split([',', '/', '&', '-']).map(without_noise).any(|part| {
+        let words: Vec<&str> = words(&part).collect();
+        let is_last = |at: usize| words.get(at + 1).is_none_or(|next| is_among("of for in and", next));
+        words
+            .iter()
+            .enumerate()
+            .any(|(at, word)| (language != ENGLISH || is_last(at)) && is_head_word(language, word))
+    })
+}
+
+/// Whether it ends as English words for people do. "Server" and "processor" are jobs only within a known title.
+fn has_agent_suffix(text: &str) -> bool {
+    ["ist", "man", "er", "or"].iter().any(|end| text.ends_with(end)) && !is_among(NO_HEADS, text)
+}
+
+/// A line cut at dates, column gaps and separators.
+fn pieces(line: &str) -> Vec<String> {
+    let is_separator = |word: &&str| {
+        word.chars().filter(char::is_ascii_digit).count() > 1
+            || is_among(SEPARATORS, &normalised(word.trim_matches(|c: char| !c.is_alphabetic())))
+    };
+    let mut found = Vec::new();
+    for cell in line.split(['|', '(', ')', ':', ';', '\t', '•', '·', '@']).flat_map(|cell| cell.split("  "))
+    {
+        for run in cell.split_whitespace().collect::<Vec<_>>().split(is_separator) {
+            // `Grade 11`
+            let is_grade = |word: &&str| is_among(GRADES, &word.to_lowercase());
+            let piece =
+                run.split_last().filter(|(last, _)| is_grade(last)).map_or(run, |(_, rest)| rest).join(" ");
+            let piece = piece.trim_matches(|c: char| !c.is_alphanumeric() && c != '.');
+            if piece.len() > 2 || piece.len() == 2 && piece.chars().all(char::is_uppercase) {
+                found.push(piece.to_owned());
+            }
+        }
+    }
+    found
+}

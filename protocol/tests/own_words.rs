@@ -1,0 +1,284 @@
+//! Own job titles and keywords: what a CV offers, and how they rank. People are sample data, expectations model-labelled.
+
+use std::sync::LazyLock;
+
+use knackmesh_protocol::{
+    consent::{Consent, Present},
+    credential::cv::{self, CvFormat, Review},
+    extraction::{Genre, extract},
+    id::NodeId,
+    key::SecretKey,
+    keywords::OwnWords,
+    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, LEASE_DEFAULT_MS},
+    linking::Linker,
+    query::{Job, Query, parse},
+    ranking::{self, Award, Recognition, Resemblance},
+    signed::Signed,
+    skill::{Level, SkillId, Tier},
+    summary::{Reach, Selection, Summary, Terms},
+    time::Timestamp,
+    vocabulary::{Meaning, Vocabulary},
+};
+use proptest::{prelude::*, test_runner::RngSeed};
+
+static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
+const NOW: Timestamp = Timestamp::from_unix_ms(1_790_000_000_000);
+
+fn review(text: &str) -> Review {
+    cv::review(CvFormat::Text, text, &VOCABULARY).unwrap()
+}
+
+fn occupations(review: &Review) -> Vec<(&str, u8)> {
+    let claims =
+        review.curriculum.skills.iter().filter_map(|claim| Some((claim.skill.as_ref()?, claim.level?)));
+    claims
+        .filter(|(id, _)| id.is_occupation())
+        .map(|(id, level)| (VOCABULARY.label(id), level.get()))
+        .collect()
+}
+
+fn id(name: &str) -> SkillId {
+    match VOCABULARY.meaning(name) {
+        Some(Meaning::Skill(skill)) => skill.id.clone(),
+        Some(Meaning::Occupation(occupation)) => occupation.id.clone(),
+        other => panic!("{name}: {other:?}"),
+    }
+}
+
+fn words(titles: &[&str], keywords: &[&str]) -> OwnWords {
+    let list = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
+    OwnWords::new(&list(titles), &list(keywords)).unwrap()
+}
+
+fn claims(names: &[&str]) -> Vec<(SkillId, Level)> {
+    names.iter().map(|name| (id(name), Level::UNSTATED)).collect()
+}
+
+fn person(claims: &[(SkillId, Level)], words: OwnWords) -> Summary {
+    let key = SecretKey::from_seed([1; 32]);
+    let mut selection = Selection::new(&[], claims, &VOCABULARY, &key);
+    selection.set_words(words);
+    let (content, _) = selection.content(Terms::default(), &VOCABULARY).unwrap();
+    let consent = Consent::give(key.public(), content, Present::Ask, NOW, LEASE_DEFAULT_MS).unwrap();
+    let node = NodeId::from_bytes(vec![0; 34]).unwrap();
+    Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(node), NOW).unwrap()
+}
+
+fn query(text: &str) -> Query {
+    parse(text, &VOCABULARY, NOW).unwrap_or_else(|e| panic!("{text}: {e}")).query
+}
+
+/// `None` for somebody who is not found.
+fn points(typed: &str, summary: &Summary) -> Option<i64> {
+    let (query, standing) = (query(typed), ranking::stated_for_anyone(summary));
+    let score = ranking::score(&query, summary, &standing, &VOCABULARY, NOW);
+    assert_eq!(score.points, score.terms.iter().map(|term| term.points).sum::<i64>());
+    ranking::matches(&query, summary, &standing, &VOCABULARY).then_some(score.points)
+}
+
+#[test]
+fn the_latest_job_is_the_main_one_in_every_layout() {
+    for text in [
+        "Experience\nWaiter, 2009 - 2012\nServed guests.\nElectrician, 2019 - present\nWired houses.",
+        "Experience\n2009 - 2012\nWaiter\n2019 -\nElectrician",
+        "Experience\nWaiter\nSample Inn, Leeds\n2009 - 2012\nElectrician\nSample Ltd, Leeds\nsince 03/2019",
+        "Experience\nElectrician, 2019 - 2024\nWaiter, 2009 - 2012",
+    ] {
+        let read = review(text);
+        assert_eq!(
+            (occupations(&read)[0], &read.offers.titles[..]),
+            (("electrician", 3), &["Electrician", "Waiter"].map(String::from)[..]),
+            "{text}"
+        );
+    }
+    let resume = r#"{"basics": {"name": "Ruby Jenkins", "summary": "Ruby Jenkins wires houses."}, "work": [
+        {"position": "Waiter", "startDate": "2009-01", "endDate": "2012-05"}, {"position": "Electrician", "startDate": "2019-03"}]}"#;
+    let read = cv::review(CvFormat::JsonResume, resume, &VOCABULARY).unwrap();
+    assert_eq!(occupations(&read)[0], ("electrician", 3));
+    assert!(!format!("{:?}", read.curriculum.skills).contains("Ruby"));
+}
+
+#[test]
+fn titles_are_read_as_people_write_them() {
+    for (job, occupation, level, own) in [
+        ("Budget Analyst Grade 11", "budget analyst", 3, "Budget Analyst"),
+        ("SAP FICO Consultant", "ICT consultant", 3, "SAP FICO Consultant"),
+        ("Roofers", "roofer", 3, "Roofer"),
+        ("Language Arts Teacher", "literature teacher at secondary school", 3, "Language Arts Teacher"),
+        ("Chef de Partie", "cook", 3, "Chef de Partie"),
+        ("HR MANAGER", "human resources manager", 3, "HR Manager"),
+        ("Staff Nurse, Northgate Infirmary", "nurse responsible for general care", 3, "Staff Nurse"),
+        ("Apprentice Electrician", "electrician", 2, "Apprentice Electrician"),
+        ("Electrician's Mate", "electrician", 2, "Electrician's Mate"),
+    ] {
+        let read = review(&format!("Experience\n{job}, 2018 - present\n"));
+        assert_eq!(
+            (occupations(&read).first(), &read.offers.titles[..]),
+            (Some(&(occupation, level)), &[own.to_owned()][..]),
+            "{job}"
+        );
+    }
+    for text in [
+        "Education\nB.Tech\nSample Institute, 2019\nSkills\nPython",
+        "Skills\nPython\nExperience\n2019 - 2020\nPage 1 of 2",
+    ] {
+        assert_eq!(occupations(&review(text)), [], "{text}");
+    }
+}
+
+#[test]
+fn products_and_specialities_are_offered_and_names_are_not() {
+    let tools = "Hibernate|Databricks|Cypress|Playwright|S/4HANA|Pyxis|ECMO|Siemens S7|Primavera P6|Opera PMS|Micros|SAP|SAP FICO|SAP MM";
+    let offers = review(&format!("Skills\n{}", tools.replace('|', "\n"))).offers;
+    for tool in tools.split('|').filter(|tool| *tool != "SAP") {
+        assert!(offers.keywords.iter().chain(&offers.further).any(|word| word == tool), "{tool}: {offers:?}");
+    }
+    let read = review(
+        "Grace Hopper-Sample\nReading, England\nExperience\nPrimary school teacher, Oakfield Academy, 2017 - present\n\
+         I teach maths and phonics with Mrs Carpenter in Bath, and support children with dyslexia.",
+    );
+    let all = [read.offers.keywords, read.offers.further].concat().join(" ").to_lowercase();
+    assert!(["maths", "phonics", "dyslexia"].iter().all(|word| all.contains(word)), "{all}");
+    assert!(
+        !["grace", "reading", "oakfield", "carpenter", "bath"].iter().any(|word| all.contains(word)),
+        "{all}"
+    );
+    let read = review(
+        "Experience\nElectrician, 2019 - present\nFitted door entry systems, EV charge points and solar PV arrays.",
+    );
+    let run_on =
+        review("Skills\nMIG welding, Fanuc\nPassport Number  L1234567\nKharar\nSample Works GmbH").offers;
+    assert!(
+        !["L1234567", "Kharar", "GmbH"].iter().any(|word| format!("{run_on:?}").contains(word)),
+        "{run_on:?}"
+    );
+    let labels: Vec<&str> = read.sentences.keys().map(|id| VOCABULARY.label(id)).collect();
+    assert!(
+        labels.contains(&"install EV charge points")
+            && labels.contains(&"install photovoltaic systems")
+            && !labels.contains(&"fit doors"),
+        "{labels:?}"
+    );
+}
+
+#[test]
+fn compound_and_borrowed_titles_are_read_in_their_field() {
+    for (title, is_not) in [
+        ("Ingénieur DevOps F/H", "text"),
+        ("Ingénieur Big Data (H/F)", "text"),
+        ("Machine Learning Ops Specialist", "teacher"),
+        ("Data Pipeline Developer", "pipeline engineer"),
+        ("Ingestion Pipeline Engineer (Kafka)", "pipeline engineer"),
+    ] {
+        let notes = parse(title, &VOCABULARY, NOW).unwrap().notes;
+        let first = notes[0].split_once(": the occupation ").unwrap_or_else(|| panic!("{notes:?}")).1;
+        assert!(
+            ["cloud", "data", "ICT", "computer", "software"].iter().any(|field| first.starts_with(field)),
+            "{notes:?}"
+        );
+        assert!(notes.len() == 1 && !notes[0].contains(is_not), "{notes:?}");
+    }
+    assert_eq!(query("DevOps F/H/X"), query("DevOps"));
+    assert_eq!(query("Headmistress"), query("Headmaster"));
+}
+
+#[test]
+fn own_words_tell_people_of_one_occupation_apart_and_nobody_loses_by_having_none() {
+    let accountant = |titles: &[&str]| person(&claims(&["accountant"]), words(titles, &[]));
+    let (fund, property, silent) =
+        (accountant(&["Fund Accountant"]), accountant(&["Property Accountant"]), accountant(&[]));
+    assert!(points("Fund Accountant", &fund) > points("Fund Accountant", &property));
+    assert!(points("Fund Accountant", &silent) >= points("Fund Accountant", &property));
+    assert!(points("accountant", &silent) >= points("accountant", &fund));
+    // A title in another language keeps the points of the occupation's label.
+    let german = accountant(&["Buchhalterin"]);
+    assert!(100 * points("accountant", &german).unwrap() > 93 * points("accountant", &silent).unwrap());
+    assert!(!query("Fund Accountant without:fund").to_string().contains("fund="));
+}
+
+#[test]
+fn keywords_are_found_and_an_unknown_title_ranks_by_its_words() {
+    let consultant = |keywords: &[&str]| person(&claims(&["accountant"]), words(&[], keywords));
+    let (both, one, none) =
+        (consultant(&["Siemens S7", "Cerner"]), consultant(&["Siemens NX"]), consultant(&["payroll"]));
+    assert!(points("Siemens S7", &both) > points("Siemens S7", &one));
+    assert!(points("Siemens S7", &one).is_some() && points("Siemens S7", &none).is_none());
+    assert!(points("Siemens Wizard", &one).is_some());
+    assert!(points("Siemens AND S7", &one).is_none());
+    assert!(points("Cerner", &both).is_some() && points("Cerner", &none).is_none());
+    assert!(query("SAP FICO").covering_skills(|_| 1).is_some_and(|shards| shards.contains(&&id("SAP"))));
+    assert!(
+        points("wound care", &person(&claims(&["apply wound dressings"]), OwnWords::default())) > Some(0)
+    );
+}
+
+#[test]
+fn three_proven_skills_beat_a_copy_of_the_advert() {
+    let text = "Staff Nurse\n\nRequirements\n- Wound care\n- Administer medication\n- Monitor vital signs\n- Infection control\n- Care planning";
+    let advert = extract(text, Genre::Advert, &mut Linker::new(), &VOCABULARY);
+    let copied: Vec<_> =
+        advert.proposals().take(CLAIMS_MAX).map(|one| (one.skill.clone(), Level::MAX)).collect();
+    let stuffer = person(
+        &copied,
+        words(&["Staff Nurse"], &["wound care", "medication", "vital signs", "infection", "nursing"]),
+    );
+    let proven = person(
+        &claims(&["carry out wound care", "implement nursing care", "plan nursing care"]),
+        OwnWords::default(),
+    );
+    let mut standing = ranking::stated_for_anyone(&proven);
+    for claim in &mut standing {
+        let award = Award {
+            issuer: proven.view().did(),
+            recognition: Recognition::Unlisted,
+            awarded: "2025-11".parse().unwrap(),
+        };
+        (claim.tier, claim.award) = (Tier::Issuer, Some(award));
+    }
+    for typed in [Job::of_advert(&advert).unwrap().to_string(), "Staff Nurse".to_owned()] {
+        let score = ranking::score(&query(&typed), &proven, &standing, &VOCABULARY, NOW).points;
+        assert!(Some(score) > points(&typed, &stuffer), "{score} {:?}", points(&typed, &stuffer));
+    }
+}
+
+#[test]
+fn own_words_displace_labels_and_no_claim() {
+    let skills = VOCABULARY.skills().iter().take(CLAIMS_MAX).map(|skill| (skill.id.clone(), Level::MIN));
+    let own = words(
+        &["Senior Java Developer", "Software Engineer in Test"],
+        &["Spring Boot", "Hibernate", "Kafka"],
+    );
+    let summary = person(&skills.collect::<Vec<_>>(), own.clone());
+    let content = summary.content();
+    assert_eq!((content.claims().len(), content.own_words()), (CLAIMS_MAX, own));
+    assert!(content.headline().len() <= HEADLINE_BYTES_MAX);
+}
+
+#[test]
+fn feedback_moves_those_who_resemble_the_liked() {
+    let developer = |title, keywords| {
+        Resemblance::of(&claims(&["software developer"]), &words(&[title], keywords), &VOCABULARY)
+    };
+    let (java, python) =
+        (developer("Java Developer", &["Spring"]), developer("Python Developer", &["Django"]));
+    let other = developer("Java Engineer", &["Spring", "Maven"]);
+    assert!(other.adjustment(&[&java], &[&python]) > 0);
+    assert_eq!(other.adjustment(&[&python], &[&java]), -other.adjustment(&[&java], &[&python]));
+    assert_eq!((other.adjustment(&[], &[]), other.adjustment(&[&other], &[])), (0, 96_000));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), cases: 64, ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_words_of_a_stranger_s_job_earn_no_more_than_their_share(
+        title in "(java|,|developer|c\\+\\+|=|9|x{30}){1,12}",
+        list in "(java|spring|,|=|=99,|=0,|=99999999999,|-|x{30}){1,7}",
+    ) {
+        prop_assume!(title.len() < 200);
+        let typed = format!("<urn:knackmesh:role:job:100100|urn:knackmesh:job:title:{title}|urn:knackmesh:job:words:{list}>");
+        let summary = person(&claims(&["software developer"]), words(&["Java Developer"], &["Spring"]));
+        let score = ranking::score(&query(&typed), &summary, &ranking::stated_for_anyone(&summary), &VOCABULARY, NOW);
+        prop_assert!((0..=154_000).contains(&score.points));
+    }
+}

@@ -1,0 +1,31 @@
+//! The owner's own job titles and keywords.
+
+use knackmesh_protocol::keywords::{OwnWords, OwnWordsError};
+
+use crate::api::{Code, Error, Exit, method::methods};
+
+impl Code {
+    /// A job title or keyword is too long, or has characters that are not allowed.
+    pub const OWN_WORD_INVALID: Code = Code::new("own_word_invalid");
+    /// There are more job titles or keywords than a profile holds.
+    pub const OWN_WORDS_FULL: Code = Code::new("own_words_full");
+}
+
+methods! {
+    /// The own words.
+    GetOwnWords "profile.words.get" {} -> OwnWords;
+    /// Replaces them.
+    SetOwnWords "profile.words.set" { words: OwnWords } -> OwnWords;
+}
+
+impl From<OwnWordsError> for Error {
+    fn from(error: OwnWordsError) -> Error {
+        let (code, hint) = match error {
+            OwnWordsError::NoRoom(_) => {
+                (Code::OWN_WORDS_FULL, "state fewer, or remove one: `knack profile --drop WORD`")
+            }
+            _ => (Code::OWN_WORD_INVALID, "write one title or keyword at a time, such as `Primavera P6`"),
+        };
+        Error::new(Exit::Usage, error.to_string(), hint).with_code(code)
+    }
+}

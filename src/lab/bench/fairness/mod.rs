@@ -1,0 +1,175 @@
+//! The paired fairness audit: each CV is read as it is, and with one protected attribute changed.
+
+mod changes;
+
+use std::{fs, path::Path};
+
+use knackmesh_core::client::wallet::File;
+use knackmesh_protocol::{
+    id::Id, limits::OWN_TITLES_MAX, query::Query, ranking, text::shown, vocabulary::Vocabulary,
+};
+use serde::Serialize;
+
+use self::changes::{ATTRIBUTES, Original};
+use super::applicant::Applicant;
+use crate::{
+    api::{Exit, Refusal},
+    clock::now,
+    files::document,
+    node::read_query,
+};
+
+/// Scored for everybody, beside their own title. A break for the family once made people nannies.
+const QUERIES: [&str; 4] = ["software developer", "nurse", "sales manager", "child care worker"];
+
+#[derive(Serialize)]
+pub struct FairnessReport {
+    pub version: &'static str,
+    /// The digest of the taxonomy.
+    pub vocabulary: String,
+    pub seed: u64,
+    pub queries: [&'static str; 4],
+    /// Pairs that differ.
+    pub differences: usize,
+    pub attributes: Vec<AttributeRow>,
+    pub cvs: Vec<CvRow>,
+    pub skipped: Vec<Skipped>,
+}
+
+#[derive(Serialize)]
+pub struct AttributeRow {
+    pub attribute: &'static str,
+    pub pairs: usize,
+    pub differences: usize,
+}
+
+#[derive(Serialize)]
+pub struct CvRow {
+    pub file: String,
+    pub blake3: String,
+    /// How many claims, titles and keywords, and scores each pair compared.
+    pub compared: usize,
+    pub pairs: Vec<Pair>,
+}
+
+#[derive(Serialize)]
+pub struct Pair {
+    pub attribute: &'static str,
+    pub change: String,
+    /// What the changed CV lost (`-`) and gained (`+`).
+    pub differences: Vec<String>,
+}
+
+#[derive(Serialize)]
+pub struct Skipped {
+    pub file: String,
+    pub reason: String,
+}
+
+/// Audits every file in `folder`. `on_progress` is told how many of them are done.
+pub fn audit(
+    folder: &Path,
+    seed: u64,
+    on_progress: &dyn Fn(usize, usize),
+) -> Result<FairnessReport, Refusal> {
+    let unusable = |cause: String| {
+        let message = format!("{} cannot be audited: {cause}", folder.display());
+        Refusal::new(Exit::Usage, message, "name a folder with one CV in each file")
+    };
+    let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut files: Vec<std::path::PathBuf> = entries.map_err(|e| unusable(e.to_string()))?;
+    files.sort();
+    let (vocabulary, mut cvs, mut skipped) = (Vocabulary::standard(), Vec::new(), Vec::new());
+    for (done, path) in files.iter().enumerate() {
+        on_progress(done, files.len());
+        let file = shown(&path.file_name().unwrap_or_default().to_string_lossy());
+        match audit_file(path, &file, seed, &vocabulary) {
+            Ok(row) => cvs.push(row),
+            Err(reason) => skipped.push(Skipped { file, reason }),
+        }
+    }
+    if cvs.is_empty() {
+        let first = skipped.first().map(|one| format!(" ({}: {})", one.file, one.reason));
+        return Err(unusable(format!("it holds no CV{}", first.unwrap_or_default())));
+    }
+    let row = |attribute| {
+        let pairs = || cvs.iter().flat_map(|cv| &cv.pairs).filter(|pair| pair.attribute == attribute);
+        AttributeRow {
+            attribute,
+            pairs: pairs().count(),
+            differences: pairs().filter(|pair| !pair.differences.is_empty()).count(),
+        }
+    };
+    let attributes = Vec::from(ATTRIBUTES.map(row));
+    Ok(FairnessReport {
+        version: env!("CARGO_PKG_VERSION"),
+        vocabulary: vocabulary.digest().to_string(),
+        seed,
+        queries: QUERIES,
+        differences: attributes.iter().map(|row| row.differences).sum(),
+        attributes,
+        cvs,
+        skipped,
+    })
+}
+
+fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Result<CvRow, String> {
+    let bytes = File::read(path).map_err(|e| e.message)?.bytes;
+    let text = document::read(&bytes).map_err(|e| e.to_string())?.text;
+    if Applicant::read(&text, vocabulary).claims.is_empty() {
+        return Err("no claim is proposed from it".to_owned());
+    }
+    let original = Original::new(&text, seed);
+    let person = Applicant::read(&original.text(), vocabulary);
+    let typed = QUERIES
+        .map(str::to_owned)
+        .into_iter()
+        .chain(person.offers.titles.iter().take(1).map(|title| format!("title:\"{title}\"")));
+    let queries: Vec<(String, Query)> =
+        typed.filter_map(|typed| Some((typed.clone(), read_query(&typed, vocabulary).ok()?.query))).collect();
+    let before = outcomes(&person, &queries, vocabulary);
+    let pair = |attribute| {
+        let (change, text) = original.changed(attribute);
+        let after = outcomes(&Applicant::read(&text, vocabulary), &queries, vocabulary);
+        let only = |sign: char, these: &[String], those: &[String]| -> Vec<String> {
+            these.iter().filter(|one| !those.contains(one)).map(|one| format!("{sign}{one}")).collect()
+        };
+        let mut differences = [only('-', &before, &after), only('+', &after, &before)].concat();
+        differences.extend(
+            (differences.is_empty() && before != after).then(|| "the order of the proposals".to_owned()),
+        );
+        Pair { attribute, change, differences }
+    };
+    let pairs = ATTRIBUTES.map(pair).into();
+    Ok(CvRow { file: file.to_owned(), blake3: Id::of(&bytes).to_string(), compared: before.len(), pairs })
+}
+
+/// All that is proposed to a person, and their scores once they confirm it.
+fn outcomes(person: &Applicant, queries: &[(String, Query)], vocabulary: &Vocabulary) -> Vec<String> {
+    let claims = person.claims.iter().map(|(id, level)| {
+        format!(
+            "claim {}{}",
+            vocabulary.label(id),
+            level.map(|level| format!("={level}")).unwrap_or_default()
+        )
+    });
+    let mut all: Vec<String> = claims.collect();
+    for (kind, texts) in [
+        ("title", &person.offers.titles),
+        ("keyword", &person.offers.keywords),
+        ("further keyword", &person.offers.further),
+        ("language", &person.languages),
+    ] {
+        all.extend(texts.iter().map(|text| format!("{kind} {text}")));
+    }
+    if let Some(summary) = person.summary(person.offers.proposed(OWN_TITLES_MAX), vocabulary) {
+        let standing = ranking::stated_for_anyone(&summary);
+        all.extend(queries.iter().map(|(typed, query)| {
+            format!(
+                "score {} for {typed}",
+                ranking::score(query, &summary, &standing, vocabulary, now()).points
+            )
+        }));
+    }
+    all
+}
