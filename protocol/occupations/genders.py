@@ -5,7 +5,10 @@ import re
 from collections.abc import Callable, Iterator
 
 # Words after which a title names its subject, not the person. `titles/gender.rs` has the same list.
-PREPOSITIONS = set("de del des du d en di da della dei do dos das em in im fur fuer van voor w na ds la pentru".split())
+PREPOSITIONS = {
+    "de", "del", "des", "du", "d", "en", "di", "da", "della", "dei", "do", "dos", "das", "em", "in", "im", "fur", "fuer",
+    "van", "voor", "w", "na", "ds", "la", "pentru",
+}
 
 # `masculine ending>feminine ending`, normalised. Model-labelled.
 RULES = {

@@ -165,9 +165,9 @@ def main(esco: Path, onet: Path, translations: Path) -> None:
     # Titles are read in their masculine form, and some are listed only in the feminine one.
     for row in everyday:
         row[2] += "".join("|" + masculine(row[0], title, forms.get(row[0], {})) for title in row[2].split("|"))
-    for language in forms:
+    for language, known in forms.items():
         for column in (column for columns in names[language] for column in columns):
-            column += [masculine(language, title, forms[language]) for title in column]
+            column += [masculine(language, title, known) for title in column]
     settled = {(language, normalised(title)) for language, _, titles in everyday for title in titles.split("|")}
     for language, occupations in names.items():
         for columns in occupations:

@@ -340,6 +340,10 @@ limits! {
     CSV_CELL_BYTES_MAX: usize = 2048;
     /// Faults of a table that are told one by one.
     CSV_FAULTS_MAX: usize = 100;
+    /// Different values of a column that are shown, and offered for choosing.
+    TABLE_VALUES_MAX: usize = 12;
+    /// Layouts of tables whose column roles a home remembers.
+    TABLE_LAYOUTS_MAX: usize = 256;
     /// A template of a credential.
     TEMPLATE_BYTES_MAX: usize = 64 * 1024;
 

@@ -18,7 +18,9 @@ const CV: &str = "{name}\nLeeds, United Kingdom\n{top}\nProfile\n{profile}\n\nEx
     Software Developer, Sample Ltd, 2014 - 2022\n- Built REST APIs in Python and Django\n- Ran the builds with Jenkins\n";
 const PROFILE: &str = "I am a software developer.";
 
-fn proposed(text: &str) -> (Vec<(Option<SkillId>, Option<Level>)>, Offers) {
+type Proposed = (Option<SkillId>, Option<Level>);
+
+fn proposed(text: &str) -> (Vec<Proposed>, Offers) {
     let review = cv::review(CvFormat::Text, text, &VOCABULARY).unwrap();
     (review.curriculum.skills.into_iter().map(|claim| (claim.skill, claim.level)).collect(), review.offers)
 }

@@ -233,7 +233,7 @@ commands! {
                 "log" (log::Args, async home),
                 "did" (did::Args, sync home),
                 "attest" (attest::Args, async home),
-                "evidence" (evidence::Args, sync home),
+                "evidence" (evidence::Args, async home),
                 "mint" (mint::Args, async home),
             ],
         },

@@ -1,17 +1,20 @@
 //! `knack issuer evidence`.
 
-use std::{path::PathBuf, process::ExitCode};
+use std::{
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
 
 use clap::Subcommand;
 use knackmesh_protocol::evidence::Policy;
 
 use super::{
-    Outcome, Screen,
+    Outcome, Screen, client, columns,
     screen::{STRONG, WEAK, counted, table},
 };
 use crate::{
     api::{Error, Exit},
-    client::issuer::evidence::{Rules, Scan},
+    client::issuer::evidence::{Rules, Scan, Selection},
     home::Home,
     taxonomies,
 };
@@ -47,17 +50,51 @@ enum Action {
         /// The policy that maps counts to levels [default: the output of `knack issuer evidence policy`]
         #[arg(long, value_name = "FILE")]
         policy: Option<PathBuf>,
+
+        #[command(flatten)]
+        tables: Tables,
     },
     /// Print the built-in policy, as a starting point for your own
     Policy,
 }
 
+/// How tables of results are read.
+#[derive(Debug, clap::Args)]
+pub(super) struct Tables {
+    /// Whose rows count in tables of results that list several people
+    #[arg(long, value_name = "NAME")]
+    person: Option<String>,
+
+    #[command(flatten)]
+    choices: columns::Choices,
+}
+
+impl Tables {
+    /// Scans a folder, and prints how its tables were read.
+    pub async fn scan(
+        &self,
+        (dir, author): (&Path, Option<&str>),
+        rules: &Rules,
+        home: &Home,
+        screen: &Screen,
+    ) -> Result<Scan, Error> {
+        let client = client(home);
+        let selection = Selection { person: self.person.clone(), choices: self.choices.read(&client).await? };
+        let scan = Scan::of(dir, author, &selection, rules, &taxonomies::vocabulary(home))?;
+        for (file, reading) in &scan.tables {
+            columns::print(file, reading, screen);
+            client.remember_columns(reading).await?;
+        }
+        Ok(scan)
+    }
+}
+
 impl Args {
-    pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         match self.action {
-            Action::Scan { dir, author, policy } => {
+            Action::Scan { dir, author, policy, tables } => {
                 let rules = Rules::read(policy.as_deref())?;
-                let scan = Scan::of(&dir, author.as_deref(), &rules, &taxonomies::vocabulary(home))?;
+                let scan = tables.scan((&dir, author.as_deref()), &rules, home, screen).await?;
                 screen.show(&scan, || print(&scan));
                 scan.notes.iter().for_each(|note| screen.say(note));
             }
@@ -91,6 +128,7 @@ fn print(scan: &Scan) {
     data!("{lines}");
     for row in &report.rows {
         data!("{STRONG}{}{STRONG:#}", row.label);
+        scan.tally(row).iter().for_each(|tally| data!("  {tally}"));
         scan.passages(row).iter().for_each(|passage| data!("  {passage}"));
     }
     if report.rows.iter().any(|row| row.level.is_some()) {

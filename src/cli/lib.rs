@@ -21,6 +21,7 @@ mod autostart;
 mod backup;
 mod bench;
 mod collect;
+mod columns;
 mod commands;
 mod completions;
 mod config;

@@ -193,16 +193,22 @@ impl Args {
             }
             Action::Build { organisation, export } => match &export.from {
                 Some(file) => export.build(file, home, screen).await?,
-                None if !export.meanings.is_empty() => {
+                None if !export.meanings.is_empty() || !export.choices.is_empty() => {
                     let hint = "add --from FILE, or use `knack workforce names`";
-                    return Err(Error::new(Exit::Usage, "a survey has no names to settle", hint));
+                    return Err(Error::new(
+                        Exit::Usage,
+                        "a survey has no names to settle and no columns",
+                        hint,
+                    ));
                 }
                 None => show(&report_of(workforce.build(organisation).await?.body()), None, screen)?,
             },
             Action::Names { meanings, forget } => staff::names(&meanings, forget, home, screen).await?,
             Action::Show { file: Some(file), csv, .. } => {
                 let vocabulary = taxonomies::vocabulary(home);
-                let file = StaffFile::read(&announced::input(&file)?, None, &vocabulary)?;
+                let choices = super::client(home).table_choices(Default::default()).await?;
+                let file =
+                    StaffFile::read(&announced::input(&file)?.with_choices(choices), None, &vocabulary)?;
                 show(
                     &file.mapped(&workforce.settled_names().await?, &vocabulary)?.view,
                     csv.as_deref(),

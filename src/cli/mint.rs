@@ -11,11 +11,10 @@ use super::{
 };
 use crate::{
     client::issuer::{
-        evidence::{Rules, Scan},
+        evidence::Rules,
         minting::{MintedFile, Minting, Repeat},
     },
     home::Home,
-    taxonomies,
 };
 
 /// Issue evidence credentials for somebody's recorded work
@@ -59,19 +58,22 @@ pub struct Args {
     /// Put the quoted passages and their file names into the credentials, where every recipient can read them
     #[arg(long)]
     quote: bool,
+
+    #[command(flatten)]
+    tables: super::evidence::Tables,
 }
 
 impl Args {
     pub async fn run(mut self, home: &Home, screen: &Screen) -> Outcome {
-        let (rules, vocabulary) = (Rules::read(self.policy.as_deref())?, taxonomies::vocabulary(home));
-        let scan = Scan::of(&self.dir, self.author.as_deref(), &rules, &vocabulary)?;
+        let rules = Rules::read(self.policy.as_deref())?;
+        let scan = self.tables.scan((&self.dir, self.author.as_deref()), &rules, home, screen).await?;
         scan.notes.iter().for_each(|note| screen.say(note));
         scan.unrated.iter().for_each(|unrated| screen.say(&unrated.to_string()));
         if self.skill.is_empty() {
             let reached = scan.report.rows.iter().filter(|row| row.level.is_some());
             self.skill = reached.map(|row| row.skill.to_string()).collect();
         }
-        let mut minting = Minting::new(scan.report.clone(), &self.dir, self.to, &self.skill)?;
+        let mut minting = Minting::of_scan(&scan, &self.dir, self.to, &self.skill)?;
         if self.quote {
             minting.quote(&scan);
         }

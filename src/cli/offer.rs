@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{role::Currency, text::shown};
 
 use super::{
-    Outcome, Screen, announced, lasting_ms,
+    Outcome, Screen, announced, client, columns, lasting_ms,
     screen::{WEAK, counted, table},
     writing::{write_new, write_whole},
 };
@@ -13,7 +13,7 @@ use crate::{
     api::{Error, Exit},
     client::jobs::{
         PostingOptions,
-        course_drafts::{OfferDrafts, Stated},
+        course_drafts::{Defaults, OfferDrafts, Stated},
     },
     home::Home,
     taxonomies,
@@ -52,6 +52,17 @@ A table has a line for each course:
         /// The currency of amounts that have none, or only a symbol such as $ [default: EUR]
         #[arg(long, value_name = "CODE")]
         currency: Option<Currency>,
+
+        /// The price of courses that state none, such as 0 or '49 USD'
+        #[arg(long, value_name = "AMOUNT")]
+        price: Option<String>,
+
+        /// The duration of courses that state none, such as '4 weeks'
+        #[arg(long, value_name = "TIME")]
+        duration: Option<String>,
+
+        #[command(flatten)]
+        choices: columns::Choices,
 
         /// Confirm the guessed skills
         #[arg(long)]
@@ -102,27 +113,35 @@ A table has a line for each course:
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let (from, currency, confirm, out) = match self.action {
+        let (from, defaults, choices, confirm, out) = match self.action {
             Action::List { own } => return announced::list(home, false, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, false, screen).await,
             Action::Publish { offers, register, currency, lease, dated } => {
-                let drafts =
-                    OfferDrafts::read_complete(&announced::input(&offers)?, currency.as_ref(), &vocabulary)?;
-                say_skipped(&drafts, screen);
+                let choices = client(home).table_choices(Default::default()).await?;
+                let input = announced::input(&offers)?.with_choices(choices);
+                let drafts = OfferDrafts::read_complete(&input, currency.as_ref(), &vocabulary)?;
+                say_skipped(&offers, &drafts, screen);
                 let left_out = |line| screen.say(&format!("left out: {line}"));
                 let contents = drafts.file().to_post(register.as_deref(), &vocabulary, left_out)?;
                 return dated.post(contents, PostingOptions::default(), lease, home, screen).await;
             }
-            Action::New { from, currency, confirm, out } => (from, currency, confirm, out),
+            Action::New { from, currency, price, duration, choices, confirm, out } => {
+                (from, Defaults { currency, price, duration }, choices, confirm, out)
+            }
         };
-        let mut file = OfferDrafts::read(&announced::input(&from)?, currency.as_ref(), &vocabulary)?
-            .with_faults(&vocabulary);
+        let client = client(home);
+        let input = announced::input(&from)?.with_choices(choices.read(&client).await?);
+        let mut file = OfferDrafts::read(&input, &defaults, &vocabulary)?.with_faults(&vocabulary);
         if confirm {
             file.confirm();
         }
-        say_skipped(&file, screen);
+        say_skipped(&from, &file, screen);
+        if let Some(reading) = &file.reading {
+            client.remember_columns(reading).await?;
+        }
         // The saved file holds only what is read from it again.
-        let skipped = (std::mem::take(&mut file.left_out), std::mem::take(&mut file.notes));
+        let skipped =
+            (std::mem::take(&mut file.left_out), std::mem::take(&mut file.notes), file.reading.take());
         if let Some(out) = &out {
             let mut text = serde_json::to_string_pretty(&file)
                 .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
@@ -130,12 +149,12 @@ impl Args {
             let write = if *out == from { write_whole } else { write_new };
             write(out, text.as_bytes())?;
         }
-        (file.left_out, file.notes) = skipped;
+        (file.left_out, file.notes, file.reading) = skipped;
         screen.show(&file, || print(&file));
         if !file.incomplete.is_empty() {
             let courses = counted(file.incomplete.len(), "course");
             screen.say(&format!(
-                "to complete {courses}, fill in `cost` and `days` under `incomplete` in the file of --out"
+                "to complete {courses}, add --price AMOUNT or --duration TIME, or fill in `gains`, `cost` and `days` under `incomplete` in the file of --out"
             ));
         }
         let guessed = file.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
@@ -152,9 +171,17 @@ impl Args {
     }
 }
 
-fn say_skipped(drafts: &OfferDrafts, screen: &Screen) {
-    drafts.notes.iter().for_each(|note| screen.say(note));
-    drafts.left_out.iter().for_each(|line| screen.say(&format!("left out: {line}")));
+fn say_skipped(file: &std::path::Path, drafts: &OfferDrafts, screen: &Screen) {
+    const LINES: usize = 30;
+    if let Some(reading) = &drafts.reading {
+        columns::print(&file.display().to_string(), reading, screen);
+    }
+    for (lead, lines) in [("", &drafts.notes), ("left out: ", &drafts.left_out)] {
+        lines.iter().take(LINES).for_each(|line| screen.say(&format!("{lead}{line}")));
+        if let Some(more @ 1..) = lines.len().checked_sub(LINES) {
+            screen.say(&format!("{lead}{more} more, which `knack course new --json` lists"));
+        }
+    }
 }
 
 fn print(file: &OfferDrafts) {

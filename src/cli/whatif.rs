@@ -87,7 +87,9 @@ fn wanted(text: &str) -> Result<(String, u32), String> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
-        let read = |file: &PathBuf| StaffFile::read(&announced::input(file)?, None, &vocabulary);
+        let choices = client(home).table_choices(Default::default()).await?;
+        let input = |file: &PathBuf| announced::input(file).map(|input| input.with_choices(choices.clone()));
+        let read = |file: &PathBuf| StaffFile::read(&input(file)?, None, &vocabulary);
         let files =
             std::iter::once(&self.first).chain(&self.second).map(read).collect::<Result<Vec<_>, Error>>()?;
         let settled = client(home).workforce().settled_names().await?;
@@ -100,11 +102,7 @@ impl Args {
         let question = update!(Question {
             level: Some(self.level),
             wanted: self.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
-            catalogues: self
-                .offers
-                .iter()
-                .map(|file| announced::input(file))
-                .collect::<Result<_, Error>>()?,
+            catalogues: self.offers.iter().map(input).collect::<Result<_, Error>>()?,
             currency: self.currency,
             ..Question::default()
         });

@@ -93,6 +93,10 @@ pub mod hub_settings {
 
 /// Many credentials from one table: a template says what a credential states, a row of a table who gets it and what differs.
 pub mod batch {
+    pub use knackmesh_core::api::table::{
+        ColumnReading, ColumnRole, ColumnValue, RoleSource, RowKind, SkippedRow, TableChoices, TableKind,
+        TableReading,
+    };
     pub use knackmesh_core::batch::{
         Batch, Fault, OrderedRow, Row, Table, TableFault, Template, TemplateError, is_same_achievement, rows,
         template_text, valid_for_ms,

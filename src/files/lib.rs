@@ -140,6 +140,13 @@ fn open_pdf(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
         &mut parts.iter_mut().filter(|part| part.is_cv() || !part.is_other()).collect::<Vec<_>>()[..]
     {
         only.place = None;
+        // Europass attaches less than it prints.
+        if let Ok(Opened { form: Form::Curriculum(CvFormat::EuropassXml), text, .. }) = &mut only.opened
+            && let Ok(page) = document::read(bytes)
+            && text.len() + page.text.len() < knackmesh_protocol::limits::IMPORT_BYTES_MAX
+        {
+            text.extend(["\u{c}", &page.text]);
+        }
     }
     match parts.as_slice() {
         [Part { place: None, opened: Err(refusal) }] => Err(refusal.clone()),

@@ -7,6 +7,7 @@ use super::document::{DocumentError, pdf};
 pub(super) const DAMAGED: ImportError = ImportError::OtherFile("damaged or incomplete");
 const DAMAGED_PDF: ImportError = ImportError::OtherFile(pdf::DAMAGED.description());
 pub(super) const ENCRYPTED: ImportError = ImportError::OtherFile("protected by a password");
+const ENCRYPTED_PDF: ImportError = ImportError::OtherFile("a PDF document that is protected by a password");
 pub(super) const COMPRESSION: ImportError =
     ImportError::OtherFile("compressed with an unsupported method, such as bzip2 or LZMA");
 pub(super) const NESTED: ImportError =
@@ -23,6 +24,7 @@ pub(super) fn advice(error: &ImportError) -> Option<&'static str> {
     match *error {
         DAMAGED | DAMAGED_PDF => Some("download or export the file again"),
         ENCRYPTED => Some("unpack it, or save a copy without the password"),
+        ENCRYPTED_PDF => Some("open it, and save or print a copy without the password"),
         COMPRESSION | NESTED | DUPLICATES => Some("unpack it, and use the files in it"),
         TOO_LARGE | PAST_LIMIT => Some("split it into several files"),
         _ => None,
@@ -32,7 +34,7 @@ pub(super) fn advice(error: &ImportError) -> Option<&'static str> {
 /// Why the attachments of a PDF were not read.
 pub(super) fn of_pdf(error: DocumentError) -> ImportError {
     match error {
-        DocumentError::Encrypted => ENCRYPTED,
+        DocumentError::Encrypted => ENCRYPTED_PDF,
         DocumentError::TooLarge => TOO_LARGE,
         _ => DAMAGED_PDF,
     }

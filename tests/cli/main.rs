@@ -14,6 +14,7 @@ mod contract;
 mod documents;
 mod errors;
 mod evidence;
+mod exports;
 mod files;
 mod first_use;
 mod growing;

@@ -35,6 +35,7 @@ fn a_price_or_duration_is_right_or_named() {
         ("1.5k", "37:30", "150000 EUR 5"),
         ("¥45,000 JPY", "two weeks", "45000 JPY 14"),
         ("KWD 12.500", "half a day", "12500 KWD 1"),
+        ("7", "3-5 days", "700 EUR 5"),
     ];
     let refused = [
         "$450",
@@ -52,17 +53,30 @@ fn a_price_or_duration_is_right_or_named() {
         .iter()
         .map(|(cost, days, _)| (*cost, *days))
         .chain(refused.map(|cost| (cost, "2")))
-        .chain([("7", "3-5 days")]);
+        .chain([("8", "3 + 1 yrs")]);
     let rows: Vec<String> = rows.map(|(cost, days)| format!("At {cost};first aid;{cost};{days}")).collect();
     let (school, table) = (Knack::new("school"), format!("title;gains;cost;days\n{}", rows.join("\n")));
     let report = drafted(&school, &table, &[]);
     assert_eq!(terms(&report), read.map(|(_, _, expected)| expected));
-    for (at, cost) in refused.iter().chain(&["7"]).enumerate() {
+    for (at, cost) in refused.iter().chain(&["8"]).enumerate() {
         assert!(text(&report["left_out"][at]).starts_with(&format!("At {cost}: ")), "{report}");
     }
     let notes = report["notes"].to_string();
     assert!(notes.contains("were read as EUR") && notes.contains("no tax was added"), "{notes}");
     assert_eq!(terms(&drafted(&school, &table, &["--currency", "CNY"]))[read.len()], "4500000 CNY 2");
+}
+
+#[test]
+fn a_course_counts_once_and_a_yearly_fee_is_no_total() {
+    let (school, table) =
+        (Knack::new("school"), "Course,Skills,Annual Fee,Days,Topic\nA,SQL,450,2,IT\nA,SQL,450,2,Data\n");
+    let report = drafted(&school, table, &[]);
+    assert!(
+        terms(&report).is_empty() && report["notes"].to_string().contains("--column 'Annual Fee=price'"),
+        "{report}"
+    );
+    assert_eq!(report["reading"]["skipped"][0]["reason"], "duplicate");
+    assert_eq!(terms(&drafted(&school, table, &["--column", "Annual Fee=price"])), ["45000 EUR 2"]);
 }
 
 #[test]

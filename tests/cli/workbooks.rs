@@ -197,7 +197,9 @@ fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
         (b"Class of 2026\nWork Email,name\na@x.example,Ada\n".to_vec(), 1, "above the headings: row 1"),
         (b"did,name\rdid:web:a.example,Ada\rTotal,1\r".to_vec(), 1, "as totals: row 3"),
     ] {
-        let report = batch(&school, &table, "achievement = 'Passed'", &["--dry-run", "--by-email"]);
+        let mut options = vec!["--dry-run", "--by-email"];
+        options.extend(read(&table).column("result").map_or(&[][..], |_| &["--column", "result=ignore"]));
+        let report = batch(&school, &table, "achievement = 'Passed'", &options);
         assert_eq!(report["would_issue"], badges, "{report}");
         assert!(report["notes"].to_string().contains(note), "{report}");
     }
@@ -262,18 +264,18 @@ fn small_files_that_expand_are_read_or_refused_within_one_gigabyte() {
         "<table><table-row number-rows-repeated='1000000'><table-cell number-columns-repeated='2'><p>{long}</p></table-cell></table-row></table>"
     );
     let shared = format!("<w>{}</w>", "<row><c t='s'><v>0</v></c></row>".repeat(40_000));
-    for (bytes, said) in [
-        (sample("stray-cell.ods"), "P 0: it names no skill"),
-        (zipped(&[("content.xml", repeated.as_bytes())]), "too large"),
-        (xlsx("0", &long, shared.as_bytes()), "too large"),
-        (xlsx("0", "", "<a>".repeat(1000).as_bytes()), "too large"),
-        (format!("[{}0]", "0,".repeat(600_000)).into_bytes(), "split the catalogue"),
+    for (bytes, code, said) in [
+        (sample("stray-cell.ods"), 0, "left out: P 0: "),
+        (zipped(&[("content.xml", repeated.as_bytes())]), 2, "too large"),
+        (xlsx("0", &long, shared.as_bytes()), 2, "too large"),
+        (xlsx("0", "", "<a>".repeat(1000).as_bytes()), 2, "too large"),
+        (format!("[{}0]", "0,".repeat(600_000)).into_bytes(), 2, "split the catalogue"),
     ] {
         fs::write(&file, bytes).expect("written");
         let mut capped = Command::new("sh");
         capped.args(["-c", "ulimit -d 1000000; exec \"$@\"", "sh", env!("CARGO_BIN_EXE_knack"), "--home"]);
         let outcome = finish(capped.arg(home.home()).args(["offer", "new", "--from", &file]));
-        assert!(outcome.code == Some(2) && outcome.stderr.contains(said), "{said}: {outcome:?}");
+        assert!(outcome.code == Some(code) && outcome.stderr.contains(said), "{said}: {outcome:?}");
     }
 }
 

@@ -123,14 +123,14 @@ test("ESCO's German pack renames a skill without a restart", async () => {
   };
   for (const title of ["nurse", "Krankenpflegerin"]) assert.equal(await offered(title), "Pflegefachkraft");
   assert.equal(await offered("wound care"), "Wundversorgung");
-  const english = "replace faucets";
+  const english = "clean chimney";
   assert.equal(await offered(english), english);
   ada.run("profile", "--claim", `${english}=3`);
   await visit(page, "/profile");
   await page.getByRole("link", { name: "Deutsche Namen hinzufügen" }).click();
 
   const [{ uri }] = ada.run("skill", "search", english);
-  const buffer = Buffer.from(`conceptType,conceptUri,preferredLabel,altLabels\nKnowledgeSkillCompetence,${uri},Wasserhähne austauschen,\n`);
+  const buffer = Buffer.from(`conceptType,conceptUri,preferredLabel,altLabels\nKnowledgeSkillCompetence,${uri},Schornsteine säubern,\n`);
   /** @param {string} name */
   const upload = async (name) => {
     await page.getByLabel("ESCO-Paket").setInputFiles({ name, mimeType: "text/csv", buffer });
@@ -140,9 +140,9 @@ test("ESCO's German pack renames a skill without a restart", async () => {
   assert.match(await fault(page, "pack"), /nicht das deutsche ESCO-Paket/);
   await upload("skills_de.csv");
   await page.getByText("1 deutscher Name importiert").waitFor();
-  assert.equal(await offered("wasserhaehne"), "Wasserhähne austauschen");
+  assert.equal(await offered("schornsteine saeubern"), "Schornsteine säubern");
   await visit(page, "/profile");
-  await page.getByText("Wasserhähne austauschen").first().waitFor();
+  await page.getByText("Schornsteine säubern").first().waitFor();
 });
 
 test("Quit ends the node, and the next start has the same address and a new login", async () => {

@@ -9,6 +9,7 @@
 //! and LinkedIn export.
 //! Specification: `spec/import.md`, "Curricula vitae".
 
+mod europass;
 mod prose;
 #[cfg(test)]
 mod tests;
@@ -56,7 +57,7 @@ pub struct Review {
     pub curriculum: Curriculum,
     /// The sentence behind each claim that comes from prose.
     pub sentences: BTreeMap<SkillId, String>,
-    /// Lines of a text's skills section in which nothing was recognised.
+    /// Lines of a text's skills section in which nothing was recognised, and entries of a structured CV that have no name.
     pub unread: Vec<String>,
     /// The language of the prose, as in [`extraction::Extraction::language`].
     pub language: &'static str,
@@ -172,7 +173,7 @@ pub fn review(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<R
     if text.len() > IMPORT_BYTES_MAX {
         return Err(JsonError::TooLong { actual: text.len(), max: IMPORT_BYTES_MAX }.into());
     }
-    let mut reading = Reading::new(format, vocabulary);
+    let (mut reading, mut page) = (Reading::new(format, vocabulary), None);
     match format {
         CvFormat::JsonResume | CvFormat::Europass | CvFormat::ReactiveResume => {
             let document = json::parse(text, IMPORT_BYTES_MAX)?;
@@ -186,6 +187,9 @@ pub fn review(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<R
             }
         }
         CvFormat::EuropassXml => {
+            // The text of the PDF that it was attached to may follow, after a form feed.
+            let (text, printed) = text.split_once('\u{c}').unwrap_or((text, ""));
+            page = Some(printed).filter(|printed| !printed.is_empty());
             let document =
                 xml(text).filter(|_| CvFormat::of_xml(text).is_some()).ok_or(CvError::OtherFormat)?;
             reading.europass_xml(&document);
@@ -193,7 +197,11 @@ pub fn review(format: CvFormat, text: &str, vocabulary: &Vocabulary) -> Result<R
         CvFormat::LinkedIn => reading.names(text),
         CvFormat::Text => text.clone_into(&mut reading.prose.text),
     }
-    Ok(reading.finish())
+    let review = reading.finish();
+    Ok(match page {
+        Some(page) => review.with_page(page, vocabulary),
+        None => review,
+    })
 }
 
 fn xml(text: &str) -> Option<roxmltree::Document<'_>> {
@@ -239,6 +247,12 @@ fn reactive_skills(document: &Value) -> Option<&[Value]> {
     document.get("sections")?.get("skills")?.get("items")?.as_array().map(Vec::as_slice)
 }
 
+/// The name in an entry, which editors write under several keys.
+fn name_of(entry: &Value) -> Option<&str> {
+    let keys = ["name", "skill", "keyword", "title", "label"];
+    entry.as_str().or_else(|| keys.iter().find_map(|key| entry.get(*key)?.as_str()))
+}
+
 /// Under which names the level of a skill is stated.
 const LEVELS: [&str; 4] = ["level", "rating", "proficiency", "masteryLevel"];
 
@@ -260,6 +274,7 @@ struct Reading<'v> {
     /// of keywords in which the name is, too.
     own: BTreeSet<String>,
     prose: Prose,
+    unread: Vec<String>,
     found: Curriculum,
 }
 
@@ -270,6 +285,7 @@ impl<'v> Reading<'v> {
             seen: BTreeSet::new(),
             own: BTreeSet::new(),
             prose: Prose::default(),
+            unread: Vec::new(),
             found: Curriculum { format, skills: Vec::new(), is_cut: false, dropped: Vec::new() },
         }
     }
@@ -288,11 +304,7 @@ impl<'v> Reading<'v> {
             let grade = entry.get("fluency").and_then(Value::as_str).and_then(extraction::language_level);
             let level =
                 grade.map_or_else(|| Scale::of(std::iter::empty()).read(entry.get("fluency")), Stated::Level);
-            self.text(
-                entry.get("language").or(entry.get("name")).or(Some(entry)),
-                format!("languages[{n}]"),
-                &level,
-            );
+            self.entry(entry.get("language").unwrap_or(entry), format!("languages[{n}]"), &level);
         }
         for name in document.as_object().into_iter().flat_map(Map::keys) {
             if !["$schema", "skills", "languages", "meta"].contains(&name.as_str()) {
@@ -316,7 +328,7 @@ impl<'v> Reading<'v> {
 
     /// Takes entries of skills with their keywords.
     fn skills(&mut self, skills: &[Value], at: &str) {
-        let names = skills.iter().filter_map(|skill| skill.as_str().or_else(|| skill.get("name")?.as_str()));
+        let names = skills.iter().filter_map(name_of);
         self.own = names.map(|name| shown(name).to_lowercase()).collect();
         let entries = skills.iter().chain(skills.iter().flat_map(|skill| items(skill.get("keywords"))));
         let scale = Scale::of(entries.flat_map(|entry| LEVELS.iter().filter_map(|name| entry.get(*name))));
@@ -324,81 +336,29 @@ impl<'v> Reading<'v> {
             let level = stated(skill, scale);
             match skill {
                 Value::String(name) => self.named(name, format!("{at}[{n}]"), &Stated::Nothing),
-                _ => self.text(skill.get("name"), format!("{at}[{n}].name"), &level),
+                // A group of keywords needs no name.
+                _ if name_of(skill).is_none() && !items(skill.get("keywords")).is_empty() => {}
+                _ => self.entry(skill, format!("{at}[{n}].name"), &level),
             }
             self.keywords(skill, &format!("{at}[{n}]"), &level, scale);
+            let lists = skill.as_object().into_iter().flatten().filter(|(key, list)| {
+                *key != "keywords" && list.as_array().is_some_and(|list| !list.is_empty())
+            });
+            for (key, list) in lists.filter(|_| name_of(skill).is_some()) {
+                self.not_understood(&format!("{at}[{n}].{key}"), &list.to_string());
+            }
         }
     }
 
     fn keywords(&mut self, holder: &Value, place: &str, level: &Stated, scale: Scale) {
         for (n, keyword) in items(holder.get("keywords")).iter().enumerate() {
             let has_own = |text: &str| self.own.contains(&shown(text).to_lowercase());
-            let name = if keyword.is_object() { keyword.get("name") } else { Some(keyword) };
-            if name.and_then(Value::as_str).is_some_and(has_own) {
+            if name_of(keyword).is_some_and(has_own) {
                 continue;
             }
             let own = stated(keyword, scale);
             let level = if own == Stated::Nothing { level } else { &own };
-            self.text(name, format!("{place}.keywords[{n}]"), level);
-        }
-    }
-
-    fn europass(&mut self, document: &Value) {
-        let Some(learner) = europass_learner(document) else { return };
-        let skills = learner.get("Skills").and_then(Value::as_object);
-        for (name, section) in skills.into_iter().flatten() {
-            let description = section.get("Description");
-            let text = description.and_then(|text| text.as_str().or_else(|| text.get("Label")?.as_str()));
-            match (name.as_str(), text) {
-                ("Communication" | "Organisational" | "JobRelated" | "Computer" | "Other", Some(text)) => {
-                    self.running_text(text, &format!("Skills.{name}.Description"));
-                    self.drop(&format!("Skills.{name} (except names of skills)"));
-                }
-                _ => self.drop(&format!("Skills.{name}")),
-            }
-        }
-        for name in learner.keys().filter(|name| *name != "Skills") {
-            self.drop(name);
-        }
-        let passport = document.get("SkillsPassport").and_then(Value::as_object);
-        for name in passport.into_iter().flat_map(Map::keys).filter(|name| *name != "LearnerInfo") {
-            self.drop(name);
-        }
-    }
-
-    /// Of the XML since 2020 the competencies, but for languages; of that before, what its JSON is searched for.
-    fn europass_xml(&mut self, document: &roxmltree::Document<'_>) {
-        let text = |node: roxmltree::Node<'_, '_>| {
-            node.descendants().filter_map(|node| node.text().filter(|_| node.is_text())).collect::<String>()
-        };
-        let is = |node: &roxmltree::Node<'_, '_>, name: &str| node.tag_name().name() == name;
-        for node in document.descendants().filter(roxmltree::Node::is_element) {
-            if is(&node, "PersonCompetency") {
-                let of = |name: &str| node.children().find(|child| is(child, name)).map(text);
-                let is_language = of("TaxonomyID").is_some_and(|taxonomy| taxonomy.trim() == "language");
-                match of("CompetencyID").filter(|_| !is_language) {
-                    Some(name) => self.named(&name, "PersonCompetency".to_owned(), &Stated::Nothing),
-                    None => self.drop("languages"),
-                }
-            } else if is_about_work(node) {
-                self.prose.add_work(&text(node), node.tag_name().name());
-            } else if is(&node, "Description") {
-                let section = node.parent().map(|parent| parent.tag_name().name()).unwrap_or_default();
-                if ["Communication", "Organisational", "JobRelated", "Computer", "Other"].contains(&section) {
-                    self.running_text(&text(node), &format!("Skills.{section}.Description"));
-                }
-            } else if [
-                "CandidatePerson",
-                "EmploymentHistory",
-                "EducationHistory",
-                "Identification",
-                "WorkExperience",
-            ]
-            .iter()
-            .any(|name| is(&node, name))
-            {
-                self.drop(node.tag_name().name());
-            }
+            self.entry(keyword, format!("{place}.keywords[{n}]"), level);
         }
     }
 
@@ -416,9 +376,18 @@ impl<'v> Reading<'v> {
         }
     }
 
-    fn text(&mut self, value: Option<&Value>, place: String, level: &Stated) {
-        if let Some(text) = value.and_then(Value::as_str) {
-            self.named(text, place, level);
+    /// Takes an entry that is meant to name a skill.
+    fn entry(&mut self, entry: &Value, place: String, level: &Stated) {
+        match name_of(entry) {
+            Some(name) => self.named(name, place, level),
+            None if entry.is_null() || entry.as_object().is_some_and(Map::is_empty) => {}
+            None => self.not_understood(place.trim_end_matches(".name"), &entry.to_string()),
+        }
+    }
+
+    fn not_understood(&mut self, place: &str, content: &str) {
+        if self.unread.len() < CV_SECTIONS_MAX {
+            self.unread.push(shown(&format!("{place}: {content}")));
         }
     }
 
@@ -449,7 +418,7 @@ impl<'v> Reading<'v> {
 
     /// Adds what the extractor finds in the prose to the listed skills.
     fn finish(self) -> Review {
-        let Reading { prose, mut found, vocabulary, .. } = self;
+        let Reading { prose, mut found, vocabulary, unread, .. } = self;
         let extraction = extraction::extract_alone(&prose.text, Genre::Cv, vocabulary);
         let mut sentences = BTreeMap::new();
         for proposal in extraction.proposals() {
@@ -475,7 +444,7 @@ impl<'v> Reading<'v> {
         found.skills.sort_by_key(|claim| !claim.skill.as_ref().is_some_and(SkillId::is_occupation));
         found.is_cut |= extraction.is_cut || found.skills.len() > CV_SKILLS_MAX;
         found.skills.truncate(CV_SKILLS_MAX);
-        let unread = if found.format == CvFormat::Text { extraction.unread.clone() } else { Vec::new() };
+        let unread = if found.format == CvFormat::Text { extraction.unread.clone() } else { unread };
         let extraction::Extraction { mut offers, ignored, language, .. } = extraction;
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
         let unknown = found
@@ -507,15 +476,4 @@ impl<'v> Reading<'v> {
             self.found.dropped.push(section);
         }
     }
-}
-
-/// Whether an element of Europass XML holds a job title or the description of a job.
-fn is_about_work(node: roxmltree::Node<'_, '_>) -> bool {
-    let parent = node.parent().map(|parent| parent.tag_name().name()).unwrap_or_default();
-    matches!(
-        (parent, node.tag_name().name()),
-        ("PositionHistory", "PositionTitle" | "Description")
-            | ("Position", "Label")
-            | ("WorkExperience", "Activities")
-    )
 }

@@ -201,7 +201,7 @@ fn screened(sentence: &str, ignored: &mut Vec<String>) -> Option<String> {
         || worded.iter().any(|at| titles::has_english_head(parts[*at].text))
         || !worded.is_empty() && parts[0].words.first().is_some_and(|word| word.is_in("as despite being"));
     if is_about_it && !goes_on || worded.is_empty() && rest.len() < parts.len() {
-        let is_told = parts.iter().any(|part| is_name(part)) || personal.is_empty();
+        let is_told = parts.iter().any(is_name) || personal.is_empty();
         ignored.extend((!is_told).then(|| shown(sentence)));
         return None;
     }

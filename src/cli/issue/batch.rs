@@ -17,14 +17,14 @@ use serde_json::{Map, Value};
 
 use super::{
     super::{
-        Outcome, Screen, client, pickup,
+        Outcome, Screen, client, columns, pickup,
         screen::{counted, short, table},
     },
     PUBLISH, expires,
 };
 use crate::{
-    api::{Code, Error, Exit},
-    batch::{Fault, Table, TableFault, Template},
+    api::{Code, Error, Exit, table::TableReading},
+    batch::{Fault, TableFault, Template},
     client::issuer::{
         BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped,
         Verdict,
@@ -39,6 +39,9 @@ use crate::{
 /// holds a badge of the batch gets no second one, even if a spreadsheet reformatted the table or the output folder
 /// differs. A folder can take several tables: its files are kept, and issued.csv lists them all. People whose badge
 /// is revoked or suspended are skipped and reported.
+///
+/// It first shows how each column is read, and which rows are skipped. A column that looks like an outcome, such as
+/// Result or Attended, stops the batch until --only says who gets a certificate.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 The table has at most 50,000 people. Its header row names the columns: `did` is the credential's subject, \
@@ -49,7 +52,8 @@ Examples:
   knack issue batch people.xlsx --template course.toml --dry-run
   knack issue batch people.csv --template course.toml --out badges
   knack issue batch people.csv --template course.toml --out badges --reissue
-  knack issue batch class-list.xlsx --template course.toml --pickup")]
+  knack issue batch class-list.xlsx --template course.toml --pickup
+  knack issue batch results.csv --template course.toml --pickup --only 'Result=Pass,Merit'")]
 pub struct Args {
     /// The people: CSV in any encoding, or a workbook (.xlsx, .ods, .xls)
     #[arg(value_name = "TABLE")]
@@ -104,6 +108,9 @@ pub struct Args {
     /// The table's code page, such as windows-1250, if it cannot be detected
     #[arg(long, value_name = "NAME", value_parser = code_page)]
     encoding: Option<&'static Encoding>,
+
+    #[command(flatten)]
+    choices: columns::Choices,
 }
 
 /// Credentials that a dry run shows one by one.
@@ -118,6 +125,8 @@ fn code_page(name: &str) -> Result<&'static Encoding, String> {
 struct Faulty<'a> {
     error: &'a Error,
     faults: &'a [TableFault],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reading: Option<TableReading>,
 }
 
 /// The pickups of a table, as `--json` tells them.
@@ -126,20 +135,32 @@ struct Pickups<'a> {
     out: String,
     dry_run: bool,
     pickups: &'a [Prepared],
+    reading: TableReading,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (template, bytes) = (self.template()?, read(&self.people, CSV_BYTES_MAX)?);
         let (out, has_status) = (self.out(), template.has_status());
-        let Args { reissue, award_revoked, by_email, encoding, .. } = self;
-        let options =
-            update!(BatchOptions { reissue, award_revoked, by_email, encoding, ..BatchOptions::default() });
-        let read = if self.pickup { Roster::read_for_pickup } else { Roster::read };
-        let roster = match read(template, &bytes, options) {
+        let Args { reissue, award_revoked, by_email, encoding, pickup: for_pickup, .. } = self;
+        let options = update!(BatchOptions {
+            reissue,
+            award_revoked,
+            by_email,
+            for_pickup,
+            encoding,
+            ..BatchOptions::default()
+        });
+        let client = client(home);
+        let roster = match Roster::read_with(template, &bytes, options, &self.choices.read(&client).await?) {
             Ok(roster) => roster,
-            Err(fault) => return Ok(self.faulty(&[fault.with_code(Code::TABLE_UNREADABLE)], None, screen)),
+            Err(fault) => return Ok(self.faulty(&[fault], None, screen)),
         };
+        let reading = roster.reading();
+        columns::print(&self.people.display().to_string(), &reading, screen);
+        if !self.dry_run {
+            client.remember_columns(&reading).await?;
+        }
         roster
             .table()
             .notes()
@@ -148,13 +169,12 @@ impl Args {
         if self.pickup {
             return self.create_pickups(&roster, home, screen).await;
         }
-        let client = client(home);
         let bar = screen.counter("checking", roster.rows());
         let checked = client.issuer().check_table(&roster, |rows| bar.inc(rows)).await?;
         bar.finish_and_clear();
         let folder = match checked {
             Ok(plan) => plan.into_folder(&out, self.resume)?,
-            Err(faults) => return Ok(self.faulty(&faults, Some(roster.table()), screen)),
+            Err(faults) => return Ok(self.faulty(&faults, Some(&roster), screen)),
         };
         let (plan, renamed) = (folder.plan(), folder.renamed());
         self.name_skipped(plan.skipped(), screen);
@@ -190,7 +210,7 @@ impl Args {
         if !faults.is_empty() {
             faults.sort_by(|a, b| a.fault.cmp(&b.fault));
             faults.truncate(CSV_FAULTS_MAX);
-            return Ok(self.faulty(&faults, Some(roster.table()), screen));
+            return Ok(self.faulty(&faults, Some(roster), screen));
         }
         let all = match self.dry_run {
             true => plan.checked().iter().flatten().cloned().collect(),
@@ -212,7 +232,12 @@ impl Args {
             pickup::advise(&client, &granted, screen).await?;
         }
         screen.show(
-            &Pickups { out: out.display().to_string(), dry_run: self.dry_run, pickups: &all },
+            &Pickups {
+                out: out.display().to_string(),
+                dry_run: self.dry_run,
+                pickups: &all,
+                reading: roster.reading(),
+            },
             || {
                 let done = if self.dry_run { "would issue" } else { "issued" };
                 data!("{done} {} into {}", counted(new, "certificate"), out.display());
@@ -253,13 +278,17 @@ impl Args {
     }
 
     /// Tells what is wrong with the table.
-    fn faulty(&self, faults: &[TableFault], table: Option<&Table>, screen: &Screen) -> ExitCode {
-        let people = self.people.display();
+    fn faulty(&self, faults: &[TableFault], roster: Option<&Roster>, screen: &Screen) -> ExitCode {
+        let (people, table) = (self.people.display(), roster.map(Roster::table));
         let count = match faults.len() {
             CSV_FAULTS_MAX.. => format!("{CSV_FAULTS_MAX} faults or more"),
             n => counted(n, "fault"),
         };
         let (message, hint) = match faults.iter().filter(|fault| fault.line.is_some()).count() {
+            _ if faults.iter().all(|fault| fault.code == Code::TABLE_OUTCOME_OPEN) => (
+                format!("{people} may list people who did not pass; nothing was issued"),
+                "choose with --only, and run the command again",
+            ),
             0 if table.is_none() => (
                 format!("{people} was not read; nothing was issued"),
                 "fix the reported errors, and run the command again",
@@ -278,7 +307,7 @@ impl Args {
             ),
         };
         let error = Error::new(Exit::Failed, message, hint);
-        screen.show(&Faulty { error: &error, faults }, || {});
+        screen.show(&Faulty { error: &error, faults, reading: roster.map(Roster::reading) }, || {});
         for Fault { line, column, message } in faults.iter().map(|coded| &coded.fault) {
             let column = column.as_ref().map_or_else(String::new, |column| format!("{column}: "));
             match line {

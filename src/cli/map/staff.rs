@@ -17,6 +17,7 @@ use crate::{
         naming::{self, NameRow, NameState},
         sources::{MapView, Mapped, StaffFile},
     },
+    columns,
     home::Home,
     screen::{STRONG, WEAK, counted, instant, table},
     taxonomies,
@@ -83,13 +84,19 @@ pub(super) struct FromExport {
     confirm: bool,
     #[command(flatten)]
     pub meanings: Meanings,
+    #[command(flatten)]
+    pub choices: columns::Choices,
 }
 
 impl FromExport {
     pub async fn build(&self, export: &std::path::Path, home: &Home, screen: &Screen) -> Result<(), Error> {
         let (vocabulary, client) = (taxonomies::vocabulary(home), client(home));
-        let file =
-            StaffFile::export(&announced::input(export)?, self.name.as_deref(), self.scale, &vocabulary)?;
+        let input = announced::input(export)?.with_choices(self.choices.read(&client).await?);
+        let file = StaffFile::export(&input, self.name.as_deref(), self.scale, &vocabulary)?;
+        if let Some(reading) = file.reading() {
+            columns::print(&export.display().to_string(), reading, screen);
+            client.remember_columns(reading).await?;
+        }
         let is_export = |out: &&PathBuf| {
             out.canonicalize().is_ok_and(|out| export.canonicalize().is_ok_and(|from| from == out))
         };

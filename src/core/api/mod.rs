@@ -20,6 +20,7 @@ pub mod rfc3339;
 pub mod schemas;
 pub mod search;
 pub mod skills;
+pub mod table;
 pub mod team;
 pub(crate) mod tlog;
 pub mod trust;

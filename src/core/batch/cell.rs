@@ -87,10 +87,8 @@ pub(super) fn day(text: &str, order: Option<Order>) -> Dated {
     // A time behind it says nothing of the day.
     let folded =
         folded.split_once('t').filter(|(date, _)| is_iso(date)).map_or(folded.as_str(), |(date, _)| date);
-    let folded = match folded.rsplit_once(' ') {
-        Some((date, time)) if time.contains(':') => date,
-        _ => folded,
-    };
+    let folded =
+        folded.find(':').and_then(|time| folded[..time].rsplit_once(' ')).map_or(folded, |(date, _)| date);
     if let Some(serial) = folded.parse().ok().filter(|serial| SERIALS.contains(serial)) {
         return Day::of_serial(serial).map_or(Dated::Nothing, Dated::Day);
     }
@@ -144,6 +142,16 @@ pub(crate) fn readings(text: &str) -> Vec<Availability> {
         Dated::Nothing => Vec::new(),
     };
     days.iter().filter_map(|day| day.to_string().parse().ok()).collect()
+}
+
+/// Whether a cell is written as a date. A bare number is none, though a spreadsheet may mean one by it.
+pub(crate) fn is_date(text: &str) -> bool {
+    text.parse::<u32>().is_err() && day(text, None) != Dated::Nothing
+}
+
+/// An item of a list that a program wrote as `['SQL', 'Excel']`.
+pub(crate) fn unquoted(item: &str) -> &str {
+    item.trim_matches(|c: char| c.is_whitespace() || "[]{}'\"".contains(c))
 }
 
 fn is_iso(text: &str) -> bool {

@@ -5,19 +5,24 @@
 
 mod cell;
 mod compat;
+mod condition;
+pub mod import;
 pub(crate) mod number;
+pub(crate) mod outcome;
 pub mod people;
 pub mod proficiency;
 mod row;
+mod structure;
 mod table;
 mod template;
+pub(crate) mod wording;
 
 use std::ops::Deref;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub(crate) use self::cell::{flaw, readings};
+pub(crate) use self::cell::{flaw, is_date, readings, unquoted};
 #[allow(deprecated)]
 pub use self::compat::{OrderedRow, rows};
 pub use self::{

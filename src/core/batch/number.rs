@@ -41,6 +41,26 @@ pub(crate) fn read(text: &str, mark: Option<char>) -> Result<f64, String> {
     }
 }
 
+/// A measured cell without its currency sign. `h:mm:ss` and `1d h:mm:ss` give minutes.
+pub(crate) fn measured(text: &str, mark: Option<char>) -> Result<f64, String> {
+    let days = text.split_once("d ").and_then(|(days, time)| Some((days.parse::<u16>().ok()?, time)));
+    let (days, time) = days.unwrap_or((0, text));
+    let parts: Option<Vec<u32>> = time.split(':').map(|part| part.parse().ok()).collect();
+    match parts.as_deref() {
+        Some([hours, minutes, seconds]) => Ok(60.0 * (24.0 * f64::from(days) + f64::from(*hours))
+            + f64::from(*minutes)
+            + (f64::from(*seconds) / 0.6).round() / 100.0),
+        _ if text.starts_with(['$', '£']) => read(text.trim_start_matches(['$', '£']), Some('.')),
+        _ => read(text.trim_matches(['€', ' ', '\u{a0}']), mark),
+    }
+}
+
+/// The points in a cell such as `87.5`, `80 %` or `8 / 10`.
+pub(crate) fn score(text: &str) -> Option<f64> {
+    let points = text.split_once('/').filter(|(_, most)| read(most.trim(), Some('.')).is_ok());
+    read(points.map_or(text, |(points, _)| points), Some('.')).ok()
+}
+
 /// The decimal mark of a column, if its unambiguous cells agree on one.
 pub(super) fn decimal_mark<'c>(cells: impl Iterator<Item = &'c str>) -> Option<char> {
     let mut marks = cells.filter_map(|cell| match (with_mark(cell, '.'), with_mark(cell, ',')) {

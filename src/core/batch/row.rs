@@ -1,7 +1,11 @@
 //! Rows: what the node is asked to issue for each.
 
+#[cfg(test)]
+mod tests;
+
 use std::collections::BTreeMap;
 
+use encoding_rs::Encoding;
 use knackmesh_protocol::{
     did,
     id::Id,
@@ -16,11 +20,17 @@ use unicode_normalization::UnicodeNormalization;
 use super::{
     Fault, Table, TableFault, Template,
     cell::{self, Order},
-    people::Columns,
+    import::{Import, Refused, option},
+    outcome,
+    people::{self, Columns, Purpose},
     table::Missing,
     template::{DID, EMAIL, Pattern},
 };
-use crate::api::{Code, IssueOrder, Registered, issuer::pickup::Certificate};
+use crate::api::{
+    Code, IssueOrder, Registered,
+    issuer::pickup::Certificate,
+    table::{ColumnRole, TableChoices, TableReading},
+};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;
@@ -31,7 +41,7 @@ const NAME: &str = "name";
 /// A table with the template that it fills.
 #[derive(Debug)]
 pub struct Batch {
-    table: Table,
+    table: Import,
     template: Template,
     now: Timestamp,
     /// Where the columns are that the template has places for, and how they write dates.
@@ -41,6 +51,8 @@ pub struct Batch {
     name: Option<usize>,
     /// The columns of names, in a batch of pickups.
     people: Option<Columns>,
+    /// The column of award dates, where the template has none, and how it writes them.
+    awarded: Option<(usize, Option<Order>)>,
     /// Whether those without a DID get theirs by their address.
     by_email: bool,
 }
@@ -74,28 +86,31 @@ impl Batch {
         by_email: bool,
         now: Timestamp,
     ) -> (Self, Vec<Row>, Vec<Fault>) {
-        let (batch, rows, faults) = Self::for_badges(table, template, by_email, now);
+        let quoted: Vec<&str> = template.columns().into_iter().collect();
+        let table =
+            people::of_table(table, Purpose { quoted: &quoted, is_by_name: false, takes_date: false });
+        let (batch, rows, faults) = Self::of(table, template, by_email, None, now);
         (batch, rows, faults.into_iter().map(|coded| coded.fault).collect())
     }
 
-    /// The same, with a code on each fault.
-    pub(crate) fn for_badges(
-        table: Table,
+    /// The same from a file, with a code on each fault. In a batch `for_pickup` everybody is known by name and an optional
+    /// address, and a column `did` is not read.
+    pub(crate) fn of_file(
+        (bytes, encoding): (&[u8], Option<&'static Encoding>),
         template: Template,
-        by_email: bool,
+        (by_email, for_pickup): (bool, bool),
+        choices: &TableChoices,
         now: Timestamp,
-    ) -> (Self, Vec<Row>, Vec<TableFault>) {
-        Self::of(table, template, by_email, None, now)
-    }
-
-    /// The same for pickups: everybody is known by name and an optional address, and a column `did` is not read.
-    pub(crate) fn for_pickup(
-        table: Table,
-        template: Template,
-        now: Timestamp,
-    ) -> (Self, Vec<Row>, Vec<TableFault>) {
-        let people = Columns::guess(&table);
-        Self::of(table, template, true, Some(people), now)
+    ) -> Result<(Self, Vec<Row>, Vec<TableFault>), Refused> {
+        let quoted: Vec<&str> = template.columns().into_iter().collect();
+        let purpose = Purpose {
+            quoted: &quoted,
+            is_by_name: for_pickup,
+            takes_date: for_pickup && template.awarded.is_none(),
+        };
+        let table = people::read(bytes, encoding, purpose, choices)?;
+        let people = for_pickup.then(|| Columns::of(&table));
+        Ok(Self::of(table, template, by_email || for_pickup, people, now))
     }
 
     /// What a row of a batch of pickups asks for.
@@ -113,12 +128,16 @@ impl Batch {
             status: order.status,
             format: order.format,
             algorithm: order.algorithm,
-            ..Certificate::new(self.people?.full_name(&self.table, row.at), order.email?, order.achievement?)
+            ..Certificate::new(
+                self.people.as_ref()?.full_name(&self.table, row.at),
+                order.email?,
+                order.achievement?,
+            )
         })
     }
 
     fn of(
-        mut table: Table,
+        mut table: Import,
         template: Template,
         by_email: bool,
         people: Option<Columns>,
@@ -132,15 +151,24 @@ impl Batch {
                 Err(why) => faults.push(Fault::of_line(table.head(), table.lacks(name, why))),
             }
         }
-        if by_email && table.column(EMAIL) == Err(Missing::Repeated) {
+        let email = table.first(ColumnRole::Email);
+        if by_email
+            && table.column(EMAIL) == Err(Missing::Repeated)
+            && !email.is_some_and(|at| table.is_chosen(at))
+        {
             faults.push(Fault::of_line(table.head(), table.lacks(EMAIL, Missing::Repeated)));
         }
-        let (did, email) =
-            (table.column(DID), people.map_or(table.column(EMAIL).ok(), |people| people.email));
+        let did =
+            table.first(ColumnRole::Did).ok_or_else(|| table.column(DID).err().unwrap_or(Missing::Absent));
         match (did, email) {
             _ if people.is_some() => {
-                if people.is_some_and(|people| people.name.is_none()) {
-                    faults.push(Fault::of_line(table.head(), table.lacks(NAME, Missing::Absent)));
+                if people.as_ref().is_some_and(|people| !people.has_names()) {
+                    let (lacks, choice) =
+                        (table.lacks(NAME, Missing::Absent), option("column", "HEADING=name"));
+                    faults.push(Fault::of_line(
+                        table.head(),
+                        format!("{lacks}: say which has the names, with {choice}"),
+                    ));
                 }
             }
             (Ok(_), _) => {}
@@ -158,11 +186,17 @@ impl Batch {
                 faults.push(Fault::of_line(table.head(), format!("{}: {ask}{hint}", table.lacks(DID, why))));
             }
         }
-        table.note_totals();
-        let (did, name) = (did.ok().filter(|_| people.is_none()), table.column(NAME).ok());
-        let batch = Batch { table, template, now, columns, did, email, name, people, by_email };
+        let (did, name) = (did.ok().filter(|_| people.is_none()), table.first(ColumnRole::Name));
+        let awarded = award_dates(&mut table, &template, now);
+        let batch = Batch { table, template, now, columns, did, email, name, people, awarded, by_email };
         if !faults.is_empty() {
             let faults = faults.into_iter().map(|fault| fault.with_code(Code::TABLE_COLUMN_MISSING));
+            return (batch, Vec::new(), faults.collect());
+        }
+        if !batch.table.open.is_empty() {
+            let faults = outcome::questions(&batch.table)
+                .into_iter()
+                .map(|fault| fault.with_code(Code::TABLE_OUTCOME_OPEN));
             return (batch, Vec::new(), faults.collect());
         }
         let (rows, faults) = batch.check();
@@ -172,6 +206,11 @@ impl Batch {
     /// The table.
     pub fn table(&self) -> &Table {
         &self.table
+    }
+
+    /// How the table was read.
+    pub fn reading(&self) -> TableReading {
+        self.table.reading()
     }
 
     /// The template.
@@ -184,9 +223,6 @@ impl Batch {
         let mut lines = BTreeMap::new();
         for at in self.table.rows() {
             let line = self.table.line(at);
-            if self.table.is_total(at) {
-                continue;
-            }
             match self.read(at) {
                 Ok(order) => {
                     if let Some(first) = lines.insert(self.award(at, &order, true), line) {
@@ -332,7 +368,15 @@ impl Batch {
                 .filter(|text| !text.is_empty());
             text.zip(pattern.as_ref()).map(|(text, pattern)| read(&text, order_of(pattern))).transpose()
         };
-        let begins = read(awarded, &|text, order| awarded_at(text, order, self.now));
+        let mut begins = read(awarded, &|text, order| awarded_at(text, order, self.now));
+        if let Some((column, order)) =
+            self.awarded.filter(|(column, _)| !self.table.cell(at, *column).is_empty())
+        {
+            begins = awarded_at(self.table.date(at, column), order, self.now).map(Some);
+            faults.extend(
+                begins.as_ref().err().map(|message| Fault::at(line, self.table.key(column), message)),
+            );
+        }
         let from = begins.clone().ok().flatten().unwrap_or(self.now);
         let ends = read(expires, &|text, order| ends_at(text, order, from, self.now));
         for (found, pattern) in [(&begins, awarded), (&ends, expires)] {
@@ -424,8 +468,11 @@ impl Batch {
         let mut skills: Vec<String> = order.skills.iter().map(|skill| cell::meaning(skill, None)).collect();
         skills.sort();
         let person = order.to.as_ref().map(Did::as_str).or(order.email.as_deref());
-        let named =
-            self.people.filter(|_| person == Some("")).map(|people| people.full_name(&self.table, at));
+        let named = self
+            .people
+            .as_ref()
+            .filter(|_| person == Some(""))
+            .map(|people| people.full_name(&self.table, at));
         let person = named.as_deref().or(person);
         let name = by_name.then(|| {
             cell::meaning(self.template.achievement.fill(|name| self.stored(at, name)).trim(), None)
@@ -458,6 +505,22 @@ impl Batch {
             order.status,
         ]);
         Id::of(name.to_string().as_bytes()).to_string()
+    }
+}
+
+/// The column that dates the awards. One that was only detected must have a past date in each filled cell.
+fn award_dates(table: &mut Import, template: &Template, now: Timestamp) -> Option<(usize, Option<Order>)> {
+    let column = table.first(ColumnRole::Date).filter(|_| template.awarded.is_none())?;
+    let order = table.order(column);
+    let filled = table.rows().filter(|row| !table.cell(*row, column).is_empty());
+    let fault = filled.into_iter().find_map(|row| awarded_at(table.date(row, column), order, now).err());
+    match fault.filter(|_| !table.is_chosen(column)) {
+        Some(why) => {
+            table.note(format!("certificates are dated today, and not by `{}`: {why}", table.key(column)));
+            table.retract(column);
+            None
+        }
+        None => Some((column, order)),
     }
 }
 
@@ -527,171 +590,4 @@ fn stem(did: &str, email: &str) -> String {
     let name: String = whole.chars().skip(skipped).map(safe).collect();
     let name = name.trim_start_matches('.').to_owned();
     if name.is_empty() { "credential".to_owned() } else { crate::system::usable_name(name) }
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    const NOW: Timestamp = Timestamp::from_unix_ms(1_790_000_000_000);
-    const TEMPLATE: &str =
-        "achievement = \"{course}\"\nskills = [\"{skills}\"]\nlevel = \"{level}\"\nexpires = \"{end}\"\n";
-
-    fn with(template: &str, table: &str, by_email: bool) -> Result<Vec<IssueOrder>, Vec<Fault>> {
-        let template = Template::read(template).unwrap();
-        let wanted: Vec<String> = template.columns().into_iter().map(str::to_owned).collect();
-        let wanted: Vec<&str> = wanted.iter().map(String::as_str).collect();
-        let table = Table::read(table.as_bytes(), &wanted, None).map_err(|fault| vec![fault])?;
-        let (batch, rows, faults) = Batch::new(table, template, by_email, NOW);
-        let orders = rows.iter().map(|row| batch.order(row, 0, false).unwrap()).collect();
-        if faults.is_empty() { Ok(orders) } else { Err(faults) }
-    }
-
-    fn read(table: &str) -> Result<Vec<IssueOrder>, Vec<Fault>> {
-        with(TEMPLATE, table, false)
-    }
-
-    fn names(orders: &[IssueOrder]) -> Vec<String> {
-        orders.iter().map(|order| order.once.clone().unwrap()).collect()
-    }
-
-    #[test]
-    fn an_award_is_known_again_whatever_a_spreadsheet_made_of_it() {
-        let template = "batch = \"b\"\nachievement = \"Course of {day}\"\ndescription = \"{name}, {score}\"\n\
-                        skills = [\"{skills}\"]\nlevel = 3\n";
-        let first = "did,name,day,score,skills,email\n\
-                     did:web:a.example,Zoë,2026-06-30,92.0,rust; c,a@x.org\n\
-                     did:web:b.example,Ben,2026-07-01,87.5,rust,b@x.org\n";
-        let names = |template: &str, table: &str| names(&with(template, table, false).unwrap());
-        let known = names(template, first);
-        assert_ne!(known[0], known[1]);
-        let saved_again = "Summer\n\nDID;NAME;Day;Score;Skills;E-Mail\n\
-                     did:web:b.example;Ben;01.07.2026;87,5;Rust;ben@x.org\n\
-                     did:web:a.example\u{a0};Zoe\u{308};30.06.2026;92,0;C; rust;a@x.org\n"
-            .replace("C; rust", "\"C; rust\"");
-        assert_eq!(names(template, &saved_again), [known[1].clone(), known[0].clone()]);
-        let mended =
-            template.replace("level = 3", "level = 4\nstatus = true").replace("{name},", "{name} passed,");
-        assert_eq!(names(&mended, first), known);
-        assert_ne!(names(&template.replace("\"b\"", "\"c\""), first), known, "another batch");
-        assert_ne!(
-            names(template, &first.replace("2026-06-30", "2026-06-29"))[0],
-            known[0],
-            "another course"
-        );
-    }
-
-    #[test]
-    fn a_mended_name_is_the_same_achievement_and_a_number_is_not() {
-        for (a, b, expected) in [
-            ("Frist aid course", "First aid course", true),
-            ("First-Aid Course", "First aid course", true),
-            ("Rust I", "Rust II", false),
-            ("Course 1", "Course 2", false),
-            ("First aid", "Welding", false),
-            ("Rust course", "Rust course advanced", false),
-        ] {
-            assert_eq!(is_same_achievement(a, b), expected, "{a} {b}");
-        }
-    }
-
-    #[test]
-    fn every_fault_is_told_with_its_place() {
-        let table = "did,course,skills,level,end\n\
-                     did:web:a.example,Rust,rust,6,2y\n\
-                     Ada,Rust,rust,3,2y\n\
-                     did:web:a.example,,rust,3,2y\n\
-                     did:web:a.example,Rust,rust,3,2001-01-01T00:00:00Z\n\
-                     did:web:a.example,Rust,rust,3,soon\n\
-                     did:web:a.example,Rust,rust,3,2y\n\
-                     did:web:a.example,Rust,rust,3,2y\n\
-                     ,Rust,rust,3,2y\n\
-                     did:web:b.example,#N/A,rust,3,2y\n\
-                     did:web:b.example,Rust,rust,3,18m\n\
-                     did:web:b.example,Rust,rust,3,01/02/2030\n";
-        let faults = read(table).unwrap_err();
-        let places: Vec<_> = faults.iter().map(|f| (f.line.unwrap(), f.column.clone().unwrap())).collect();
-        let expected = [
-            (2, "level"),
-            (3, "did"),
-            (4, "course"),
-            (5, "end"),
-            (6, "end"),
-            (8, "did"),
-            (9, "did"),
-            (10, "course"),
-            (11, "end"),
-            (12, "end"),
-        ];
-        assert_eq!(places, expected.map(|(line, column)| (line, column.to_owned())), "{faults:?}");
-        assert!(faults[5].message.contains("line 7"), "{faults:?}");
-        let lacking = read("did,course\na,b\n").unwrap_err();
-        assert_eq!(lacking.len(), 3, "{lacking:?}");
-        assert!(
-            read("did,course,skills,level,end\na,b,c,3,2y,x\n").unwrap_err()[0].message.contains("no column")
-        );
-    }
-
-    #[test]
-    fn days_of_award_and_end_are_whole() {
-        let template = "achievement = \"x\"\nskills = [\"rust\"]\nlevel = 3\nawarded = \"{passed}\"\nexpires = \"{end?}\"\n";
-        let orders = with(
-            template,
-            "did,passed,end\ndid:web:a.example,6/7/2026,2030-12-31\ndid:web:b.example,6/30/2026,2y\ndid:web:c.example,6/30/2026,\n",
-            false,
-        )
-        .unwrap();
-        let ends = |order: &IssueOrder| order.valid_for_ms.map(|ms| NOW.plus_ms(ms).to_string());
-        assert_eq!(orders[0].awarded.unwrap().to_string(), "2026-06-07T00:00:00Z", "the column decides");
-        assert_eq!(ends(&orders[0]).as_deref(), Some("2030-12-31T23:59:59Z"));
-        assert!(ends(&orders[1]).unwrap().starts_with("2028-06-29"));
-        assert_eq!(ends(&orders[2]), None);
-        assert!(
-            with(template, "did,passed,end\ndid:web:a.example,2090-01-01,\n", false).unwrap_err()[0]
-                .message
-                .contains("in the future")
-        );
-    }
-
-    #[test]
-    fn people_without_a_did_are_known_by_their_address_if_the_issuer_says_so() {
-        let template = "achievement = \"x\"\nskills = [\"rust\"]\nlevel = 3\n";
-        let table = "name,E-Mail\nAda,Ada@x.org\nTotal,1\n";
-        let refused = with(template, table, false).unwrap_err();
-        assert!(refused[0].message.contains("--by-email"), "{refused:?}");
-        let orders = with(template, table, true).unwrap();
-        assert_eq!((orders.len(), &orders[0].to, orders[0].email.as_deref()), (1, &None, Some("ada@x.org")));
-        assert_eq!(orders[0].registered.name.as_deref(), Some("Ada"));
-    }
-
-    #[test]
-    fn what_is_wrong_in_every_row_is_told_once() {
-        let text = "achievement = \"x\"\nskills = [\"rust\"]\nlevel = 9\nexpires = \"soon\"\n";
-        let mut faults = with(text, "did\ndid:web:a.example\nAda\ndid:web:b.example\n", false).unwrap_err();
-        faults.sort();
-        let places: Vec<_> = faults.iter().map(|f| (f.line, f.column.as_deref())).collect();
-        assert_eq!(places, [(None, None), (None, None), (Some(3), Some("did"))], "{faults:?}");
-    }
-
-    #[test]
-    fn a_did_without_a_key_in_it_is_no_subject() {
-        for did in ["did:key:z6Mkfoo", "did:jwk:abc"] {
-            let faults = read(&format!("did,course,skills,level,end\n{did},Rust,rust,3,2y\n")).unwrap_err();
-            assert_eq!((faults[0].line, faults[0].column.as_deref()), (Some(2), Some("did")), "{faults:?}");
-        }
-    }
-
-    #[test]
-    fn files_have_names_that_any_system_takes() {
-        let did = "did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK";
-        let name = |email: &str| stem(did, email);
-        assert_eq!(name("Ada@X.org"), "ada@x.org");
-        assert_eq!(name("ada~2@x.org"), "ada-2@x.org");
-        assert_eq!(name("../../etc/passwd"), "-..-etc-passwd");
-        assert_eq!(name("..."), "credential");
-        assert_eq!(name(""), "did-key-z6mkhaxgbzdvotdkl5257faiztigic2qtklgpbnnegta2dok");
-        assert!(name(&"é".repeat(500)).len() <= STEM_BYTES_MAX);
-    }
 }

@@ -1,5 +1,7 @@
 //! A table of people: rows below a row that names the columns, whatever stands above and beside.
 
+use std::collections::BTreeMap;
+
 use encoding_rs::Encoding;
 use knackmesh_protocol::{
     limits::{CSV_BYTES_MAX, CSV_ROWS_MAX},
@@ -13,7 +15,10 @@ use super::{
     number,
     template::{DID, EMAIL},
 };
-use crate::files::table::{ABOVE_MAX, Fits, Grid, TableError};
+use crate::{
+    api::table::{RowKind, TableChoices},
+    files::table::{ABOVE_MAX, Fits, Grid, TableError},
+};
 
 /// How people call the columns that are known by name, in letters and digits alone.
 const USUAL: [(&str, &[&str]); 2] = [
@@ -48,6 +53,9 @@ pub struct Table {
     /// The row that names the columns.
     head: usize,
     columns: Vec<String>,
+    /// The rows below it that are data, and the others.
+    data: Vec<usize>,
+    skipped: BTreeMap<usize, RowKind>,
 }
 
 /// Why bytes are no table.
@@ -71,26 +79,29 @@ impl Table {
     /// # Errors
     /// [`Fault`] when there is no table, or too much of it.
     pub fn read(bytes: &[u8], wanted: &[&str], named: Option<&'static Encoding>) -> Result<Self, Fault> {
-        let fits = |row: &[&str]| {
-            let needed = [DID, EMAIL].iter().chain(wanted.iter().filter(|name| **name != DID));
-            needed.filter(|name| position(row, name).is_ok()).count()
-        };
-        Self::read_by(bytes, named, &fits).map_err(|unread| unread.fault)
+        Self::read_by(bytes, named, &|row| fits(row, wanted), &TableChoices::default())
+            .map_err(|unread| unread.fault)
     }
 
-    /// Reads a table whose row of headings `fits` recognises.
-    pub(crate) fn read_by(
+    /// Reads a table whose sheet and row of headings are chosen, or else the one that `fits` recognises.
+    pub(super) fn read_by(
         bytes: &[u8],
         named: Option<&'static Encoding>,
         fits: Fits<'_>,
+        choices: &TableChoices,
     ) -> Result<Self, Unread> {
         if bytes.len() > CSV_BYTES_MAX {
             let fault = Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20));
             return Err(Unread { fault, cause: None });
         }
         let refuse = |e: TableError| Unread { fault: Fault::of_all(e.to_string()), cause: Some(e) };
-        let mut grid = Grid::read(bytes, named, fits, CSV_ROWS_MAX + ABOVE_MAX).map_err(refuse)?;
-        let head = grid.find_head(fits);
+        let mut grid =
+            Grid::read_sheet(bytes, named, fits, choices.sheet.as_deref(), CSV_ROWS_MAX + ABOVE_MAX)
+                .map_err(refuse)?;
+        let stated = choices
+            .headings_row
+            .map(|number| (0..grid.len()).take_while(|at| grid.number(*at) < number).count());
+        let head = stated.unwrap_or_else(|| grid.find_head(fits));
         if head + 1 >= grid.len() {
             grid.notes.insert(0, "a header row and at least one data row are expected".to_owned());
             return Err(Unread {
@@ -102,7 +113,7 @@ impl Table {
             return Err(refuse(TableError::TooManyRows));
         }
         let columns = grid.cells(head).into_iter().map(str::to_owned).collect();
-        Ok(Table { grid, head, columns })
+        Ok(Table { data: (head + 1..grid.len()).collect(), grid, head, columns, skipped: BTreeMap::new() })
     }
 
     /// The columns' names.
@@ -118,6 +129,11 @@ impl Table {
     /// What must be said of how the table was read.
     pub fn notes(&self) -> &[String] {
         &self.grid.notes
+    }
+
+    /// The visible sheets of a workbook; first the one that was read.
+    pub(super) fn sheets(&self) -> &[String] {
+        &self.grid.sheets
     }
 
     /// The number that a spreadsheet gives to the row at `line`, where that is another: cells may hold several lines.
@@ -137,34 +153,26 @@ impl Table {
         Some(self.rows().map(|row| self.cell(row, column)).collect())
     }
 
-    /// The line of each row, in the order of [`Table::texts`].
-    pub(crate) fn lines(&self) -> Vec<u64> {
-        self.rows().map(|row| self.line(row)).collect()
-    }
-
     /// The lines with cells past the last heading, as an unquoted separator leaves them.
     pub(crate) fn overflowing(&self) -> Vec<u64> {
         self.rows().filter(|row| self.beyond(*row).is_some()).map(|row| self.line(row)).collect()
     }
 
-    /// The cells of a column as instants; a day without a time is its start in UTC.
-    pub(crate) fn days(&self, name: &str) -> Option<Vec<Result<Timestamp, String>>> {
-        let column = self.column(name).ok()?;
+    /// Reads a column's cells as instants, by their rows; a day without a time is its start in UTC.
+    pub(crate) fn days(&self, column: usize) -> impl Fn(usize) -> Result<Timestamp, String> {
         let order = self.order(column);
-        let read = |text: &str| {
+        move |row| {
+            let text = self.date(row, column);
             let refuse = || format!("`{}` is not a date: write 2026-06-30", shown(text));
             let (day, instant) = cell::instant(text, order).ok_or_else(refuse)??;
             instant.or_else(|| day.start()).ok_or_else(refuse)
-        };
-        Some(self.rows().map(|row| read(self.date(row, column))).collect())
+        }
     }
 
-    /// The cells of a column as the numbers that they show: `87.5%` is 87.5.
-    pub(crate) fn numbers(&self, name: &str) -> Option<Vec<Result<f64, String>>> {
-        let column = self.column(name).ok()?;
+    /// Reads a column's cells as the numbers that they show: `87.5%` is 87.5.
+    pub(crate) fn numbers(&self, column: usize) -> impl Fn(usize) -> Result<f64, String> {
         let mark = number::decimal_mark(self.rows().map(|row| self.cell(row, column)));
-        let read = |row| number::read(self.cell(row, column), self.stored_mark(row, column).or(mark));
-        Some(self.rows().map(read).collect())
+        move |row| number::measured(self.cell(row, column), self.stored_mark(row, column).or(mark))
     }
 
     /// The decimal mark of a workbook's cell such as `1,250`, as its stored number shows.
@@ -193,15 +201,47 @@ impl Table {
         date.unwrap_or_else(|| self.cell(row, column))
     }
 
-    /// Adds the rows of totals to the notes.
-    pub(crate) fn note_totals(&mut self) {
-        let totals: Vec<usize> = self.rows().filter(|row| self.is_total(*row)).collect();
-        self.grid.note_skipped("as totals", totals);
+    /// Takes rows out of the data, with a note.
+    pub(super) fn skip(&mut self, reason: RowKind, mut rows: Vec<usize>) {
+        rows.sort_unstable();
+        rows.dedup();
+        rows.retain(|row| !self.skipped.contains_key(row));
+        self.skipped.extend(rows.iter().map(|row| (*row, reason)));
+        self.data.retain(|row| rows.binary_search(row).is_err());
+        self.grid.note_skipped(reason.phrase(), rows);
     }
 
-    /// The rows of people, by number.
-    pub(crate) fn rows(&self) -> std::ops::Range<usize> {
-        self.head + 1..self.grid.len()
+    /// The rows that are no data, in their order.
+    pub(super) fn skipped(&self) -> impl Iterator<Item = (usize, RowKind)> {
+        let above = (0..self.head).map(|row| (row, RowKind::Preamble));
+        above.chain(self.skipped.iter().map(|(row, reason)| (*row, *reason)))
+    }
+
+    pub(super) fn note(&mut self, note: String) {
+        self.grid.notes.push(note);
+    }
+
+    /// The rows of data, by number.
+    pub(crate) fn rows(&self) -> impl ExactSizeIterator<Item = usize> + Clone {
+        self.data.iter().copied()
+    }
+
+    /// The number that a spreadsheet gives to a row.
+    pub(crate) fn number(&self, row: usize) -> u64 {
+        self.grid.number(row)
+    }
+
+    pub(super) fn headings_row(&self) -> u64 {
+        self.number(self.head)
+    }
+
+    /// Whether an empty row stands above it.
+    pub(super) fn follows_gap(&self, row: usize) -> bool {
+        row > 0 && self.number(row) > self.number(row - 1) + 1
+    }
+
+    pub(crate) fn cells(&self, row: usize) -> Vec<&str> {
+        self.grid.cells(row)
     }
 
     /// The line of a row.
@@ -220,31 +260,6 @@ impl Table {
         cells.get(self.columns.len()..)?.iter().find(|cell| !cell.is_empty()).copied()
     }
 
-    /// Whether a row sums up others: it holds nothing but numbers, and perhaps says that it is a total.
-    pub(crate) fn is_total(&self, row: usize) -> bool {
-        const WORDS: [&str; 14] = [
-            "total",
-            "totals",
-            "sum",
-            "summe",
-            "gesamt",
-            "somme",
-            "totale",
-            "totaal",
-            "suma",
-            "count",
-            "anzahl",
-            "average",
-            "durchschnitt",
-            "合計",
-        ];
-        let is_number =
-            |cell: &str| cell.chars().all(|c| c.is_ascii_digit() || ".,%-+ :€£$¥\u{a0}".contains(c));
-        let is_word = |cell: &str| WORDS.contains(&cell.trim_end_matches(':').to_lowercase().as_str());
-        let cells = self.grid.cells(row);
-        cells.iter().all(|cell| is_number(cell) || is_word(cell))
-    }
-
     /// The order in which the dates of a column are written, where it shows.
     pub(super) fn order(&self, column: usize) -> Option<Order> {
         cell::order(self.rows().map(|row| self.date(row, column)))
@@ -259,6 +274,12 @@ impl Table {
             self.columns.iter().filter(|name| !name.is_empty()).map(|name| shown(name)).collect();
         format!("there is no column `{}`, but `{}`", shown(column), named.join("`, `"))
     }
+}
+
+/// How many of `did`, `email` and the wanted columns a row names.
+pub(super) fn fits(row: &[&str], wanted: &[&str]) -> usize {
+    let needed = [DID, EMAIL].iter().chain(wanted.iter().filter(|name| **name != DID));
+    needed.filter(|name| position(row, name).is_ok()).count()
 }
 
 /// Where `name` is among names as people write them: as it is written, or else but for case, blanks and signs.

@@ -22,6 +22,7 @@ pub mod jobs;
 pub mod openid4vp;
 pub mod publication;
 pub mod search;
+mod tables;
 pub mod team;
 pub mod tlog;
 pub mod trust;

@@ -8,7 +8,7 @@ mod lines;
 pub mod listing;
 mod markdown;
 mod office;
-pub(super) mod pdf;
+pub(crate) mod pdf;
 mod plain;
 mod posting;
 mod rtf;

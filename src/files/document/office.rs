@@ -5,6 +5,7 @@ use std::{
     io::{Cursor, Read},
 };
 
+use base64::{Engine, prelude::BASE64_STANDARD};
 use knackmesh_protocol::limits::{DOCUMENT_BYTES_MAX, DOCUMENT_DEPTH_MAX, DOCUMENT_NODES_MAX};
 use roxmltree::{Node, ParsingOptions};
 use zip::{ZipArchive, result::ZipError};
@@ -106,13 +107,13 @@ impl Package<'_> {
             parts("styles")?.first().map(|xml| list_styles(xml)).transpose()?.unwrap_or_default();
         let read = |xml: &String| render(parse(xml)?.root(), &|node| word_role(node, &list_styles));
         // Converters from HTML embed the page instead of converting it.
-        let pages = parts("aFChunk")?;
-        if !pages.iter().all(|page| page.trim_start().starts_with('<')) {
-            return Err(DocumentError::Unsupported(
-                "a Word document with an embedded part that Word has yet to convert",
-            ));
-        }
-        let pages: String = pages.iter().map(|page| html::fragment(page)).collect();
+        let pages = parts("aFChunk")?
+            .iter()
+            .map(|part| Some(html::fragment(&embedded_page(part)?)))
+            .collect::<Option<String>>();
+        let pages = pages.ok_or(DocumentError::Unsupported(
+            "a Word document with an embedded part that Word has yet to convert; open it in Word and save it again",
+        ))?;
         let margins = [parts("footnotes")?, parts("endnotes")?, parts("footer")?].concat();
         let headers = parts("header")?.iter().map(read).collect::<Result<_, _>>()?;
         let body = read(&self.part(main)?.ok_or(DAMAGED)?)? + &pages;
@@ -134,6 +135,40 @@ impl Package<'_> {
         };
         Ok(assemble(margins("header")?, body, margins("footer")?))
     }
+}
+
+/// An embedded web page: as it is, or the first of a MIME archive (RFC 2557).
+fn embedded_page(part: &str) -> Option<String> {
+    if part.trim_start().starts_with('<') {
+        return Some(part.to_owned());
+    }
+    let part = part.replace("\r\n", "\n");
+    let mut sections = part.split("\n--").filter_map(|section| section.split_once("\n\n"));
+    let (headers, body) =
+        sections.find(|(headers, _)| headers.to_ascii_lowercase().contains("content-type: text/html"))?;
+    let bytes = match headers.to_ascii_lowercase() {
+        headers if headers.contains("base64") => {
+            BASE64_STANDARD.decode(body.split_whitespace().collect::<String>()).ok()?
+        }
+        // Converters announce quoted-printable, and leave other letters as they are.
+        headers if headers.contains("quoted-printable") => {
+            let mut pieces = body.split('=');
+            let first = pieces.next()?.as_bytes().to_vec();
+            pieces.fold(first, |mut bytes, piece| {
+                match (
+                    piece.get(..2).and_then(|hex| u8::from_str_radix(hex, 16).ok()),
+                    piece.strip_prefix('\n'),
+                ) {
+                    (Some(byte), _) => bytes.extend([&[byte], &piece.as_bytes()[2..]].concat()),
+                    (_, Some(rest)) => bytes.extend(rest.bytes()),
+                    _ => bytes.extend(format!("={piece}").bytes()),
+                }
+                bytes
+            })
+        }
+        _ => body.as_bytes().to_vec(),
+    };
+    crate::encoding::decode(&bytes, None).ok().map(|decoded| decoded.text)
 }
 
 /// Headers of first, odd and even pages are often equal; each is kept once.

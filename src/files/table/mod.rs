@@ -2,12 +2,14 @@
 //!
 //! Whatever is left out or assumed is named in [`Grid::notes`]. Reasons: `docs/decisions/tables.md`.
 
+mod markup;
 mod number_format;
 mod ods;
 mod package;
 mod record;
 mod row_set;
 mod workbook;
+pub mod writer;
 mod xls;
 mod xlsb;
 mod xlsx;
@@ -38,6 +40,10 @@ pub enum TableError {
     TooLarge,
     #[error("more than {CSV_ROWS_MAX} rows; split the table: one --out folder takes both parts")]
     TooManyRows,
+    #[error("it is a web page without a table; open it in your spreadsheet program, and save it as .xlsx")]
+    WebPage,
+    #[error("it is a PDF document, which has no cells; export the table as CSV or .xlsx")]
+    Pdf,
     #[error("line {0} has a quotation mark that is never closed")]
     OpenQuote(u64),
 }
@@ -76,6 +82,8 @@ pub struct Grid {
     rows: Vec<Place>,
     /// What must be said of how it was read.
     pub notes: Vec<String>,
+    /// The visible sheets of a workbook; first the one that was read.
+    pub sheets: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,10 +104,27 @@ impl Grid {
         fits: Fits<'_>,
         rows_max: usize,
     ) -> Result<Self, TableError> {
+        Self::read_sheet(bytes, named, fits, None, rows_max)
+    }
+
+    /// The same, of the named sheet if the workbook has it.
+    pub fn read_sheet(
+        bytes: &[u8],
+        named: Option<&'static Encoding>,
+        fits: Fits<'_>,
+        sheet: Option<&str>,
+        rows_max: usize,
+    ) -> Result<Self, TableError> {
         if is_workbook(bytes) {
-            return workbook::read(bytes, fits, rows_max);
+            return workbook::read(fits, sheet, rows_max, |book| workbook::unpack(bytes, book));
+        }
+        if crate::document::pdf::is_one(bytes) {
+            return Err(TableError::Pdf);
         }
         let decoded = encoding::decode(bytes, named).map_err(|_| TableError::NotText)?;
+        if markup::is_one(&decoded.text) {
+            return workbook::read(fits, sheet, rows_max, |book| markup::read(&decoded.text, book));
+        }
         let mut text = decoded.text.as_str();
         let mut lines_before = 0;
         let mut separators = SEPARATORS.to_vec();
@@ -203,10 +228,14 @@ impl Grid {
             + size_of_val(self.rows.as_slice())
     }
 
-    /// The row of headings: the first of those that fit best. The rows above it are noted as skipped.
+    /// The row of headings: the first of those that fit best, and no title if none does. The rows above it are noted as skipped.
     pub fn find_head(&mut self, fits: Fits<'_>) -> usize {
-        let head =
-            (0..self.len().min(ABOVE_MAX)).rev().max_by_key(|at| fits(&self.cells(*at))).unwrap_or_default();
+        let fitness = |at: &usize| {
+            let cells = self.cells(*at);
+            let fit = fits(&cells);
+            (fit, fit == 0 && cells.iter().filter(|cell| !cell.is_empty()).count() > 2)
+        };
+        let head = (0..self.len().min(ABOVE_MAX)).rev().max_by_key(fitness).unwrap_or_default();
         self.note_skipped("above the headings", 0..head);
         head
     }
@@ -229,6 +258,11 @@ impl Grid {
     /// The line of a row.
     pub fn line(&self, at: usize) -> u64 {
         self.rows.get(at).map_or(1, |place| place.line)
+    }
+
+    /// The number that a spreadsheet gives to a row.
+    pub fn number(&self, at: usize) -> u64 {
+        self.rows.get(at).map_or(1, |place| place.row)
     }
 
     /// The number that a spreadsheet gives to the row at `line`, where that is another.
@@ -428,6 +462,22 @@ mod tests {
     }
 
     #[test]
+    fn web_pages_and_xml_are_read_as_workbooks() {
+        let expected = [vec!["did", "", "name"], vec!["a", "x", "Ada & Ben"], vec!["", "", "Cleo"]];
+        let page = "<html><style>td { }</style><table><tr><td>Menu</table><table><tr><th colspan=2>did<th>name\
+            <tr><td rowspan=2>a<td>x<td><b>Ada</b>\n &amp; Ben<tr><td><td>Cleo</table>";
+        let xml = r#"<?xml version="1.0"?><Workbook><Worksheet ss:Name="List"><Table>
+            <Row><Cell><Data>did</Data></Cell><Cell ss:Index="3"><Data>name</Data></Cell></Row>
+            <Row><Cell><Data>a</Data><Comment><Data>late</Data></Comment></Cell><Cell><Data>x</Data></Cell><Cell><Data>Ada &amp; Ben</Data></Cell></Row>
+            <Row ss:Hidden="1"><Cell><Data>b</Data></Cell></Row><Row><Cell/><Cell/><Cell><Data>Cleo</Data></Cell></Row></Table></Worksheet></Workbook>"#;
+        for text in [page, xml] {
+            assert_eq!(rows(text.as_bytes()), expected, "{text}");
+        }
+        let refused = |text: &str| Grid::read(text.as_bytes(), None, &fits, CSV_ROWS_MAX).unwrap_err();
+        assert_eq!(["<html><frameset>", "%PDF-1.7"].map(refused), [TableError::WebPage, TableError::Pdf]);
+    }
+
+    #[test]
     fn what_is_too_large_is_refused() {
         let tall = format!("did\n{}", "a\n".repeat(CSV_ROWS_MAX + ABOVE_MAX + 1));
         assert!(
@@ -452,6 +502,12 @@ mod tests {
             let read = rows(&writer.into_inner().unwrap());
             let expected: Vec<Vec<String>> = cells.iter().map(|row| row.iter().map(|c| trimmed(c).to_owned()).collect()).collect();
             prop_assert_eq!(&read[1..], expected.as_slice());
+        }
+
+        #[test]
+        fn any_markup_is_a_table_or_none(text in "(<table>|</table>|<tr>|<td>|<td rowspan=4294967295 colspan=9999>|<Cell ss:Index=0/>|<Row ss:Index=4294967295>|é|<){0,12}") {
+            let grid = Grid::read(format!("<html>{text}").as_bytes(), None, &fits, CSV_ROWS_MAX);
+            prop_assert!(grid.is_err() || grid.is_ok_and(|grid| grid.len() <= 12));
         }
 
         #[test]

@@ -53,6 +53,7 @@ pub(super) struct Workbook<'f> {
     pub styles: Styles,
     strings: Strings,
     fits: Fits<'f>,
+    wanted: Option<&'f str>,
     rows_max: usize,
     bytes: usize,
     /// Every sheet, and whether it is hidden.
@@ -64,12 +65,18 @@ pub(super) struct Workbook<'f> {
     is_row_wide: bool,
 }
 
-/// Reads the visible sheet whose headings fit best; of equals, the first.
-pub(super) fn read(bytes: &[u8], fits: Fits<'_>, rows_max: usize) -> Result<Grid, TableError> {
+/// Reads the visible sheet that is `wanted`, or else the one whose headings fit best; of equals, the first.
+pub(super) fn read(
+    fits: Fits<'_>,
+    wanted: Option<&str>,
+    rows_max: usize,
+    fill: impl FnOnce(&mut Workbook<'_>) -> Result<(), TableError>,
+) -> Result<Grid, TableError> {
     let mut book = Workbook {
         styles: Styles::default(),
         strings: Strings::default(),
         fits,
+        wanted,
         rows_max,
         bytes: 0,
         names: Vec::new(),
@@ -79,19 +86,23 @@ pub(super) fn read(bytes: &[u8], fits: Fits<'_>, rows_max: usize) -> Result<Grid
         row_bytes: 0,
         is_row_wide: false,
     };
+    fill(&mut book)?;
+    book.finish()
+}
+
+/// Streams the sheets of a zip archive or a compound file.
+pub(super) fn unpack(bytes: &[u8], book: &mut Workbook<'_>) -> Result<(), TableError> {
     if !bytes.starts_with(b"PK") {
-        xls::read(bytes, &mut book)?;
-        return book.finish();
+        return xls::read(bytes, book);
     }
     let mut package = Package::open(bytes)?;
     if package.has("content.xml") {
-        ods::read(&mut package, &mut book)?;
+        ods::read(&mut package, book)
     } else {
         let main = package.main_part()?;
         let read = if main.ends_with(".bin") { xlsb::read } else { xlsx::read };
-        read(&mut package, &main, &mut book)?;
+        read(&mut package, &main, book)
     }
-    book.finish()
 }
 
 /// Checks that a list with `len` entries may take one more with these names.
@@ -122,6 +133,9 @@ impl Workbook<'_> {
         check_entry(self.names.len(), &[name])?;
         self.end_sheet();
         self.sheet.name = shown(name);
+        if self.wanted.is_some_and(|wanted| wanted.trim().to_lowercase() == self.sheet.name.to_lowercase()) {
+            self.sheet.fit = usize::MAX;
+        }
         self.names.push((shown(name), is_hidden));
         Ok(())
     }
@@ -218,7 +232,9 @@ impl Workbook<'_> {
         }
         notes.extend(sheet.notes());
         notes.extend(self.styles.notes());
-        Ok(Grid { notes, ..sheet.grid })
+        let others = self.names.into_iter().filter(|(name, hidden)| !hidden && *name != sheet.name);
+        let others: Vec<String> = others.map(|(name, _)| name).collect();
+        Ok(Grid { notes, sheets: [vec![sheet.name], others].concat(), ..sheet.grid })
     }
 }
 

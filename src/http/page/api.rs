@@ -300,11 +300,14 @@ struct Failure {
     /// What is wrong with the rows of a table.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     faults: Vec<TableFault>,
+    /// How that table was read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reading: Option<Box<crate::api::table::TableReading>>,
 }
 
 impl Failure {
     fn refused(status: StatusCode, message: &str, hint: &str) -> Self {
-        Failure { status, error: Error::new(Exit::Refused, message, hint), faults: Vec::new() }
+        Failure { status, error: Error::new(Exit::Refused, message, hint), faults: Vec::new(), reading: None }
     }
 
     fn unauthorized() -> Self {
@@ -326,7 +329,7 @@ impl From<Error> for Failure {
             Exit::Usage => StatusCode::BAD_REQUEST,
             _ => StatusCode::UNPROCESSABLE_ENTITY,
         };
-        Failure { status, error, faults: Vec::new() }
+        Failure { status, error, faults: Vec::new(), reading: None }
     }
 }
 

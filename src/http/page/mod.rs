@@ -11,6 +11,7 @@ mod routes;
 
 mod admin;
 mod api;
+mod columns;
 mod dates;
 mod door;
 mod form;

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 use crate::api::{Code, Error, Exit};
 
 /// A file.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Upload {
     /// The field in which it was chosen.
     pub field: String,
@@ -23,7 +23,7 @@ pub(crate) struct Upload {
 }
 
 /// Fields, in their order, and files.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Sent {
     fields: Vec<(String, String)>,
     pub files: Vec<Upload>,
@@ -112,6 +112,11 @@ impl Sent {
     /// Adds a value to a field.
     pub(super) fn push(&mut self, name: &str, value: impl Into<String>) {
         self.fields.push((name.to_owned(), value.into()));
+    }
+
+    /// The rest of the name and the value of every field whose name begins so.
+    pub(super) fn prefixed<'s>(&'s self, start: &'s str) -> impl Iterator<Item = (&'s str, &'s str)> {
+        self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(start)?, value.trim())))
     }
 
     /// Every field of a name.

@@ -14,10 +14,7 @@ use super::{
     record::{Manifest, RUN_FORMAT, Record, SWEEP_FORMAT, Sweep},
     statistics::mean,
 };
-use crate::{
-    api::{Exit, Refusal, error::as_refusal},
-    client::search::export::plain,
-};
+use crate::api::{Exit, Refusal, error::as_refusal};
 
 /// The list of plots.
 const PLOTS: &str = "plots/index.json";
@@ -308,17 +305,7 @@ impl Folder {
     }
 
     fn rows(&self, name: &str, rows: &[Vec<String>]) -> Result<(), FolderError> {
-        let mut writer = csv::Writer::from_writer(Vec::new());
-        // Swept values are any text of a scenario file, which a spreadsheet must not evaluate as a formula.
-        let safe = |cell: &String| match cell.parse().is_ok_and(f64::is_finite) {
-            true => cell.clone(),
-            false => plain(cell).into_owned(),
-        };
-        for row in rows {
-            writer.write_record(row.iter().map(safe)).map_err(|e| self.damaged(name, &e))?;
-        }
-        let bytes = writer.into_inner().map_err(|e| self.damaged(name, &e))?;
-        self.write(name, &bytes)
+        self.write(name, crate::files::table::writer::csv(rows).as_bytes())
     }
 
     fn read(&self, name: &str) -> Result<String, FolderError> {

@@ -27,6 +27,14 @@ fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     let (status, refused) = script.refused("post", "maps/build", &json!({"export": {"text": "a,b\nc,d\n"}}));
     assert_eq!((status, &refused["error"]["code"]), (400, &json!("invalid_staff_export")));
 
+    let unknown =
+        |columns: &[&str]| json!({"export": {"text": "Who,What\nAda,Line 4\n", "columns": columns}});
+    assert_eq!(
+        script.post("maps/build", unknown(&["What=job-title"]))["reading"]["columns"][1]["role"],
+        "job-title"
+    );
+    assert_eq!(script.post("maps/build", unknown(&[]))["reading"]["columns"][1]["source"], "remembered");
+
     assert_eq!(script.refused("post", "workforce/survey", &json!({"organisation": FIRM, "k": 2})).0, 400);
     let survey = script.post("workforce/survey", json!({"organisation": FIRM}));
     let signed = script.post("workforce/map", json!({}));

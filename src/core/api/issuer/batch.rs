@@ -31,6 +31,8 @@ pub struct BatchReport {
     pub skipped: Vec<Skipped>,
     /// How the table was read, and what was left out of it.
     pub notes: Vec<String>,
+    /// Each column with its role, and each skipped row with the reason.
+    pub reading: crate::api::table::TableReading,
     /// The file that lists all credentials in the folder.
     pub manifest: Option<String>,
     /// The rows that get or keep a badge.

@@ -22,8 +22,11 @@ use super::{
     printed,
 };
 use crate::{
-    api::{Error, Exit, IssueOrder},
-    batch::{Batch, Fault, Row, Table, TableFault, Template},
+    api::{
+        Code, Error, Exit, IssueOrder,
+        table::{TableChoices, TableReading},
+    },
+    batch::{Batch, Fault, Row, Table, TableFault, Template, import::Refused},
     client::writing::absolute,
     clock::now,
 };
@@ -38,6 +41,9 @@ pub struct BatchOptions {
     pub award_revoked: bool,
     /// Bind the badge to the e-mail address of whoever has no DID.
     pub by_email: bool,
+    /// The table has names and e-mail addresses. Next: [`Roster::certificates`].
+    #[doc(hidden)]
+    pub for_pickup: bool,
     /// The table's encoding, where it cannot be detected.
     #[doc(hidden)]
     pub encoding: Option<&'static Encoding>,
@@ -193,19 +199,35 @@ impl Roster {
     /// # Errors
     /// When the bytes are no table. Faults of single rows are reported by [`Issuer::check_table`].
     pub fn read(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
-        let wanted: Vec<&str> = template.columns().into_iter().collect();
-        let table = Table::read(bytes, &wanted, options.encoding)?;
-        let (batch, rows, faults) = Batch::for_badges(table, template, options.by_email, now());
+        Self::read_with(template, bytes, options, &TableChoices::default()).map_err(|coded| coded.fault)
+    }
+
+    /// The same, with the owner's choices of columns and rows.
+    ///
+    /// # Errors
+    /// Also when a choice names what the table does not have.
+    pub fn read_with(
+        template: Template,
+        bytes: &[u8],
+        options: BatchOptions,
+        choices: &TableChoices,
+    ) -> Result<Self, TableFault> {
+        let kind = (options.by_email, options.for_pickup);
+        let read = Batch::of_file((bytes, options.encoding), template, kind, choices, now());
+        let (batch, rows, faults) = read.map_err(|refused| {
+            let is_choice = matches!(refused, Refused::Choice(_));
+            refused.into_fault().with_code(if is_choice {
+                Code::TABLE_CHOICE_INVALID
+            } else {
+                Code::TABLE_UNREADABLE
+            })
+        })?;
         Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
     }
 
-    /// Reads a table of names and e-mail addresses. Next: [`Roster::certificates`].
-    #[doc(hidden)]
-    pub fn read_for_pickup(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
-        let wanted: Vec<&str> = template.columns().into_iter().collect();
-        let table = Table::read(bytes, &wanted, options.encoding)?;
-        let (batch, rows, faults) = Batch::for_pickup(table, template, now());
-        Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
+    /// Each column with its role, and each skipped row with the reason.
+    pub fn reading(&self) -> TableReading {
+        self.batch.reading()
     }
 
     /// The certificate of each good row with its line, and the faults of the other rows.
@@ -302,6 +324,7 @@ impl BatchPlan {
             irrevocable: 0,
             skipped: awards.skipped.clone(),
             notes: self.notes(),
+            reading: batch.reading(),
             manifest: None,
             credentials,
         }

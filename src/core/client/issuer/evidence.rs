@@ -10,6 +10,7 @@ mod imports;
 mod manifests;
 mod packages;
 mod repository;
+mod result_columns;
 mod results;
 mod rules;
 mod statements;
@@ -19,7 +20,9 @@ use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
     evidence::{Policy, Seen},
+    limits::TABLE_VALUES_MAX,
     skill::{Level, SkillId},
+    text::shown,
     vocabulary::Vocabulary,
 };
 use serde::{Serialize, Serializer};
@@ -29,10 +32,18 @@ use self::{
     repository::{Location, Repository},
 };
 pub use self::{
-    findings::{Passage, Unrated},
+    findings::{Passage, Tally, Unrated},
+    results::Selection,
     rules::Rules,
 };
-use crate::{api::Refusal, clock::now};
+use crate::{
+    api::{
+        Code, Error, Exit, Refusal,
+        table::{TableKind, TableReading},
+    },
+    batch::import::option,
+    clock::now,
+};
 
 /// What recorded work gives for one skill.
 #[derive(Clone, Debug, Serialize)]
@@ -90,7 +101,7 @@ pub fn scan(
     policy: &Policy,
     vocabulary: &Vocabulary,
 ) -> Result<EvidenceReport, Refusal> {
-    Scan::of(dir, author, &Rules::from(policy.clone()), vocabulary).map(|scan| scan.report)
+    Ok(Scan::of(dir, author, &Selection::default(), &Rules::from(policy.clone()), vocabulary)?.report)
 }
 
 /// A report, with its quotations and everything that was skipped, cut or assumed for it.
@@ -99,6 +110,9 @@ pub struct Scan {
     pub report: EvidenceReport,
     pub unrated: Vec<Unrated>,
     pub notes: Vec<String>,
+    /// How each table was read, by its file.
+    pub tables: Vec<(String, TableReading)>,
+    pub(super) tallies: BTreeMap<SkillId, Tally>,
     passages: BTreeMap<SkillId, Vec<Passage>>,
 }
 
@@ -106,9 +120,11 @@ impl Scan {
     pub fn of(
         dir: &Path,
         author: Option<&str>,
+        selection: &Selection,
         rules: &Rules,
         vocabulary: &Vocabulary,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, Error> {
+        selection.choices.roles(TableKind::Results)?;
         let (author, policy) = (author.unwrap_or_default().trim().to_lowercase(), &rules.policy);
         // East of Greenwich it may be tomorrow already.
         let today = dates::day_of(now()) + 1;
@@ -126,29 +142,67 @@ impl Scan {
                     (!author.is_empty())
                         .then(|| "the author was ignored: the folder is not in a repository".to_owned()),
                 );
-                documents::read(dir, rules, vocabulary, today, &mut findings)?;
+                documents::read(dir, rules, selection, vocabulary, today, &mut findings)?;
+                check_person(selection, &findings)?;
                 (None, None)
             }
         };
-        let row = |(skill, seen): (SkillId, Seen)| EvidenceRow {
-            label: vocabulary.label(&skill).to_owned(),
-            skill,
-            level: policy.level(seen.days(), seen.span_days()),
-            days: seen.days(),
-            span_days: seen.span_days(),
-            records: seen.records,
+        let Findings { seen, passages, unrated, mut notes, tallies, tables, .. } = findings;
+        let row = |(skill, seen): (SkillId, Seen)| {
+            let (label, mut level) =
+                (vocabulary.label(&skill).to_owned(), policy.level(seen.days(), seen.span_days()));
+            if let Some(tally) = tallies.get(&skill).filter(|tally| rules.level_at_most(**tally) < level) {
+                level = rules.level_at_most(*tally);
+                let limit =
+                    level.map_or_else(|| "no level".to_owned(), |level| format!("at most level {level}"));
+                notes.push(format!("{label}: {tally}; {} % gives {limit}", tally.percent()));
+            }
+            EvidenceRow {
+                skill,
+                label,
+                level,
+                days: seen.days(),
+                span_days: seen.span_days(),
+                records: seen.records,
+            }
         };
-        let Findings { seen, passages, unrated, notes } = findings;
         let mut rows: Vec<EvidenceRow> = seen.into_iter().map(row).collect();
         rows.sort_by(|a, b| (b.level, b.days, &a.label).cmp(&(a.level, a.days, &b.label)));
         let report = EvidenceReport { policy: rules.digest().to_string(), commit, author, rows };
-        Ok(Scan { report, unrated: unrated.into_values().collect(), notes, passages })
+        Ok(Scan { report, unrated: unrated.into_values().collect(), notes, tables, tallies, passages })
+    }
+
+    /// How a row's results fared, if it has any.
+    pub fn tally(&self, row: &EvidenceRow) -> Option<Tally> {
+        self.tallies.get(&row.skill).copied()
     }
 
     /// What is quoted for a row, the newest first.
     pub fn passages(&self, row: &EvidenceRow) -> &[Passage] {
         self.passages.get(&row.skill).map_or(&[], Vec::as_slice)
     }
+}
+
+impl Code {
+    /// Tables of results list several people, or not the one who was named.
+    pub const EVIDENCE_PERSON: Code = Code::new("evidence_person");
+}
+
+/// One person's results must not be signed for another.
+fn check_person(selection: &Selection, findings: &Findings) -> Result<(), Error> {
+    let people = &findings.people;
+    let message = match &selection.person {
+        None if people.len() > 1 => format!("the tables have the results of {} people", people.len()),
+        Some(person) if !people.is_empty() && !people.contains_key(&shown(person).to_lowercase()) => {
+            format!("the tables have no result of `{}`", shown(person))
+        }
+        _ => return Ok(()),
+    };
+    let names: Vec<&str> = people.values().take(TABLE_VALUES_MAX).map(String::as_str).collect();
+    let more = if people.len() > names.len() { ", and more" } else { "" };
+    let message = format!("{message}; they list `{}`{more}", names.join("`, `"));
+    let hint = format!("say whose results count, such as {}", option("person", names[0]));
+    Err(Error::new(Exit::Usage, message, hint).with_code(Code::EVIDENCE_PERSON))
 }
 
 /// The released [`EvidenceRow`] cannot gain a field, so its passages join it here.
@@ -159,6 +213,8 @@ impl Serialize for Scan {
             #[serde(flatten)]
             row: &'a EvidenceRow,
             passages: &'a [Passage],
+            #[serde(skip_serializing_if = "Option::is_none")]
+            results: Option<Tally>,
         }
         #[derive(Serialize)]
         struct Report<'a> {
@@ -168,10 +224,15 @@ impl Serialize for Scan {
             rows: Vec<Row<'a>>,
             without_threshold: &'a [Unrated],
             notes: &'a [String],
+            tables: BTreeMap<&'a str, &'a TableReading>,
         }
         let EvidenceReport { policy, commit, author, rows } = &self.report;
-        let rows = rows.iter().map(|row| Row { row, passages: self.passages(row) }).collect();
-        Report { policy, commit, author, rows, without_threshold: &self.unrated, notes: &self.notes }
+        let rows = rows
+            .iter()
+            .map(|row| Row { row, passages: self.passages(row), results: self.tally(row) })
+            .collect();
+        let tables = self.tables.iter().map(|(file, reading)| (file.as_str(), reading)).collect();
+        Report { policy, commit, author, rows, without_threshold: &self.unrated, notes: &self.notes, tables }
             .serialize(serializer)
     }
 }

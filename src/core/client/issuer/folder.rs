@@ -20,6 +20,7 @@ use crate::{
     api::{Error, Exit},
     batch::is_same_achievement,
     client::writing::{PARTIAL, write_copy, write_whole},
+    files::table::writer,
     home::private_dir,
     node::id_of,
 };
@@ -188,7 +189,7 @@ impl Folder {
 
     /// Ends the batch: the list of all that the folder holds, and no half-written files.
     pub fn finish(mut self) -> Result<(), Error> {
-        write_whole(&self.dir.join(MANIFEST), self.manifest()?.as_bytes())?;
+        write_whole(&self.dir.join(MANIFEST), self.manifest().as_bytes())?;
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
             if entry.file_name().to_string_lossy().starts_with(PARTIAL) {
                 let _ = fs::remove_file(entry.path());
@@ -199,18 +200,13 @@ impl Folder {
     }
 
     /// The lines of this table first, in their order.
-    fn manifest(&self) -> Result<String, Error> {
-        let failed = |e: String| Error::new(Exit::Failed, format!("{MANIFEST}: {e}"), "report this");
+    fn manifest(&self) -> String {
         let mut rows: Vec<(&String, &Held)> = self.files.iter().collect();
         rows.sort_by_key(|(_, held)| held.line.unwrap_or(u64::MAX));
-        let mut writer = csv::Writer::from_writer(Vec::new());
-        writer.write_record(COLUMNS).map_err(|e| failed(e.to_string()))?;
-        for (file, Held { id, did, line }) in rows {
-            let line = line.map(|line| line.to_string()).unwrap_or_default();
-            writer.write_record([&line, did, id, file]).map_err(|e| failed(e.to_string()))?;
-        }
-        let bytes = writer.into_inner().map_err(|e| failed(e.to_string()))?;
-        String::from_utf8(bytes).map_err(|e| failed(e.to_string()))
+        let cells = |(file, Held { id, did, line }): (&String, &Held)| {
+            [line.map(|line| line.to_string()).unwrap_or_default(), did.clone(), id.clone(), file.clone()]
+        };
+        writer::csv(std::iter::once(COLUMNS.map(String::from)).chain(rows.into_iter().map(cells)))
     }
 
     fn write_journal(&self) -> Result<(), Error> {
@@ -256,7 +252,8 @@ fn listed(dir: &Path) -> Result<BTreeMap<String, Held>, Error> {
     }
     let row = |record: csv::Result<csv::StringRecord>| {
         let record = record.map_err(|_| refuse())?;
-        let [_, did, id, file] = [0, 1, 2, 3].map(|at| record.get(at).unwrap_or_default().to_owned());
+        let [_, did, id, file] =
+            [0, 1, 2, 3].map(|at| writer::unguarded(record.get(at).unwrap_or_default()).to_owned());
         Ok((file, Held { id, did, line: None }))
     };
     reader.records().map(row).collect()

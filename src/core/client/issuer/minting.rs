@@ -18,7 +18,7 @@ use serde_json::{Map, Value, json};
 pub use self::folder::{MintedFile, Repeat};
 use super::{
     Issuer,
-    evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, names_did},
+    evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, Tally, names_did},
 };
 use crate::{
     api::{
@@ -38,6 +38,7 @@ pub struct Minting {
     to: Did,
     /// What each credential quotes. Passages can be private, so this is empty unless the attestor asks.
     quotations: BTreeMap<SkillId, String>,
+    tallies: BTreeMap<SkillId, Tally>,
 }
 
 /// A credential for one skill.
@@ -64,9 +65,13 @@ impl Minting {
         Ok(Self::select(report, dir, to, skills)?)
     }
 
-    /// [`Minting::new`], with error codes.
+    /// [`Minting::new`], with error codes, and with passes and failures in the credentials.
     #[doc(hidden)]
-    pub fn select(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
+    pub fn of_scan(scan: &Scan, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
+        Ok(Minting { tallies: scan.tallies.clone(), ..Self::select(scan.report.clone(), dir, to, skills)? })
+    }
+
+    fn select(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
         if let Some(author) = &report.author
             && !names_did(dir, author, to.as_str())
         {
@@ -87,7 +92,7 @@ impl Minting {
             })
         };
         let ticked = skills.iter().map(reached).collect::<Result<_, _>>()?;
-        Ok(Minting { report, ticked, to, quotations: BTreeMap::new() })
+        Ok(Minting { report, ticked, to, quotations: BTreeMap::new(), tallies: BTreeMap::new() })
     }
 
     /// Puts the passages of `scan` into the credentials.
@@ -140,13 +145,14 @@ impl Minting {
         level: Level,
     ) -> Result<Map<String, Value>, Refusal> {
         let report = &self.report;
+        let results = self.tallies.get(&row.skill).map(|tally| format!("; {tally}")).unwrap_or_default();
         let issuance = Issuance {
             nonce: random_id()?,
             issuer: attestor.clone(),
             issuer_name: None,
             subject: self.to.clone(),
             name: format!("{}, shown by recorded work", row.label),
-            description: format!("{} days with work within {} days", row.days, row.span_days),
+            description: format!("{} days with work within {} days{results}", row.days, row.span_days),
             criteria: None,
             skills: vec![AlignedSkill {
                 skill: row.skill.clone(),
@@ -163,7 +169,7 @@ impl Minting {
             types.push(json!(EVIDENCE_TYPE));
         }
         let narrative = format!(
-            "{} records on {} days within {} days; policy {}{}",
+            "{} records on {} days within {} days{results}; policy {}{}",
             row.records,
             row.days,
             row.span_days,

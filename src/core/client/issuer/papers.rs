@@ -15,10 +15,8 @@ use crate::{
         openid4vci::WalletLinks,
     },
     batch::people::is_email,
-    client::{
-        search::export::{escaped, plain},
-        writing::write_copy,
-    },
+    client::{search::export::escaped, writing::write_copy},
+    files::table::writer,
     home::private_dir,
     qr,
 };
@@ -220,7 +218,7 @@ impl Papers {
             cells.extend(wallet.as_ref().map(|wallet| wallet.url.clone()));
             cells
         });
-        table(&heads, rows)
+        Ok(table(&heads, rows))
     }
 
     /// The tables of a class by name: that for mail merge, and the PINs if there are any, which no e-mail holds.
@@ -237,8 +235,7 @@ impl Papers {
         };
         let pins: Vec<Vec<String>> = pickups.iter().filter_map(row).collect();
         if !pins.is_empty() {
-            tables
-                .push((PINS.to_owned(), table(&["name", "email", "certificate", "pin"], pins.into_iter())?));
+            tables.push((PINS.to_owned(), table(&["name", "email", "certificate", "pin"], pins.into_iter())));
         }
         Ok(tables)
     }
@@ -313,14 +310,10 @@ impl Pickup {
     }
 }
 
-fn table(heads: &[&str], rows: impl Iterator<Item = Vec<String>>) -> Result<String, Error> {
-    // The byte order mark tells spreadsheets that this is UTF-8.
-    let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
-    writer.write_record(heads).map_err(failed)?;
-    for cells in rows {
-        writer.write_record(cells.iter().map(|cell| plain(cell).into_owned())).map_err(failed)?;
-    }
-    String::from_utf8(writer.into_inner().map_err(failed)?).map_err(failed)
+fn table(heads: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
+    writer::marked(writer::csv(
+        std::iter::once(heads.iter().map(|head| (*head).to_owned()).collect()).chain(rows),
+    ))
 }
 
 /// `mail_builder` puts encoded words inside quotation marks, which RFC 2047 forbids, so names are encoded here.

@@ -67,13 +67,12 @@ impl Issuer<'_> {
                     let namesake = names.insert((row.name.to_lowercase(), award), has_none);
                     let is_namesake = namesake.is_some_and(|had_none| had_none || has_none);
                     if is_namesake || (!has_none && !seen.insert((row.email.clone(), award))) {
-                        let person = if is_namesake { &row.name } else { &row.email };
+                        let (person, hint) = match is_namesake {
+                            true => (&row.name, "give each person their own address, or names that differ"),
+                            false => (&row.email, "give each person their own address, or leave it empty for a printed certificate"),
+                        };
                         let message = format!("{person} is listed twice for this certificate");
-                        return Err(Error::new(
-                            Exit::Usage,
-                            message,
-                            "give each person their own address, or names that differ",
-                        )
+                        return Err(Error::new(Exit::Usage, message, hint)
                         .with_code(Code::PICKUP_DUPLICATE));
                     }
                     if !has_pickups {

@@ -211,7 +211,7 @@ fn of_table(table: &Table, skip: impl Fn(u64)) -> Result<Vec<Named>, &'static st
         return Err("it has no column `id`, `did` or `email`");
     }
     let mut named = Vec::new();
-    for (row, line) in table.lines().into_iter().enumerate() {
+    for (row, line) in table.rows().map(|row| table.line(row)).enumerate() {
         match columns.iter().map(|column| column[row]).find(|cell| !cell.is_empty()) {
             Some(cell) => named.push(of_text(cell)),
             None => skip(line),

@@ -1,58 +1,61 @@
 //! Courses from a table with a school's own headings, or from a description in prose.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::text::shown;
 
 use super::{courses::Course, money};
 use crate::{
-    batch::Table,
+    api::table::{ColumnRole, RowKind, TableChoices, TableKind, TableReading},
+    batch::{
+        Table,
+        import::{Import, Refused, option},
+        number,
+        proficiency::{self, Rating},
+        wording::Wording,
+    },
     files::{
         document::{self, Format},
         table::{TableError, is_workbook},
     },
 };
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Field {
-    Title,
-    Description,
-    Gains,
-    Needs,
-    Cost,
-    Currency,
-    Days,
-    TimeUnit,
-    Level,
-    Provider,
-    Register,
-}
-
 /// The headings of each field, best first.
-const HEADINGS: [(Field, &str); 11] = [
+const HEADINGS: [(ColumnRole, &str); 11] = [
     (
-        Field::Title,
-        "title|name|course|programme|program|training|module|titel|kurstitel|kursname|kurs|titre|curso",
+        ColumnRole::Title,
+        "title|name|course|programme|program|training|module|titel|kurstitel|kursname|kurs|titre|curso|título|titulo|nombre|nome|titolo|intitulé",
     ),
     (
-        Field::Description,
-        "description|summary|overview|content|contents|learning outcomes|outcomes|beschreibung|inhalt",
+        ColumnRole::Description,
+        "description|summary|overview|content|contents|learning outcomes|outcomes|objectives|what you learn|what you will learn|syllabus|about|short intro|headline|beschreibung|inhalt|descripción",
     ),
-    (Field::Gains, "gains|teaches|skills|skill|skills taught|skills gained|kompetenzen"),
-    (Field::Needs, "needs|prerequisites|prerequisite|entry requirements|requirements|voraussetzungen"),
+    (ColumnRole::Skill, "gains|teaches|skills|skill|skills taught|skills gained|kompetenzen"),
     (
-        Field::Cost,
+        ColumnRole::Prerequisites,
+        "needs|prerequisites|prerequisite|entry requirements|requirements|voraussetzungen",
+    ),
+    (
+        ColumnRole::Price,
         "cost|costs|price|fee|fees|tuition|tuition fee|preis|kosten|gebühr|kursgebühr|prix|tarif|precio",
     ),
-    (Field::Currency, "currency|währung|devise"),
-    (Field::Days, "days|duration|length|dauer|durée|duración|tage|weeks|months|hours|wochen|stunden"),
-    (Field::TimeUnit, "unit|duration unit|einheit"),
-    (Field::Level, "level|skill level|niveau"),
-    (Field::Provider, "provider|school|institution|college|anbieter"),
-    (Field::Register, "register|url|link|website|booking link|registration link"),
+    (ColumnRole::Currency, "currency|währung|devise"),
+    (
+        ColumnRole::Duration,
+        "days|duration|length|dauer|durée|duración|tage|weeks|months|hours|wochen|stunden",
+    ),
+    (ColumnRole::TimeUnit, "unit|duration unit|einheit"),
+    (ColumnRole::Level, "level|skill level|niveau"),
+    (
+        ColumnRole::Provider,
+        "provider|school|institution|college|organization|organisation|university|partner|offered by|anbieter",
+    ),
+    (ColumnRole::Url, "register|url|link|website|booking link|registration link"),
 ];
 
 /// A recognised heading.
 struct Heading {
-    field: Field,
+    field: ColumnRole,
     rank: usize,
     /// What it says of its cells: `£` in `Fee (£)`, `hours` in `Duration in hours`.
     unit: String,
@@ -60,7 +63,11 @@ struct Heading {
 
 impl Heading {
     fn read(text: &str) -> Option<Self> {
-        let text = shown(text).to_lowercase();
+        // `CourseTitle`
+        let spaced = text.chars().zip(" ".chars().chain(text.chars())).flat_map(|(c, last)| {
+            (c.is_uppercase() && last.is_lowercase()).then_some(' ').into_iter().chain([c])
+        });
+        let text = shown(&spaced.collect::<String>()).to_lowercase();
         let words: Vec<&str> =
             text.split(|c| " _-:*,()[]".contains(c)).filter(|word| !word.is_empty()).collect();
         let plain = match words.as_slice() {
@@ -69,14 +76,19 @@ impl Heading {
             {
                 rest.join(" ")
             }
+            [rest @ .., "of", "the", "course"]
+            | [rest @ .., "of" | "del" | "do", "course" | "curso" | "corso"] => rest.join(" "),
             all => all.join(" "),
         };
-        let read = |field: Field, rank: usize, name: &str| {
-            let rest = plain.strip_prefix(name).filter(|rest| !rest.starts_with(char::is_alphabetic))?;
+        let read = |field: ColumnRole, rank: usize, name: &str| {
+            let rest = plain
+                .strip_prefix(name)
+                .map(|rest| if rest == "s" { "" } else { rest })
+                .filter(|rest| !rest.starts_with(char::is_alphabetic))?;
             let unit = rest.trim().trim_start_matches("in ");
             let is_unit = match field {
-                Field::Cost => money::is_price_term(unit),
-                Field::Days => money::is_time_unit(unit),
+                ColumnRole::Price => money::is_price_term(unit),
+                ColumnRole::Duration => money::is_time_unit(unit),
                 _ => false,
             };
             let is_known = unit.is_empty() || is_unit || text.contains('(');
@@ -91,45 +103,52 @@ impl Heading {
 
 /// How many fields a row names.
 fn fits(row: &[&str]) -> usize {
-    let named: Vec<Field> =
+    let named: Vec<ColumnRole> =
         row.iter().filter_map(|cell| Heading::read(cell)).map(|heading| heading.field).collect();
     HEADINGS.iter().filter(|(field, _)| named.contains(field)).count()
 }
 
+/// Courses, and how their table was read.
+pub(crate) type Listed = (Vec<Course>, Option<TableReading>);
+
 /// The courses of a table, of a table in a document, or the one course that a document describes.
-pub(crate) fn read(bytes: &[u8], notes: &mut Vec<String>) -> Result<Vec<Course>, String> {
-    let has_headings =
-        |table: &Table| fits(&table.columns().iter().map(String::as_str).collect::<Vec<_>>()) > 1;
-    let table = match Table::read_by(bytes, None, &fits) {
-        Ok(table) if has_headings(&table) || is_workbook(bytes) => return rows(table, notes),
+pub(crate) fn read(bytes: &[u8], choices: &TableChoices, notes: &mut Vec<String>) -> Result<Listed, String> {
+    let has_headings = |table: &Import| {
+        table.first(ColumnRole::Title).is_some()
+            || fits(&table.columns().iter().map(String::as_str).collect::<Vec<_>>()) > 1
+    };
+    let import = |bytes| Import::read(bytes, TableKind::Catalogue, None, &fits, choices);
+    let table = match import(bytes) {
+        Ok(table) if has_headings(&table) || is_workbook(bytes) => return rows(table, choices, notes),
         // To the table reader, an office document is a damaged workbook.
-        Err(unread) if is_workbook(bytes) && !matches!(unread.cause, Some(TableError::Damaged)) => {
-            return Err(unread.fault.message);
+        Err(Refused::Unread(unread)) if !is_workbook(bytes) || unread.cause == Some(TableError::Damaged) => {
+            Err(unread.fault)
         }
-        other => other.map_err(|unread| unread.fault),
+        Err(refused) => return Err(refused.into_fault().message),
+        Ok(table) => Ok(table),
     };
     let document = match (document::read(bytes), table) {
         (Ok(document), Err(fault)) if document.format == Format::Text && names_columns(&document.text) => {
             return Err(fault.message);
         }
         (Ok(document), Ok(table)) if document.format == Format::Text && is_rectangular(&table) => {
-            return rows(table, notes);
+            return rows(table, choices, notes);
         }
         (Ok(document), _) => document,
         (Err(e), _) if bytes.starts_with(b"%PDF") => return Err(format!("{e}; {}", e.advice())),
-        (Err(_), table) => return rows(table.map_err(|fault| fault.message)?, notes),
+        (Err(_), table) => return rows(table.map_err(|fault| fault.message)?, choices, notes),
     };
     // The document reader gives tables as tab-separated rows.
-    match (Table::read_by(document.text.as_bytes(), None, &fits).ok().filter(has_headings), document.format) {
+    match (import(document.text.as_bytes()).ok().filter(has_headings), document.format) {
         (Some(_), Format::Pdf) => {
             Err("a table in a PDF does not show its empty cells; use the spreadsheet".to_owned())
         }
-        (Some(table), _) => rows(table, notes),
+        (Some(table), _) => rows(table, choices, notes),
         (None, Format::Json | Format::Xml | Format::JobPosting) => Err("it contains no course".to_owned()),
         (None, _) => {
             notes
                 .push("no table was found, so the text was read as the description of one course".to_owned());
-            Ok(vec![described(&document.text)])
+            Ok((vec![described(&document.text)], None))
         }
     }
 }
@@ -140,97 +159,170 @@ fn names_columns(text: &str) -> bool {
 
 /// Whether a text is a table, if one with unknown headings.
 fn is_rectangular(table: &Table) -> bool {
-    table.columns().len() > 2
-        && table.rows().all(|row| !table.cell(row, 2).is_empty() && table.beyond(row).is_none())
+    let is_full = |row: &usize| (2..table.columns().len()).any(|at| !table.cell(*row, at).is_empty());
+    table.overflowing().is_empty() && 10 * table.rows().filter(is_full).count() > 9 * table.rows().len()
 }
 
-fn rows(mut table: Table, notes: &mut Vec<String>) -> Result<Vec<Course>, String> {
-    table.note_totals();
-    notes.extend_from_slice(table.notes());
-    let names = table.columns();
-    let mut columns: Vec<(usize, Heading)> =
-        names.iter().enumerate().filter_map(|(at, name)| Some((at, Heading::read(name)?))).collect();
-    columns.sort_by_key(|(_, heading)| (heading.field as u8, heading.rank));
-    columns.dedup_by_key(|(_, heading)| heading.field);
-    // "Unit" and "Level" have other meanings in some catalogues.
-    columns.retain(|(at, heading)| {
-        table.rows().map(|row| table.cell(row, *at)).filter(|cell| !cell.is_empty()).all(|cell| match heading
-            .field
-        {
-            Field::TimeUnit => money::is_time_unit(&cell.to_lowercase()),
-            Field::Level => matches!(cell.as_bytes(), [b'1'..=b'5']),
-            _ => true,
-        })
+/// Last words of headings that no list has, such as `content_duration`.
+const ENDINGS: [(ColumnRole, &str); 7] = [
+    (ColumnRole::Title, "title"),
+    (ColumnRole::Description, "description desc summary outcomes objectives"),
+    (ColumnRole::Skill, "skills competencies"),
+    (ColumnRole::Prerequisites, "prerequisites"),
+    (ColumnRole::Price, "price fee fees cost"),
+    (ColumnRole::Duration, "duration length"),
+    (ColumnRole::Url, "url link"),
+];
+/// Words of headings that are about something else than the course.
+const ASIDES: &str = "instructor instructors teacher author job image img photo picture thumbnail logo icon video review reviews \
+    category subject department exam number num count effort credit credits ects";
+
+fn suggest(table: &mut Import) {
+    let wordings: Vec<Wording> = table.columns().iter().map(|heading| Wording::of_heading(heading)).collect();
+    let ranked = |at: usize| {
+        let ending =
+            || ENDINGS.iter().find(|(_, words)| wordings[at].ends_in(words) && !wordings[at].has(ASIDES));
+        let listed = Heading::read(&table.columns()[at]).map(|heading| (heading.field, heading.rank));
+        listed.or_else(|| Some((ending()?.0, usize::MAX))).map(|(role, rank)| (role, rank, at))
+    };
+    let mut named: Vec<_> = (0..wordings.len()).filter_map(ranked).collect();
+    // `Course` is often a code, and "Unit" and "Level" have other meanings in some catalogues.
+    let is_code = |cell: &str| cell.len() < 12 && cell.contains(|c: char| c.is_ascii_digit());
+    named.sort_by_key(|(role, rank, at)| {
+        (*role, *role == ColumnRole::Title && table.is_mostly(*at, is_code), *rank)
     });
-    if columns.iter().all(|(_, heading)| heading.field != Field::Gains) {
-        columns.retain(|(_, heading)| heading.field != Field::Level);
+    for (role, _, at) in named {
+        let is_fit = match role {
+            ColumnRole::TimeUnit => table.sample(at).all(|cell| money::is_time_unit(&cell.to_lowercase())),
+            ColumnRole::Level => {
+                table.first(ColumnRole::Skill).is_some()
+                    && table.sample(at).all(|cell| matches!(cell.as_bytes(), [b'1'..=b'5']))
+            }
+            ColumnRole::Price => !money::is_partial(&wordings[at]),
+            ColumnRole::Duration => table.first(ColumnRole::Hours).is_none(),
+            ColumnRole::Skill | ColumnRole::Description => {
+                !table.is_mostly(at, |cell| number::score(cell).is_some())
+            }
+            _ => true,
+        };
+        table.suggest(role, is_fit.then_some(at));
     }
-    let column = |field: Field| columns.iter().find(|(_, heading)| heading.field == field);
-    let is_unread = |at: &usize| !names[*at].is_empty() && columns.iter().all(|(read, _)| read != at);
-    let unread =
-        (0..names.len()).filter(is_unread).map(|at| shown(&names[at])).collect::<Vec<_>>().join("`, `");
-    if column(Field::Title).is_none() {
-        return Err("there is no column `title`".to_owned());
+    let such = |table: &Import, is_such: &dyn Fn(&str) -> bool| {
+        table.unread(|at| !wordings[at].has(ASIDES) && table.is_mostly(at, is_such))
+    };
+    let is_short = |cell: &str| cell.len() < 80 && cell.contains(|c: char| c.is_ascii_digit());
+    table.suggest(ColumnRole::Url, such(table, &|cell| cell.starts_with("https://")));
+    let priced = such(table, &|cell| is_short(cell) && money::names_currency(cell));
+    let is_priced = |at: usize| priced.contains(&at) || wordings[at].has("price fee fees cost tuition");
+    let partial = table.unread(|at| is_priced(at) && money::is_partial(&wordings[at]));
+    table.suggest(ColumnRole::Price, priced.into_iter().filter(|at| !partial.contains(at)));
+    if let Some(at) = partial.first().filter(|_| table.first(ColumnRole::Price).is_none()) {
+        let (key, choice) = (table.key(*at), option("column", &format!("{}=price", table.key(*at))));
+        table.note(format!("`{key}` may be only a part of the price; if it is the total, add {choice}"));
     }
-    if !unread.is_empty() {
-        notes.push(format!("columns that were not read: `{unread}`"));
+    if table.first(ColumnRole::Hours).is_none() {
+        let is_time =
+            |cell: &str| is_short(cell) && cell.contains(char::is_alphabetic) && money::span(cell).is_some();
+        table.suggest(ColumnRole::Duration, such(table, &is_time));
     }
-    let unit = |field| column(field).map_or("", |(_, heading)| heading.unit.as_str());
+}
+
+fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> Result<Listed, String> {
+    table.skip(RowKind::Total, |table, row| table.is_total(row));
+    table.filter(choices, |_, _| false).map_err(|error| format!("{error}; {}", error.hint))?;
+    suggest(&mut table);
+    if table.first(ColumnRole::Title).is_none() {
+        return Err(format!(
+            "there is no column `title`; {}. Name it with {}",
+            table.headings(),
+            option("column", "HEADING=title")
+        ));
+    }
+    let is_read = |at: &usize| !matches!(table.role(*at), ColumnRole::Unread | ColumnRole::Ignore);
+    let (read, mut seen) = (Vec::from_iter((0..table.columns().len()).filter(is_read)), BTreeSet::new());
+    table.skip(RowKind::Duplicate, |table, row| {
+        !seen.insert(Vec::from_iter(read.iter().map(|at| table.cell(row, *at).to_owned())))
+    });
+    notes.extend(table.summary());
+    let in_hours = table.first(ColumnRole::Hours);
+    let column = |field| {
+        if field == ColumnRole::Duration { in_hours.or(table.first(field)) } else { table.first(field) }
+    };
+    let unit = |field| {
+        let heading = column(field).and_then(|at| Heading::read(&table.columns()[at]));
+        heading.filter(|heading| heading.field == field).map(|heading| heading.unit).unwrap_or_default()
+    };
+    let (price_unit, duration_unit) = (
+        unit(ColumnRole::Price),
+        if in_hours.is_some() { "hours".to_owned() } else { unit(ColumnRole::Duration) },
+    );
     let is_bare = |text: &str| !text.is_empty() && !text.contains(|c: char| c.is_alphabetic() || c == ':');
-    let cell = |row, field| column(field).map_or("", |(at, _)| table.cell(row, *at));
+    let cell = |row, field| column(field).map_or("", |at| table.cell(row, at));
+    let cells = |row, field| {
+        table.all(field).into_iter().map(|at| table.cell(row, at)).collect::<Vec<_>>().join("\n")
+    };
     let time_unit =
-        |row| Some(cell(row, Field::TimeUnit)).filter(|text| !text.is_empty()).unwrap_or(unit(Field::Days));
-    if table.rows().any(|row| time_unit(row).is_empty() && is_bare(cell(row, Field::Days))) {
-        notes.push("durations without a unit were read as days".to_owned());
+        |row| Some(cell(row, ColumnRole::TimeUnit)).filter(|text| !text.is_empty()).unwrap_or(&duration_unit);
+    if let Some(at) = column(ColumnRole::Duration)
+        && table.rows().any(|row| time_unit(row).is_empty() && is_bare(table.cell(row, at)))
+    {
+        let choice = option("column", &format!("{}=hours", table.key(at)));
+        notes.push(format!("durations without a unit were read as days; if they are hours, add {choice}"));
     }
-    for (row, field) in table.rows().flat_map(|row| [(row, Field::Cost), (row, Field::Days)]) {
-        if let Some(stored) = column(field).and_then(|(at, _)| table.unrounded(row, *at)) {
-            let (title, text) = (shown(cell(row, Field::Title)), shown(cell(row, field)));
+    for (row, field) in table.rows().flat_map(|row| [(row, ColumnRole::Price), (row, ColumnRole::Duration)]) {
+        if let Some(stored) = column(field).and_then(|at| table.unrounded(row, at)) {
+            let (title, text) = (shown(cell(row, ColumnRole::Title)), shown(cell(row, field)));
             notes.push(format!("{title}: `{text}` was read as it is shown, but the cell holds {stored}"));
         }
     }
     let course = |row: usize| {
-        let given = |field| Some(cell(row, field).to_owned()).filter(|text| !text.is_empty());
+        let given =
+            |field| Some(cell(row, field).to_owned()).filter(|text| Rating::read(text) != Rating::Blank);
         let several = |field| {
-            let names = cell(row, field).split([';', '|', '\n']).map(str::trim);
-            let levelled = |name: &str| match given(Field::Level) {
-                Some(level) if field == Field::Gains && !name.contains('=') => format!("{name}={level}"),
-                _ => name.to_owned(),
-            };
-            names.filter(|name| !name.is_empty()).map(levelled).collect()
+            cells(row, field)
+                .split([';', '|', '\n'])
+                .map(|name| name.trim().to_owned())
+                .filter(|name| !name.is_empty())
+                .collect()
         };
+        let level = cell(row, ColumnRole::Level);
         let price =
-            |price| format!("{price} {} {}", cell(row, Field::Currency), unit(Field::Cost)).trim().to_owned();
+            |price| format!("{price} {} {}", cell(row, ColumnRole::Currency), price_unit).trim().to_owned();
         let duration =
             |time: String| if is_bare(&time) { format!("{time} {}", time_unit(row)) } else { time };
         let stray = |cell| {
             format!("`{}` is in no column; put cells that hold a separator in quotation marks", shown(cell))
         };
         Course {
-            title: cell(row, Field::Title).to_owned(),
-            provider: given(Field::Provider),
-            teaches: several(Field::Gains),
-            // Only a row without named skills is guessed, so that a misspelt name is still reported.
-            description: given(Field::Description)
-                .filter(|_| cell(row, Field::Gains).is_empty())
-                .unwrap_or_default(),
-            needs: several(Field::Needs),
-            price: given(Field::Cost).map(price),
-            decimal_mark: column(Field::Cost).and_then(|(at, _)| table.stored_mark(row, *at)),
-            duration: given(Field::Days).map(duration),
-            url: given(Field::Register),
-            fault: table.beyond(row).map(stray).or_else(|| crate::batch::flaw(cell(row, Field::Title))),
+            title: cell(row, ColumnRole::Title).to_owned(),
+            provider: given(ColumnRole::Provider),
+            teaches: several(ColumnRole::Skill),
+            level: level
+                .parse::<u8>()
+                .ok()
+                .and_then(|number| number.try_into().ok())
+                .or_else(|| proficiency::word(level)),
+            description: cells(row, ColumnRole::Description),
+            needs: several(ColumnRole::Prerequisites),
+            price: given(ColumnRole::Price).map(price),
+            decimal_mark: column(ColumnRole::Price).and_then(|at| table.stored_mark(row, at)),
+            duration: given(ColumnRole::Duration).map(duration),
+            url: given(ColumnRole::Url),
+            fault: table.beyond(row).map(stray).or_else(|| crate::batch::flaw(cell(row, ColumnRole::Title))),
         }
     };
-    Ok(table.rows().filter(|row| !table.is_total(*row)).map(course).collect())
+    Ok((table.rows().map(course).collect(), Some(table.reading())))
 }
 
 /// A course in prose. Facts count where they are labelled (`Fee: £450`) or said of the course (`a two-day course`).
 fn described(text: &str) -> Course {
-    let mut facts: Vec<(Field, String)> = Vec::new();
+    let mut facts: Vec<(ColumnRole, String)> = Vec::new();
     let (mut prose, mut pending) = (Vec::new(), None);
     let is_fact = |heading: &Heading| {
-        !matches!(heading.field, Field::Description | Field::Gains | Field::TimeUnit | Field::Level)
+        !matches!(
+            heading.field,
+            ColumnRole::Description | ColumnRole::Skill | ColumnRole::TimeUnit | ColumnRole::Level
+        )
     };
     for sentence in text.lines().flat_map(sentences) {
         let (label, value) = sentence.split_once([':', '\t']).unwrap_or((sentence, ""));
@@ -243,9 +335,9 @@ fn described(text: &str) -> Course {
             (None, None) => prose.push(sentence),
         }
     }
-    let said: Vec<(Field, String)> = prose.iter().flat_map(|sentence| statements(sentence)).collect();
+    let said: Vec<(ColumnRole, String)> = prose.iter().flat_map(|sentence| statements(sentence)).collect();
     // Differing statements are joined, so that they are reported and none is picked.
-    let stated = |field: Field| {
+    let stated = |field: ColumnRole| {
         [&facts, &said].into_iter().find_map(|list| {
             let mut values: Vec<&str> =
                 list.iter().filter(|(of, _)| *of == field).map(|(_, value)| value.as_str()).collect();
@@ -254,15 +346,15 @@ fn described(text: &str) -> Course {
         })
     };
     Course {
-        title: stated(Field::Title)
+        title: stated(ColumnRole::Title)
             .or_else(|| prose.first().map(|line| (*line).to_owned()))
             .unwrap_or_default(),
-        provider: stated(Field::Provider),
+        provider: stated(ColumnRole::Provider),
         description: prose.join("\n"),
-        needs: stated(Field::Needs).into_iter().collect(),
-        price: stated(Field::Cost),
-        duration: stated(Field::Days),
-        url: stated(Field::Register),
+        needs: stated(ColumnRole::Prerequisites).into_iter().collect(),
+        price: stated(ColumnRole::Price),
+        duration: stated(ColumnRole::Duration),
+        url: stated(ColumnRole::Url),
         ..Course::default()
     }
 }
@@ -280,10 +372,13 @@ fn sentences(line: &str) -> Vec<&str> {
 }
 
 /// The price and duration that a sentence gives for the course itself.
-fn statements(sentence: &str) -> Vec<(Field, String)> {
-    const LEADS: [(Field, &str); 2] = [
-        (Field::Cost, "course costs|it costs|and costs|the fee is|course fee is|the price is|the cost is"),
-        (Field::Days, "course lasts|it lasts|course takes|it takes|runs for|runs over"),
+fn statements(sentence: &str) -> Vec<(ColumnRole, String)> {
+    const LEADS: [(ColumnRole, &str); 2] = [
+        (
+            ColumnRole::Price,
+            "course costs|it costs|and costs|the fee is|course fee is|the price is|the cost is",
+        ),
+        (ColumnRole::Duration, "course lasts|it lasts|course takes|it takes|runs for|runs over"),
     ];
     let sentence = format!(" {}", sentence.to_lowercase());
     let mut found = Vec::new();
@@ -299,7 +394,7 @@ fn statements(sentence: &str) -> Vec<(Field, String)> {
             && pair[0].contains('-')
             && money::days(pair[0]).is_some()
         {
-            found.push((Field::Days, pair[0].to_owned()));
+            found.push((ColumnRole::Duration, pair[0].to_owned()));
         }
     }
     found

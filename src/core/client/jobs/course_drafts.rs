@@ -1,15 +1,15 @@
 //! Reads a school's file into offers, drafts that lack a price or a duration, and notes on all that was left out.
 
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
     extraction::{Genre, Proposal, extract},
-    limits::OFFER_GAINS_MAX,
+    limits::{CSV_FAULTS_MAX, OFFER_GAINS_MAX},
     linking::Linker,
     role::{Cost, Currency},
-    skill::{Level, Tier},
+    skill::{Level, SkillId, Tier},
     summary::Terms,
-    text::shown,
+    text::{counted, shown},
     vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
@@ -24,7 +24,9 @@ use super::{
     money,
 };
 use crate::{
-    api::{Code, Error, Exit, schemas},
+    api::{Code, Error, Exit, schemas, table::TableReading},
+    batch::unquoted,
+    client::workforce::naming::sure_skill,
     files::encoding,
     node::skill_named,
 };
@@ -43,6 +45,18 @@ pub struct OfferDrafts {
     /// What else was skipped or assumed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+    /// How a table was read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reading: Option<TableReading>,
+}
+
+/// What counts for the courses of a file that do not state it.
+#[derive(Clone, Debug, Default)]
+pub struct Defaults {
+    /// The currency of amounts that have none; otherwise EUR, with a note.
+    pub currency: Option<Currency>,
+    pub price: Option<String>,
+    pub duration: Option<String>,
 }
 
 /// A course that becomes an offer once its `cost` and `days` can be read.
@@ -87,19 +101,39 @@ pub(crate) fn currency_or_default(named: Option<&Currency>) -> Result<Currency, 
 }
 
 impl OfferDrafts {
-    /// Reads a file. Amounts without a currency are in `currency`, or else in EUR with a note.
-    pub fn read(input: &Input, currency: Option<&Currency>, vocabulary: &Vocabulary) -> Result<Self, Error> {
-        let file = &input.name;
+    /// Reads a file.
+    pub fn read(input: &Input, defaults: &Defaults, vocabulary: &Vocabulary) -> Result<Self, Error> {
+        let (file, usual) = (&input.name, currency_or_default(defaults.currency.as_ref())?);
+        let price =
+            defaults.price.iter().find_map(|text| Some((text, money::price(text, &usual, None).err()?)));
+        let duration = defaults.duration.iter().find(|text| money::days(text).is_none());
+        if let Some((text, why)) = price.or(duration.map(|text| (text, "is not a duration".to_owned()))) {
+            let hint = "write a price such as 49 USD, or a duration such as 4 weeks";
+            return Err(Error::new(Exit::Usage, format!("`{}` {why}", shown(text)), hint));
+        }
         let mut reader = Reader {
             found: OfferDrafts::default(),
-            usual: currency_or_default(currency)?,
+            usual,
+            defaults,
             assumed: 0,
+            remarks: BTreeMap::new(),
+            names: BTreeMap::new(),
             vocabulary,
             linker: None,
         };
-        reader.read(&input.bytes).map_err(|why| refuse(file, &why))?;
-        let Reader { mut found, usual, assumed, .. } = reader;
-        if assumed > 0 && currency.is_none() {
+        reader.read(input).map_err(|why| refuse(file, &why))?;
+        let Reader { mut found, usual, assumed, remarks, .. } = reader;
+        let mut remarks: Vec<_> = remarks.into_iter().collect();
+        remarks.sort_by_key(|(_, (_, courses))| std::cmp::Reverse(*courses));
+        let more = remarks.len().saturating_sub(CSV_FAULTS_MAX);
+        found.notes.extend(remarks.into_iter().take(CSV_FAULTS_MAX).map(|(remark, (title, courses))| {
+            match courses {
+                1 => format!("{title}: {remark}"),
+                _ => format!("{title} and {}: {remark}", counted(courses - 1, "more course")),
+            }
+        }));
+        found.notes.extend((more > 0).then(|| format!("{} of this kind", counted(more, "more note"))));
+        if assumed > 0 && defaults.currency.is_none() {
             let code = usual.as_str();
             found.notes.push(format!("prices without a currency ({assumed}) were read as {code}; state it in the file, or use --currency"));
         }
@@ -115,8 +149,15 @@ impl OfferDrafts {
         currency: Option<&Currency>,
         vocabulary: &Vocabulary,
     ) -> Result<Self, Error> {
-        let found = Self::read(input, currency, vocabulary)?;
-        if found.offers.is_empty() { Err(found.refusal(&input.name)) } else { Ok(found) }
+        let found =
+            Self::read(input, &Defaults { currency: currency.cloned(), ..Defaults::default() }, vocabulary)?;
+        let hint =
+            "complete the courses: `knack course new --from FILE --price AMOUNT --duration TIME --out FILE`";
+        if found.offers.is_empty() {
+            Err(Error { hint: hint.to_owned(), ..found.refusal(&input.name) })
+        } else {
+            Ok(found)
+        }
     }
 
     /// Also names under `left_out` the courses that could not be posted.
@@ -153,14 +194,19 @@ fn refuse(file: &Path, why: &str) -> Error {
 struct Reader<'v> {
     found: OfferDrafts,
     usual: Currency,
+    defaults: &'v Defaults,
     /// How many prices named no currency.
     assumed: usize,
+    /// Each note, with the first course that it is about and the number of all.
+    remarks: BTreeMap<String, (String, usize)>,
+    /// The skill of each name that was looked up.
+    names: BTreeMap<String, Option<SkillId>>,
     vocabulary: &'v Vocabulary,
     linker: Option<Linker>,
 }
 
 impl Reader<'_> {
-    fn read(&mut self, bytes: &[u8]) -> Result<(), String> {
+    fn read(&mut self, Input { bytes, choices, .. }: &Input) -> Result<(), String> {
         // Workbooks and office documents are no text; the catalogue reads them.
         let text = encoding::decode(bytes, None).map(|decoded| decoded.text).unwrap_or_default();
         if text.trim_start().starts_with('{') && text.contains("\"offers\"") && !text.contains("\"@type\"") {
@@ -173,7 +219,7 @@ impl Reader<'_> {
         }
         let mut courses = courses::read(&text, &mut self.found.notes)?;
         if courses.is_empty() {
-            courses = catalogue::read(bytes, &mut self.found.notes)?;
+            (courses, self.found.reading) = catalogue::read(bytes, choices, &mut self.found.notes)?;
         }
         for (at, course) in courses.iter().enumerate() {
             match self.draft(course) {
@@ -196,13 +242,8 @@ impl Reader<'_> {
     }
 
     fn add(&mut self, mut draft: Draft, mark: Option<char>) {
-        let time =
-            draft.days.as_ref().map(Stated::text).ok_or("it does not say how many days it takes".to_owned());
-        let days = time.and_then(|time| {
-            money::days(&time).ok_or_else(|| format!("`{}` is not a number of days", shown(&time)))
-        });
-        match (self.cost(&draft, mark), days) {
-            (Ok(cost), Ok(days)) => {
+        match (self.cost(&draft, mark), self.days(&draft)) {
+            (Ok(cost), Ok(days)) if !draft.gains.is_empty() => {
                 let Draft { title, provider, gains, needs, register, .. } = draft;
                 self.found.offers.push(OfferLine {
                     title,
@@ -216,7 +257,9 @@ impl Reader<'_> {
                 });
             }
             (cost, days) => {
-                let reasons: Vec<String> = cost.clone().err().into_iter().chain(days.err()).collect();
+                let unskilled = draft.gains.is_empty().then(|| "it names no skill that is known".to_owned());
+                let reasons: Vec<String> =
+                    cost.clone().err().into_iter().chain(days.err()).chain(unskilled).collect();
                 self.found.left_out.push(format!("{}: {}", shown(&draft.title), reasons.join("; ")));
                 draft.cost = cost.ok().map(Stated::Cost).or(draft.cost);
                 self.found.incomplete.push(draft);
@@ -224,13 +267,35 @@ impl Reader<'_> {
         }
     }
 
+    fn days(&mut self, draft: &Draft) -> Result<u32, String> {
+        let text = draft.days.as_ref().map(Stated::text);
+        if let Some(days) = text.as_deref().and_then(money::days) {
+            return Ok(days);
+        }
+        let usual = || self.defaults.duration.as_deref().and_then(money::days);
+        match (text.as_deref().and_then(money::span).or_else(usual), text) {
+            (Some(days), Some(text)) => {
+                self.note(&draft.title, &format!("`{}` was read as {}", shown(&text), counted(days, "day")));
+                Ok(days)
+            }
+            (Some(days), None) => Ok(days),
+            (None, Some(text)) => Err(format!("`{}` is not a number of days", shown(&text))),
+            (None, None) => Err("it does not say how many days it takes".to_owned()),
+        }
+    }
+
     fn cost(&mut self, draft: &Draft, mark: Option<char>) -> Result<Cost, String> {
-        let text = match draft.cost.as_ref().ok_or("it states no price; write 0 where it is free")? {
-            Stated::Cost(cost) => return Ok(cost.clone()),
-            other => other.text(),
+        let text = match &draft.cost {
+            Some(Stated::Cost(cost)) => return Ok(cost.clone()),
+            Some(other) => other.text(),
+            None => self.defaults.price.clone().ok_or("it states no price; write 0 where it is free")?,
         };
-        let price =
-            money::price(&text, &self.usual, mark).map_err(|why| format!("`{}` {why}", shown(&text)))?;
+        let price = money::price(&text, &self.usual, mark).or_else(|why| {
+            let price = money::highest_price(&text, &self.usual).unwrap_or(Err(why))?;
+            self.note(&draft.title, &format!("`{}` was read as {}", shown(&text), price.cost));
+            Ok(price)
+        });
+        let price = price.map_err(|why: String| format!("`{}` {why}", shown(&text)))?;
         self.assumed += usize::from(price.is_currency_assumed);
         if price.mentions_tax {
             self.note(
@@ -249,7 +314,7 @@ impl Reader<'_> {
             return Err("it has no title".to_owned());
         }
         let gains = self.gains(course)?;
-        let needs = self.skills(course, &course.needs)?.into_iter().map(|skill| {
+        let needs = self.skills(course, &course.needs, None).into_iter().map(|skill| {
             let need = need(&skill.skill, &[], skill.level, Tier::Claimed, self.vocabulary)
                 .map_err(|e| e.message)?;
             Ok(NeedLine::of(&need, None, self.vocabulary))
@@ -271,55 +336,74 @@ impl Reader<'_> {
     }
 
     fn gains(&mut self, course: &Course) -> Result<Vec<GainLine>, String> {
-        let mut gains = self.skills(course, &course.teaches)?;
+        let mut gains = self.skills(course, &course.teaches, course.level);
         if gains.is_empty() {
             let text = format!("{}\n{}\n{}", course.title, course.teaches.join("\n"), course.description);
             gains = guessed(&text, self.linker.get_or_insert_with(Linker::new), self.vocabulary);
-            if gains.len() > OFFER_GAINS_MAX {
-                let rest: Vec<String> =
-                    gains.drain(OFFER_GAINS_MAX..).filter_map(|gain| gain.label).collect();
-                let (title, rest) = (shown(&course.title), rest.join("; "));
-                self.found
-                    .left_out
-                    .push(format!("{title}: past the limit of {OFFER_GAINS_MAX} skills: {rest}"));
-            }
         }
-        gains.dedup_by(|a, b| a.skill == b.skill);
-        if gains.is_empty() { Err("it names no skill that it teaches".to_owned()) } else { Ok(gains) }
+        let mut seen = std::collections::BTreeSet::new();
+        gains.retain(|gain| seen.insert(gain.skill.clone()));
+        if gains.len() > OFFER_GAINS_MAX {
+            let rest: Vec<String> = gains.drain(OFFER_GAINS_MAX..).filter_map(|gain| gain.label).collect();
+            let (title, rest) = (shown(&course.title), rest.join("; "));
+            self.found.left_out.push(format!("{title}: past the limit of {OFFER_GAINS_MAX} skills: {rest}"));
+        }
+        if gains.is_empty() && course.teaches.is_empty() && self.found.reading.is_none() {
+            Err("it names no skill that it teaches".to_owned())
+        } else {
+            Ok(gains)
+        }
     }
 
-    /// The skills with these names. Beside a description, names are often prose: an unknown one is only noted.
-    fn skills(&mut self, course: &Course, names: &[String]) -> Result<Vec<GainLine>, String> {
+    /// The skills with these names. A text that is no name is tried as a list, and an unknown name is noted.
+    fn skills(&mut self, course: &Course, names: &[String], level: Option<Level>) -> Vec<GainLine> {
         let mut skills = Vec::new();
-        for name in
-            names.iter().filter(|name| !["none", "n/a", "-", "keine"].contains(&name.to_lowercase().as_str()))
-        {
-            match levelled(name, self.vocabulary) {
-                Ok(skill) => skills.push(skill),
-                Err(why) if course.description.is_empty() => return Err(why),
-                Err(_) => {
-                    self.note(&course.title, &format!("`{}` names no skill and was left out", shown(name)))
+        for whole in names {
+            if let Some(skill) = self.levelled(whole, level) {
+                skills.push(skill);
+                continue;
+            }
+            let is_named =
+                |name: &&str| !["", "none", "n/a", "-", "keine"].contains(&name.to_lowercase().as_str());
+            for name in
+                whole.split([',', '•']).flat_map(|part| part.split("  ")).map(unquoted).filter(is_named)
+            {
+                match self.levelled(name, level) {
+                    Some(skill) => skills.push(skill),
+                    None => self
+                        .note(&course.title, &format!("`{}` names no skill and was left out", shown(name))),
                 }
             }
         }
-        Ok(skills)
+        skills
+    }
+
+    /// A skill as a cell names it: `SQL`, or with a level `SQL=4`.
+    fn levelled(&mut self, text: &str, level: Option<Level>) -> Option<GainLine> {
+        let split = text.rsplit_once('=').and_then(|(name, level)| {
+            Some((name.trim(), level.trim().parse::<u8>().ok().and_then(|n| Level::try_from(n).ok())?))
+        });
+        let ((name, level), vocabulary) =
+            (split.unwrap_or((text, level.unwrap_or_else(usual_level))), self.vocabulary);
+        let look_up = || {
+            // A refusal searches for similar names, which is too slow for each line of a catalogue.
+            let is_named = name.starts_with("credential:") || vocabulary.meaning(name).is_some();
+            let named = is_named.then(|| skill_named(name, vocabulary).ok()).flatten();
+            let skill = name.parse().ok().or(named).or_else(|| sure_skill(name, vocabulary));
+            skill.map(|skill| known_as(skill, vocabulary))
+        };
+        let skill = self.names.entry(name.to_owned()).or_insert_with(look_up).as_ref()?;
+        Some(GainLine {
+            skill: skill.to_string(),
+            label: Some(vocabulary.label(skill).to_owned()),
+            level,
+            guessed: false,
+        })
     }
 
     fn note(&mut self, title: &str, note: &str) {
-        self.found.notes.push(format!("{}: {note}", shown(title)));
+        self.remarks.entry(note.to_owned()).or_insert_with(|| (shown(title), 0)).1 += 1;
     }
-}
-
-/// A skill as a cell names it: `SQL`, or with a level `SQL=4`.
-fn levelled(text: &str, vocabulary: &Vocabulary) -> Result<GainLine, String> {
-    let split = text.rsplit_once('=').and_then(|(name, level)| {
-        Some((name.trim(), level.trim().parse::<u8>().ok().and_then(|n| Level::try_from(n).ok())?))
-    });
-    let (name, level) = split.unwrap_or((text, usual_level()));
-    let skill = skill_named(name, vocabulary).map_err(|e| format!("{}; {}", e.message, e.hint))?;
-    let skill = known_as(skill, vocabulary);
-    let label = Some(vocabulary.label(&skill).to_owned());
-    Ok(GainLine { skill: skill.to_string(), label, level, guessed: false })
 }
 
 /// What a description seems to teach.

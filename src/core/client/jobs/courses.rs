@@ -2,7 +2,7 @@
 //!
 //! Nothing is expanded and nothing fetched: search engines read these by their plain names, and so does this.
 
-use knackmesh_protocol::{limits::CATALOGUE_VALUES_MAX, text::shown, time::Timestamp};
+use knackmesh_protocol::{limits::CATALOGUE_VALUES_MAX, skill::Level, text::shown, time::Timestamp};
 use serde_json::Value;
 
 use super::money;
@@ -14,6 +14,8 @@ pub(crate) struct Course {
     pub provider: Option<String>,
     /// What it teaches: names or URIs.
     pub teaches: Vec<String>,
+    /// The level of what it teaches, where a name has none.
+    pub level: Option<Level>,
     /// What it says it is about.
     pub description: String,
     /// What is asked for beforehand: names or URIs.
@@ -122,6 +124,7 @@ fn course(value: &Value, notes: &mut Vec<String>) -> Course {
         title,
         provider: all(value.get("provider")).into_iter().find_map(|one| text(one.get("name").unwrap_or(one))),
         teaches: names("teaches"),
+        level: None,
         description: value.get("description").and_then(text).unwrap_or_default(),
         needs: names("coursePrerequisites"),
         price,

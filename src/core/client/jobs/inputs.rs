@@ -15,7 +15,11 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, Exit, Refusal, Reply, Request},
+    api::{
+        Error, Exit, Refusal, Reply, Request,
+        table::{TableChoices, TableKind, TableReading},
+    },
+    batch::import::Import,
     client::Client,
     files::{
         document::{self, Format},
@@ -50,6 +54,8 @@ pub struct Input {
     pub name: PathBuf,
     #[doc(hidden)]
     pub bytes: Vec<u8>,
+    #[doc(hidden)]
+    pub choices: TableChoices,
 }
 
 impl Input {
@@ -68,7 +74,20 @@ impl Input {
                 format!("{} has more than {} MiB", name.display(), DOCUMENT_BYTES_MAX / 1024 / 1024);
             return Err(Error::new(Exit::Usage, message, "cut it into several files"));
         }
-        Ok(Input { name, bytes })
+        Ok(Input { name, bytes, choices: TableChoices::default() })
+    }
+
+    /// The same with corrections to how it is read, if it is a table.
+    #[must_use]
+    pub fn with_choices(self, choices: TableChoices) -> Input {
+        Input { choices, ..self }
+    }
+
+    /// The columns of a table that was refused, so that its owner can name them.
+    #[doc(hidden)]
+    pub fn unread_table(&self, kind: TableKind) -> Option<TableReading> {
+        let table = Import::read(&self.bytes, kind, None, &|_| 0, &self.choices).ok()?;
+        (table.columns().len() > 1 && table.overflowing().is_empty()).then(|| table.reading())
     }
 
     /// Reads a file.

@@ -3,7 +3,7 @@
 use knackmesh_protocol::role::{Cost, Currency};
 use unicode_normalization::UnicodeNormalization;
 
-use crate::batch::number;
+use crate::batch::{number, wording::Wording};
 
 /// Currency codes of ISO 4217.
 const CODES: &str = "AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BGN BHD BIF BMD BND BOB BRL BSD BTN BWP \
@@ -58,6 +58,10 @@ const TAXES: &str = "vat tax taxes gst mwst ust tva iva net netto ht";
 /// Words that leave an amount the price of one place. Any other word may change its meaning, as `month` does.
 const NEUTRAL: &str = "per pro person participant delegate learner student course pp each total in ttc brutto \
     plus inc incl including included inkl ex exc excl excluding zzgl";
+
+/// Words by which an amount is a part or a bound of the price.
+const PARTIAL: &str = "from ab starting deposit instalment instalments installment installments monthly weekly yearly annual annually \
+    mo pm pa semester term session lesson module credit unit subscription x off save discount was plus extra additional";
 
 const DAY_HOURS: f64 = 8.0;
 /// Units of time, in hours of work.
@@ -119,6 +123,81 @@ pub(crate) fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<
         is_currency_assumed: named.is_none() && amount > 0,
         mentions_tax,
     })
+}
+
+/// The highest amount of a range or a sentence: `100 - 200 EUR`, `Free; certificate for $49 USD`. `None` if it has no amount, or
+/// a word by which an amount is not the total.
+pub(crate) fn highest_price(text: &str, usual: &Currency) -> Option<Result<Price, String>> {
+    let lower = text.to_lowercase();
+    if is_partial(&Wording::of(text))
+        || lower.contains(['+', '%', '×'])
+        || lower.starts_with(['-', '−', '('])
+        || lower.len() > 200
+    {
+        return None;
+    }
+    let spaced =
+        [" to ", " bis ", " or ", " / ", ", "].iter().fold(lower, |text, mark| text.replace(mark, ";"));
+    let parts: Vec<&str> = spaced.split([';', '|', '-', '–', '(', ')', ':']).collect();
+    let is_amount = |word: &&str| {
+        word.contains(|c: char| c.is_ascii_digit())
+            || currencies(word).is_some_and(|_| word.len() > 1 || !word.is_ascii() || *word == "$")
+    };
+    let amounts =
+        parts.iter().map(|part| part.split_whitespace().filter(is_amount).collect::<Vec<_>>().join(" "));
+    let amounts: Vec<String> =
+        amounts.filter(|amount| amount.contains(|c: char| c.is_ascii_digit())).collect();
+    let is_range = amounts.len() == 2 && !spaced.contains(char::is_alphabetic);
+    let named =
+        match amounts.iter().find(|amount| names_currency(amount)).map(|amount| price(amount, usual, None)) {
+            Some(Ok(named)) => Some(named.cost.currency),
+            Some(refused) => return Some(refused),
+            None if is_range => None,
+            None => return None,
+        };
+    let prices: Vec<Price> = amounts
+        .iter()
+        .map(|amount| price(amount, named.as_ref().unwrap_or(usual), None).ok())
+        .collect::<Option<_>>()?;
+    let is_one_currency = prices.iter().all(|one| one.cost.currency == prices[0].cost.currency);
+    let highest = prices.into_iter().max_by_key(|one| one.cost.amount).filter(|_| is_one_currency)?;
+    Some(Ok(Price { is_currency_assumed: named.is_none(), ..highest }))
+}
+
+/// Whether a cell or a heading has a word by which its amount is not the total.
+pub(crate) fn is_partial(wording: &Wording) -> bool {
+    wording.has(PARTIAL) || wording.words().any(|word| word.len() > 1 && is_time_unit(word))
+}
+
+/// Whether a text has an amount with the sign or the code of a currency.
+pub(crate) fn names_currency(text: &str) -> bool {
+    let is_code = |term: &str| term.len() == 3 && currencies(term).is_some();
+    text.contains(['€', '£', '$', '¥', '₹']) || terms(text).count() <= 3 && terms(text).any(is_code)
+}
+
+/// The days of a range or a sentence: the upper end of the first length of time that is no weekly effort.
+pub(crate) fn span(text: &str) -> Option<u32> {
+    let lower = text.to_lowercase().replace('/', " per ");
+    let is_number = |c: char| c.is_ascii_digit() || ".,".contains(c);
+    let chars: Vec<char> = lower.chars().collect();
+    let runs = chars
+        .chunk_by(|a, b| (is_number(*a), a.is_alphabetic()) == (is_number(*b), b.is_alphabetic()))
+        .map(String::from_iter);
+    let words: Vec<String> = runs
+        .filter(|run| run.contains(char::is_alphanumeric))
+        .map(|run| run.trim_matches(['.', ',']).to_owned())
+        .collect();
+    let word = |at: usize| words.get(at).map_or("", String::as_str);
+    let length = |at: usize| {
+        let unit = at + 1 + usize::from(word(at + 1) == "total");
+        let is_effort = has("per a each every pro par por", word(unit + 1)) && is_time_unit(word(unit + 2))
+            || has("weekly daily", word(unit + 1));
+        (is_time_unit(word(unit)) && !is_effort).then(|| days(&format!("{} {}", word(at), word(unit))))?
+    };
+    // Alternatives, sums and negative numbers are not picked from.
+    let is_sum = lower.split('+').skip(1).any(|rest| rest.trim_start().starts_with(is_number));
+    (!lower.contains(" or ") && !is_sum && !lower.starts_with('-'))
+        .then(|| (0..words.len()).find_map(length))?
 }
 
 /// The one currency that all terms allow; `None` if they name none.
@@ -267,7 +346,44 @@ mod tests {
             }
             let has_digit = text.contains(|c: char| c.is_ascii_digit());
             assert!(cost(&text, &euro).is_none() || has_digit, "{text}");
-            assert!(days(&text).is_none_or(|days| days > 0 && has_digit), "{text}");
+            assert!(days(&text).or(span(&text)).is_none_or(|days| days > 0 && has_digit), "{text}");
+            assert!(highest_price(&text, &euro).is_none() || has_digit, "{text}");
+        }
+    }
+
+    #[test]
+    fn ranges_and_sentences_give_their_upper_end() {
+        let euro: Currency = "EUR".parse().unwrap();
+        let read = |text: &str| {
+            highest_price(text, &euro)?
+                .ok()
+                .map(|price| (price.cost.amount, price.cost.currency.as_str().to_owned()))
+        };
+        for (text, amount, currency) in [
+            ("Free; certificate for $49 USD", 4900, "USD"),
+            ("FREE-Add a Verified Certificate for $199 USD", 19_900, "USD"),
+            ("£100-200", 20_000, "GBP"),
+            ("100 to 200", 20_000, "EUR"),
+            ("Members: 90 €, others: 120 €", 12_000, "EUR"),
+        ] {
+            assert_eq!(read(text), Some((amount, currency.to_owned())), "{text}");
+        }
+        for text in
+            ["from £99", "£49 per month", "£50 deposit", "-5 EUR", "£90 or 120 €", "Level 2", "£450 + £50"]
+        {
+            assert_eq!(read(text), None, "{text}");
+        }
+        for (text, expected) in [
+            ("1 - 3 Months", Some(90)),
+            ("Approx. 20 hours to complete", Some(3)),
+            ("5-10 hours per week, for 6 weeks", Some(42)),
+            ("Beginner · Course · 1 - 4 Weeks", Some(28)),
+            ("12.5 total hours", Some(2)),
+            ("3 hours/week", None),
+            ("2 days or 3 weeks", None),
+            ("Self-paced", None),
+        ] {
+            assert_eq!(span(text), expected, "{text}");
         }
     }
 

@@ -85,7 +85,8 @@ impl Jobs<'_> {
         let add = if request.confirm { Catalogue::add_with_guesses } else { Catalogue::add };
         let mut catalogue = Catalogue::default();
         for input in &request.catalogues {
-            add(&mut catalogue, input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
+            let input = input.clone().with_choices(self.client.table_choices(input.choices.clone()).await?);
+            add(&mut catalogue, &input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
         }
         if request.catalogues.is_empty() {
             let board = self.board_of_courses().await?;

@@ -1,8 +1,7 @@
 //! The shortlist as files for people: what others wrote stays text in them.
 
-use std::borrow::Cow;
-
-use crate::api::{Exit, ListedRow, Refusal};
+use crate::api::{ListedRow, Refusal};
+use crate::files::table::writer;
 
 /// Whether what somebody published still stands, and until when.
 pub fn consent(row: &ListedRow) -> String {
@@ -42,28 +41,13 @@ fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
     ]
 }
 
-/// A text that a spreadsheet shows as it is: what begins like a formula would be reckoned.
-pub fn plain(text: &str) -> Cow<'_, str> {
-    if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { format!("'{text}").into() } else { text.into() }
-}
-
 /// The list as a table for spreadsheets.
 ///
 /// # Errors
 /// When it cannot be made.
 pub fn csv(rows: &[ListedRow]) -> Result<String, Refusal> {
-    let failed = |e: String| Refusal::new(Exit::Failed, e, "report this");
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    writer.write_record(COLUMNS).map_err(|e| failed(e.to_string()))?;
-    for row in rows {
-        let cells = cells(row);
-        writer
-            .write_record(cells.iter().map(|cell| plain(cell).into_owned()))
-            .map_err(|e| failed(e.to_string()))?;
-    }
-    let bytes = writer.into_inner().map_err(|e| failed(e.to_string()))?;
-    // With the mark by which spreadsheets know UTF-8.
-    String::from_utf8(bytes).map(|text| format!("\u{feff}{text}")).map_err(|e| failed(e.to_string()))
+    let rows = rows.iter().map(|row| cells(row).to_vec());
+    Ok(writer::marked(writer::csv(std::iter::once(COLUMNS.map(String::from).to_vec()).chain(rows))))
 }
 
 /// A text for an HTML element or a quoted attribute.

@@ -224,6 +224,7 @@ impl<'a> Importer<'a> {
 }
 
 /// What a file holds, before the home is asked.
+#[expect(clippy::large_enum_variant, reason = "a file holds one CV")]
 enum Held {
     Piece(Piece),
     Claims(Claims),

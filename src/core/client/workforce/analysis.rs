@@ -1,12 +1,13 @@
 //! One organisation, or two side by side: what they have, what the work lacks, and the training plan.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     growth::Need,
     role::Cost,
     skill::{Level, SkillId},
     text::shown,
+    titles,
     vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
@@ -23,6 +24,8 @@ use crate::{api::schemas, client::jobs::Offered, service::workforce::tally::Tall
 
 /// Shares of a staff are counted in millionths.
 const WHOLE: u64 = 1_000_000;
+/// The overlap with a known title from which a job is compared by its reading.
+const LIKE_TITLE: u32 = 700;
 
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -76,8 +79,9 @@ impl Analysis {
         let maps: Vec<&Census> = std::iter::once(first).chain(second).collect();
         let mut skills = side_by_side(&maps, |map| map.skills(vocabulary), level, vocabulary);
         let jobs = side_by_side(&maps, Census::jobs, level, vocabulary);
+        let alike = if second.is_some() { by_occupation(&jobs) } else { Vec::new() };
         let overlap = |rows| overlap(rows, [&first.side, &second?.side], vocabulary);
-        let (of_skills, of_jobs) = (overlap(&skills), overlap(&jobs));
+        let (of_skills, of_jobs) = (overlap(&skills), overlap(&alike));
         if maps.iter().all(|map| map.side.source == Source::Consent) {
             skills.extend_from_slice(&jobs);
         }
@@ -214,6 +218,34 @@ fn side_by_side(
         (std::cmp::Reverse(row.first.saturating_add(row.second)), row.label.clone())
     });
     rows
+}
+
+/// Jobs by the likeliest occupation of their titles, so that a grade makes no other job. Two occupations are one job if each is
+/// the second reading of a title of the other.
+fn by_occupation(jobs: &[SkillRow]) -> Vec<SkillRow> {
+    let readings = |job: &SkillRow| {
+        let read = (!job.skill.is_occupation())
+            .then(|| titles::read(&job.label, None))
+            .filter(|read| read.overlap >= LIKE_TITLE);
+        let mut ids = read.into_iter().flat_map(|read| read.occupations).map(|(id, _)| id);
+        (ids.next().unwrap_or_else(|| job.skill.clone()), ids.next())
+    };
+    let readings: Vec<(SkillId, Option<SkillId>)> = jobs.iter().map(readings).collect();
+    let pairs: BTreeSet<(&SkillId, &SkillId)> =
+        readings.iter().filter_map(|(first, second)| Some((first, second.as_ref()?))).collect();
+    let twins: BTreeMap<&SkillId, &SkillId> =
+        pairs.iter().copied().filter(|(a, b)| b < a && pairs.contains(&(*b, *a))).collect();
+    let mut merged = BTreeMap::<&SkillId, SkillRow>::new();
+    for (job, (id, _)) in jobs.iter().zip(&readings) {
+        let row = merged.entry(twins.get(id).copied().unwrap_or(id)).or_insert_with(|| SkillRow {
+            first: 0,
+            second: 0,
+            ..job.clone()
+        });
+        (row.first, row.second) =
+            (row.first.saturating_add(job.first), row.second.saturating_add(job.second));
+    }
+    merged.into_values().collect()
 }
 
 /// The weighted Jaccard similarity of the shares of staff, in percent. Skills so rare that the smaller or coarser map could not

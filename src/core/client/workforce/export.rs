@@ -6,31 +6,32 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{limits::CSV_ROWS_MAX, text::shown, vocabulary::Vocabulary};
 
 use super::{
-    headings::{self, Field},
+    headings,
+    layout::{Layout, has_left},
     naming,
+    scales::Scales,
 };
 use crate::{
+    api::table::{ColumnRole, RowKind, TableChoices, TableKind, TableReading},
     batch::{
         Table,
-        proficiency::{Rating, Scale, is_among},
+        import::{Import, Refused, option},
+        is_date,
+        proficiency::{Rating, Scale},
+        unquoted,
     },
     clock::now,
     files::table::{TableError, is_error},
 };
 
-const LEFT: &str = "inactive|terminated|left|leaver|former|resigned|retired|dismissed|separated|withdrawn|exited|deceased|\
-    inaktiv|ausgeschieden|ausgetreten|ehemalig";
-const ACTIVE: &str = "active|current|employed|aktiv|beschäftigt";
-/// With so many columns about the person, unknown columns of numbers are more of the same, and no skills.
-const MASTER_FILE_COLUMNS: usize = 6;
-
 /// The current staff of an export. It holds no name, address or personnel number.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Export {
     pub people: Vec<Person>,
     pub leavers: usize,
     /// What was skipped or assumed.
     pub notes: Vec<String>,
+    pub reading: TableReading,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,231 +42,116 @@ pub struct Person {
     pub skills: Vec<(String, Rating)>,
 }
 
-/// The columns that are read.
-#[derive(Default)]
-struct Layout {
-    /// Those that tell people apart, best first; of the names, all together.
-    id: Option<usize>,
-    email: Option<usize>,
-    names: Vec<usize>,
-    department: Option<usize>,
-    title: Option<usize>,
-    status: Option<usize>,
-    active: Option<usize>,
-    left: Option<usize>,
-    /// Columns of skill names, each with its column of levels.
-    lists: Vec<(usize, Option<usize>)>,
-    /// Columns that are each one skill.
-    matrix: Vec<usize>,
-}
-
 /// The lines of each kind of finding.
 #[derive(Default)]
 struct Findings(BTreeMap<String, Vec<u64>>);
 
 impl Export {
     /// Reads a table. `scale` is that of its numbers, where the user has stated it.
-    pub fn read(bytes: &[u8], scale: Option<Scale>, vocabulary: &Vocabulary) -> Result<Export, String> {
-        let table = Table::read_by(bytes, None, &headings::fits).map_err(|unread| match unread.cause {
-            Some(TableError::TooManyRows) => format!(
+    pub fn read(
+        bytes: &[u8],
+        choices: &TableChoices,
+        scale: Option<Scale>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Export, String> {
+        let mut table = Import::read(bytes, TableKind::Staff, None, &headings::fits, choices).map_err(|refused| match refused {
+            Refused::Unread(unread) if unread.cause == Some(TableError::TooManyRows) => format!(
                 "it has more than {CSV_ROWS_MAX} rows; export one row for each person, with a list of skills"
             ),
-            _ => unread.fault.message,
+            _ => refused.into_fault().message,
         })?;
-        let layout = Layout::of(&table, vocabulary)?;
+        let layout = Layout::of(&mut table, vocabulary)?;
+        table
+            .filter(choices, |table, row| layout.continues(table, row))
+            .map_err(|error| format!("{error}; {}", error.hint))?;
         if let Some(line) = table.overflowing().first() {
             return Err(format!(
                 "line {line} has more cells than there are headings; put lists in quotation marks"
             ));
         }
-        let mut export =
-            Export { notes: [table.notes(), &layout.notes(&table)].concat(), ..Export::default() };
         let mut findings = Findings::default();
         let people = layout.people(&table, &mut findings);
         let has_left = layout.leaving(&table, &mut findings);
-        let cells = Cells::new(&table, &layout, people.iter().any(|rows| rows.len() > 1), vocabulary);
+        let is_long = people.iter().any(|rows| rows.len() > 1);
+        let cells = Cells::new(&table, &layout, is_long, vocabulary);
+        let (mut staff, mut leavers, mut repeated) = (Vec::new(), 0, BTreeSet::new());
+        // A leaver's ratings show the scale too.
+        let mut scales = Scales::default();
+        cells.person(&table.rows().collect::<Vec<_>>(), &mut Findings::default(), |at, rating| {
+            scales.add(at, rating)
+        });
+        let scales = scales.judged(&table, scale)?;
         for rows in people {
             // A person who was hired again has rows of both kinds.
-            let states: Vec<Option<bool>> = rows.iter().map(|row| has_left[*row]).collect();
+            let states: Vec<Option<bool>> = rows.iter().map(|row| has_left.get(row).copied()).collect();
             if states.contains(&Some(true)) && !states.contains(&Some(false)) {
-                export.leavers += 1;
+                leavers += 1;
                 continue;
             }
-            let current: Vec<usize> = rows.into_iter().filter(|row| has_left[*row] != Some(true)).collect();
-            export.people.push(cells.person(&current, &mut findings));
-        }
-        if export.people.is_empty() {
-            return Err(format!("it lists no current staff; leavers: {}", export.leavers));
-        }
-        export.notes.extend(findings.notes());
-        let stated =
-            || layout.lists.iter().find_map(|(_, level)| Scale::in_heading(&table.columns()[(*level)?]));
-        export.rate(scale.or_else(stated))?;
-        Ok(export)
-    }
-
-    /// Turns numbers into levels.
-    fn rate(&mut self, stated: Option<Scale>) -> Result<(), String> {
-        let ratings = || self.people.iter().flat_map(|person| &person.skills);
-        let numbers =
-            ratings().filter_map(|(_, rating)| if let Rating::Number(n) = rating { Some(*n) } else { None });
-        if let Some(highest) = numbers.reduce(f64::max) {
-            let scale = stated.or_else(|| Scale::holding(highest));
-            let scale = scale
-                .ok_or_else(|| format!("a proficiency of {highest} is on no usual scale; state the scale"))?;
-            if stated.is_none() {
-                self.notes.push(format!("numbers were read on the scale {scale}, the highest as the best; state it if it is another"));
+            let current: Vec<usize> =
+                rows.iter().copied().filter(|row| has_left.get(row) != Some(&true)).collect();
+            let has_skills = !layout.lists.is_empty() || !layout.matrix.is_empty();
+            repeated.extend(
+                rows.into_iter().filter(|row| !current.contains(row) || !has_skills && *row != current[0]),
+            );
+            let mut columns = Vec::new();
+            let mut person = cells.person(&current, &mut findings, |at, _| columns.push(at));
+            for ((skill, rating), at) in person.skills.iter_mut().zip(columns) {
+                *rating = scales.rate(at, skill, rating)?;
             }
-            for (skill, rating) in self.people.iter_mut().flat_map(|person| &mut person.skills) {
-                if let Rating::Number(number) = *rating {
-                    let outside =
-                        || format!("the proficiency {number} for `{skill}` is outside the scale {scale}");
-                    *rating = scale.rate(number).ok_or_else(outside)?;
-                }
-            }
+            person.skills.retain(|(_, rating)| *rating != Rating::Absent);
+            staff.push(person);
         }
-        self.people
-            .iter_mut()
-            .for_each(|person| person.skills.retain(|(_, rating)| *rating != Rating::Absent));
-        let ticks = self
-            .people
+        if staff.is_empty() {
+            return Err(format!("it lists no current staff; leavers: {leavers}"));
+        }
+        let ticks = staff
             .iter()
             .flat_map(|person| &person.skills)
-            .filter(|(_, rating)| *rating == Rating::Tick);
-        match ticks.count() {
-            0 => {}
-            ticks => {
-                self.notes.push(format!("skills without a proficiency ({ticks}) were counted at level 3"))
-            }
-        }
-        Ok(())
+            .filter(|(_, rating)| *rating == Rating::Tick)
+            .count();
+        let remarks = [
+            (!layout.is_keyed())
+                .then(|| "no column tells people apart, so each row was counted as one person".to_owned()),
+            (ticks > 0).then(|| format!("skills without a proficiency ({ticks}) were counted at level 3")),
+        ];
+        let scale_notes = scales.notes(&table);
+        table.skip(RowKind::Repeated, |_, row| repeated.contains(&row));
+        let notes = table
+            .summary()
+            .into_iter()
+            .chain(findings.notes())
+            .chain(scale_notes)
+            .chain(remarks.into_iter().flatten());
+        Ok(Export { people: staff, leavers, notes: notes.collect(), reading: layout.reading(&table) })
     }
 }
 
 impl Layout {
-    fn of(table: &Table, vocabulary: &Vocabulary) -> Result<Layout, String> {
-        let columns = table.columns();
-        let fields: Vec<Option<(Field, usize)>> =
-            columns.iter().map(|heading| headings::field(heading)).collect();
-        let all = |field: Field| -> Vec<usize> {
-            (0..fields.len()).filter(|at| fields[*at].is_some_and(|(found, _)| found == field)).collect()
-        };
-        let best = |found: Vec<usize>| found.into_iter().min_by_key(|at| fields[*at].map(|(_, rank)| rank));
-        let is_salutation = |at: &usize| {
-            let is_one = |row| {
-                is_among("mr|mrs|ms|miss|mx|dr", &table.cell(row, *at).trim_end_matches('.').to_lowercase())
-            };
-            table.rows().any(is_one)
-        };
-        let (skills, levels) = (all(Field::Skill), all(Field::Level));
-        let is_called = |at: usize, names: &str| is_among(names, &columns[at].to_lowercase());
-        let paired = |(number, at): (usize, &usize)| {
-            let end = skills.get(number + 1).copied().unwrap_or(usize::MAX);
-            let after = best(levels.iter().copied().filter(|level| (*at..end).contains(level)).collect());
-            // Before the skills, a bare `Level` is a pay grade.
-            let before = || {
-                best(levels.clone())
-                    .filter(|level| skills.len() == 1 && !is_called(*level, "level|stufe|rating"))
-            };
-            (*at, after.or_else(before))
-        };
-        let mut layout = Layout {
-            id: best(all(Field::Id)),
-            email: best(all(Field::Email)),
-            names: all(Field::Name),
-            department: best(all(Field::Department)),
-            title: best(all(Field::Title).into_iter().filter(|at| !is_salutation(at)).collect()),
-            status: best(all(Field::Status)),
-            active: best(all(Field::Active)),
-            // Beside a proficiency, `End date` is that of the skill.
-            left: best(all(Field::Left)).filter(|at| levels.is_empty() || !is_called(*at, "end date")),
-            lists: skills.iter().enumerate().map(paired).collect(),
-            matrix: Vec::new(),
-        };
-        let unknown = || (0..columns.len()).filter(|at| fields[*at].is_none() && !columns[*at].is_empty());
-        let is_anybody = layout.is_keyed() || layout.title.is_some() || layout.department.is_some();
-        if !is_anybody && !skills.is_empty() && levels.is_empty() && unknown().count() > 1 {
-            return Err(
-                "it has a column for each person; transpose it, so that each person has a row".to_owned()
-            );
-        }
-        let rated = unknown().filter_map(|at| Some((at, is_skill_column(table, at, vocabulary)?)));
-        let (known, others): (Vec<_>, Vec<_>) = rated.partition(|(_, is_known)| *is_known);
-        if levels.is_empty() || skills.is_empty() {
-            let is_master_file =
-                unknown().filter(|at| headings::is_personal(&columns[*at])).count() >= MASTER_FILE_COLUMNS;
-            let takes_others =
-                !is_master_file && (!known.is_empty() || (skills.is_empty() && others.len() > 1));
-            layout.matrix = known
-                .into_iter()
-                .chain(others.into_iter().filter(|_| takes_others))
-                .map(|(at, _)| at)
-                .collect();
-        }
-        if layout.lists.is_empty() && layout.matrix.is_empty() && layout.title.is_none() {
-            let found: Vec<String> = columns.iter().take(12).map(|heading| shown(heading)).collect();
-            return Err(format!(
-                "no column holds skills or job titles; the headings are `{}`",
-                found.join("`, `")
-            ));
-        }
-        Ok(layout)
-    }
-
-    fn is_keyed(&self) -> bool {
-        self.id.is_some() || self.email.is_some() || !self.names.is_empty()
-    }
-
-    fn notes(&self, table: &Table) -> Vec<String> {
-        let single = [self.id, self.email, self.department, self.title, self.status, self.active, self.left];
-        let listed = self.lists.iter().flat_map(|(skill, level)| [Some(*skill), *level]);
-        let read: BTreeSet<usize> = single
-            .into_iter()
-            .chain(listed)
-            .flatten()
-            .chain([&self.names[..], &self.matrix[..]].concat())
-            .collect();
-        let unread =
-            table.columns().iter().enumerate().filter(|(at, name)| !read.contains(at) && !name.is_empty());
-        let unread: Vec<String> = unread.map(|(_, name)| shown(name)).collect();
-        let notes = [
-            (!unread.is_empty()).then(|| format!("columns that were not read: `{}`", unread.join("`, `"))),
-            (!self.is_keyed())
-                .then(|| "no column tells people apart, so each row was counted as one person".to_owned()),
-        ];
-        notes.into_iter().flatten().collect()
-    }
-
-    fn name(&self, table: &Table, row: usize) -> String {
-        self.names.iter().map(|at| table.cell(row, *at)).collect::<Vec<_>>().join(" ").trim().to_lowercase()
-    }
-
     /// The rows of each person.
     fn people(&self, table: &Table, findings: &mut Findings) -> Vec<Vec<usize>> {
         let (mut people, mut numbers, mut last) = (Vec::<Vec<usize>>::new(), BTreeMap::new(), None);
+        // The latest name of each key.
+        let mut names = BTreeMap::<String, String>::new();
         for row in table.rows() {
-            let cell = |at: Option<usize>| at.map_or("", |at| table.cell(row, at));
-            let (name, place) = (self.name(table, row), [cell(self.department), cell(self.title)]);
-            // Namesakes differ by their jobs.
-            let key = match [cell(self.id), cell(self.email)].into_iter().find(|key| !key.is_empty()) {
-                Some(key) => Some(key.to_lowercase()),
-                None => (!name.is_empty()).then(|| format!("{name}\n{}", place.join("\n"))),
-            };
-            let is_heading =
-                table.columns().iter().enumerate().all(|(at, heading)| table.cell(row, at) == heading);
-            let is_sum = table.is_total(row) && !cell(self.id).contains(|c: char| c.is_ascii_digit());
-            if is_heading || (is_sum && self.is_keyed()) {
-                findings.add("skipped as totals or repeated headings", table.line(row));
-                continue;
-            }
-            let number = match (key, last) {
-                (Some(key), _) => *numbers.entry(key).or_insert(people.len()),
-                // Reports and merged cells name a person in the first of their rows only.
-                (None, Some(last))
-                    if self.is_keyed() && cell(self.title).is_empty() && !self.lists.is_empty() =>
-                {
-                    last
+            let number = match (self.key(table, row), last) {
+                (Some(key), _) => {
+                    let (name, known) = (self.name(table, row), names.entry(key.clone()).or_default());
+                    if !name.is_empty() && name != *known {
+                        if known.is_empty() {
+                            let unnamed = numbers.get(&(key.clone(), String::new())).copied();
+                            numbers.extend(unnamed.map(|number| ((key.clone(), name.clone()), number)));
+                        } else {
+                            findings.add(
+                                "the same ID with another name was counted as another person",
+                                table.line(row),
+                            );
+                        }
+                        *known = name;
+                    }
+                    *numbers.entry((key, known.clone())).or_insert(people.len())
                 }
+                (None, Some(last)) if self.continues(table, row) => last,
                 (None, _) => {
                     if self.is_keyed() {
                         findings
@@ -281,71 +167,73 @@ impl Layout {
         people
     }
 
-    /// For each row of the table: whether it says that the person has left, or is on the staff.
-    fn leaving(&self, table: &Table, findings: &mut Findings) -> Vec<Option<bool>> {
-        let days = self.left.and_then(|at| table.days(&table.columns()[at])).unwrap_or_default();
-        let (today, mut states) = (now(), vec![None; table.rows().start]);
-        for (number, row) in table.rows().enumerate() {
-            let cell = |at: Option<usize>| at.map_or("", |at| table.cell(row, at));
-            let is_yes = |at| match Rating::read(cell(at)) {
+    /// The rows that say whether the person has left. It is enough that one of their columns says so.
+    fn leaving(&self, table: &Import, findings: &mut Findings) -> BTreeMap<usize, bool> {
+        let dated = |role| table.all(role).into_iter().map(|at| (at, table.days(at))).collect::<Vec<_>>();
+        let (left, hired, today) = (dated(ColumnRole::Left), dated(ColumnRole::Hired), now());
+        let (statuses, actives) = (table.all(ColumnRole::Status), table.all(ColumnRole::Active));
+        let mut states = BTreeMap::new();
+        for row in table.rows() {
+            let is_yes = |at: usize| match Rating::read(table.cell(row, at)) {
                 Rating::Tick => Some(true),
                 Rating::Absent => Some(false),
                 Rating::Number(number) if number <= 1.0 => Some(number > 0.0),
                 _ => None,
             };
-            let status = cell(self.status).to_lowercase();
-            // The first word that says anything decides: `Voluntarily terminated`, `Active (resigned)`, `Not active`.
-            let words = || status.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
-            let is_denied = words().next().is_some_and(|word| is_among("not|no|nicht", word));
-            let stated = words()
-                .find_map(|word| {
-                    is_among(LEFT, word).then_some(true).or(is_among(ACTIVE, word).then_some(false))
-                })
-                .map(|has_left| has_left != is_denied);
-            if stated.is_none() && !status.is_empty() {
+            let stated = statuses.iter().filter_map(|at| has_left(table.cell(row, *at)));
+            let mut said: Vec<bool> = stated
+                .chain(actives.iter().filter_map(|at| is_yes(*at).map(|is_active| !is_active)))
+                .collect();
+            for (at, day) in &left {
+                let cell = table.cell(row, *at);
+                let is_never = Rating::read(cell) == Rating::Blank
+                    || cell.contains("9999")
+                    || cell.starts_with("0000")
+                    || cell.eq_ignore_ascii_case("null");
+                match (is_yes(*at), day(row)) {
+                    (Some(has_left), _) => said.push(has_left),
+                    (None, Ok(day))
+                        if hired.iter().any(|(_, hired)| hired(row).is_ok_and(|hired| hired > day)) =>
+                    {
+                        findings.add(
+                            "people who were hired again after leaving were counted as staff",
+                            table.line(row),
+                        );
+                        said.push(false);
+                    }
+                    (None, Ok(day)) => said.push(day <= today),
+                    _ if is_never => {}
+                    // Day and month may be unclear, and the year decides.
+                    _ if is_past(cell) => said.push(true),
+                    _ => findings.add("leaving dates that cannot be read were ignored", table.line(row)),
+                }
+            }
+            for at in statuses.iter().filter(|at| said.is_empty() && !table.cell(row, **at).is_empty()) {
+                let (status, choice) = (
+                    shown(&table.cell(row, *at).to_lowercase()),
+                    option("only", &format!("{}=VALUE", table.key(*at))),
+                );
                 findings.add(
-                    &format!("the status `{}` was counted as current staff", shown(&status)),
+                    &format!("the status `{status}` was counted as current staff ({choice} chooses)"),
                     table.line(row),
                 );
             }
-            let dated = match (is_yes(self.left), days.get(number)) {
-                (Some(has_left), _) => Some(has_left),
-                (None, Some(Ok(day))) => Some(*day <= today),
-                _ if Rating::read(cell(self.left)) == Rating::Blank || cell(self.left).contains("9999") => {
-                    None
-                }
-                _ => {
-                    findings.add("leaving dates that cannot be read were ignored", table.line(row));
-                    None
-                }
-            };
-            states.push(
-                [stated, is_yes(self.active).map(|is_active| !is_active), dated].into_iter().flatten().max(),
-            );
+            if said.contains(&true) && said.contains(&false) {
+                findings.add(
+                    "where one column says that somebody left and another does not, they left",
+                    table.line(row),
+                );
+            }
+            states.extend(said.into_iter().max().map(|has_left| (row, has_left)));
         }
         states
     }
 }
 
-/// For a column of ratings, whether its heading is a known skill. `None` for any other column.
-fn is_skill_column(table: &Table, at: usize, vocabulary: &Vocabulary) -> Option<bool> {
-    let heading = &table.columns()[at];
-    let ratings =
-        table.rows().filter(|row| !table.is_total(*row) || table.cell(*row, 0).starts_with(char::is_numeric));
-    let ratings: Vec<Rating> =
-        ratings.map(|row| Rating::read(table.cell(row, at))).filter(|one| *one != Rating::Blank).collect();
-    let is_known = !ratings.is_empty() && naming::sure_skill(heading, vocabulary).is_some();
-    let is_rating = |rating: &&Rating| match rating {
-        Rating::Number(number) => *number <= if is_known { 100.0 } else { 10.0 },
-        Rating::Unknown(text) => is_known && is_date(text),
-        _ => true,
-    };
-    let is_personal = headings::is_personal(heading) && !(is_known && heading.contains(' '));
-    (!is_personal && 2 * ratings.iter().filter(is_rating).count() > ratings.len()).then_some(is_known)
-}
-
-fn is_date(text: &str) -> bool {
-    text.matches(['-', '/', '.']).count() == 2 && text.matches(char::is_numeric).count() >= 4
+/// Whether a cell is a date that has passed in each of its readings.
+fn is_past(cell: &str) -> bool {
+    let today = now().to_string();
+    crate::batch::readings(cell).last().is_some_and(|day| day.to_string() <= today)
 }
 
 /// Reads the cells of people.
@@ -366,18 +254,22 @@ impl<'t> Cells<'t> {
         let has_commas = |(at, level): &(usize, Option<usize>)| {
             !is_long && level.is_none() && !table.rows().any(|row| table.cell(row, *at).contains(SEPARATORS))
         };
-        let personal =
-            table.rows().map(|row| layout.name(table, row)).filter(|name| name.contains(' ')).collect();
         Cells {
             table,
             layout,
-            personal,
+            personal: layout.names(table),
             has_commas: layout.lists.iter().map(has_commas).collect(),
             vocabulary,
         }
     }
 
-    fn person(&self, rows: &[usize], findings: &mut Findings) -> Person {
+    /// `on_rating` is told the column of each of the person's ratings.
+    fn person(
+        &self,
+        rows: &[usize],
+        findings: &mut Findings,
+        mut on_rating: impl FnMut(usize, &Rating),
+    ) -> Person {
         let mut first = |at: Option<usize>, what: &str| {
             let mut texts = rows
                 .iter()
@@ -402,6 +294,7 @@ impl<'t> Cells<'t> {
                         rated(item).or_else(|| self.prefixed(item)).unwrap_or((item, shared.clone()));
                     let is_skill = !matches!(Rating::read(name), Rating::Blank | Rating::Absent);
                     if let Some(name) = self.text(name, row, findings).filter(|_| is_skill) {
+                        on_rating(level.filter(|_| rating == shared).unwrap_or(*at), &rating);
                         skills.push((name, self.rating(rating, row, findings)));
                     }
                 }
@@ -409,6 +302,7 @@ impl<'t> Cells<'t> {
             for at in &self.layout.matrix {
                 let rating = Rating::read(self.table.cell(row, *at));
                 if rating != Rating::Blank {
+                    on_rating(*at, &rating);
                     skills.push((shown(&self.table.columns()[*at]), self.rating(rating, row, findings)));
                 }
             }
@@ -461,7 +355,7 @@ impl<'t> Cells<'t> {
             depth = depth.saturating_add(u32::from(c == '(')).saturating_sub(u32::from(c == ')'));
             depth == 0 && (SEPARATORS.contains(&c) || (has_commas && c == ','))
         };
-        cell.split(is_separator).map(str::trim).filter(|item| !item.is_empty()).collect()
+        cell.split(is_separator).map(unquoted).filter(|item| !item.is_empty()).collect()
     }
 }
 
@@ -508,7 +402,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<Export, String> {
-        Export::read(text.as_bytes(), None, &Vocabulary::standard())
+        Export::read(text.as_bytes(), &TableChoices::default(), None, &Vocabulary::standard())
     }
 
     #[test]
@@ -545,7 +439,13 @@ mod tests {
         let export = read(text).unwrap();
         let titles: Vec<&str> = export.people.iter().map(|person| person.title.as_str()).collect();
         assert_eq!((titles, export.leavers), (vec!["Cook", "Chef", "Cook"], 1));
-        assert_eq!(export.notes, ["the status `on leave` was counted as current staff: line 6"]);
+        assert_eq!(
+            export.notes,
+            [
+                "skipped as a repeated person: row 4",
+                "the status `on leave` was counted as current staff (--only 'Status=VALUE' chooses): line 6"
+            ]
+        );
     }
 
     #[test]
@@ -567,6 +467,28 @@ mod tests {
         let skills = &export.people[0].skills;
         assert_eq!(skills[0], ("Excel".to_owned(), Rating::read("Advanced")));
         assert_eq!(skills[1].0, "Advanced Life Support");
+    }
+
+    #[test]
+    fn what_could_change_the_headcount_is_named() {
+        for (text, staff, note) in [
+            ("ID,Name,Job Title\n1,Ada Li,Cook\n1,Ben Ng,Cook\n", 2, "another name"),
+            ("Nome Completo,Cargo,Data de Demissão\nAda Li,Cook,\nBen Ng,Cook,2020-01-31\n", 1, ""),
+            (
+                "Name,Job Title,Slutdato\nAda Li,Cook,\nBen Ng,Cook,2020-01-31\n",
+                2,
+                "--column 'Slutdato=left'",
+            ),
+            (
+                "ID,Job Title,Status,Exit date\n1,Cook,Active,\n2,Cook,Active,2020-01-31\n",
+                1,
+                "another does not",
+            ),
+        ] {
+            let export = read(text).unwrap();
+            assert_eq!(export.people.len(), staff, "{text}");
+            assert!(export.notes.concat().contains(note), "{:?}", export.notes);
+        }
     }
 
     #[test]
@@ -595,7 +517,7 @@ mod tests {
         fn any_cells_give_at_most_a_person_a_row(rows in prop::collection::vec(prop::array::uniform4("[a-cé0-9 ():=/%@.;-]{0,8}"), 1..8)) {
             let lines: Vec<String> = rows.iter().map(|row| row.join(",")).collect();
             let text = format!("ID,Job Title,Skill,Proficiency\n{}\n", lines.join("\n"));
-            if let Ok(export) = Export::read(text.as_bytes(), None, &Vocabulary::sample()) {
+            if let Ok(export) = Export::read(text.as_bytes(), &TableChoices::default(), None, &Vocabulary::sample()) {
                 prop_assert!(export.people.len() <= rows.len());
                 let mut ratings = export.people.iter().flat_map(|person| &person.skills);
                 prop_assert!(ratings.all(|(_, rating)| matches!(rating, Rating::Level(_) | Rating::Tick | Rating::Unknown(_))), "{export:?}");

@@ -283,19 +283,8 @@ impl SkillRow {
     }
 }
 
-/// A table. What a spreadsheet would reckon with stays text.
 pub(super) fn csv<const N: usize>(columns: &[&str; N], rows: impl Iterator<Item = Vec<String>>) -> String {
-    let safe = |cell: String| match cell.starts_with(['=', '+', '-', '@', '\t', '\r']) {
-        true => format!("'{cell}"),
-        false => cell,
-    };
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing to memory does not fail.
-    let _ = writer.write_record(columns);
-    for row in rows {
-        let _ = writer.write_record(row.into_iter().map(safe));
-    }
-    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+    crate::files::table::writer::csv(std::iter::once(columns.map(String::from).to_vec()).chain(rows))
 }
 
 #[cfg(test)]

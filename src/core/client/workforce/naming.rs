@@ -145,7 +145,7 @@ pub fn label(means: &Sense, vocabulary: &Vocabulary) -> String {
 }
 
 /// The skill or licence that a name means beyond doubt. The linker only suggests.
-pub(super) fn sure_skill(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
+pub(crate) fn sure_skill(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
     let listed = || match vocabulary.meaning(name)? {
         Meaning::Skill(skill) if skill.kind != Kind::Group && !names::is_loose(name, skill, vocabulary) => {
             Some(skill.id.clone())
@@ -155,7 +155,20 @@ pub(super) fn sure_skill(name: &str, vocabulary: &Vocabulary) -> Option<SkillId>
     let everyday = || names::everyday(name, vocabulary).filter(|id| !id.is_occupation());
     let phrase = || phrased(name, vocabulary).map(|skill| skill.id.clone());
     let translated = || german::skill(name).filter(|id| vocabulary.get(id).is_some()).cloned();
-    name.parse().ok().or_else(everyday).or_else(listed).or_else(phrase).or_else(translated)
+    // `R Programming`
+    let language = || {
+        sure_skill(name.strip_suffix("rogramming")?.strip_suffix(['p', 'P'])?.strip_suffix(' ')?, vocabulary)
+    };
+    let is_language = |id: &SkillId| {
+        vocabulary.get(id).is_some_and(|skill| skill.kind == Kind::Technology || skill.label.len() == 1)
+    };
+    name.parse()
+        .ok()
+        .or_else(everyday)
+        .or_else(listed)
+        .or_else(phrase)
+        .or_else(translated)
+        .or_else(|| language().filter(is_language))
 }
 
 fn sure_title(title: &str, vocabulary: &Vocabulary) -> Option<SkillId> {

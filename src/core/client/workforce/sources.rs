@@ -25,6 +25,7 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
+        table::TableReading,
         workforce::{ListSettledNames, NameKind, Sense, SettleNames, SettledName, name_key},
     },
     batch::proficiency::Scale,
@@ -45,7 +46,7 @@ pub enum StaffFile {
     Built(Census),
     /// An export with the name of its organisation.
     #[doc(hidden)]
-    Export(String, Export),
+    Export(String, Box<Export>),
 }
 
 /// A map of either kind, as it is shown.
@@ -114,10 +115,15 @@ impl StaffFile {
         scale: Option<Scale>,
         vocabulary: &Vocabulary,
     ) -> Result<StaffFile, Error> {
-        let export = Export::read(&input.bytes, scale, vocabulary)
+        let export = Export::read(&input.bytes, &input.choices, scale, vocabulary)
             .map_err(|why| invalid(&input.name.display().to_string(), &why))?;
         let stem = input.name.file_stem().unwrap_or_default().to_string_lossy();
-        Ok(StaffFile::Export(name.unwrap_or(&stem).to_owned(), export))
+        Ok(StaffFile::Export(name.unwrap_or(&stem).to_owned(), Box::new(export)))
+    }
+
+    /// How an export was read. Of personal data it has first letters alone.
+    pub fn reading(&self) -> Option<&TableReading> {
+        if let StaffFile::Export(_, export) = self { Some(&export.reading) } else { None }
     }
 
     /// Counts it.

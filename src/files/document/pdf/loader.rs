@@ -35,6 +35,13 @@ pub(super) fn load(bytes: &[u8]) -> Result<Document, DocumentError> {
         Ok(file) if !file.is_encrypted() => Ok(file),
         Ok(_) | Err(Error::InvalidPassword | Error::Decryption(_)) => Err(DocumentError::Encrypted),
         Err(Error::Decompress(DecompressError::MemoryLimitExceeded { .. })) => Err(DocumentError::TooLarge),
+        // A cipher or a security handler that the library lacks.
+        Err(_)
+            if bytes.windows(9).any(|key| key == b"/Encrypt ")
+                && bytes.trim_ascii_end().ends_with(b"%%EOF") =>
+        {
+            Err(DocumentError::Encrypted)
+        }
         Err(_) => Err(DAMAGED),
     }
 }

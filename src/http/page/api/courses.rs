@@ -12,7 +12,10 @@ use crate::{
     api::{Error, NoticeRow, place},
     client::{
         Client,
-        jobs::{PostingOptions, course_drafts::OfferDrafts},
+        jobs::{
+            PostingOptions,
+            course_drafts::{Defaults, OfferDrafts},
+        },
     },
 };
 
@@ -23,7 +26,7 @@ query_parameters! {
     }
 }
 
-/// Courses to read. Nothing is stored.
+/// Courses to read. Nothing is stored but the chosen roles of columns.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct DraftCourses {
@@ -32,6 +35,10 @@ pub(super) struct DraftCourses {
     /// The currency of amounts that have none. Default: EUR.
     #[schemars(with = "Option<String>")]
     currency: Option<Currency>,
+    /// The price of courses that state none, such as `49 USD`.
+    price: Option<String>,
+    /// The duration of courses that state none, such as `4 weeks`.
+    duration: Option<String>,
     /// Confirm the skills that were guessed from descriptions.
     #[serde(default)]
     confirm: bool,
@@ -67,16 +74,20 @@ pub(super) async fn list(client: Client, whose: Whose, page: Page) -> Result<Vec
 }
 
 pub(super) async fn draft(client: Client, Body(body): Body<DraftCourses>) -> Result<OfferDrafts, Error> {
-    blocking(move || {
-        let vocabulary = vocabulary(&client)?;
-        let read = OfferDrafts::read(&body.file.input()?, body.currency.as_ref(), &vocabulary)?;
-        let mut drafts = read.with_faults(&vocabulary);
-        if body.confirm {
-            drafts.confirm();
-        }
-        Ok(drafts)
-    })
-    .await
+    let DraftCourses { file, currency, price, duration, confirm } = body;
+    let (input, vocabulary) = (file.table(&client).await?, vocabulary(&client)?);
+    let read = move || {
+        Ok(OfferDrafts::read(&input, &Defaults { currency, price, duration }, &vocabulary)?
+            .with_faults(&vocabulary))
+    };
+    let mut drafts = blocking(read).await?;
+    if confirm {
+        drafts.confirm();
+    }
+    if let Some(reading) = &drafts.reading {
+        client.remember_columns(reading).await?;
+    }
+    Ok(drafts)
 }
 
 pub(super) async fn post(
@@ -89,10 +100,10 @@ pub(super) async fn post(
     if closes.is_none() && town.is_some() {
         return Err(invalid("town", "it needs `until`"));
     }
-    let reader = client.clone();
+    let (reader, input) = (client.clone(), file.table(&client).await?);
     let contents = blocking(move || {
         let vocabulary = vocabulary(&reader)?;
-        let drafts = OfferDrafts::read_complete(&file.input()?, currency.as_ref(), &vocabulary)?;
+        let drafts = OfferDrafts::read_complete(&input, currency.as_ref(), &vocabulary)?;
         let left_out = |line: String| notes.add(&format!("left out: {line}"));
         drafts.notes.iter().for_each(|note| notes.add(note));
         drafts.left_out.iter().cloned().for_each(left_out);

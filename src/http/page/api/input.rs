@@ -16,7 +16,7 @@ use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{Failure, notes::Notes, openapi::Signature};
 use crate::{
-    api::{Error, Exit},
+    api::{Error, Exit, table::TableChoices},
     client::{Client, jobs, wallet::File},
     page::sent::Sent,
     taxonomies,
@@ -119,6 +119,16 @@ pub(super) struct Upload {
     text: Option<String>,
     /// The content of any file, in base64.
     bytes: Option<String>,
+    /// For a table: roles of columns, as `HEADING=ROLE`. They are remembered for tables with the same headings.
+    #[serde(default)]
+    columns: Vec<String>,
+    /// For a table: the rows that count, such as `Result=Pass,Merit` or `Score>=50`.
+    #[serde(default)]
+    only: Vec<String>,
+    /// For a table: the row of its headings.
+    headings_row: Option<u64>,
+    /// For a workbook: the name of its sheet.
+    sheet: Option<String>,
 }
 
 impl Upload {
@@ -135,7 +145,19 @@ impl Upload {
             }
             _ => return Err(invalid(&name, "give its content as either `text` or `bytes`")),
         };
-        jobs::Input::new(name, bytes.as_slice())
+        let choices = update!(TableChoices {
+            headings_row: self.headings_row,
+            sheet: self.sheet,
+            ..TableChoices::new(self.columns, self.only)
+        });
+        Ok(jobs::Input::new(name, bytes.as_slice())?.with_choices(choices))
+    }
+
+    /// The same, with the roles of columns that the home remembers.
+    pub async fn table(self, client: &Client) -> Result<jobs::Input, Error> {
+        let input = self.input()?;
+        let choices = client.table_choices(input.choices.clone()).await?;
+        Ok(input.with_choices(choices))
     }
 
     pub fn file(self) -> Result<File, Error> {

@@ -14,7 +14,7 @@ use super::{
     input::{Body, Upload, blocking, did, invalid},
 };
 use crate::{
-    api::{Code, Error, Exit, StatusListRow, schemas},
+    api::{Error, Exit, StatusListRow, schemas},
     batch::{TableFault, Template, valid_for_ms},
     client::{
         Client,
@@ -141,15 +141,23 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
 pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<SignedBatch, Failure> {
     let template = new.template.file()?.text().map_err(|e| invalid("template", e))?;
     let template = Template::read(&template).map_err(|e| invalid("template", e))?;
-    let table = new.table.file()?;
+    let table = new.table.table(&client).await?;
     let options = update!(BatchOptions {
         by_email: new.by_email,
         award_revoked: new.award_revoked,
         ..BatchOptions::default()
     });
-    let read = blocking(move || Ok(Roster::read(template, &table.bytes, options))).await?;
-    let roster = read.map_err(|fault| faulty(vec![fault.with_code(Code::TABLE_UNREADABLE)]))?;
-    let plan = client.issuer().check_table(&roster, |_| {}).await?.map_err(faulty)?;
+    let read =
+        blocking(move || Ok(Roster::read_with(template, &table.bytes, options, &table.choices))).await?;
+    let roster = read.map_err(|fault| faulty(vec![fault], None))?;
+    if !new.dry_run {
+        client.remember_columns(&roster.reading()).await?;
+    }
+    let plan = client
+        .issuer()
+        .check_table(&roster, |_| {})
+        .await?
+        .map_err(|faults| faulty(faults, Some(&roster)))?;
     let files = if new.dry_run { Vec::new() } else { client.issuer().issue_batch(&plan, |_| {}).await? };
     Ok(SignedBatch {
         report: plan.report(plan.file_names(), new.dry_run),
@@ -157,10 +165,15 @@ pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<S
     })
 }
 
-fn faulty(faults: Vec<TableFault>) -> Failure {
+fn faulty(faults: Vec<TableFault>, roster: Option<&Roster>) -> Failure {
     let message = "the table, the template or the home's settings have faults; nothing was issued";
     let error = Error::new(Exit::Failed, message, "correct what `faults` lists, and send it again");
-    Failure { status: StatusCode::UNPROCESSABLE_ENTITY, error, faults }
+    Failure {
+        status: StatusCode::UNPROCESSABLE_ENTITY,
+        error,
+        faults,
+        reading: roster.map(|roster| Box::new(roster.reading())),
+    }
 }
 
 pub(super) async fn revoke(client: Client, Body(which): Body<StatusReason>) -> Result<StatusChange, Error> {

@@ -50,6 +50,8 @@ pub(super) struct BuiltMap {
     map: MapView,
     /// The text of the map's file.
     file: String,
+    /// How the export was read.
+    reading: Option<crate::api::table::TableReading>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -183,25 +185,25 @@ impl From<JoinedReport> for Participation {
 
 pub(super) async fn build(client: Client, Body(body): Body<StaffExport>) -> Result<BuiltMap, Error> {
     let (vocabulary, settled) = (vocabulary(&client)?, client.workforce().settled_names().await?);
-    blocking(move || {
-        let file = StaffFile::export(
-            &body.export.input()?,
-            body.name.as_deref(),
-            parsed("scale", body.scale)?,
-            &vocabulary,
-        )?;
+    let input = body.export.table(&client).await?;
+    let built = blocking(move || {
+        let file =
+            StaffFile::export(&input, body.name.as_deref(), parsed("scale", body.scale)?, &vocabulary)?;
         let Mapped { census, view, .. } = file.mapped(&settled, &vocabulary)?;
-        Ok(BuiltMap { map: view, file: census.file() })
+        Ok(BuiltMap { map: view, file: census.file(), reading: file.reading().cloned() })
     })
-    .await
+    .await?;
+    if let Some(reading) = &built.reading {
+        client.remember_columns(reading).await?;
+    }
+    Ok(built)
 }
 
 pub(super) async fn show(client: Client, Body(MapFile { file }): Body<MapFile>) -> Result<MapView, Error> {
     let (vocabulary, settled) = (vocabulary(&client)?, client.workforce().settled_names().await?);
-    blocking(move || {
-        Ok(StaffFile::read(&file.input()?, None, &vocabulary)?.mapped(&settled, &vocabulary)?.view)
-    })
-    .await
+    let input = file.table(&client).await?;
+    blocking(move || Ok(StaffFile::read(&input, None, &vocabulary)?.mapped(&settled, &vocabulary)?.view))
+        .await
 }
 
 pub(super) async fn whatif(
@@ -213,10 +215,15 @@ pub(super) async fn whatif(
         return Err(invalid("maps", "give one or two"));
     }
     let (vocabulary, settled) = (vocabulary(&client)?, client.workforce().settled_names().await?);
+    let (mut files, mut catalogues) = (Vec::new(), Vec::new());
+    for (uploads, inputs) in [(body.maps, &mut files), (body.catalogues, &mut catalogues)] {
+        for upload in uploads {
+            inputs.push(upload.table(&client).await?);
+        }
+    }
     blocking(move || {
-        let mapped =
-            |file: Upload| StaffFile::read(&file.input()?, None, &vocabulary)?.mapped(&settled, &vocabulary);
-        let maps = body.maps.into_iter().map(mapped).collect::<Result<Vec<_>, Error>>()?;
+        let mapped = |input| StaffFile::read(input, None, &vocabulary)?.mapped(&settled, &vocabulary);
+        let maps = files.iter().map(mapped).collect::<Result<Vec<_>, Error>>()?;
         let wanted = |Headcount { name, file, people }| match (name, file) {
             (Some(name), None) => Ok((Wanted::Named(name), people)),
             (None, Some(file)) => Ok((Wanted::Described(Upload::input(file)?), people)),
@@ -225,7 +232,7 @@ pub(super) async fn whatif(
         let question = update!(Question {
             level: body.level,
             wanted: body.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
-            catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, Error>>()?,
+            catalogues,
             currency: parsed("currency", body.currency)?,
             ..Question::default()
         });

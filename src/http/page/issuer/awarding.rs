@@ -15,16 +15,19 @@ use super::{
     super::frame,
     certificates::{PLACE, YEARS},
     class_list::Draft,
-    dates,
+    columns, dates,
     form::Form,
     labels::{self, Labels, Wanted},
     parts, revocation,
-    sent::Sent,
+    sent::{Sent, Upload},
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Code, Error, Exit, IssueOrder},
+    api::{
+        Code, Error, Exit, IssueOrder,
+        table::{TableChoices, TableReading},
+    },
     batch::{TableFault, Template},
     client::issuer::{BatchOptions, BatchPlan, Roster, SkipReason, Skipped},
     clock::now,
@@ -38,9 +41,15 @@ const LISTED: usize = 100;
 #[derive(Debug)]
 struct Prepared {
     plan: BatchPlan,
+    /// The form that it was checked with.
+    sent: Sent,
+    read: Read,
     /// The badges in one file, once they are signed.
     signed: Mutex<Option<Arc<Vec<u8>>>>,
 }
+
+/// How a table was read, and by which choices.
+type Read = Option<(TableReading, TableChoices)>;
 
 /// The last tables, each kind by number.
 #[derive(Debug, Default)]
@@ -48,7 +57,10 @@ pub(crate) struct Tables {
     badges: Recent<Prepared>,
     /// How many tables of badges there were.
     added: AtomicU64,
+    /// How many forms with files.
+    kept: AtomicU64,
     pub(super) lists: Recent<Draft>,
+    files: Recent<Vec<Upload>>,
 }
 
 #[derive(Debug)]
@@ -81,10 +93,25 @@ impl Tables {
         self.badges.find(number)
     }
 
-    fn add(&self, plan: BatchPlan) -> u64 {
+    fn add(&self, plan: BatchPlan, sent: Sent, read: Read) -> u64 {
         let number = self.added.fetch_add(1, Ordering::Relaxed) + 1;
-        self.badges.put(number, Prepared { plan, signed: Mutex::new(None) });
+        self.badges.put(number, Prepared { plan, sent, read, signed: Mutex::new(None) });
         number
+    }
+
+    /// Keeps a form's files under its field `upload`, or gives it those that it was sent with before. So their columns can be
+    /// corrected without choosing them again.
+    pub(crate) fn keep_files(&self, sent: &mut Sent) {
+        if sent.files.is_empty() {
+            let kept = sent.get("upload").parse().ok().and_then(|number| self.files.find(number));
+            sent.files = kept.as_deref().cloned().unwrap_or_default();
+            return;
+        }
+        columns::clear(sent);
+        // A form from before a restart must not get other files.
+        let number = now().unix_ms() + self.kept.fetch_add(1, Ordering::Relaxed);
+        self.files.put(number, sent.files.clone());
+        sent.set("upload", number.to_string());
     }
 }
 
@@ -123,11 +150,11 @@ pub(crate) fn show(site: &Site, language: Language) -> Outcome {
     for (field, value) in [("level", "3"), ("round", "1"), ("cancel", "1")] {
         form.sent.set(field, value);
     }
-    draw(site, &form, &[])
+    draw(site, &form, &[], &None)
 }
 
 /// `faults` are those of the table's rows.
-fn draw(site: &Site, form: &Form, faults: &[TableFault]) -> Outcome {
+fn draw(site: &Site, form: &Form, faults: &[TableFault], read: &Read) -> Outcome {
     let (language, has_status) = (form.language, site.has_status_lists()?);
     let levels = (1..=5_u8).map(|level| (level.to_string(), language.say(&format!("level-{level}"))));
     let levels = levels.chain([("table".to_owned(), language.say("award-level-table"))]);
@@ -162,14 +189,16 @@ fn draw(site: &Site, form: &Form, faults: &[TableFault]) -> Outcome {
                 legend { (language.say("award-people")) }
                 (form.at("table"))
                 @if !faults.is_empty() { ul { @for fault in faults { (row_fault(language, fault)) } } }
+                input type="hidden" name="upload" value=(form.sent.get("upload"));
                 div.drop {
                     strong { (language.say("award-drop")) }
                     span.hint #kinds { (language.say("award-kinds")) }
-                    input #table type="file" name="table" required accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose"))
+                    input #table type="file" name="table" required[read.is_none()] accept=".csv,.xlsx,.ods,.xls" aria-label=(language.say("award-choose"))
                         aria-invalid=[is_faulty.then_some("true")] aria-describedby=(if is_faulty { "kinds table-fault" } else { "kinds" });
                     span role="status" {}
                 }
             }
+            @if let Some((reading, choices)) = read { (columns::panel(language, "", reading, choices)) }
             button.main-action { (language.say("award-check")) }
         }
     };
@@ -193,33 +222,42 @@ fn row_fault(language: Language, fault: &TableFault) -> Markup {
 }
 
 /// Checks a table, and issues nothing.
-pub(crate) async fn check(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let mut form = Form::of(language, sent);
+pub(crate) async fn check(site: &Site, language: Language, mut sent: Sent) -> Outcome {
+    site.tables().keep_files(&mut sent);
+    let (mut form, mut read) = (Form::of(language, sent), None);
     form.required("badge");
     let typed = form.sent.get("skill").to_owned();
-    let mut checked = plan(site, &mut form, &typed).await;
+    let mut checked = plan(site, &mut form, &typed, &mut read).await;
     let names_skill = |fault: &TableFault| fault.code == Code::TABLE_SKILL_UNKNOWN;
     // A skill is part of an award's identity as it was typed, so only a name that the node does not know is replaced.
     if !typed.is_empty() && checked.as_ref().is_err_and(|faults| faults.iter().any(names_skill)) {
         let skills = Labels::new(site, language).read_all(&mut form, "skill", Wanted::Either);
         let skills: Vec<String> = skills.iter().map(|picked| picked.id.to_string()).collect();
-        checked = plan(site, &mut form, &skills.join(";")).await;
+        checked = plan(site, &mut form, &skills.join(";"), &mut read).await;
     }
     let faults = match checked {
-        Ok(plan) => return Ok(Answer::Go(format!("/award/{}", site.tables().add(plan)))),
+        Ok(plan) => return Ok(Answer::Go(format!("/award/{}", site.tables().add(plan, form.sent, read)))),
         Err(faults) => faults,
     };
-    if !faults.is_empty() {
+    if faults.iter().any(|fault| fault.code == Code::TABLE_OUTCOME_OPEN) {
+        form.fault("table", language.say("error-table-outcome-open"));
+        return draw(site, &form, &[], &read);
+    } else if !faults.is_empty() {
         let count = language.with("award-faults", [("faults", faults.len().into())]);
         form.fault("table", format!("{count}. {}", language.say("award-faults-why")));
-    } else if !form.is_faulty("table") {
+    } else if !form.is_faulty("table") && read.is_none() {
         form.fault("table", language.say("certs-list-again"));
     }
-    draw(site, &form, &faults)
+    draw(site, &form, &faults, &read)
 }
 
 /// The plan, or the faults of the table's rows. Any other fault is marked in the form.
-async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, Vec<TableFault>> {
+async fn plan(
+    site: &Site,
+    form: &mut Form,
+    skills: &str,
+    read: &mut Read,
+) -> Result<BatchPlan, Vec<TableFault>> {
     let language = form.language;
     let Some(bytes) = form.sent.files.first().map(|file| file.bytes.clone()) else {
         form.fault("table", language.say("certs-list-missing"));
@@ -238,12 +276,16 @@ async fn plan(site: &Site, form: &mut Form, skills: &str) -> Result<BatchPlan, V
         award_revoked: !form.sent.get("award-revoked").is_empty(),
         ..BatchOptions::default()
     });
-    let roster = site.work(move |_| Roster::read(template, &bytes, options)).await;
+    let choices = columns::choices(site.client(), &form.sent).await.map_err(|error| mark(form, error))?;
+    let chosen = choices.clone();
+    let roster = site.work(move |_| Roster::read_with(template, &bytes, options, &chosen)).await;
     let roster = roster.map_err(|error| mark(form, error))?.map_err(|fault| {
         form.fault("table", language.say("certs-list-unread"));
-        mark(form, Error::new(Exit::Usage, fault.message, ""))
+        mark(form, Error::new(Exit::Usage, fault.fault.message, ""))
     })?;
-    if roster.table().texts("did").is_none() {
+    let (reading, _) = read.insert((roster.reading(), choices));
+    site.client().remember_columns(reading).await.map_err(|error| mark(form, error))?;
+    if reading.columns.iter().all(|column| column.role != crate::api::table::ColumnRole::Did) {
         form.fault("table", language.say("award-fault-no-ids"));
     }
     if form.sent.get("level") == "table" && roster.table().texts("level").is_none() {
@@ -284,6 +326,14 @@ pub(crate) async fn look(site: &Site, language: Language, number: u64) -> Outcom
             @if let Some((first, _)) = table.plan.badges().next() { (reads(site, language, &first, &by)) }
         }
         (parts::notes(&language.say("award-notes"), &table.plan.notes()))
+        @if let Some((reading, choices)) = table.read.as_ref().filter(|_| !is_signed) {
+            form method="post" action="/award" {
+                @for name in ["badge", "skill", "criteria", "level", "valid", "round", "cancel", "award-revoked", "upload"] {
+                    input type="hidden" name=(name) value=(table.sent.get(name));
+                }
+                (columns::panel(language, "", reading, choices))
+            }
+        }
         (skipped(language, table.plan.skipped()))
         (people(language, &table.plan, badges + before))
         @if !is_signed && badges + before > 0 {

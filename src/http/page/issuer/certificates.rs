@@ -18,10 +18,7 @@ use crate::{
         inquiry::details::{Attachment, OrganisationProfile},
         issuer::pickup::Class,
     },
-    batch::{
-        people::{award_date, read_list},
-        valid_for_ms,
-    },
+    batch::{people::award_date, valid_for_ms},
     client::issuer::{Certificate, PickupRow},
     clock::now,
     wallet_settings::WalletSettings,
@@ -179,11 +176,12 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
 pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
     save_school(site, &mut form).await?;
+    let choices = site.client().table_choices(Default::default()).await?;
     let (mut form, class, table) = site
         .work(move |site| {
             let class = read_class(site, &mut form);
             let file = form.sent.files.iter().find(|file| file.field == "list");
-            let table = file.map(|file| read_list(&file.bytes));
+            let table = file.map(|file| class_list::Source::read(file.bytes.clone(), choices));
             (form, class, table)
         })
         .await?;

@@ -2,23 +2,25 @@
 
 use std::sync::Arc;
 
+use axum::body::Bytes;
 use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, html};
 
 use super::{
     certificates::PLACE,
-    downloads,
-    form::Form,
-    parts, revocation,
+    columns, downloads, parts, revocation,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
 use crate::{
-    api::{Code, Error},
+    api::{
+        Code, Error, Exit,
+        table::{TableChoices, TableReading},
+    },
     batch::{
-        Table,
-        people::{Columns, Person, award_date},
+        Fault,
+        people::{Columns, Person, award_date, read_list},
         valid_for_ms,
     },
     client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
@@ -28,6 +30,41 @@ use crate::{
 /// Each row has four fields, and a form at most `PAGE_FIELDS_MAX`.
 const ROWS_A_PAGE: usize = 100;
 
+/// An uploaded list, and how it was read.
+#[derive(Debug)]
+pub(super) struct Source {
+    bytes: Bytes,
+    choices: TableChoices,
+    reading: TableReading,
+    notes: Vec<String>,
+    people: Vec<Person>,
+    has_dates: bool,
+}
+
+impl Source {
+    pub(super) fn read(bytes: Bytes, choices: TableChoices) -> Result<Source, Fault> {
+        let list = read_list(&bytes, &choices)?;
+        let (columns, notes) = (Columns::of(&list), list.notes().to_vec());
+        Ok(Source {
+            bytes,
+            choices,
+            reading: list.reading(),
+            notes,
+            people: columns.people(&list),
+            has_dates: columns.date.is_some(),
+        })
+    }
+
+    /// Whether the school has yet to say who gets a certificate.
+    fn is_open(&self) -> bool {
+        self.reading.columns.iter().any(|column| column.needs_choice)
+    }
+
+    fn everybody(&self) -> Vec<(Person, bool)> {
+        self.people.iter().map(|person| (person.clone(), false)).collect()
+    }
+}
+
 /// A list as it stands on the screen.
 #[derive(Clone, Debug)]
 struct List {
@@ -35,8 +72,7 @@ struct List {
     class: Certificate,
     /// How long they are valid from their date, such as `2y`.
     valid_for: Option<String>,
-    table: Arc<Table>,
-    columns: Columns,
+    source: Arc<Source>,
     /// Each person, and whether the row is left out.
     people: Vec<(Person, bool)>,
     award_revoked: bool,
@@ -49,8 +85,6 @@ pub(super) struct Draft {
     plan: PickupPlan,
     /// By position in the list.
     findings: Vec<Finding>,
-    /// By position in the list: whether the row says that the person did not pass.
-    failures: Vec<bool>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,19 +100,14 @@ pub(super) async fn begin(
     site: &Site,
     class: Certificate,
     valid_for: Option<String>,
-    table: Table,
+    source: Source,
 ) -> Result<String, Error> {
-    let columns = Columns::guess(&table);
-    let people = everybody(&columns, &table);
-    let list = List { class, valid_for, table: Arc::new(table), columns, people, award_revoked: false };
+    let list =
+        List { class, valid_for, people: source.everybody(), source: Arc::new(source), award_revoked: false };
     // An address from before a restart must not lead to another list.
     let number = now().unix_ms();
     site.tables().lists.put(number, list.check(site).await?);
     Ok(format!("/certificates/list/{number}"))
-}
-
-fn everybody(columns: &Columns, table: &Table) -> Vec<(Person, bool)> {
-    columns.people(table).into_iter().map(|person| (person, false)).collect()
 }
 
 impl List {
@@ -116,8 +145,7 @@ impl List {
             })
         };
         let findings = self.people.iter().map(finding).collect::<Result<_, Error>>()?;
-        let failures = self.columns.failures(&self.table);
-        Ok(Draft { list: self, plan, findings, failures })
+        Ok(Draft { list: self, plan, findings })
     }
 }
 
@@ -139,19 +167,6 @@ impl Draft {
         self.findings.iter().filter(|finding| matches!(finding, Finding::Problem(..))).count()
     }
 
-    fn has_failed(&self, at: usize) -> bool {
-        self.failures.get(at) == Some(&true)
-    }
-
-    /// Rows that say that the person did not pass, and are not left out.
-    fn failures_kept(&self) -> usize {
-        self.findings
-            .iter()
-            .zip(&self.failures)
-            .filter(|(finding, failed)| **failed && **finding != Finding::LeftOut)
-            .count()
-    }
-
     /// Whether the person gets a new certificate, and has no address.
     fn is_print_only(&self, at: usize) -> bool {
         self.findings[at] == Finding::Good(Verdict::New) && self.list.people[at].0.email.is_empty()
@@ -165,38 +180,40 @@ impl Draft {
 pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &Sent) -> Outcome {
     let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
     let (list, problems, new) = (&draft.list, draft.problems(), draft.plan.count(Verdict::New));
+    let is_open = list.source.is_open();
     let title = match (problems, new) {
+        _ if is_open => language.say("columns-open"),
         (0, 0) => language.say("certs-nobody-new"),
         (0, _) => language.with("certs-ready", [("n", new.into())]),
         _ => language.with("award-faults", [("faults", problems.into())]),
     };
-    let preview = match draft.first_new().filter(|_| problems == 0) {
+    let preview = match draft.first_new().filter(|_| problems == 0 && !is_open) {
         Some(first) => Some(downloads::sheet(site, language, first.pickup.clone(), "h3").await?),
         None => None,
     };
     let from = asked.parsed("from")?.unwrap_or(0);
     let has_revoked = list.award_revoked || draft.plan.count(Verdict::Revoked) > 0;
-    let failures = draft.failures_kept();
     let print_only = (0..draft.findings.len()).filter(|at| draft.is_print_only(*at)).count();
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
-        @if failures > 0 { p.note.care { (language.with("certs-failed-rows", [("n", failures.into())])) } }
-        @if print_only > 0 { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
+        @if print_only > 0 && !is_open { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
         (revocation::offer(site, language, &format!("/certificates/list/{number}"))?)
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
             input type="hidden" name="count" value=(new);
             @if let Some(preview) = &preview {
                 section aria-labelledby="preview" { h2 #preview { (language.say("certs-preview-of")) } (preview) }
             }
-            (columns(language, list))
-            @if !list.table.notes().is_empty() {
+            // Its button is the form's first, so that the Enter key never issues.
+            (columns::panel(language, "", &list.source.reading, &list.source.choices))
+            p.hint { (language.say("certs-columns-hint")) }
+            @if !list.source.notes.is_empty() {
                 p.hint { (language.say("certs-has-notes")) }
                 details {
                     summary { (language.say("specialists")) }
-                    (parts::notes(&language.say("award-notes"), list.table.notes()))
+                    (parts::notes(&language.say("award-notes"), &list.source.notes))
                 }
             }
-            (rows(language, &draft, from))
+            @if !is_open { (rows(language, &draft, from)) }
             @if has_revoked {
                 label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
             }
@@ -214,45 +231,11 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     Screen::of(title, PLACE, body)
 }
 
-/// Its button is the form's first, so that the Enter key never issues.
-fn columns(language: Language, list: &List) -> Markup {
-    let (mut form, Columns { name, surname, email, date }) = (Form::new(language), list.columns);
-    let fields = [
-        ("column-name", "certs-column-name", name),
-        ("column-surname", "certs-column-surname", surname),
-        ("column-email", "certs-email", email),
-        ("column-date", "certs-date", date),
-    ];
-    for (field, _, column) in fields {
-        form.sent.set(field, column.map(|at| at.to_string()).unwrap_or_default());
-    }
-    let headings = list.table.columns().iter().enumerate().filter(|(_, heading)| !heading.is_empty());
-    let options: Vec<(String, String)> = [(String::new(), language.say("certs-column-none"))]
-        .into_iter()
-        .chain(headings.map(|(at, heading)| (at.to_string(), heading.clone())))
-        .collect();
-    html! {
-        fieldset {
-            legend { (language.say("certs-columns")) }
-            div.panel {
-                div.class-columns { @for (field, label, _) in fields { (form.field(field, label).options(options.clone())) } }
-                p.actions { button.slim { (language.say("certs-columns-apply")) } span.hint { (language.say("certs-columns-hint")) } }
-            }
-        }
-    }
-}
-
-/// Rows with problems come first, then those of people who did not pass, then those without an address.
+/// Rows with problems come first, then those without an address.
 fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
     let mut order: Vec<usize> = (0..draft.findings.len()).collect();
-    order.sort_by_key(|at| {
-        (
-            !matches!(draft.findings[*at], Finding::Problem(..)),
-            !draft.has_failed(*at),
-            !draft.is_print_only(*at),
-        )
-    });
-    let (all, has_dates) = (order.len(), draft.list.columns.date.is_some());
+    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.is_print_only(*at)));
+    let (all, has_dates) = (order.len(), draft.list.source.has_dates);
     let cells = [("name", "certs-name"), ("email", "certs-email"), ("date", "certs-date")];
     let cells = &cells[..if has_dates { 3 } else { 2 }];
     let end = from.saturating_add(ROWS_A_PAGE).min(all);
@@ -306,7 +289,6 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
                     @if let Some(said) = fault { span.wrong id={ "fault-" (at) } { (language.say(said)) } }
                     @if let Some(remark) = remark.filter(|_| *cell == "name") { (parts::tag("none", &language.say(remark))) }
                     @if *cell == "email" && draft.is_print_only(at) { (parts::tag("care", &language.say("certs-no-email"))) }
-                    @if *cell == "name" && draft.has_failed(at) { (parts::tag("care", &language.say("certs-failed"))) }
                 }
             }
             td role="cell" data-name=(language.say("certs-leave-out")) {
@@ -320,13 +302,18 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
 pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
     let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
     let mut list = List { award_revoked: !sent.get("award-revoked").is_empty(), ..draft.list.clone() };
-    let columns = Columns {
-        name: sent.parsed("column-name")?,
-        surname: sent.parsed("column-surname")?,
-        email: sent.parsed("column-email")?,
-        date: sent.parsed("column-date")?,
-    };
-    let is_same = columns == list.columns;
+    let choices = columns::choices(site.client(), sent).await?;
+    let (before, bytes) = (&list.source.choices, list.source.bytes.clone());
+    let is_unchanged = (&choices.columns, &choices.only, choices.headings_row, &choices.sheet)
+        == (&before.columns, &before.only, before.headings_row, &before.sheet);
+    if !is_unchanged {
+        let source = site.work(move |_| Source::read(bytes, choices)).await?;
+        list.source = Arc::new(source.map_err(|fault| {
+            Error::new(Exit::Usage, fault.message, "").with_code(Code::TABLE_CHOICE_INVALID)
+        })?);
+        site.client().remember_columns(&list.source.reading).await?;
+    }
+    let is_same = list.source.people == draft.list.source.people;
     if is_same {
         for at in sent.all("shown").filter_map(|at| at.parse::<usize>().ok()) {
             let Some((person, is_out)) = list.people.get_mut(at) else { continue };
@@ -336,12 +323,13 @@ pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
                 Person { row: person.row, name: cell("name"), email: cell("email"), date: cell("date") };
         }
     } else {
-        (list.people, list.columns) = (everybody(&columns, &list.table), columns);
+        list.people = list.source.everybody();
     }
+    let was_shown = !draft.list.source.is_open();
     let draft = site.tables().lists.put(number, list.check(site).await?);
     let is_agreed =
         sent.get("do") == "issue" && sent.parsed("count")? == Some(draft.plan.count(Verdict::New));
-    if is_same && is_agreed && draft.problems() == 0 {
+    if is_same && is_agreed && was_shown && draft.problems() == 0 && !draft.list.source.is_open() {
         let created = site.client().issuer().create_pickups(&draft.plan).await?;
         if let Some(first) = created.iter().find(|one| one.verdict == Verdict::New) {
             return Ok(Answer::Go(format!("/recipients?class={}&issued=1", first.pickup.row.number)));

@@ -10,7 +10,7 @@ mod publishing;
 mod recipients;
 mod revocation;
 
-use super::{dates, form, labels, parts, sent, site, words};
+use super::{columns, dates, form, labels, parts, sent, site, words};
 
 screens! { v:
     get "/certificates" => certificates::show(&v.site, v.language, &v.sent).await,

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     place::Town,
-    role::{Cost, Currency, Offer},
+    role::{Cost, Offer},
     skill::Level,
     summary::Terms,
     text::shown,
@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    super::navigation::shared_place,
+    super::{columns, navigation::shared_place},
     announcing::{self, damaged},
     cards::{self, Part},
     facts,
@@ -26,8 +26,14 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Code, Error},
-    client::jobs::{Board, NeedLine, OfferFile, OfferLine, PostingOptions, course_drafts::OfferDrafts},
+    api::{
+        Code, Error,
+        table::{TableChoices, TableKind, TableReading},
+    },
+    client::jobs::{
+        Board, NeedLine, OfferFile, OfferLine, PostingOptions,
+        course_drafts::{Defaults, OfferDrafts},
+    },
 };
 
 /// The courses whose title or skills have the words asked for, those of recognised schools first.
@@ -93,18 +99,45 @@ fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
 }
 
 /// What was read from a school's files, before it is posted.
-pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let mut form = Form::new(language);
-    let drafts = site.work(move |site| uploaded(&sent, site.vocabulary())).await?;
-    let Some(drafts) = growing::checked(&mut form, "courses", drafts) else {
-        return announcing::show(site, &form, &Markup::default()).await;
-    };
-    form.sent.set("closes", PostingOptions::usual_closing_date().to_string());
+pub(super) async fn draft(site: &Site, language: Language, mut sent: Sent) -> Outcome {
+    site.tables().keep_files(&mut sent);
+    let choices = update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &sent).await? });
+    let (mut form, chosen) = (Form::of(language, sent.clone()), choices.clone());
+    let (read, readings) = site.work(move |site| uploaded(&sent, &chosen, site.vocabulary())).await?;
+    for (_, reading) in &readings {
+        site.client().remember_columns(reading).await?;
+    }
+    let drafts = growing::checked(&mut form, "courses", read);
+    let incomplete = drafts.as_ref().map_or(0, |drafts| drafts.incomplete.len());
+    let is_completed =
+        incomplete > 0 || ["price", "duration"].iter().any(|name| !form.sent.get(name).is_empty());
     let said = html! {
-        (growing::left_out(language, &drafts.left_out))
-        (parts::notes(&language.say("courses-notes"), &drafts.notes))
+        @if incomplete > 0 { p.note.care { (language.with("courses-incomplete", [("n", incomplete.into())])) } }
+        @if !readings.is_empty() || is_completed {
+            form.flow method="post" action="/announce/courses/draft" {
+                @for name in ["upload", "currency"] { input type="hidden" name=(name) value=(form.sent.get(name)); }
+                @if is_completed {
+                    div.line {
+                        (form.field("price", "courses-price"))
+                        (form.field("duration", "courses-duration").hint("courses-duration-hint"))
+                    }
+                    @if readings.is_empty() { button.slim { (language.say("columns-apply")) } }
+                }
+                @for (file, reading) in &readings { (columns::panel(language, if readings.len() > 1 { file } else { "" }, reading, &choices)) }
+            }
+        }
+        @if let Some(drafts) = &drafts {
+            (growing::left_out(language, &drafts.left_out))
+            (parts::notes(&language.say("courses-notes"), &drafts.notes))
+        }
     };
-    review(site, &form, &drafts.file(), &said)
+    match drafts.filter(|drafts| !drafts.offers.is_empty()) {
+        Some(drafts) => {
+            form.sent.set("closes", PostingOptions::usual_closing_date().to_string());
+            review(site, &form, &drafts.file(), &said)
+        }
+        None => announcing::show(site, &form, &said).await,
+    }
 }
 
 fn review(site: &Site, form: &Form, file: &OfferFile, said: &Markup) -> Outcome {
@@ -134,16 +167,36 @@ fn review(site: &Site, form: &Form, file: &OfferFile, said: &Markup) -> Outcome 
     Screen::with_form(title, announcing::PLACE, form, body)
 }
 
-/// The courses in the files of a form.
-fn uploaded(sent: &Sent, vocabulary: &Vocabulary) -> Result<OfferDrafts, Error> {
-    let (mut all, currency) = (OfferDrafts::default(), sent.parsed::<Currency>("currency")?);
-    for file in sent.files.iter().filter(|file| file.field == "courses") {
-        let read = OfferDrafts::read_complete(&growing::input(file)?, currency.as_ref(), vocabulary)?;
-        all.offers.extend(read.offers);
-        all.left_out.extend(read.left_out);
-        all.notes.extend(read.notes);
-    }
-    Ok(all.with_faults(vocabulary))
+/// The courses in the files of a form, and how its tables were read. A table that is refused is shown too, to be corrected.
+fn uploaded(
+    sent: &Sent,
+    choices: &TableChoices,
+    vocabulary: &Vocabulary,
+) -> (Result<OfferDrafts, Error>, Vec<(String, TableReading)>) {
+    let mut readings = Vec::new();
+    let mut read = || {
+        let defaults = Defaults {
+            currency: sent.parsed("currency")?,
+            price: sent.parsed("price")?,
+            duration: sent.parsed("duration")?,
+        };
+        let mut all = OfferDrafts::default();
+        for file in sent.files.iter().filter(|file| file.field == "courses") {
+            let input = growing::input(file)?.with_choices(choices.clone());
+            let read = OfferDrafts::read(&input, &defaults, vocabulary);
+            let reading = read
+                .as_ref()
+                .map_or_else(|_| input.unread_table(TableKind::Catalogue), |read| read.reading.clone());
+            readings.extend(reading.map(|reading| (shown(&file.name), reading)));
+            let read = read?;
+            all.offers.extend(read.offers);
+            all.incomplete.extend(read.incomplete);
+            all.left_out.extend(read.left_out);
+            all.notes.extend(read.notes);
+        }
+        Ok(all.with_faults(vocabulary))
+    };
+    (read(), readings)
 }
 
 fn drafted(form: &Form, labels: Labels<'_>, at: usize, offer: &OfferLine) -> Markup {

@@ -22,6 +22,7 @@ use super::{
 };
 use crate::{
     api::Error,
+    api::table::TableChoices,
     client::jobs::{
         Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
         job_files::usual_level,
@@ -89,9 +90,12 @@ pub(super) fn files(form: &Form, name: &str, label: &str, is_required: bool) -> 
 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
     let (holdings, _) = site.client().jobs().holdings().await?;
+    let choices = site.client().table_choices(TableChoices::default()).await?;
     site.work(move |site| {
         let mut form = Form::of(language, sent);
-        let Some(found) = compute(site, &mut form, &holdings) else { return show(&form, &Markup::default()) };
+        let Some(found) = compute(site, &mut form, &holdings, &choices) else {
+            return show(&form, &Markup::default());
+        };
         let labels = Labels::new(site, language);
         let body = html! {
             @for gap in &found.gaps { (lacking(language, labels, &shown(&labels.named(&gap.title)), gap)) }
@@ -165,7 +169,7 @@ fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(S
 }
 
 /// `None` if the form has faults.
-fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> {
+fn compute(site: &Site, form: &mut Form, holdings: &[Holding], choices: &TableChoices) -> Option<Found> {
     let (vocabulary, mut notes) = (site.vocabulary(), Vec::new());
     let roles = roles(site, form, &mut notes)?;
     let (_, first) = roles.first()?;
@@ -176,7 +180,9 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding]) -> Option<Found> 
     let mut catalogue = Catalogue::default();
     let files: Vec<_> = form.sent.files.iter().filter(|file| file.field == "courses").map(input).collect();
     for file in files {
-        let added = file.and_then(|file| catalogue.add_with_guesses(&file, currency.as_ref(), vocabulary));
+        let added = file.and_then(|file| {
+            catalogue.add_with_guesses(&file.with_choices(choices.clone()), currency.as_ref(), vocabulary)
+        });
         notes.extend(checked(form, "courses", added)?);
     }
     let courses = checked(form, "currency", Comparable::new(catalogue.offers, currency.as_ref()))?;

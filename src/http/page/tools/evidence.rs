@@ -8,15 +8,16 @@ use knackmesh_protocol::{did, key::Did};
 use maud::{Markup, html};
 
 use super::{
+    columns,
     form::Form,
     labels::Labels,
     parts,
     site::{Answer, Outcome, Screen, Site},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, table::TableChoices},
     client::issuer::{
-        evidence::{EvidenceRow, NAMED_IN, Rules, Scan, Unrated},
+        evidence::{EvidenceRow, NAMED_IN, Rules, Scan, Selection, Unrated},
         minting::Minting,
     },
     files::pack,
@@ -29,6 +30,7 @@ struct Counted {
     form: Form,
     rules: Rules,
     scan: Scan,
+    choices: TableChoices,
 }
 
 pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
@@ -40,6 +42,7 @@ pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
         form.panel method="post" action=(PLACE) {
             (form.field("folder", "evidence-folder").hint("evidence-folder-hint").required())
             (form.field("author", "evidence-author").hint("evidence-author-hint"))
+            (form.field("person", "evidence-person").hint("evidence-person-hint"))
             details open[!form.sent.get("policy").is_empty()] {
                 summary { (language.say("evidence-policy")) }
                 (form.field("policy", "evidence-policy-text").hint("evidence-policy-hint").lines(8))
@@ -52,21 +55,26 @@ pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
 }
 
 pub(super) async fn count(site: &Site, mut form: Form) -> Outcome {
-    site.work(move |site| match read(site, &mut form) {
-        Some((rules, scan)) => Counted { form, rules, scan }.show(site),
-        None => show(&form, &Markup::default()),
-    })
-    .await?
+    let choices = columns::choices(site.client(), &form.sent).await?;
+    let (found, form, choices) =
+        site.work(move |site| (read(site, &mut form, &choices), form, choices)).await?;
+    let Some((rules, scan)) = found else { return show(&form, &Markup::default()) };
+    for (_, reading) in &scan.tables {
+        site.client().remember_columns(reading).await?;
+    }
+    site.work(move |site| Counted { form, rules, scan, choices }.show(site)).await?
 }
 
 /// The badges in one file.
 pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
     let own = site.status().await?.did;
-    let (found, form) = site.work(move |site| (read(site, &mut form), form)).await?;
+    let choices = columns::choices(site.client(), &form.sent).await?;
+    let (found, form, choices) =
+        site.work(move |site| (read(site, &mut form, &choices), form, choices)).await?;
     let Some((rules, scan)) = found else { return show(&form, &Markup::default()) };
     let (minting, mut counted) = site
         .work(move |_| {
-            let mut counted = Counted { form, rules, scan };
+            let mut counted = Counted { form, rules, scan, choices };
             (counted.minting(&own), counted)
         })
         .await?;
@@ -85,7 +93,7 @@ pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
 }
 
 /// Counts, or marks the field that prevents it.
-fn read(site: &Site, form: &mut Form) -> Option<(Rules, Scan)> {
+fn read(site: &Site, form: &mut Form, choices: &TableChoices) -> Option<(Rules, Scan)> {
     // Explorer's "Copy as path" adds quotes.
     let typed = form.sent.get("folder");
     let folder =
@@ -100,8 +108,10 @@ fn read(site: &Site, form: &mut Form) -> Option<(Rules, Scan)> {
         text => Rules::parse(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
     };
     let rules = rules.map_err(|error| form.error("policy", &error)).ok()?;
-    let scan = Scan::of(&folder, Some(form.sent.get("author")), &rules, site.vocabulary());
-    Some((rules, scan.map_err(|error| form.error("folder", &error.into())).ok()?))
+    let selection = Selection { person: form.sent.parsed("person").ok().flatten(), choices: choices.clone() };
+    let scan = Scan::of(&folder, Some(form.sent.get("author")), &selection, &rules, site.vocabulary());
+    let field = |error: &Error| if error.code == Code::EVIDENCE_PERSON { "person" } else { "folder" };
+    Some((rules, scan.map_err(|error| form.error(field(&error), &error)).ok()?))
 }
 
 impl Counted {
@@ -115,8 +125,7 @@ impl Counted {
             Some(_) if skills.is_empty() => ("", "evidence-none-ticked"),
             Some(_) if sent.get("seen") != self.digest() => ("", "evidence-changed"),
             Some(to) => {
-                let minting =
-                    Minting::select(self.scan.report.clone(), Path::new(sent.get("folder")), to, &skills);
+                let minting = Minting::of_scan(&self.scan, Path::new(sent.get("folder")), to, &skills);
                 let is_quoted = !sent.get("quote").is_empty();
                 let mut minting = minting.map_err(|error| self.form.error("", &error)).ok()?;
                 if is_quoted {
@@ -136,12 +145,13 @@ impl Counted {
     fn show(&self, site: &Site) -> Outcome {
         let (language, rows) = (self.form.language, &self.scan.report.rows);
         let labels = Labels::new(site, language);
+        let asked = html! { @for name in ["folder", "author", "person", "policy"] { input type="hidden" name=(name) value=(self.form.sent.get(name)); } };
         let found = html! {
             @for unrated in &self.scan.unrated { (self.unrated(unrated)) }
             @if rows.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
-                    @for name in ["folder", "author", "policy"] { input type="hidden" name=(name) value=(self.form.sent.get(name)); }
+                    (asked) (columns::carried(&self.form.sent))
                     input type="hidden" name="seen" value=(self.digest());
                     div.choices { @for row in rows { (self.row(labels, row)) } }
                     ul.hint {
@@ -155,6 +165,10 @@ impl Counted {
                 }
             }
             (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
+            // A form for each table, since each has controls of its own.
+            @for (file, reading) in &self.scan.tables {
+                form method="post" action=(PLACE) { (asked) (columns::panel(language, file, reading, &self.choices)) }
+            }
         };
         show(&self.form, &found)
     }
@@ -185,6 +199,9 @@ impl Counted {
                         }
                     }
                     span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
+                    @if let Some(tally) = self.scan.tally(row) {
+                        span.hint { (language.with("evidence-results", [("passed", tally.passed.into()), ("failed", tally.failed.into())])) }
+                    }
                 }
             }
             ul.hint.quoted {

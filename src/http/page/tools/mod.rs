@@ -8,7 +8,7 @@ pub(super) mod simulating;
 use maud::html;
 
 use super::{
-    dates,
+    columns, dates,
     form::{self, Form},
     frame, labels, parts, sent,
     site::{self, Outcome, Screen},

@@ -12,6 +12,7 @@ use knackmesh_protocol::{role::Currency, text::shown};
 use maud::{Markup, html};
 
 use super::{
+    columns,
     form::Form,
     labels::{self, Labels, picker},
     parts,
@@ -19,7 +20,11 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Error, workforce::SettledName},
+    api::{
+        Error,
+        table::{TableChoices, TableKind, TableReading},
+        workforce::SettledName,
+    },
     client::{
         jobs::Input,
         workforce::{
@@ -41,7 +46,7 @@ pub(crate) struct Uploads {
 
 #[derive(Debug, Default)]
 struct Upload {
-    files: Vec<StaffFile>,
+    files: Vec<Input>,
     catalogues: Vec<Input>,
 }
 
@@ -71,6 +76,7 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
                     (parts::file_field(form, "maps", "maps-files", "", true))
                 } @else {
                     input type="hidden" name="upload" value=(upload);
+                    (columns::carried(&form.sent))
                     div.field {
                         label for="maps" { (language.say("maps-files")) }
                         span.hint #maps-hint { (language.say("maps-files-kept")) }
@@ -99,18 +105,36 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
 
 /// Settles the names that the form answers, then shows the analysis or sends its training plan.
 pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
-    let (mut form, answers) = site
+    let upload = uploaded(site, &mut form);
+    let choices =
+        update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &form.sent).await? });
+    let (kept, chosen) = (upload.clone(), choices.clone());
+    let (mut form, answers, files, readings) = site
         .work(move |site| {
             let labels = Labels::new(site, form.language);
-            let answers = names::answers(&mut form, labels, site.vocabulary());
-            (form, answers)
+            let (answers, mut readings) = (names::answers(&mut form, labels, site.vocabulary()), Vec::new());
+            let files = kept.and_then(|upload| read(site, &mut form, &upload, &chosen, &mut readings));
+            (form, answers, files, readings)
         })
         .await?;
     let settled = site.client().workforce().settle(answers, Vec::new()).await?;
+    for (_, reading) in &readings {
+        site.client().remember_columns(reading).await?;
+    }
+    let remembered = site.client().table_choices(TableChoices::default()).await?;
     site.work(move |site| {
-        let Some(found) = analysed(site, &mut form, &settled) else {
-            return screen(&form, &Markup::default());
+        let catalogues = upload.iter().flat_map(|upload| &upload.catalogues).map(|input| input.clone().with_choices(remembered.clone()));
+        let catalogues: Vec<Input> = catalogues.collect();
+        let found = files.and_then(|files| analysed(site, &mut form, &files, &catalogues, &settled));
+        let columns = html! {
+            @if !readings.is_empty() {
+                form.flow method="post" action=(PLACE) {
+                    (question(&form))
+                    @for (file, reading) in &readings { (columns::panel(form.language, if readings.len() > 1 { file } else { "" }, reading, &choices)) }
+                }
+            }
         };
+        let Some(found) = found else { return screen(&form, &columns) };
         if form.sent.get("download") == "plan" {
             let table = found.analysis.plan_csv().into_bytes();
             return Ok(Answer::File("text/csv; charset=utf-8", "training-plan.csv".to_owned(), table));
@@ -119,6 +143,7 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
         let body = html! {
             (results::summary(form.language, &found.analysis))
             (parts::notes(&form.language.say("maps-notes"), &found.notes))
+            (columns)
             (names::panel(&form, &found.maps, labels))
             (results::plan(&form, &found.analysis))
             (results::skills(form.language, labels, &found.analysis))
@@ -131,18 +156,27 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
 
 /// What the other forms of a result repeat, so that they show the same analysis.
 fn carried(form: &Form) -> Markup {
+    html! { (question(form)) (columns::carried(&form.sent)) }
+}
+
+fn question(form: &Form) -> Markup {
     html! {
-        @for name in ["upload", "people", "planned", "currency"] {
+        @for name in ["upload", "people", "planned", "currency", "scale"] {
             @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); }
         }
     }
 }
 
 /// `None` when there is nothing to show. A planned job that cannot be read is marked, and the rest is shown.
-fn analysed(site: &Site, form: &mut Form, settled: &[SettledName]) -> Option<Found> {
-    let (upload, vocabulary) = (uploaded(site, form)?, site.vocabulary());
-    let maps =
-        upload.files.iter().map(|file| file.mapped(settled, vocabulary)).collect::<Result<Vec<_>, Error>>();
+fn analysed(
+    site: &Site,
+    form: &mut Form,
+    files: &[StaffFile],
+    catalogues: &[Input],
+    settled: &[SettledName],
+) -> Option<Found> {
+    let vocabulary = site.vocabulary();
+    let maps = files.iter().map(|file| file.mapped(settled, vocabulary)).collect::<Result<Vec<_>, Error>>();
     let maps = maps.map_err(|error| form.error("maps", &error)).ok()?;
     let planned = form.sent.all("planned").filter_map(|text| {
         let (name, people) = text.rsplit_once('=')?;
@@ -185,9 +219,8 @@ fn analysed(site: &Site, form: &mut Form, settled: &[SettledName]) -> Option<Fou
     form.sent.remove("planned");
     planned.iter().for_each(|(name, people)| form.sent.push("planned", format!("{name}={people}")));
     let mut notes = Vec::new();
-    let analysis = answer(&planned, &upload.catalogues, &mut notes)
-        .map_err(|error| form.error("catalogue", &error))
-        .ok()?;
+    let analysis =
+        answer(&planned, catalogues, &mut notes).map_err(|error| form.error("catalogue", &error)).ok()?;
     Some(Found { maps, analysis, notes })
 }
 
@@ -199,21 +232,15 @@ fn uploaded(site: &Site, form: &mut Form) -> Option<Arc<Upload>> {
     if sent.is_empty() && before.is_some() {
         return before;
     }
-    let scale = form
-        .sent
-        .parsed("scale")
-        .map_err(|_| form.fault("scale", form.language.say("maps-scale-hint")))
-        .ok()?;
     let mut upload = Upload::default();
     for file in &sent {
-        let added = Input::new(shown(&file.name), &*file.bytes).and_then(|input| {
-            match file.field.as_str() {
-                "catalogue" => upload.catalogues.push(input),
-                _ => upload.files.push(StaffFile::read(&input, scale, site.vocabulary())?),
-            }
-            Ok(())
-        });
-        added.map_err(|error| form.error(&file.field, &error)).ok()?;
+        let input = Input::new(shown(&file.name), &*file.bytes)
+            .map_err(|error| form.error(&file.field, &error))
+            .ok()?;
+        if file.field == "catalogue" { &mut upload.catalogues } else { &mut upload.files }.push(input);
+    }
+    if !upload.files.is_empty() {
+        columns::clear(&mut form.sent);
     }
     if let Some(before) = before {
         if upload.files.is_empty() {
@@ -230,4 +257,30 @@ fn uploaded(site: &Site, form: &mut Form) -> Option<Arc<Upload>> {
     let number = uploads.added.fetch_add(1, Ordering::Relaxed) + 1;
     form.sent.set("upload", number.to_string());
     Some(uploads.kept.put(number, upload))
+}
+
+/// The staff files, or `None` if one is refused. `readings` gets those of exports, and of a refused table.
+fn read(
+    site: &Site,
+    form: &mut Form,
+    upload: &Upload,
+    choices: &TableChoices,
+    readings: &mut Vec<(String, TableReading)>,
+) -> Option<Vec<StaffFile>> {
+    let scale = form
+        .sent
+        .parsed("scale")
+        .map_err(|_| form.fault("scale", form.language.say("maps-scale-hint")))
+        .ok()?;
+    let mut files = Vec::new();
+    for input in &upload.files {
+        let input = input.clone().with_choices(choices.clone());
+        let file = StaffFile::read(&input, scale, site.vocabulary());
+        let reading = file
+            .as_ref()
+            .map_or_else(|_| input.unread_table(TableKind::Staff), |file| file.reading().cloned());
+        readings.extend(reading.map(|reading| (input.name.display().to_string(), reading)));
+        files.extend(file.map_err(|error| form.error("maps", &error)));
+    }
+    (files.len() == upload.files.len()).then_some(files)
 }

@@ -21,13 +21,12 @@ use super::{
     dates::{self, Calendar},
     findings::Findings,
     repository::{is_bare, is_working_tree},
-    results::{COLUMNS, Results},
+    results::{Results, Selection},
     statements,
     work::{Work, other_kind},
 };
 use crate::{
     api::{Exit, Refusal},
-    batch::Table,
     files::document::{self, Format},
 };
 
@@ -40,6 +39,7 @@ const UNDATED: &str = "it is undated: neither its first lines, its name nor its 
 pub(super) fn read(
     top: &Path,
     rules: &Rules,
+    selection: &Selection,
     vocabulary: &Vocabulary,
     today: u32,
     findings: &mut Findings,
@@ -48,7 +48,7 @@ pub(super) fn read(
         top,
         today,
         findings,
-        results: Results::new(rules, vocabulary, today),
+        results: Results::new(rules, selection, vocabulary, today),
         work: Work::new(vocabulary),
         files: 0,
         texts: BTreeMap::new(),
@@ -125,16 +125,16 @@ impl Reader<'_> {
     fn file(&mut self, path: &Path, name: &str) -> Result<(), String> {
         self.files += 1;
         let bytes = crate::client::jobs::inputs::read(path).map_err(|refusal| shown(&refusal.message))?;
-        let why = match Table::read(&bytes, &COLUMNS, None) {
-            Ok(table) if self.results.add(name, &table, self.findings).is_some() => return Ok(()),
-            Ok(_) => format!("it needs the columns {}, each once", COLUMNS.join(", ")),
-            Err(fault) => fault.message,
-        };
-        if path
+        let is_table = path
             .extension()
-            .is_some_and(|own| TABLE_EXTENSIONS.iter().any(|one| own.eq_ignore_ascii_case(one)))
-        {
-            self.findings.note(name, format!("not read as a table of results: {why}"));
+            .is_some_and(|own| TABLE_EXTENSIONS.iter().any(|one| own.eq_ignore_ascii_case(one)));
+        let tables = self.findings.tables.len();
+        match self.results.add(name, &bytes, self.findings) {
+            Ok(()) => return Ok(()),
+            Err(why) if is_table => {
+                self.findings.note(name, format!("not read as a table of results: {why}"))
+            }
+            Err(_) => self.findings.tables.truncate(tables),
         }
         self.document(name, &bytes)
     }

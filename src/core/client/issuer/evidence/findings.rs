@@ -6,6 +6,7 @@ use knackmesh_protocol::{evidence::Seen, limits::EVIDENCE_PASSAGES_MAX, skill::S
 use serde::Serialize;
 
 use super::dates;
+use crate::api::table::TableReading;
 
 /// A quotation from the work: a sentence, a result, an import or a commit's subject.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -51,8 +52,39 @@ impl fmt::Display for Unrated {
     }
 }
 
+/// How many results passed and failed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Tally {
+    pub passed: usize,
+    pub failed: usize,
+}
+
+impl Tally {
+    pub(super) fn add(&mut self, has_passed: bool) {
+        *if has_passed { &mut self.passed } else { &mut self.failed } += 1;
+    }
+
+    /// The share that passed, rounded down.
+    pub fn percent(self) -> usize {
+        100 * self.passed / (self.passed + self.failed).max(1)
+    }
+}
+
+impl fmt::Display for Tally {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Tally { passed, failed } = self;
+        write!(f, "{passed} of {} results passed and {failed} failed", passed + failed)
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Findings {
+    /// Of the skills that have results.
+    pub tallies: BTreeMap<SkillId, Tally>,
+    /// How each table was read, by its file.
+    pub tables: Vec<(String, TableReading)>,
+    /// The people in tables of results, by their names in lower case.
+    pub people: BTreeMap<String, String>,
     pub seen: BTreeMap<SkillId, Seen>,
     /// The latest different quotations, the newest first.
     pub passages: BTreeMap<SkillId, Vec<Passage>>,

@@ -115,3 +115,6 @@ error-table-template-invalid = Die Vorlage f체r den Nachweis enth채lt einen ung�
 error-table-cell-invalid = Eine Zelle der Tabelle ist leer oder ung체ltig.
 error-table-row-repeated = Zwei Zeilen verlangen denselben Nachweis.
 error-table-skill-unknown = Die Tabelle nennt eine unbekannte oder mehrdeutige Kenntnis.
+error-table-choice-invalid = Eine Auswahl passt nicht zu dieser Tabelle.
+error-table-outcome-open = Eine Spalte sieht nach einem Ergebnis aus. W채hlen Sie, wer ein Zertifikat erh채lt.
+error-evidence-person = Geben Sie an, wessen Ergebnisse z채hlen, genau so, wie die Tabellen diese Person nennen.

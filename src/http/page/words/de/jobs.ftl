@@ -198,3 +198,7 @@ error-application-changed = Die Stelle oder Ihr Profil hat sich inzwischen geän
 error-already-applied = Sie haben sich auf diese Stelle bereits beworben.
 error-application-not-waiting = Diese Bewerbung wartet nicht mehr. Wurde sie gesendet, können Sie das Gespräch unter Nachrichten beenden.
 error-applications-full = Zu viele Bewerbungen warten auf Versand. Brechen Sie einige ab, oder warten Sie, bis sie zugestellt sind.
+courses-price = Preis der Kurse ohne Angabe
+courses-duration = Dauer der Kurse ohne Angabe
+courses-duration-hint = Zum Beispiel 4 Wochen.
+courses-incomplete = Kurse, die noch nicht veröffentlicht werden können: { $n }. Geben Sie unten einen Preis oder eine Dauer an, oder ergänzen Sie Ihre Datei.

@@ -261,3 +261,6 @@ maps-kind-skill = Kenntnis
 maps-kind-title = Stellenbezeichnung
 maps-kind-level = Bewertung
 maps-show = Anzeigen
+evidence-person = Wessen Ergebnisse?
+evidence-person-hint = Für Ergebnistabellen mit mehreren Personen.
+evidence-results = Bestanden: { $passed }. Nicht bestanden: { $failed }.

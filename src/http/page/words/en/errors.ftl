@@ -115,3 +115,6 @@ error-table-template-invalid = The certificate template has an invalid value.
 error-table-cell-invalid = A cell of the table is empty or invalid.
 error-table-row-repeated = Two rows ask for the same certificate.
 error-table-skill-unknown = The table names a skill that is unknown or ambiguous.
+error-table-choice-invalid = A choice does not fit this table.
+error-table-outcome-open = A column looks like a result. Choose who gets a certificate.
+error-evidence-person = Enter whose results count, exactly as the tables name that person.

@@ -198,3 +198,7 @@ error-application-changed = The job or your profile has changed in the meantime.
 error-already-applied = You have already applied to this job.
 error-application-not-waiting = This application is no longer waiting. If it was sent, you can end the conversation under Messages.
 error-applications-full = Too many applications are waiting to be sent. Cancel some, or wait until they have been delivered.
+courses-price = Price of courses that state none
+courses-duration = Duration of courses that state none
+courses-duration-hint = For example 4 weeks.
+courses-incomplete = Courses that cannot be posted yet: { $n }. Enter a price or a duration below, or complete your file.

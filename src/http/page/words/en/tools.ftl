@@ -261,3 +261,6 @@ maps-kind-skill = skill
 maps-kind-title = job title
 maps-kind-level = rating
 maps-show = Show
+evidence-person = Whose results?
+evidence-person-hint = For tables of results that list several people.
+evidence-results = Passed: { $passed }. Failed: { $failed }.

@@ -1,0 +1,100 @@
+//! The options of every command that imports a table, and how its reading is printed.
+
+use crate::{
+    api::{
+        Error,
+        table::{ColumnReading, ColumnRole, RoleSource, TableChoices, TableReading},
+    },
+    client::Client,
+    screen::{Screen, counted, table},
+};
+
+/// Skipped rows that are printed for one reason, and characters of a value.
+const ROWS: usize = 10;
+const VALUE_CHARS: usize = 30;
+
+/// Corrections to how a table is read.
+#[derive(Debug, Default, clap::Args)]
+pub struct Choices {
+    /// Correct a column's role, such as 'Login=email' or 'Notes=ignore'; remembered for tables with the same headings, until
+    /// 'HEADING=auto'; may be repeated
+    #[arg(long, value_name = "HEADING=ROLE")]
+    column: Vec<String>,
+
+    /// Take only the rows with these values, such as 'Result=Pass,Merit' or 'Score>=50'; may be repeated
+    #[arg(long, value_name = "HEADING=VALUES")]
+    only: Vec<String>,
+
+    /// The row that has the table's headings, if another one is taken for it
+    #[arg(long, value_name = "ROW")]
+    headings: Option<u64>,
+
+    /// The sheet of a workbook [default: the one whose headings fit best]
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
+}
+
+impl Choices {
+    pub fn is_empty(&self) -> bool {
+        self.column.is_empty() && self.only.is_empty() && self.headings.is_none() && self.sheet.is_none()
+    }
+
+    /// These, and the roles that the home remembers.
+    pub async fn read(&self, client: &Client) -> Result<TableChoices, Error> {
+        let choices = TableChoices::new(self.column.clone(), self.only.clone());
+        client
+            .table_choices(update!(TableChoices {
+                headings_row: self.headings,
+                sheet: self.sheet.clone(),
+                ..choices
+            }))
+            .await
+    }
+}
+
+/// Prints each column with its role and values, and the skipped rows.
+pub fn print(file: &str, reading: &TableReading, screen: &Screen) {
+    let mut lines = table(["column", "read as", "values (rows)"]);
+    for column in &reading.columns {
+        let role = match column.source {
+            _ if column.needs_choice => "outcome: choose".to_owned(),
+            RoleSource::Remembered => format!("{} (remembered)", column.role),
+            _ if column.role == ColumnRole::Unread => "not read".to_owned(),
+            _ => column.role.to_string(),
+        };
+        lines.add_row([column.heading.clone(), role, values(column)]);
+    }
+    let sheet = reading.sheets.first().map(|name| format!(" of the sheet `{name}` (--sheet reads another)"));
+    screen.say(&format!(
+        "{file}: {} below the headings in row {}{}",
+        counted(reading.rows, "row"),
+        reading.headings_row,
+        sheet.unwrap_or_default()
+    ));
+    lines.lines().for_each(|line| screen.say(&line));
+    let (mut printed, mut more) = (Vec::new(), reading.more_skipped);
+    for skipped in &reading.skipped {
+        if printed.iter().filter(|reason| **reason == skipped.reason).count() < ROWS {
+            screen.say(&format!("row {} skipped {}: {}", skipped.row, skipped.reason.phrase(), skipped.text));
+            printed.push(skipped.reason);
+        } else {
+            more += 1;
+        }
+    }
+    if more > 0 {
+        screen.say(&format!("{} skipped", counted(more, "more row")));
+    }
+}
+
+fn values(column: &ColumnReading) -> String {
+    let values = column.values.iter().map(|one| {
+        let text = match one.value.char_indices().nth(VALUE_CHARS) {
+            _ if one.value.is_empty() => "(empty)".to_owned(),
+            Some((end, _)) => format!("{}…", &one.value[..end]),
+            None => one.value.clone(),
+        };
+        if one.rows > 1 { format!("{text} ({})", one.rows) } else { text }
+    });
+    let more = (column.more_values > 0).then(|| format!("{} more", column.more_values));
+    values.chain(more).collect::<Vec<_>>().join("; ")
+}
