@@ -198,7 +198,7 @@ fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
         (b"did,name\rdid:web:a.example,Ada\rTotal,1\r".to_vec(), 1, "as totals: row 3"),
     ] {
         let mut options = vec!["--dry-run", "--by-email"];
-        options.extend(read(&table).column("result").map_or(&[][..], |_| &["--column", "result=ignore"]));
+        options.extend(read(&table).texts("result").map_or(&[][..], |_| &["--column", "result=ignore"]));
         let report = batch(&school, &table, "achievement = 'Passed'", &options);
         assert_eq!(report["would_issue"], badges, "{report}");
         assert!(report["notes"].to_string().contains(note), "{report}");
