@@ -146,7 +146,7 @@ fn hr_exports_give_their_staff_jobs_and_levels() {
     let merger = hr.json(&["workforce", "whatif", &case("firm-a.csv"), &case("firm-b.csv")]);
     assert!(merger["overlap_percent"].as_u64() >= Some(75), "{merger:#}");
 
-    let (table, out) = (written(&hr, "own.csv", "Who,Can do\nAda,Xylofix\n"), hr.file("map.csv"));
+    let (table, out) = (written(&hr, "own.csv", "Who,Can do\nAda,Xylofüx\n"), hr.file("map.csv"));
     assert!(hr.run(&["workforce", "build", "--from", &table]).stderr.contains("--column 'HEADING=skill'"));
     hr.json(&["workforce", "build", "--from", &table, "--column", "Can do=skill", "--csv", &out]);
     assert!(fs::read_to_string(out).expect("a table").starts_with('\u{feff}'));

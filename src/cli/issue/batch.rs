@@ -167,6 +167,8 @@ impl Args {
             .iter()
             .for_each(|note| screen.say(&format!("{}: {note}", self.people.display())));
         if self.pickup {
+            // It may hold the store, which a second client would wait for.
+            drop(client);
             return self.create_pickups(&roster, home, screen).await;
         }
         let bar = screen.counter("checking", roster.rows());
