@@ -88,7 +88,7 @@ test("nothing is issued until the school has chosen who passed", async () => {
   await press("Issue 2 certificates");
   await see("2 issued, 0 collected");
 
-  const table = csv("Who,Final score\nAda Voigt,80\nBen Okoro,20\n");
+  const table = csv("Who,Final score\nAda Voigt,80\nBen Okoro,20\nCleo Lind,35\n");
   await classList(table);
   await page.getByLabel("Read as: Who").selectOption("Full name");
   await page.getByLabel("Final score: At least").fill("50");

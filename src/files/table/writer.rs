@@ -29,7 +29,7 @@ fn guarded(text: &str) -> Cow<'_, str> {
     if text.starts_with(FORMULA_STARTS) && !is_negative { format!("'{text}").into() } else { text.into() }
 }
 
-/// A cell that [`csv`] wrote, as it was given.
+/// A cell that [`csv()`] wrote, as it was given.
 pub fn unguarded(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|rest| rest.starts_with(FORMULA_STARTS)).unwrap_or(cell)
 }
