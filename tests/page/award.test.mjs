@@ -34,7 +34,7 @@ test("a school corrects a table of DIDs, issues badges that verify, and revokes 
     writeFileSync(table, `name;did;level\n${rows}`);
     await page.locator("input[type=file]").setInputFiles(table);
     await accessible(page);
-    await page.getByRole("button", { name: "Preview" }).click();
+    await page.getByRole("button", { name: "Preview", exact: true }).click();
   };
   await page.goto(new URL("/certificates", page.url()).href);
   await page.getByRole("link", { name: "My list has Knack IDs" }).click();
