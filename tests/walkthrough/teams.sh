@@ -12,16 +12,12 @@ start .knackmesh
 start ada --bootstrap "$address"
 start ben --bootstrap "$address"
 
-# A reader types more slowly than the network carries. Each step waits for the one that it follows.
-arrived() { # TEXT HOME
-    local end=$((SECONDS + WAIT_S))
-    until [[ $(command knack --home "$2" team status "$contract" --json) == *"$1"* ]] || ((SECONDS > end)); do sleep 0.1; done
-}
+# Each step waits for the one that it follows.
 knack() {
     case $* in
     *' team join '*) contract=${5%@*} ;;
-    'team assign') arrived "$ada" .knackmesh; arrived "$ben" .knackmesh ;;
-    *' team agree') arrived 'team agree' "$2" ;;
+    'team assign') for did in "$ada" "$ben"; do arrived .knackmesh "$did" team status "$contract" --json; done ;;
+    *' team agree') arrived "$2" 'team agree' team status "$contract" ;;
     esac
     command knack "$@"
 }
