@@ -383,6 +383,28 @@ fn a_clock_that_is_ahead_withdraws_all_the_same() {
 }
 
 #[test]
+fn a_withdrawal_is_confirmed_when_the_other_clock_is_learnt_after_it_was_sent() {
+    for is_refused_first in [false, true] {
+        let mut network = Network::new();
+        network.publish(HOLDER);
+        network.leave(HOLDER);
+        network.nodes[HOLDER].ahead_ms = (5 * MINUTE_MS).try_into().unwrap();
+        network.join(HOLDER, OTHER);
+        let connected = network.inputs.pop_back().unwrap();
+        network.inputs.push_back((HOLDER, Input::Command(CommandId(0), Command::Withdraw)));
+        if is_refused_first {
+            network.settle();
+        }
+        network.inputs.push_back(connected);
+        network.settle();
+        let Some(Reply::Withdrawn(withdrawn)) = network.nodes[HOLDER].reply.take() else {
+            panic!("no reply")
+        };
+        assert_clean(&withdrawn, &network);
+    }
+}
+
+#[test]
 fn of_a_home_that_is_alive_twice_the_last_word_counts() {
     let mut network = Network::new();
     network.publish(HOLDER);

@@ -128,6 +128,15 @@ impl Peer {
         }
     }
 
+    /// Starts a pending withdrawal over with a new tombstone.
+    fn ask_again(&mut self, now: Timestamp, id: CommandId, tombstone: Signed<Tombstone>) {
+        if let Some(withdrawal) = self.withdrawals.get_mut(&id) {
+            withdrawal.deadline = now.plus_ms(WITHDRAWAL_WAIT_MS);
+            withdrawal.withdrawn.tombstone = tombstone;
+        }
+        self.ask_to_delete(id);
+    }
+
     /// Another node's withdrawal, asked of us directly.
     pub(super) fn delete(
         &mut self,
@@ -163,6 +172,7 @@ impl Peer {
         response: Result<Response, Failure>,
     ) {
         let view = self.identity.view.public();
+        let is_time_unknown = self.clock_difference().is_none();
         let Some(withdrawal) = self.withdrawals.get_mut(&command) else { return };
         // Of the answers to what was signed anew since, none counts.
         if withdrawal.withdrawn.tombstone.id() != asked {
@@ -189,14 +199,15 @@ impl Peer {
                     && withdrawal.tries_left > 0
                 {
                     withdrawal.tries_left -= 1;
-                    withdrawal.deadline = now.plus_ms(WITHDRAWAL_WAIT_MS);
                     let (ceiling, until) = extent(newer.body());
                     let tombstone = self.sign_withdrawal(now, ceiling, until.max(self.greatest_expiry));
-                    if let Some(withdrawal) = self.withdrawals.get_mut(&command) {
-                        withdrawal.withdrawn.tombstone = tombstone;
-                    }
-                    self.ask_to_delete(command);
+                    self.ask_again(now, command, tombstone);
                 }
+            }
+            // The own clock may be ahead. A node that has just connected names its time in a moment.
+            Ok(Response::Refused(Refusal::NotCurrent)) if is_time_unknown => {
+                withdrawal.withdrawn.refused += 1;
+                withdrawal.waiting.insert(from.clone());
             }
             Ok(_) => withdrawal.withdrawn.refused += 1,
             Err(_) => {}
@@ -274,7 +285,11 @@ impl Peer {
             && let Some(withdrawn) = self.catalogue.tombstone(&self.identity.view.public()).map(Signed::body)
             && withdrawn.issued() > latest
         {
-            self.sign_withdrawal(now, withdrawn.ceiling().saturating_add(1), withdrawn.kept_until());
+            let ceiling = withdrawn.ceiling().saturating_add(1);
+            let tombstone = self.sign_withdrawal(now, ceiling, withdrawn.kept_until());
+            for id in self.withdrawals.keys().copied().collect::<Vec<_>>() {
+                self.ask_again(now, id, tombstone.clone());
+            }
         }
     }
 }
