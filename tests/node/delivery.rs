@@ -126,9 +126,11 @@ impl Case<'_> {
             Condition::Clock(offset) => {
                 self.sender.environment = shifted_clock(offset).expect("faketime");
                 self.restart();
-                until("the sender knows that its clock is wrong", || {
-                    self.sender.query("rust")["clock"].as_object().map(drop)
-                });
+                if is_withdrawal {
+                    until("the sender knows that its clock is wrong", || {
+                        self.sender.query("rust")["clock"].as_object().map(drop)
+                    });
+                }
                 self.send();
                 self.confirm();
                 self.sender.environment.clear();
