@@ -204,7 +204,7 @@ impl Peer {
                     self.ask_again(now, command, tombstone);
                 }
             }
-            // The own clock may be ahead. A node that has just connected names its time in a moment.
+            // The local clock may be ahead. The first reconciliation after connecting reveals the skew.
             Ok(Response::Refused(Refusal::NotCurrent)) if is_time_unknown => {
                 withdrawal.withdrawn.refused += 1;
                 withdrawal.waiting.insert(from.clone());
