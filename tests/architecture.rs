@@ -106,9 +106,9 @@ const IMPURE_NAMES: [&str; 9] = [
 ];
 
 /// The private crates in `src/`. Their manifests say which of them, and which libraries, each may use.
-const CRATES: [&str; 7] = ["files", "network", "index", "core", "lab", "http", "cli"];
+const CRATES: [&str; 8] = ["files", "host", "network", "index", "core", "lab", "http", "cli"];
 
-/// Libraries that one adapter of `core` or `lab` alone may name.
+/// Libraries that one adapter of `host`, `core` or `lab` alone may name.
 const OWNED: [(&str, &str); 17] = [
     ("lettre", "mail"),
     ("age", "backup"),
@@ -329,11 +329,11 @@ fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_else(|e| panic!("{path}: {e}"))
 }
 
-/// The sources in `src/`. `core` and `lab` only group modules, so their names are left out of the paths.
+/// The sources in `src/`. `host`, `core` and `lab` only group modules, so their names are left out of the paths.
 fn private_sources() -> Vec<Source> {
     let mut sources = source::load(&root().join("src"));
     for source in &mut sources {
-        if source.file.starts_with("core/") || source.file.starts_with("lab/") {
+        if ["host/", "core/", "lab/"].iter().any(|name| source.file.starts_with(name)) {
             source.module.remove(0);
         }
     }
@@ -361,8 +361,8 @@ fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
     let core = layers(&read("src/core/lib.rs"));
     let at = |module: &str| core.iter().position(|l| l.contains(&module.to_owned())).expect("a module");
     let order = ["home", "store", "api", "verify", "service", "node", "client"];
-    assert!(order.is_sorted_by_key(|module| at(module)) && at("fetch") == at("store"), "{core:?}");
-    for name in ["src/core", "src/lab"] {
+    assert!(order.is_sorted_by_key(|module| at(module)), "{core:?}");
+    for name in ["src/host", "src/core", "src/lab"] {
         let layers = layers(&read(&format!("{name}/lib.rs")));
         let mut sources = source::load(&root().join(name));
         sources.retain(|source| source.file != "build.rs");

@@ -20,12 +20,12 @@ use std::{
 
 use knackmesh_protocol::key::SecretKey;
 
-pub use self::config::LedgerSettings;
 pub use self::config::{
     Config, FetchSettings, IssuerSettings, KeepingSettings, NetworkSettings, PageSettings, Reachable,
     ReplicaSetting, free_port, listen_at,
 };
 use self::config::{ConfigFile, first_settings};
+pub use crate::fetch::LedgerSettings;
 use crate::system;
 
 /// The variable that names the home.

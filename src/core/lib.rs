@@ -5,17 +5,15 @@
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 pub use knackmesh_files as files;
+pub use knackmesh_host::{clock, descriptors, fetch, system};
 pub use knackmesh_index as index;
 pub use knackmesh_network as network;
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
 pub mod panics;
-pub mod system;
 mod update;
 
 pub mod backup;
-pub mod clock;
-pub mod descriptors;
 pub mod home;
 pub mod mail;
 pub mod qr;
@@ -23,7 +21,6 @@ pub mod qr;
 pub mod certificates;
 pub mod taxonomies;
 
-pub mod fetch;
 pub mod settings;
 pub mod store;
 

@@ -9,6 +9,8 @@ use std::{
 use knackmesh_protocol::{key::Did, limits::SUMMARIES_MAX, message::Replica, peer::Keeping};
 use serde::{Deserialize, Serialize};
 
+use crate::fetch::{FetchConfig, LedgerSettings};
+
 /// What `config.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize, PartialEq, Eq)]
 #[serde(from = "ConfigFile")]
@@ -63,27 +65,6 @@ impl From<ConfigFile> for Config {
     fn from(file: ConfigFile) -> Self {
         let ConfigFile { listen, bootstrap, network, keeping, fetch, issuer, page, ledgers: _ } = file;
         Config { listen, bootstrap, network, keeping, fetch, issuer, page }
-    }
-}
-
-/// What `config.toml` says under `[ledgers]`: the servers that are believed about ledgers. There are no defaults.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, PartialEq, Eq)]
-#[serde(deny_unknown_fields, default)]
-pub struct LedgerSettings {
-    /// Base URLs of Esplora APIs.
-    pub bitcoin: Option<String>,
-    pub bitcoin_testnet: Option<String>,
-    pub bitcoin_regtest: Option<String>,
-    /// URLs of JSON-RPC servers.
-    pub ethereum: Option<String>,
-    pub ethereum_sepolia: Option<String>,
-    /// The URL of a DID Registry API's `identifiers`.
-    pub ebsi: Option<String>,
-}
-
-impl LedgerSettings {
-    pub fn is_empty(&self) -> bool {
-        *self == LedgerSettings::default()
     }
 }
 
@@ -227,6 +208,13 @@ pub struct FetchSettings {
     /// node is up.
     #[serde(with = "duration", skip_serializing_if = "Option::is_none")]
     pub refresh_status: Option<Duration>,
+}
+
+impl From<&FetchSettings> for FetchConfig {
+    fn from(settings: &FetchSettings) -> Self {
+        let FetchSettings { ca, allow_loopback, refresh_status: _ } = settings.clone();
+        FetchConfig { ca, allow_loopback, ..FetchConfig::default() }
+    }
 }
 
 /// Durations as people write them.

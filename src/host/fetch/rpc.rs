@@ -9,7 +9,8 @@ const KIND: Kind = Kind::Keys;
 
 impl Fetcher {
     /// What `url` answers to `request`, or a cached answer by the rules of [`Fetcher::get`].
-    pub(crate) async fn query(
+    #[doc(hidden)]
+    pub async fn query(
         &self,
         url: &str,
         request: String,

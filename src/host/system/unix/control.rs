@@ -12,10 +12,10 @@ pub use tokio::net::{UnixListener as Listener, UnixStream as Incoming};
 use super::create_private_dir;
 
 /// The longest path that a socket can have on every Unix we run on, with room.
-pub(crate) const PATH_MAX: Option<usize> = Some(100);
+pub const PATH_MAX: Option<usize> = Some(100);
 
 /// Listens at `path`, in place of a stale socket. A folder other than `home` must be closed to others.
-pub(crate) fn listen(path: &Path, home: &Path) -> io::Result<Listener> {
+pub fn listen(path: &Path, home: &Path) -> io::Result<Listener> {
     if let Some(dir) = path.parent() {
         create_private_dir(dir).map_err(|e| io::Error::other(format!("{}: {e}", dir.display())))?;
         if dir != home && fs::metadata(dir)?.permissions().mode() & 0o077 != 0 {
@@ -32,16 +32,16 @@ pub(crate) fn listen(path: &Path, home: &Path) -> io::Result<Listener> {
 }
 
 /// The next connection. Cancel safe.
-pub(crate) async fn accept(listener: &mut Listener) -> io::Result<Incoming> {
+pub async fn accept(listener: &mut Listener) -> io::Result<Incoming> {
     Ok(listener.accept().await?.0)
 }
 
 /// Makes sure that a connection is the owner's. The socket's mode has done that.
-pub(crate) async fn authenticate(connection: Incoming) -> io::Result<Incoming> {
+pub async fn authenticate(connection: Incoming) -> io::Result<Incoming> {
     Ok(connection)
 }
 
-pub(crate) async fn connect(path: &Path) -> io::Result<tokio::net::UnixStream> {
+pub async fn connect(path: &Path) -> io::Result<tokio::net::UnixStream> {
     tokio::net::UnixStream::connect(path).await
 }
 

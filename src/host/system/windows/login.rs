@@ -13,11 +13,11 @@ const APPROVED: &str = r"Software\Microsoft\Windows\CurrentVersion\Explorer\Star
 /// <https://learn.microsoft.com/windows/win32/setupapi/run-and-runonce-registry-keys>
 const COMMAND_MAX: usize = 260;
 
-pub(crate) fn location(entry: &Entry) -> io::Result<String> {
+pub fn location(entry: &Entry) -> io::Result<String> {
     Ok(format!(r"HKEY_CURRENT_USER\{RUN}\{}", entry.name))
 }
 
-pub(crate) fn state(entry: &Entry) -> io::Result<State> {
+pub fn state(entry: &Entry) -> io::Result<State> {
     let approval = CURRENT_USER.open(APPROVED).and_then(|key| key.get_value(&entry.name));
     let is_disabled = approval.is_ok_and(|value| value.first().is_some_and(|byte| byte & 1 == 1));
     Ok(match stored(entry).filter(|_| !is_disabled) {
@@ -27,7 +27,7 @@ pub(crate) fn state(entry: &Entry) -> io::Result<State> {
     })
 }
 
-pub(crate) fn enable(entry: &Entry) -> io::Result<()> {
+pub fn enable(entry: &Entry) -> io::Result<()> {
     let command = command(entry);
     if command.encode_utf16().count() > COMMAND_MAX {
         let cause = format!(
@@ -44,7 +44,7 @@ pub(crate) fn enable(entry: &Entry) -> io::Result<()> {
     Ok(())
 }
 
-pub(crate) fn disable(entry: &Entry) -> io::Result<()> {
+pub fn disable(entry: &Entry) -> io::Result<()> {
     match stored(entry) {
         Some(_) => {
             CURRENT_USER.create(RUN).and_then(|key| key.remove_value(&entry.name)).map_err(io::Error::other)

@@ -79,7 +79,7 @@ impl Cache {
     /// # Errors
     /// What the file system says; what was kept before is kept still.
     pub fn put(&self, url: &str, kind: Kind, entry: &Entry) -> io::Result<()> {
-        crate::home::private_dir(&self.dir).map_err(io::Error::other)?;
+        crate::system::create_private_dir(&self.dir)?;
         let head = Head {
             url: url.to_owned(),
             kind: kind.name().to_owned(),

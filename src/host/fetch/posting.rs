@@ -26,7 +26,8 @@ impl Fetcher {
     }
 
     /// As [`Fetcher::post`]; without a body it is a GET.
-    pub(crate) async fn exchange(
+    #[doc(hidden)]
+    pub async fn exchange(
         &self,
         url: &str,
         headers: Vec<(&'static str, String)>,

@@ -20,13 +20,13 @@ use tokio::signal::windows as signal;
 use super::Exposure;
 
 /// The variable that names the user's folder. It does not roam: one identity must not run on two machines.
-pub(crate) const USER_FOLDER_VARIABLE: &str = "LOCALAPPDATA";
+pub const USER_FOLDER_VARIABLE: &str = "LOCALAPPDATA";
 /// The default home within it.
-pub(crate) const HOME_NAME: &str = "Knackmesh";
+pub const HOME_NAME: &str = "Knackmesh";
 /// The default home as the help shows it.
 pub const HOME_SHOWN: &str = r"%LOCALAPPDATA%\Knackmesh";
 /// Variables that a child needs even with an empty environment.
-pub(crate) const ESSENTIAL_VARIABLES: &[&str] = &["PATH", "SystemRoot"];
+pub const ESSENTIAL_VARIABLES: &[&str] = &["PATH", "SystemRoot"];
 /// The command that ends a process, before its id.
 pub const KILL: &str = "taskkill /F /PID";
 
@@ -34,7 +34,7 @@ const CREATE_NEW_PROCESS_GROUP: u32 = 0x0000_0200;
 /// A hidden console, which the child's own children share.
 const CREATE_NO_WINDOW: u32 = 0x0800_0000;
 
-pub(crate) fn create_private_dir(dir: &Path) -> io::Result<()> {
+pub fn create_private_dir(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir)
 }
 
@@ -44,15 +44,15 @@ pub fn private_file() -> OpenOptions {
     options
 }
 
-pub(crate) fn shared_temporary_file(prefix: &str, dir: &Path) -> io::Result<NamedTempFile> {
+pub fn shared_temporary_file(prefix: &str, dir: &Path) -> io::Result<NamedTempFile> {
     tempfile::Builder::new().prefix(prefix).tempfile_in(dir)
 }
 
-pub(crate) fn memory_dir() -> io::Result<TempDir> {
+pub fn memory_dir() -> io::Result<TempDir> {
     tempfile::tempdir()
 }
 
-pub(crate) fn exposure(file: &Path) -> Option<Exposure> {
+pub fn exposure(file: &Path) -> Option<Exposure> {
     let real = file.canonicalize().ok()?;
     let mut own = ["USERPROFILE", USER_FOLDER_VARIABLE].into_iter().filter_map(env::var_os);
     let is_private = own.any(|folder| fs::canonicalize(folder).is_ok_and(|folder| real.starts_with(folder)));
@@ -68,30 +68,30 @@ pub(crate) fn exposure(file: &Path) -> Option<Exposure> {
     })
 }
 
-pub(crate) fn owner(_path: &Path) -> io::Result<u32> {
+pub fn owner(_path: &Path) -> io::Result<u32> {
     Err(io::Error::new(io::ErrorKind::Unsupported, "Windows has no user ids"))
 }
 
 /// `con.smith@example.org.json` would be the console.
-pub(crate) fn usable_name(name: String) -> String {
+pub fn usable_name(name: String) -> String {
     let first = name.split('.').next().unwrap_or_default().to_ascii_lowercase();
     let is_port =
         matches!(first.as_bytes(), [b'c', b'o', b'm', b'0'..=b'9'] | [b'l', b'p', b't', b'0'..=b'9']);
     if is_port || ["con", "prn", "aux", "nul"].contains(&first.as_str()) { format!("_{name}") } else { name }
 }
 
-pub(crate) fn comparable(path: &str) -> String {
+pub fn comparable(path: &str) -> String {
     path.to_lowercase()
 }
 
 /// Without the `\\?\` before a drive, which neither people nor Git read.
-pub(crate) fn real_path(path: &Path) -> io::Result<PathBuf> {
+pub fn real_path(path: &Path) -> io::Result<PathBuf> {
     let real = path.canonicalize()?;
     let plain = real.to_str().and_then(|text| text.strip_prefix(r"\\?\")).map(PathBuf::from);
     Ok(plain.filter(|plain| plain.is_absolute()).unwrap_or(real))
 }
 
-pub(crate) fn is_held_open(file: &Path, error: &io::Error) -> bool {
+pub fn is_held_open(file: &Path, error: &io::Error) -> bool {
     const SHARING_VIOLATION: i32 = 32;
     file.is_file()
         && (error.kind() == io::ErrorKind::PermissionDenied
@@ -99,17 +99,17 @@ pub(crate) fn is_held_open(file: &Path, error: &io::Error) -> bool {
 }
 
 /// Flushes a file to the disk. A folder cannot be flushed; NTFS journals its entries.
-pub(crate) fn sync(path: &Path) -> io::Result<()> {
+pub fn sync(path: &Path) -> io::Result<()> {
     if path.is_dir() { Ok(()) } else { File::options().write(true).open(path)?.sync_all() }
 }
 
 /// Opens the file whose lock protects a path. That is `substitute`: a folder has no lock, and a file's lock keeps readers out.
-pub(crate) fn lock_file(_path: &Path, substitute: &Path) -> io::Result<File> {
+pub fn lock_file(_path: &Path, substitute: &Path) -> io::Result<File> {
     private_file().truncate(false).open(substitute)
 }
 
 /// Makes a file or a folder readable at `link` too. A symbolic link would need administrator rights.
-pub(crate) fn link(source: &Path, link: &Path) -> io::Result<()> {
+pub fn link(source: &Path, link: &Path) -> io::Result<()> {
     if !source.is_dir() {
         return fs::copy(source, link).map(drop);
     }
@@ -118,7 +118,7 @@ pub(crate) fn link(source: &Path, link: &Path) -> io::Result<()> {
 }
 
 /// Windows has no such limit.
-pub(crate) fn raise_descriptor_limit(_wanted: &[u64]) -> Option<u64> {
+pub fn raise_descriptor_limit(_wanted: &[u64]) -> Option<u64> {
     None
 }
 

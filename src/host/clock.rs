@@ -11,6 +11,6 @@ pub fn now() -> Timestamp {
 }
 
 /// The day, in UTC.
-pub(crate) fn today() -> Availability {
+pub fn today() -> Availability {
     Availability::from_now(now())
 }

@@ -25,18 +25,18 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use super::{Exposure, kernel_report};
 
 /// The variable that names the user's folder.
-pub(crate) const USER_FOLDER_VARIABLE: &str = "HOME";
+pub const USER_FOLDER_VARIABLE: &str = "HOME";
 /// The default home within it.
-pub(crate) const HOME_NAME: &str = ".knackmesh";
+pub const HOME_NAME: &str = ".knackmesh";
 /// The default home as the help shows it.
 pub const HOME_SHOWN: &str = "~/.knackmesh";
 /// Variables that a child needs even with an empty environment.
-pub(crate) const ESSENTIAL_VARIABLES: &[&str] = &["PATH"];
+pub const ESSENTIAL_VARIABLES: &[&str] = &["PATH"];
 /// The command that ends a process, before its id.
 pub const KILL: &str = "kill";
 
 /// Creates a folder, and those above it, that only its owner can open.
-pub(crate) fn create_private_dir(dir: &Path) -> io::Result<()> {
+pub fn create_private_dir(dir: &Path) -> io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(dir)
 }
 
@@ -48,16 +48,16 @@ pub fn private_file() -> OpenOptions {
 }
 
 /// A temporary file that others may read, as far as the umask allows.
-pub(crate) fn shared_temporary_file(prefix: &str, dir: &Path) -> io::Result<NamedTempFile> {
+pub fn shared_temporary_file(prefix: &str, dir: &Path) -> io::Result<NamedTempFile> {
     tempfile::Builder::new().prefix(prefix).permissions(Permissions::from_mode(0o644)).tempfile_in(dir)
 }
 
 /// A temporary folder, in memory where the system has such a place.
-pub(crate) fn memory_dir() -> io::Result<TempDir> {
+pub fn memory_dir() -> io::Result<TempDir> {
     tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir())
 }
 
-pub(crate) fn exposure(file: &Path) -> Option<Exposure> {
+pub fn exposure(file: &Path) -> Option<Exposure> {
     let is_open = fs::metadata(file).is_ok_and(|found| found.mode() & 0o077 != 0);
     is_open.then(|| Exposure {
         is_certain: true,
@@ -67,47 +67,47 @@ pub(crate) fn exposure(file: &Path) -> Option<Exposure> {
 }
 
 /// The user id of a file's owner.
-pub(crate) fn owner(path: &Path) -> io::Result<u32> {
+pub fn owner(path: &Path) -> io::Result<u32> {
     Ok(fs::metadata(path)?.uid())
 }
 
 /// A file name that the system takes for a file's.
-pub(crate) fn usable_name(name: String) -> String {
+pub fn usable_name(name: String) -> String {
     name
 }
 
 /// A path as the system compares it with others.
-pub(crate) fn comparable(path: &str) -> String {
+pub fn comparable(path: &str) -> String {
     path.to_owned()
 }
 
 /// The absolute path without links.
-pub(crate) fn real_path(path: &Path) -> io::Result<PathBuf> {
+pub fn real_path(path: &Path) -> io::Result<PathBuf> {
     path.canonicalize()
 }
 
 /// Whether a file was not replaced because another program may have it open.
-pub(crate) fn is_held_open(_file: &Path, _error: &io::Error) -> bool {
+pub fn is_held_open(_file: &Path, _error: &io::Error) -> bool {
     false
 }
 
 /// Flushes a file, or a folder's entries, to the disk.
-pub(crate) fn sync(path: &Path) -> io::Result<()> {
+pub fn sync(path: &Path) -> io::Result<()> {
     File::open(path)?.sync_all()
 }
 
 /// Opens the file whose advisory lock protects `path`, a file or a folder.
-pub(crate) fn lock_file(path: &Path, _substitute: &Path) -> io::Result<File> {
+pub fn lock_file(path: &Path, _substitute: &Path) -> io::Result<File> {
     File::open(path)
 }
 
 /// Makes a file or a folder readable at `link` too.
-pub(crate) fn link(source: &Path, link: &Path) -> io::Result<()> {
+pub fn link(source: &Path, link: &Path) -> io::Result<()> {
     symlink(source, link)
 }
 
 /// Raises the limit of open files to the first of `wanted` that is allowed. Returns the limit; `None` where there is none.
-pub(crate) fn raise_descriptor_limit(wanted: &[u64]) -> Option<u64> {
+pub fn raise_descriptor_limit(wanted: &[u64]) -> Option<u64> {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     for &wanted in wanted {
         let wanted = maximum.map_or(wanted, |most| most.min(wanted));

@@ -25,11 +25,11 @@ fn file(entry: &Entry) -> io::Result<PathBuf> {
     Ok(folder()?.join(&entry.name).with_extension(if IS_MACOS { "plist" } else { "desktop" }))
 }
 
-pub(crate) fn location(entry: &Entry) -> io::Result<String> {
+pub fn location(entry: &Entry) -> io::Result<String> {
     Ok(file(entry)?.display().to_string())
 }
 
-pub(crate) fn state(entry: &Entry) -> io::Result<State> {
+pub fn state(entry: &Entry) -> io::Result<State> {
     let command = if IS_MACOS { program_arguments(entry) } else { exec(entry) };
     Ok(match absent_as_none(fs::read_to_string(file(entry)?))? {
         None => State::Off,
@@ -39,7 +39,7 @@ pub(crate) fn state(entry: &Entry) -> io::Result<State> {
     })
 }
 
-pub(crate) fn enable(entry: &Entry) -> io::Result<()> {
+pub fn enable(entry: &Entry) -> io::Result<()> {
     let folder = folder()?;
     fs::create_dir_all(&folder)?;
     let new = shared_temporary_file(".new-", &folder)?;
@@ -48,7 +48,7 @@ pub(crate) fn enable(entry: &Entry) -> io::Result<()> {
     new.persist(file(entry)?).map(drop).map_err(|e| e.error)
 }
 
-pub(crate) fn disable(entry: &Entry) -> io::Result<()> {
+pub fn disable(entry: &Entry) -> io::Result<()> {
     fs::remove_file(file(entry)?)
 }
 

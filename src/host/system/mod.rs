@@ -2,7 +2,7 @@
 //!
 //! `unix` and `windows` have the same items. No other module names a platform; `tests/architecture.rs` checks that.
 
-pub(crate) mod autostart;
+pub mod autostart;
 #[cfg(any(windows, test))]
 mod handshake;
 #[cfg_attr(unix, path = "unix/mod.rs")]
@@ -28,7 +28,7 @@ pub fn lock(file: &File) -> io::Result<bool> {
 }
 
 /// The free and the total bytes of the disk that has `path`; `None` where the system does not say.
-pub(crate) fn disk_space(path: &Path) -> Option<(u64, u64)> {
+pub fn disk_space(path: &Path) -> Option<(u64, u64)> {
     let disk = fs4::statvfs(path).ok()?;
     Some((disk.available_space(), disk.total_space()))
 }
@@ -49,7 +49,7 @@ pub fn open_descriptors() -> Option<usize> {
 }
 
 /// Why other accounts may be able to read a file.
-pub(crate) struct Exposure {
+pub struct Exposure {
     /// Whether they are known to.
     pub is_certain: bool,
     pub cause: String,

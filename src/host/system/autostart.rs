@@ -11,7 +11,7 @@ use super::native::{comparable, login};
 
 /// What the system does at login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum State {
+pub enum State {
     Off,
     On,
     /// There is an entry, and it starts another copy of the program, or one that was moved.
@@ -19,7 +19,7 @@ pub(crate) enum State {
 }
 
 /// The login entry that starts this program for one home.
-pub(crate) struct Entry {
+pub struct Entry {
     pub(super) name: String,
     pub(super) program: String,
     pub(super) home: String,

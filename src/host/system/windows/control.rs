@@ -13,7 +13,7 @@ use tokio::{
 use crate::system::handshake::{self, Secret};
 
 /// The file is an ordinary one, so it is always in the home.
-pub(crate) const PATH_MAX: Option<usize> = None;
+pub const PATH_MAX: Option<usize> = None;
 
 /// `ERROR_PIPE_BUSY`: the node has not yet made the instance for the next client.
 const BUSY: i32 = 231;
@@ -39,7 +39,7 @@ pub struct Incoming {
 }
 
 /// Listens under a new name, and writes it to `path`.
-pub(crate) fn listen(path: &Path, _home: &Path) -> io::Result<Listener> {
+pub fn listen(path: &Path, _home: &Path) -> io::Result<Listener> {
     let (id, secret) = (handshake::random()?, handshake::random()?);
     let name = pipe_name(&id);
     let next = ServerOptions::new().first_pipe_instance(true).reject_remote_clients(true).create(&name)?;
@@ -48,7 +48,7 @@ pub(crate) fn listen(path: &Path, _home: &Path) -> io::Result<Listener> {
 }
 
 /// The next connection. Cancel safe.
-pub(crate) async fn accept(listener: &mut Listener) -> io::Result<Incoming> {
+pub async fn accept(listener: &mut Listener) -> io::Result<Incoming> {
     let connected = listener.next.connect().await;
     let next = ServerOptions::new().reject_remote_clients(true).create(&listener.name)?;
     let pipe = mem::replace(&mut listener.next, next);
@@ -56,13 +56,13 @@ pub(crate) async fn accept(listener: &mut Listener) -> io::Result<Incoming> {
 }
 
 /// Makes sure that a connection is the owner's.
-pub(crate) async fn authenticate(connection: Incoming) -> io::Result<NamedPipeServer> {
+pub async fn authenticate(connection: Incoming) -> io::Result<NamedPipeServer> {
     let Incoming { mut pipe, secret } = connection;
     timeout(HANDSHAKE_MAX, handshake::as_node(&mut pipe, &secret)).await??;
     Ok(pipe)
 }
 
-pub(crate) async fn connect(path: &Path) -> io::Result<NamedPipeClient> {
+pub async fn connect(path: &Path) -> io::Result<NamedPipeClient> {
     let (name, secret) = read(path)?;
     let mut pipe = loop {
         match ClientOptions::new().security_qos_flags(ANONYMOUS).open(&name) {

@@ -13,6 +13,7 @@ mod address;
 mod cache;
 mod client;
 mod error;
+mod ledgers;
 mod posting;
 mod resolver;
 mod rpc;
@@ -39,13 +40,12 @@ use knackmesh_protocol::{
 use tokio::{sync::Semaphore, task::spawn_blocking};
 use ureq::http::Uri;
 
-pub use self::error::FetchError;
 use self::{
     cache::{Cache, Entry},
     client::Client,
 };
+pub use self::{error::FetchError, ledgers::LedgerSettings};
 use crate::clock::now;
-use crate::home::{FetchSettings, LedgerSettings};
 
 /// How to fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,13 +63,6 @@ pub struct FetchConfig {
 impl Default for FetchConfig {
     fn default() -> Self {
         FetchConfig { ca: None, allow_loopback: false, offline: false, timeout_ms: FETCH_TIMEOUT_MS }
-    }
-}
-
-impl From<&FetchSettings> for FetchConfig {
-    fn from(settings: &FetchSettings) -> Self {
-        let FetchSettings { ca, allow_loopback, refresh_status: _ } = settings.clone();
-        FetchConfig { ca, allow_loopback, ..FetchConfig::default() }
     }
 }
 
@@ -217,7 +210,8 @@ impl Fetcher {
         Fetcher { ledgers: Arc::new(ledgers), ..self }
     }
 
-    pub(crate) fn ledgers(&self) -> &LedgerSettings {
+    #[doc(hidden)]
+    pub fn ledgers(&self) -> &LedgerSettings {
         &self.ledgers
     }
 

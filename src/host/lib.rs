@@ -1,0 +1,12 @@
+//! The machine that the program runs on: its platform, its clock and its access to the web.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+
+// Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+pub mod clock;
+pub mod system;
+
+pub mod descriptors;
+pub mod fetch;
