@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     id::NodeId,
     limits::{ADDRESS_BYTES_MAX, ADDRESSES_MAX, HUB_TEXT_BYTES_MAX},
+    posting::Details,
 };
 
 /// Where a hub is.
@@ -30,6 +31,13 @@ pub struct HubAddress {
     /// The origin of its HTTPS server, such as `https://guild.example`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
+}
+
+impl Details {
+    /// The hub that hosts the posting. Only its peer id is stated, so that no posting can direct a reader to a URL or an address.
+    pub fn hub(&self) -> Option<HubAddress> {
+        self.hub_node.clone().map(HubAddress::of)
+    }
 }
 
 impl HubAddress {

@@ -44,6 +44,8 @@ pub struct Details {
     pub retention_days: Option<u32>,
     /// The [digest](crate::advert::digest) of the advert's text.
     pub text: Option<Id>,
+    /// The hub that stands in for `node` while that is offline or takes no connections.
+    pub hub_node: Option<NodeId>,
 }
 
 /// The details by which lists of postings are filtered and ordered. Reading them does not load the gazetteer.
@@ -94,6 +96,7 @@ impl Details {
                 "c" => details.contact = decode(value),
                 "r" => details.retention_days = value.parse().ok(),
                 "a" => details.text = value.parse().ok(),
+                "b" => details.hub_node = value.parse().ok(),
                 _ => {}
             }
         }
@@ -118,6 +121,7 @@ impl Details {
             ("c", self.contact.as_deref().map(encode)),
             ("r", self.retention_days.map(|days| days.to_string())),
             ("a", self.text.map(|digest| digest.to_string())),
+            ("b", self.hub_node.as_ref().map(ToString::to_string)),
         ];
         let mut url = format!("{page}{}{MARK}", if page.contains('#') { ';' } else { '#' });
         for (name, value) in fields {
@@ -208,6 +212,7 @@ mod tests {
                 contact: Some(name),
                 retention_days: Some(days),
                 text: Some(Id::of(page.as_bytes())),
+                hub_node: Some(NodeId::of(&SecretKey::from_seed([2; 32]).public())),
                 ..Details::default()
             };
             let url = details.join(&Details::default().join(&page));
@@ -217,7 +222,7 @@ mod tests {
         }
 
         #[test]
-        fn any_fragment_is_read(fields in "(&[othpuncrax]=[0-9A-F%+é-]{0,12}){0,8}") {
+        fn any_fragment_is_read(fields in "(&[othpuncrabx]=[0-9A-F%+é-]{0,12}){0,8}") {
             let url = format!("{NO_PAGE}#{MARK}{fields}");
             let (page, details) = Details::split(&url);
             prop_assert_eq!(page, NO_PAGE);

@@ -26,7 +26,7 @@ use crate::{
     network,
     service::{
         Answer,
-        jobs::postings::{Own, OwnNotice, SETTING},
+        jobs::postings::{Own, OwnNotice, SETTING, naming_hub},
     },
     store::StoreError,
 };
@@ -45,8 +45,9 @@ impl Node {
     pub(super) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Answer {
         let at = now();
         let mut own = self.open_notices(at)?;
-        let mut signed = Vec::new();
+        let (mut signed, hub) = (Vec::new(), self.own.posting_hub()?);
         for content in contents {
+            let content = naming_hub(&content, hub.as_ref());
             let earlier = own.notices.iter().position(|own| has_title_of(own, &content));
             signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
         }
@@ -109,13 +110,17 @@ impl Node {
         }))
     }
 
-    /// Signs a new lease for each posting that is due, and says when the next one is.
+    /// Signs a new lease for each posting that is due or names another hub than the home's, and says when the next one is.
     pub(super) fn renew_postings(&mut self) -> Result<Option<Timestamp>, Error> {
         let at = now();
         let (mut own, mut signed) = (self.open_notices(at)?, Vec::new());
+        let hub = self.own.posting_hub()?;
         for place in 0..own.notices.len() {
-            let Some(lease_ms) = own.notices[place].renewal_ms(at) else { continue };
-            let content = own.notices[place].notice.body().content().clone();
+            let posting = &own.notices[place];
+            let content = naming_hub(posting.notice.body().content(), hub.as_ref());
+            let has_moved = content != *posting.notice.body().content();
+            let moved_ms = has_moved.then(|| posting.replacement_ms(at));
+            let Some(lease_ms) = posting.renewal_ms(at).or(moved_ms) else { continue };
             signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
         }
         if !signed.is_empty() {

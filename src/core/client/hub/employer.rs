@@ -49,6 +49,7 @@ impl Hubs<'_> {
         }
         let admission = Admission { hub, name: info.name, joined: now() };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
+        self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
     }
 
@@ -71,6 +72,7 @@ impl Hubs<'_> {
             Error::new(Exit::Refused, format!("no joined hub is called {hub}"), "`knack hub join` lists them")
         })?;
         self.client.call(&RemoveJoinedHub { node: admission.hub.node.clone() }).await?;
+        self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
     }
 }

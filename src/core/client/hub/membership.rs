@@ -248,6 +248,7 @@ impl Hubs<'_> {
     /// Has the network and the publication follow a change that is saved.
     async fn follow_change(&self, hub: &NodeId, mut problems: Vec<Error>) -> Result<HubChange, Error> {
         problems.extend(self.client.call(&ApplyMemberships {}).await.err());
+        problems.extend(self.client.jobs().follow_hubs().await.err());
         let (published_until, notes) = match Box::pin(self.sign_anew()).await {
             Ok(signed) => (signed.published_until, signed.notes),
             Err(error) => {

@@ -117,6 +117,11 @@ impl Jobs<'_> {
         self.client.call(&ListOwnPostings).await
     }
 
+    /// Signs the postings again after the home's hubs have changed.
+    pub(crate) async fn follow_hubs(&self) -> Result<(), Error> {
+        self.client.call(&RenewPostings).await.map(drop)
+    }
+
     /// Renews postings for as long as it is polled.
     pub(crate) async fn renew_postings(self) {
         loop {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     advert,
-    id::Id,
+    id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::ADVERT_TEXT_BYTES_MAX,
     notice::{Announced, Notice},
@@ -74,9 +74,25 @@ impl OwnNotice {
         (self.renews_at()? <= at && left_ms > 0).then(|| self.lease_ms().min(left_ms))
     }
 
+    /// The length of a lease that replaces the present one at once.
+    pub fn replacement_ms(&self, at: Timestamp) -> u64 {
+        self.lease_ms().min(self.ends().since_ms(at))
+    }
+
     fn lease_ms(&self) -> u64 {
         self.notice.body().expires().since_ms(self.notice.body().issued())
     }
+}
+
+/// The content with `hub` in its details. One whose URL has no room for that stays as it is.
+pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced {
+    let (page, mut details) = Details::split(content.page().unwrap_or_default());
+    if page.is_empty() || details.hub_node.as_ref() == hub {
+        return content.clone();
+    }
+    details.hub_node = hub.cloned();
+    let url = if details == Details::default() { page.to_owned() } else { details.join(page) };
+    content.clone().with_page(url).unwrap_or_else(|_| content.clone())
 }
 
 impl OpenHome {
@@ -98,7 +114,7 @@ impl OpenHome {
         details.organisation = organisation.and_then(|own| stated(&own.name));
         details.contact = organisation.and_then(|own| stated(&own.contact));
         (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
-        details.posted = Some(posted);
+        (details.posted, details.hub_node) = (Some(posted), self.posting_hub()?);
         if content.is_role() && details.contact.is_some() {
             details.node = Some(self.identity.node_id.clone());
             details.retention_days = Some(RETENTION_DAYS);
@@ -124,6 +140,15 @@ impl OpenHome {
             Error::new(Exit::Usage, format!("{title}: {e}, with the posting's details"), hint)
                 .with_code(Code::POSTING_URL_INVALID)
         })
+    }
+
+    /// The hub that the home's postings name: its first hub, else the first that it joined as an employer.
+    pub(crate) fn posting_hub(&self) -> Result<Option<NodeId>, Error> {
+        // A hub that has lost the mailbox comes last.
+        match self.used_hubs()?.into_iter().min_by_key(|one| one.is_lost) {
+            Some(own) => Ok(Some(own.hub.node)),
+            None => Ok(self.joined_hubs()?.into_iter().next().map(|joined| joined.hub.node)),
+        }
     }
 
     pub(crate) fn stored_advert(&self, digest: Id) -> Result<Option<String>, StoreError> {
