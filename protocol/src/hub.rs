@@ -3,6 +3,7 @@
 //! A hub holds no key of a member. Specification: `spec/hub.md`.
 
 pub mod memory;
+pub mod postings;
 pub mod request;
 pub mod rules;
 pub mod sealed;

@@ -11,8 +11,11 @@ use super::{
     screen::{WEAK, counted, instant, short, table},
 };
 use crate::{
-    api::{Error, NoticeRow},
-    client::jobs::{Input, Noted, Posted, PostingOptions, RoleFile, job_files::is_file_name},
+    api::{Code, Error, Exit, NoticeRow},
+    client::Client,
+    client::jobs::{
+        HostingState, Input, Noted, Posted, PostingAtHub, PostingOptions, RoleFile, job_files::is_file_name,
+    },
     home::Home,
 };
 
@@ -74,24 +77,83 @@ impl Dated {
         home: &Home,
         screen: &Screen,
     ) -> Outcome {
+        let knack = client(home);
         let Some(closes) = self.until else {
-            return show_posted(&client(home).jobs().post(contents, lease_ms).await?, screen);
+            let posted = knack.jobs().post(contents, lease_ms).await?;
+            return show_posted(&posted, is_hosted(&knack, &posted, screen).await?, screen);
         };
         options.town = self.town.as_deref().map(crate::api::place::town).transpose()?.or(options.town);
         (options.closes, options.lease_ms) = (Some(closes), Some(lease_ms));
         let has_text = !options.text.trim().is_empty();
-        let posted = client(home).jobs().post_with(contents, options).await?;
+        let posted = knack.jobs().post_with(contents, options).await?;
+        let is_hosted = is_hosted(&knack, &posted, screen).await?;
+        let when = if is_hosted { "also while your node is stopped" } else { "while your node runs" };
         if has_text {
-            screen.say("everybody can read the advert's text while your node runs");
+            screen.say(&format!("everybody can read the advert's text {when}"));
         }
-        screen.say(&format!("it is renewed until {closes} while your node runs"));
-        show_posted(&posted, screen)
+        screen.say(&format!("it is renewed until {closes} {when}"));
+        show_posted(&posted, is_hosted, screen)
     }
 }
 
-fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
+/// Whether a hub has all of these postings. Fails if one is of no use without that.
+async fn is_hosted(knack: &Client, posted: &Posted, screen: &Screen) -> Result<bool, Error> {
+    let mut own = knack.jobs().own_listings().await.unwrap_or_default();
+    own.retain(|own| posted.notices.iter().any(|row| row.id == own.row.id));
+    let at_hub: Vec<PostingAtHub> = own.into_iter().filter_map(|own| own.hub).collect();
+    let worst = at_hub.iter().min_by_key(|hub| (hub.error().is_none(), hub.state == HostingState::Hosted));
+    let Some(worst) = worst else { return Ok(false) };
+    report_hosting(worst, screen)?;
+    worst.board_url.iter().for_each(|url| screen.say(&format!("on the job board: {url}")));
+    Ok(worst.state == HostingState::Hosted)
+}
+
+/// Says what a hub does with a posting, or fails with it.
+pub(super) fn report_hosting(at_hub: &PostingAtHub, screen: &Screen) -> Result<(), Error> {
+    if let Some(error) = at_hub.error() {
+        return Err(error);
+    }
+    screen.say(&hosting_text(at_hub));
+    if at_hub.is_required && at_hub.state != HostingState::Hosted {
+        screen.say("nobody can read its advert or apply through Knack until the hub is upgraded");
+    }
+    Ok(())
+}
+
+fn hosting_text(at_hub: &PostingAtHub) -> String {
+    match (at_hub.state, &at_hub.problem) {
+        (HostingState::Hosted, _) => format!("hosted at {}", at_hub.hub),
+        (_, Some(problem)) => format!("not hosted at {}: {problem}", at_hub.hub),
+        (_, None) => format!("not hosted at {} yet", at_hub.hub),
+    }
+}
+
+/// Fails while a hub may still show a withdrawn posting.
+pub(super) async fn confirm_withdrawals(knack: &Client) -> Result<(), Error> {
+    let titles = knack.jobs().unconfirmed_withdrawals().await?;
+    if titles.is_empty() {
+        return Ok(());
+    }
+    let message = format!(
+        "withdrawn here, but your hub has not confirmed it and may still show: {}",
+        titles.join(", ")
+    );
+    let error = Error::new(Exit::Network, message, "a running node keeps trying: `knack up`");
+    Err(error.with_code(Code::POSTING_STILL_HOSTED))
+}
+
+/// Says so if a list may lack postings.
+pub(super) async fn warn_if_partial(knack: &Client, screen: &Screen) {
+    if knack.hub().are_postings_partial().await.unwrap_or_default() {
+        screen.say(
+            "your hub's postings were not read to the end, so this list may be incomplete or out of date",
+        );
+    }
+}
+
+fn show_posted(posted: &Posted, is_hosted: bool, screen: &Screen) -> Outcome {
     screen.show(&posted.notices, || print(&posted.notices));
-    if !posted.announced {
+    if !posted.announced && !is_hosted {
         screen.say("no node is running: the posting is sent when you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)
@@ -99,15 +161,31 @@ fn show_posted(posted: &Posted, screen: &Screen) -> Outcome {
 
 /// Ends what was announced.
 pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, screen: &Screen) -> Outcome {
-    let ended = client(home).jobs().withdraw(names, Some(of_roles)).await?;
+    let knack = client(home);
+    let ended = knack.jobs().withdraw(names, Some(of_roles)).await?;
+    confirm_withdrawals(&knack).await?;
     screen.show(&ended, || data!("withdrew {}", counted(ended.len(), "posting")));
     Ok(ExitCode::SUCCESS)
 }
 
 /// Shows what is announced.
 pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Screen) -> Outcome {
-    let rows = client(home).jobs().postings_of_kind(are_roles, own).await?;
+    let knack = client(home);
+    let rows = knack.jobs().postings_of_kind(are_roles, own).await?;
     screen.show(&rows, || print(&rows));
+    if !own {
+        warn_if_partial(&knack, screen).await;
+        return Ok(ExitCode::SUCCESS);
+    }
+    for own in knack.jobs().own_listings().await.unwrap_or_default() {
+        let Some(hub) = own.hub.filter(|_| own.row.content.is_role() == are_roles) else { continue };
+        let board =
+            hub.board_url.as_ref().map(|url| format!(", and on its job board: {url}")).unwrap_or_default();
+        screen.say(&format!("{}: {}{board}", shown(own.row.content.title()), hosting_text(&hub)));
+    }
+    for title in knack.jobs().unconfirmed_withdrawals().await.unwrap_or_default() {
+        screen.say(&format!("{title}: withdrawn, but your hub has not confirmed it"));
+    }
     Ok(ExitCode::SUCCESS)
 }
 

@@ -105,6 +105,7 @@ commands! {
                 "set-up" = "set-up-hub" (hub::operator_set_up::Args, async home),
                 "invite" = "invite-to-hub" (hub::operator::Invite, async home),
                 "status" = "hub-status" (hub::operator::Status, async home),
+                "jobs" = "hosted-postings" (hub::jobs::Hosted, async home),
                 "remove" = "remove-mailbox" (hub::operator::Remove, async home),
                 "test-mail" (hub::operator::TestMail, async home),
             ],
@@ -180,6 +181,7 @@ commands! {
             verbs: [
                 "save" = "save-job" (hiring::Save, async home),
                 "saved" = "saved-jobs" (hiring::Saved, async home),
+                "board" = "job-board" (hub::jobs::Board, async home),
                 "candidates" = "job-candidates" (hiring::Candidates, async home),
                 "contact" = "contact-candidates" (hiring::Contact, async home),
                 "fill" = "fill-job" (hiring::Fill, async home),

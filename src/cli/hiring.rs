@@ -68,7 +68,13 @@ pub struct Saved {
 #[derive(Debug, Subcommand)]
 enum Action {
     /// Post a saved job until its closing date
-    Post(Number),
+    Post {
+        #[command(flatten)]
+        number: Number,
+        /// Show it on your hub's public job board too
+        #[arg(long)]
+        board: bool,
+    },
     /// Withdraw the posting of a saved job
     Withdraw(Number),
     /// Delete a saved job and withdraw its posting; conversations remain
@@ -191,13 +197,23 @@ impl Saved {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let client = client(home);
         match self.action {
-            Some(Action::Post(Number { job })) => {
-                let posting = client.hiring().post(job).await?;
+            Some(Action::Post { number: Number { job }, board }) => {
+                let posting = client.hiring().post_with(job, board.then_some(true)).await?;
+                if let Some(hub) = &posting.hub {
+                    super::announced::report_hosting(hub, screen)?;
+                    hub.board_url.iter().for_each(|url| screen.say(&format!("on the job board: {url}")));
+                }
                 let until = posting.closes.map_or_else(|| instant(posting.expires), |day| day.to_string());
                 screen.say(&format!("posted until {until}"));
             }
-            Some(Action::Withdraw(Number { job })) => client.hiring().withdraw_posting(job).await?,
-            Some(Action::Delete(Number { job })) => client.hiring().delete(job).await?,
+            Some(Action::Withdraw(Number { job })) => {
+                client.hiring().withdraw_posting(job).await?;
+                super::announced::confirm_withdrawals(&client).await?;
+            }
+            Some(Action::Delete(Number { job })) => {
+                client.hiring().delete(job).await?;
+                super::announced::confirm_withdrawals(&client).await?;
+            }
             None => {}
         }
         let jobs = client.hiring().list().await?;

@@ -39,8 +39,9 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let holdings = self.having.holdings(home, &vocabulary, screen).await?;
-        let matches =
-            client(home).jobs().matches(self.region.as_ref(), &holdings, self.top, &vocabulary).await?;
+        let knack = client(home);
+        let matches = knack.jobs().matches(self.region.as_ref(), &holdings, self.top, &vocabulary).await?;
+        announced::warn_if_partial(&knack, screen).await;
         let (all, fits) = (matches.compared, matches.fits());
         screen.show(&fits, || {
             if fits.is_empty() {

@@ -54,7 +54,7 @@ Examples:
         /// A job file or advert, an occupation, or a posted job
         #[arg(value_name = "ROLE")]
         role: String,
-        /// Print the advert of a posted job; it is fetched from the employer's node
+        /// Print the advert of a posted job; it is fetched from a hub or the employer's node
         #[arg(long)]
         advert: bool,
     },
@@ -90,6 +90,9 @@ Examples:
         /// Post no text
         #[arg(long, requires = "until", conflicts_with = "text")]
         no_text: bool,
+        /// Show it on your hub's public job board too
+        #[arg(long, requires = "until", conflicts_with = "no_text")]
+        board: bool,
     },
     /// List the posted jobs
     #[command(after_help = "Example:\n  knack job list")]
@@ -160,14 +163,14 @@ impl Args {
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
-            Action::Publish { role, apply, lease, dated, hours, text, no_text } => {
+            Action::Publish { role, apply, lease, dated, hours, text, no_text, board } => {
                 let (mut role, mut options) = match dated.until.is_some() && is_file_name(&role) {
                     true => read_advert(&role, home, &vocabulary, screen)?,
                     false => {
                         (announced::read_role(home, &role, &vocabulary, screen)?, PostingOptions::default())
                     }
                 };
-                options.hours = hours.or(options.hours);
+                (options.hours, options.board) = (hours.or(options.hours), board.then_some(true));
                 if let Some(file) = text {
                     let (text, notes) = announced::input(&file)?.text()?;
                     notes.iter().for_each(|note| screen.say(note));

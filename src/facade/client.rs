@@ -20,8 +20,9 @@ pub mod hiring {
 /// Hubs: using one as a member, writing to its members, and running one.
 pub mod hub {
     pub use knackmesh_core::client::hub::{
-        CertificateSource, HubChange, HubJoined, HubLeft, HubList, HubReceipt, HubRole, HubRow, HubStatus,
-        Hubs, Invitation, InvitationLink, JoinedHub, SetUp, SetUpReport, SignedAnew, UseHub,
+        CertificateSource, HostedPostingRow, HubChange, HubJoined, HubLeft, HubList, HubReceipt, HubRole,
+        HubRow, HubStatus, Hubs, Invitation, InvitationLink, JoinedHub, SetUp, SetUpReport, SignedAnew,
+        UseHub,
     };
 
     /// Setting a hub up with one call, and handing out its invitations.
@@ -63,9 +64,10 @@ pub mod issuer {
 pub mod jobs {
     pub use knackmesh_core::client::jobs::{
         Advert, Applicant, Application, ApplicationPreview, ApplicationRow, ApplicationState, Assumed, Board,
-        Catalogue, Comparable, DemandReport, DemandRow, Fit, GainLine, GapReport, GapRow, Input, Job, JobRow,
-        Jobs, Matches, NeedLine, Noted, NoticeRow, OfferFile, OfferLine, OfferRow, Offered, OwnPosting,
-        PathReport, Posted, PostedAdvert, PostingOptions, RoleEdit, RoleFile, Step, Voices, read_pay,
+        BoardState, Catalogue, Comparable, DemandReport, DemandRow, Fit, GainLine, GapReport, GapRow,
+        HostingState, Input, Job, JobRow, Jobs, Matches, NeedLine, Noted, NoticeRow, OfferFile, OfferLine,
+        OfferRow, Offered, OwnPosting, PathReport, Posted, PostedAdvert, PostingAtHub, PostingOptions,
+        RoleEdit, RoleFile, Step, Voices, read_pay,
     };
     pub use knackmesh_core::{
         api::jobs::trends::{

@@ -1,9 +1,11 @@
 //! Hubs, with real nodes.
 
+mod board;
 pub(crate) mod fixture;
 mod leases;
 pub(crate) mod mailbox;
 mod member;
 mod members_only;
 mod ninety_days;
+mod postings;
 mod server;

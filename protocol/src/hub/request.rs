@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     HubAddress,
+    postings::{Hosted, Hosting, PostingPage},
     sealed::Sealed,
     series::{Leases, Tombstones},
 };
@@ -14,6 +15,8 @@ use crate::{
     limits::HUB_ORDER_BYTES_MAX,
     message::Acknowledgement,
     signed::{Signed, Statement},
+    summary::Tombstone,
+    terms::Region,
     time::Timestamp,
     wire,
 };
@@ -145,6 +148,28 @@ pub enum Action {
     },
     /// Deletes the leases that the tombstones cover, and spreads these. Answered by [`Response::Withdrawn`].
     Withdraw(Tombstones),
+    /// Signed by a member or an employer's node: replaces what the hub hosts of a posting.
+    Host(Box<Hosting>),
+    /// Signed by the same: ends the hosting of a posting.
+    Unhost {
+        /// The posting's key.
+        posting: PublicKey,
+        /// What the hub spreads, if the posting is withdrawn and not only moved.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        tombstone: Option<Signed<Tombstone>>,
+    },
+    /// Signed by the same: asks what the hub hosts for the signer. Answered by [`Response::Hosted`].
+    Hosted,
+    /// Signed by any key: asks for jobs and courses. Answered by [`Response::Postings`].
+    Postings {
+        /// Only those of this region, and those that name none.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        region: Option<Region>,
+        /// [`PostingPage::next`] of the last page; 0 for the first.
+        after: u64,
+    },
+    /// Signed by any key: asks for the advert with a digest. Answered by [`Response::Advert`].
+    Advert(Id),
     /// Has a confirmation code sent to an e-mail address.
     Notify {
         /// The address; empty to end notifications.
@@ -197,6 +222,18 @@ pub enum Response {
     },
     /// The hub's signed confirmation, which names the first tombstone.
     Withdrawn(Signed<Acknowledgement>),
+    /// What the hub hosts for the signer.
+    Hosted {
+        /// By ascending key.
+        postings: Vec<Hosted>,
+        /// The origin of the site with its job board, if it has one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        board: Option<String>,
+    },
+    /// Jobs, courses and their withdrawals.
+    Postings(PostingPage),
+    /// The text, if the hub has it.
+    Advert(Option<String>),
     /// The receiver's response.
     Forwarded(#[serde(with = "wire::bytes")] Vec<u8>),
     /// Multiaddresses.

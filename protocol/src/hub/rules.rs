@@ -7,6 +7,8 @@
 
 mod admission;
 mod deposits;
+mod hosting;
+mod listing;
 mod mail;
 mod mailboxes;
 mod marks;
@@ -20,6 +22,8 @@ use serde::Deserialize;
 
 pub use self::{
     admission::{EMPLOYER_CODE_PREFIX, Invited},
+    hosting::HostedPosting,
+    listing::AdvertFetch,
     mail::{Hiding, Mail, MailKind},
     mailboxes::MailboxUsage,
     relays::Relay,
@@ -192,6 +196,10 @@ pub enum Work {
     Relays = 3,
     /// [`Hub::due_mails`].
     Mails = 4,
+    /// [`Hub::due_postings`].
+    Postings = 8,
+    /// [`Hub::due_adverts`].
+    Adverts = 9,
 }
 
 /// What a hub holds and has done.
@@ -472,6 +480,12 @@ impl Hub {
         let account = self.visit(storage, now, &signer)?;
         let is_member = account.is_some();
         let account = account.ok_or(Denial::NotMember);
+        if let Action::Forward { request, .. } = &order.action
+            && is_member
+            && let Some(response) = self.answer_from_cache(storage, request)?
+        {
+            return Ok(response.into());
+        }
         let done = |effects| Outcome::new(Response::Done, effects);
         Ok(match order.action {
             Action::Open { code, node } => {
@@ -516,6 +530,13 @@ impl Hub {
                 self.withdrawn(storage, now, &signer, tombstones.ceiling())?;
                 self.confirm_withdrawal(now, tombstones, is_member)
             }
+            Action::Host(hosting) => self.host(storage, now, signer, &hosting)?.into(),
+            Action::Unhost { posting, tombstone } => {
+                self.unhost(storage, now, &signer, &posting, tombstone)?.into()
+            }
+            Action::Hosted => self.hosted_for(storage, &signer)?.into(),
+            Action::Postings { region, after } => listing::page(storage, region.as_ref(), after)?.into(),
+            Action::Advert(digest) => Response::Advert(self.advert(storage, digest)?).into(),
             Action::Notify { address, language } => {
                 self.notify(storage, now, from, account?, address, language)?
             }
@@ -564,5 +585,6 @@ impl Hub {
 }
 
 fn used_bytes(storage: &dyn Storage) -> Result<u64> {
-    Ok(storage.total(Table::Body)? + storage.total(Table::Lease)? + storage.total(Table::Mark)? * MARK_BYTES)
+    let leases = storage.total(Table::Lease)? + storage.total(Table::PostingLease)?;
+    Ok(storage.total(Table::Body)? + leases + storage.total(Table::Mark)? * MARK_BYTES)
 }

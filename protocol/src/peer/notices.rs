@@ -180,6 +180,29 @@ impl Notices {
         self.acts.push(Act::Gossip(item.encode()));
     }
 
+    /// Announces an item that a hub hosts. It takes the room of its `owner`, not that of the hub's own.
+    pub fn announce_for(&mut self, now: Timestamp, item: &NoticeItem, owner: &PublicKey) {
+        if self.admit(now, item, Some(Party::view(owner))) {
+            self.acts.push(Act::Gossip(item.encode()));
+        }
+    }
+
+    /// Holds an item that a hub listed, without spreading it.
+    pub fn learn(&mut self, now: Timestamp, item: &NoticeItem) {
+        self.admit(now, item, Some(Party::view(&item.view())));
+    }
+
+    /// The keys of which a notice or a tombstone is held.
+    pub fn keys(&self) -> impl Iterator<Item = PublicKey> {
+        self.views.keys().copied()
+    }
+
+    /// The notice of a key, or else its tombstone.
+    pub fn newest(&self, view: &PublicKey) -> Option<NoticeItem> {
+        let held = self.views.get(view)?;
+        read(&held.notice.as_ref().or(held.tombstone.as_ref())?.bytes)
+    }
+
     /// A node is connected. Whether it knows notices shows when it is asked.
     pub fn connected(&mut self, now: Timestamp, node: NodeId) {
         if self.connected.insert(node.clone()) {

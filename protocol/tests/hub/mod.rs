@@ -4,6 +4,7 @@ mod audience;
 mod rules;
 mod rules_fixture;
 mod rules_leases;
+mod rules_postings;
 mod rules_relays;
 mod sealed;
 mod series;

@@ -2,6 +2,7 @@
 
 mod advert;
 pub(crate) mod applications;
+pub mod hosting;
 pub mod postings;
 pub mod selection;
 pub mod trends;
@@ -20,6 +21,7 @@ use serde::{Deserialize, Serialize};
 pub use self::{
     advert::Advert,
     applications::{Applicant, ApplicationPreview, ApplicationRow, ApplicationState},
+    hosting::{BoardState, HostingState, PostingAtHub},
     postings::{JobRow, OwnPosting, PostedAdvert, PostingOptions},
 };
 use crate::api::{Code, rfc3339, schemas};

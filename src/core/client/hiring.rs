@@ -88,7 +88,7 @@ impl Hiring<'_> {
     pub async fn edit(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
         hiring::check(&draft)?;
         if let Some(posting) = self.posting(&self.job(number).await?).await? {
-            self.post_as(number, &draft.advert, Some(posting.key)).await?;
+            self.post_as(number, &draft.advert, Some(posting.key), None).await?;
         }
         self.client.call(&SaveJob { number: Some(number), draft }).await?;
         self.search(number).await
@@ -194,12 +194,20 @@ impl Hiring<'_> {
     /// # Errors
     /// When the position is filled, the closing date has passed, or the home has no organisation.
     pub async fn post(&self, number: u64) -> Result<OwnPosting, Error> {
+        self.post_with(number, None).await
+    }
+
+    /// The same; `board` says whether the job board of the home's hub shows it, and `None` changes nothing there.
+    ///
+    /// # Errors
+    /// As for [`Hiring::post`]; [`Code::BOARD_UNAVAILABLE`](crate::api::Code::BOARD_UNAVAILABLE) and its like.
+    pub async fn post_with(&self, number: u64, board: Option<bool>) -> Result<OwnPosting, Error> {
         let (job, draft) = self.client.call(&GetJob { number }).await?;
         if job.filled.is_some() {
             return Err(hiring::filled(number));
         }
         let open = self.posting(&job).await?;
-        self.post_as(number, &draft.advert, open.map(|posting| posting.key)).await
+        self.post_as(number, &draft.advert, open.map(|posting| posting.key), board).await
     }
 
     async fn post_as(
@@ -207,8 +215,9 @@ impl Hiring<'_> {
         number: u64,
         advert: &Advert,
         replaces: Option<PublicKey>,
+        board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
-        let posting = self.client.jobs().post_advert(advert, replaces).await?;
+        let posting = self.client.jobs().post_advert_with(advert, replaces, board).await?;
         self.client.call(&LinkPosting { number, key: posting.key }).await?;
         Ok(posting)
     }

@@ -7,6 +7,7 @@ mod location;
 mod membership;
 mod notifications;
 mod operation;
+mod postings;
 mod series;
 pub mod set_up;
 mod transport;
@@ -19,6 +20,7 @@ pub use crate::api::hub::{
     series::{HubReceipt, SignedAnew},
     site::{CertificateSource, InvitationLink, SetUp, SetUpReport},
 };
+pub use crate::api::jobs::hosting::HostedPostingRow;
 
 /// Using a hub, and running one.
 ///

@@ -38,8 +38,8 @@ pub use self::{
 pub use self::{advert_facts::stated_pay, planning::PathRequest};
 use super::Client;
 pub use crate::api::jobs::{
-    Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, JobRow, NoticeRow, OwnPosting,
-    Posted, PostedAdvert, PostingOptions,
+    Advert, Applicant, ApplicationPreview, ApplicationRow, ApplicationState, BoardState, HostingState,
+    JobRow, NoticeRow, OwnPosting, Posted, PostedAdvert, PostingAtHub, PostingOptions,
 };
 use crate::api::{
     Code, Error, Exit, Reply, Request,
@@ -84,6 +84,7 @@ impl Jobs<'_> {
         if self.is_home_missing() {
             return Ok(Board::default());
         }
+        self.client.hub().catch_up_postings(None).await;
         let mut listings = Vec::new();
         loop {
             let page = ListPostings { skip: listings.len(), most: PAGE };
@@ -105,7 +106,10 @@ impl Jobs<'_> {
     /// # Errors
     /// When a posting is incomplete, or the lease or the number of postings exceeds its limit.
     pub async fn post(&self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
-        reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => Posted { notices, announced })
+        let posted = async {
+            reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => Posted { notices, announced })
+        };
+        self.delivered(posted.await).await
     }
 
     /// Posts one job.
@@ -144,7 +148,7 @@ impl Jobs<'_> {
         let ended =
             async { reply!(self, Request::Unannounce { names, of_roles }, Reply::Notices(ended) => ended) };
         // An unknown name is the only usage error of this request.
-        ended
+        self.delivered(ended.await)
             .await
             .map_err(|e| if e.code == Exit::Usage.into() { e.with_code(Code::POSTING_NOT_FOUND) } else { e })
     }

@@ -10,6 +10,7 @@ impl Client {
     pub async fn upkeep(&self) {
         tokio::join!(
             self.jobs().renew_postings(),
+            Box::pin(self.hub().follow_postings()),
             Box::pin(self.hub().keep_series()),
             self.hub().exchange_messages(),
             self.jobs().deliver_applications(),

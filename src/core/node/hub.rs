@@ -8,6 +8,7 @@ mod inbox;
 mod mails;
 mod maintenance;
 mod operation;
+mod postings;
 mod series;
 pub(super) mod server;
 pub(super) mod withdrawals;

@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     advert::{self, GetAdvert},
     extension,
+    hub::postings::Renewal,
     key::PublicKey,
     limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
     message::Refusal,
@@ -13,6 +14,7 @@ use knackmesh_protocol::{
     summary::Tombstone,
     text::shown,
     time::Timestamp,
+    wire,
 };
 use tracing::warn;
 
@@ -20,7 +22,10 @@ use super::{Node, NodeError};
 use crate::{
     api::{
         Code, Error, Exit, NoticeRow, Reply,
-        jobs::postings::{Listing, Post},
+        jobs::{
+            hosting::{TakeListed, UnconfirmedWithdrawal},
+            postings::{Listing, Post},
+        },
     },
     clock::now,
     network,
@@ -84,7 +89,12 @@ impl Node {
             let earlier = edited.or_else(|| own.notices.iter().position(is_same));
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let content = self.own.with_details(content, &options, organisation.as_ref(), posted)?;
+            if options.board == Some(true) {
+                self.own.check_for_board(&content)?;
+            }
             signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
+            let place = earlier.unwrap_or(own.notices.len() - 1);
+            own.notices[place].board = options.board.unwrap_or(own.notices[place].board);
         }
         self.keep_advert(&own, &signed, &options.text)
             .and_then(|()| self.publish_notices(&own, &signed, at))
@@ -102,8 +112,13 @@ impl Node {
         Ok(())
     }
 
-    /// The response to a request for the text of an own posting.
+    /// The response to a request for the text of an own posting, or of one that the node has as a hub.
     pub(super) fn answer_advert(&self, request: GetAdvert) -> Vec<u8> {
+        let cached =
+            self.hub_server.as_ref().and_then(|server| server.advert(&self.own.store, request.digest));
+        if cached.is_some() {
+            return extension::response::<GetAdvert>(Ok(cached));
+        }
         extension::response::<GetAdvert>(self.own.store.own_advert(request.digest, now()).map_err(|error| {
             warn!(%error, "the text of a posting was not read");
             Refusal::Busy
@@ -119,6 +134,20 @@ impl Node {
             let posting = &own.notices[place];
             let content = naming_hub(posting.notice.body().content(), hub.as_ref());
             let has_moved = content != *posting.notice.body().content();
+            // Unless a restored home is behind what the network holds.
+            let is_next =
+                |renewal: &Renewal| !has_moved && self.notices.sequence(&posting.key()) <= renewal.sequence;
+            if let Some(renewal) = posting.hosted_renewal(at).filter(is_next)
+                && let Ok(notice) = renewal.sign(
+                    posting.notice.body(),
+                    &self.own.identity.root,
+                    &self.own.notice_key(posting.number),
+                )
+            {
+                signed.push(notice.clone());
+                own.notices[place].notice = notice;
+                continue;
+            }
             let moved_ms = has_moved.then(|| posting.replacement_ms(at));
             let Some(lease_ms) = posting.renewal_ms(at).or(moved_ms) else { continue };
             signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
@@ -160,13 +189,15 @@ impl Node {
         let number = earlier.map_or(own.next, |place| own.notices[place].number);
         own.next = own.next.max(number.saturating_add(1));
         let view = self.own.notice_key(number);
-        let sequence = at.unix_ms().max(self.notices.sequence(&view.public()).saturating_add(1));
+        let ceiling = earlier.map_or(0, |place| own.notices[place].ceiling());
+        let sequence = at.unix_ms().max(ceiling.max(self.notices.sequence(&view.public())).saturating_add(1));
         let signed = Notice::sign(content, &self.own.identity.root, &view, sequence, lease_ms, at);
         let notice = signed.map_err(|e| {
             let hint = "give an application or registration URL, and a duration of at most seven days";
             Error::new(Exit::Usage, format!("{title}: {e}"), hint)
         })?;
-        let kept = OwnNotice { number, notice: notice.clone() };
+        let board = earlier.is_some_and(|place| own.notices[place].board);
+        let kept = OwnNotice { number, notice: notice.clone(), board, receipt: None };
         match earlier {
             Some(place) => own.notices[place] = kept,
             None => own.notices.push(kept),
@@ -199,16 +230,38 @@ impl Node {
     fn end_notices(&mut self, is_meant: impl Fn(&OwnNotice) -> bool) -> Result<Vec<OwnNotice>, Error> {
         let (at, mut own) = (now(), self.own.own_notices()?);
         let ended: Vec<OwnNotice> = own.notices.extract_if(.., |own| is_meant(own)).collect();
+        own.withdrawn.extend(ended.iter().filter_map(|own| {
+            let (hub, title) = (own.details().hub_node?, shown(own.notice.body().content().title()));
+            Some(UnconfirmedWithdrawal { hub, posting: own.key(), title, ends: own.ends() })
+        }));
         if !ended.is_empty() {
             self.keep_notices(&own)?;
         }
-        for OwnNotice { number, notice } in &ended {
-            let view = self.own.notice_key(*number);
-            let body = notice.body();
-            let tombstone = Tombstone::up_to(view.public(), body.sequence(), body.expires(), at);
+        for own in &ended {
+            let view = self.own.notice_key(own.number);
+            // A hub may have announced later leases.
+            let until =
+                if own.details().hub_node.is_some() { own.ends() } else { own.notice.body().expires() };
+            let ceiling = own.ceiling().max(self.notices.sequence(&view.public()));
+            let tombstone = Tombstone::up_to(view.public(), ceiling, until, at);
             self.notices.announce(at, &NoticeItem::Tombstone(Signed::sign(tombstone, &view)));
         }
         Ok(ended)
+    }
+
+    /// Keeps what a hub has listed. The cursor moves only once that is on the disk.
+    pub(super) async fn take_listed(
+        &mut self,
+        TakeListed { items, cursor }: TakeListed,
+    ) -> Result<(), Error> {
+        for item in items.iter().filter_map(|hex| NoticeItem::decode(&wire::unhex(hex)?).ok()) {
+            self.notices.learn(now(), &item);
+        }
+        if !items.is_empty() {
+            self.settle_notices().await?;
+            self.shelf.items.flush()?;
+        }
+        self.own.set_list_cursor(cursor)
     }
 
     /// What is announced, some at a time.
@@ -286,10 +339,12 @@ impl Node {
             match act {
                 Act::Keep(item) => {
                     self.uncounted.insert(item.view());
+                    self.note_posting_for_hub(item.view());
                     self.kept_notice(self.shelf.items.keep_notice(&item));
                 }
                 Act::Forget(view) => {
                     self.uncounted.remove(&view);
+                    self.note_posting_for_hub(view);
                     self.kept_notice(self.shelf.items.forget_notice(&view));
                 }
                 Act::Gossip(bytes) => {

@@ -46,6 +46,7 @@ impl Extent {
     pub fn of_call(call: &Call) -> Self {
         let own = [
             GetDuties::NAME,
+            crate::api::jobs::hosting::TakeListed::NAME,
             postings::ListPostings::NAME,
             postings::Post::NAME,
             postings::RenewPostings::NAME,

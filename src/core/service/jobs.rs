@@ -3,6 +3,7 @@
 pub(crate) mod applicants;
 mod applications;
 pub(crate) mod holdings;
+mod hosting;
 pub(crate) mod index;
 pub(crate) mod postings;
 mod trends;

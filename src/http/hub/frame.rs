@@ -3,9 +3,9 @@
 use axum::response::Response;
 use maud::{Markup, html};
 
-use super::State;
+use super::{State, board};
 pub(super) use crate::public::frame::{Language, stylesheet};
-use crate::{hub_settings::HubSettings, public::frame::document};
+use crate::{api::hub::site::JOBS_PATH, hub_settings::HubSettings, public::frame::document};
 
 /// What the hub is called.
 pub(super) fn name(settings: &HubSettings) -> &str {
@@ -16,6 +16,7 @@ pub(super) fn name(settings: &HubSettings) -> &str {
 pub(super) fn page(state: &State, language: Language, title: &str, body: Markup) -> Response {
     let settings = &*state.settings;
     let footer = html! {
+        @if board::is_open(settings) { a href=(JOBS_PATH) { (board::title(language)) } }
         a href="/privacy" { (language.pick("Privacy notice", "Datenschutzhinweise")) }
         @if !settings.contact.is_empty() {
             span { (language.pick("Contact: ", "Kontakt: ")) (settings.contact) }

@@ -1,5 +1,6 @@
 //! A hub's public web site: requests of members, its description, and a few pages. The owner's web UI is never served here.
 
+mod board;
 mod frame;
 mod hiding;
 mod pages;
@@ -84,6 +85,7 @@ fn router(state: State) -> Router {
         .route(JOIN_PATH, get(pages::join))
         .route("/privacy", get(pages::privacy))
         .route("/style.css", get(frame::stylesheet))
+        .merge(board::routes())
         .merge(hiding::routes())
         .fallback(pages::not_found)
         .with_state(state)

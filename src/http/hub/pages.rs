@@ -150,6 +150,10 @@ fn stored(settings: &HubSettings, language: Language) -> Markup {
                 format!("Encrypted messages, until they are fetched and at most {message} days; deletion requests at most {erasure} days."),
                 format!("Verschlüsselte Nachrichten, bis sie abgeholt sind und höchstens {message} Tage; Löschanfragen höchstens {erasure} Tage."),
             )) }
+            li { (language.pick(
+                "Jobs and courses that you post, with their adverts, until they close or you withdraw them. They are public.",
+                "Stellen und Kurse, die Sie ausschreiben, mit ihren Anzeigen, bis sie ablaufen oder Sie sie zurückziehen. Sie sind öffentlich.",
+            )) }
             @if settings.mail.is_some() {
                 li { (language.pick(
                     "Your e-mail address, if you ask for notifications. It tells the operator who is behind your pseudonym, and the \

@@ -45,6 +45,10 @@ use tempfile::NamedTempFile;
 use tokio::sync::{mpsc, watch};
 
 pub use self::door::Door;
+pub(crate) use self::{
+    jobs::facts::{day_text, pay_text},
+    words::Language,
+};
 use crate::{
     Keeper,
     home::{Home, HomeError},

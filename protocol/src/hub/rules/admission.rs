@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Failure, Hub, Result, node_key, require, tables::Table};
+use super::{Failure, Hub, Result, hosting, node_key, require, tables::Table};
 use crate::{
     hub::{request::Denial, storage::Storage},
     id::{Id, NodeId},
@@ -61,6 +61,10 @@ fn employer_key(node: &NodeId) -> Vec<u8> {
     Table::Employer.key(&[&node_key(node)])
 }
 
+pub(super) fn has_joined(storage: &dyn Storage, node: &NodeId) -> Result<bool> {
+    storage.contains(&employer_key(node))
+}
+
 /// The view is part of the key, so that a member who names another's node cannot end its admission.
 pub(super) fn member_key(node: &NodeId, view: &PublicKey) -> Vec<u8> {
     Table::Admitted.key(&[&node_key(node), view.as_bytes()])
@@ -113,6 +117,7 @@ impl Hub {
 
     /// Ends an employer's admission, and says whether it existed.
     pub fn remove_employer(&self, storage: &mut dyn Storage, node: &NodeId) -> Result<bool> {
+        hosting::end_all_of(storage, node)?;
         storage.remove(&employer_key(node))
     }
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    EMPLOYER_CODE_PREFIX, Failure, Hub, Invited, Result, admission, deposits,
+    EMPLOYER_CODE_PREFIX, Failure, Hub, Invited, Result, admission, deposits, hosting,
     mail::{Pending, Recipient},
     marks::DAY_MS,
     messages, require,
@@ -164,6 +164,7 @@ impl Hub {
         let Some(mut account) = Account::load(storage, view)? else { return Ok(false) };
         self.forget_address(storage, &mut account)?;
         deposits::end(storage, view)?;
+        hosting::end_all_of(storage, &NodeId::of(view))?;
         messages::clear(storage, view)?;
         storage.remove(&admission::member_key(&account.node, view))?;
         storage.remove(&account_key(view))

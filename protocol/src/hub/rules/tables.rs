@@ -21,6 +21,24 @@ pub(super) const ALL: usize = 1 << 30;
 #[derive(Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Table {
+    /// By digest and posting: an advert's text.
+    Advert = b'A',
+    /// By age and posting: the job board.
+    Board = b'B',
+    /// By number: postings and their tombstones, in the order of arrival.
+    Listed = b'F',
+    /// By posting and position, raw. Its total is the bytes of all hosted postings.
+    PostingLease = b'L',
+    /// By posting: adverts to fetch.
+    MissingAdvert = b'M',
+    /// By owner and posting.
+    PostingOwner = b'O',
+    /// By posting: one that is hosted.
+    Posting = b'P',
+    /// By posting: what is listed of it.
+    Seen = b'S',
+    /// By posting: a withdrawal to announce.
+    PostingTombstone = b'T',
     /// By node and view: members' nodes.
     Admitted = b'a',
     /// By number: the bytes of a message, raw. Its total is bytes.
@@ -70,8 +88,16 @@ impl Table {
 }
 
 /// Tables whose total is their number of rows.
-const COUNTED: [Table; 6] =
-    [Table::Deposit, Table::Employer, Table::Head, Table::Invitation, Table::Mailbox, Table::Mark];
+const COUNTED: [Table; 8] = [
+    Table::Advert,
+    Table::Seen,
+    Table::Deposit,
+    Table::Employer,
+    Table::Head,
+    Table::Invitation,
+    Table::Mailbox,
+    Table::Mark,
+];
 
 fn timers(work: Work) -> Vec<u8> {
     Table::Timer.key(&[&[work as u8]])
@@ -80,6 +106,9 @@ fn timers(work: Work) -> Vec<u8> {
 fn timer(key: &[u8], at: u64) -> Vec<u8> {
     let works = [
         (Table::Deposit, Work::Leases),
+        (Table::Posting, Work::Postings),
+        (Table::PostingTombstone, Work::Postings),
+        (Table::MissingAdvert, Work::Adverts),
         (Table::First, Work::Probes),
         (Table::Queue, Work::Relays),
         (Table::Notification, Work::Mails),

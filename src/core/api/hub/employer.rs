@@ -30,6 +30,17 @@ pub(crate) struct Admission {
     pub joined: Timestamp,
 }
 
+impl Admission {
+    /// Its domain, else its name, else its peer id.
+    pub fn label(&self) -> String {
+        match self.hub.url.as_deref().and_then(|url| url.split_once("://")) {
+            Some((_, host)) => host.to_owned(),
+            None if self.name.is_empty() => self.hub.node.to_string(),
+            None => shown(&self.name),
+        }
+    }
+}
+
 impl From<Admission> for JoinedHub {
     fn from(Admission { hub, name, joined }: Admission) -> Self {
         JoinedHub { node: hub.node.to_string(), name: shown(&name), addresses: hub.addresses, joined }

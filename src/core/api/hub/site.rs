@@ -19,6 +19,8 @@ pub const WELL_KNOWN_PATH: &str = "/.well-known/knack";
 pub const REQUEST_PATH: &str = "/hub/1";
 /// The path of an invitation link. The code is its fragment, which browsers do not send.
 pub const JOIN_PATH: &str = "/join";
+/// The job board. A job's page is below it, under its key.
+pub const JOBS_PATH: &str = "/jobs";
 
 /// The ACME directory of Let's Encrypt.
 pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ApplicationState, NoticeRow};
+use super::{ApplicationState, NoticeRow, PostingAtHub};
 use crate::api::{method::Method, rfc3339, schemas};
 
 /// How jobs or courses are posted.
@@ -34,6 +34,9 @@ pub struct PostingOptions {
     /// The text of a job's advert, which the node gives to everybody who asks; empty for none.
     #[serde(default)]
     pub text: String,
+    /// Whether the job board of the home's hub shows the job. When absent, an edit keeps that and a new job is not shown.
+    #[serde(default)]
+    pub board: Option<bool>,
 }
 
 /// The advert of a posted job.
@@ -64,6 +67,9 @@ pub struct OwnPosting {
     /// The last day until which it is renewed, in days since 1970-01-01.
     #[schemars(with = "Option<u32>")]
     pub closes: Option<Availability>,
+    /// How it stands at the home's hub, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hub: Option<PostingAtHub>,
 }
 
 /// A posted job, and how the holder fits it.
@@ -135,13 +141,16 @@ pub struct Listing {
     pub issued: Timestamp,
     /// The page as it was signed.
     pub url: String,
+    /// Only in the list of the home's own postings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hub: Option<PostingAtHub>,
 }
 
 impl Listing {
     pub fn new(notice: &Signed<Notice>, own: bool) -> Listing {
         let body = notice.body();
         let url = body.content().page().unwrap_or_default().to_owned();
-        Listing { row: NoticeRow::new(notice, own), key: body.view(), issued: body.issued(), url }
+        Listing { row: NoticeRow::new(notice, own), key: body.view(), issued: body.issued(), url, hub: None }
     }
 
     pub fn details(&self) -> Details {
@@ -155,6 +164,7 @@ impl Listing {
             is_job: self.row.content.is_role(),
             expires: self.row.expires,
             closes: self.details().closes,
+            hub: self.hub,
         }
     }
 }

@@ -10,7 +10,10 @@ use super::{Advert, Jobs, OfferFile, OwnPosting, Posted, PostingOptions};
 use crate::{
     api::{
         Code, Error, Exit,
-        jobs::postings::{ListOwnPostings, Listing, Post, RenewPostings, WithdrawPosting},
+        jobs::{
+            hosting::{ListHostingDuties, SetOnBoard},
+            postings::{ListOwnPostings, Listing, Post, RenewPostings, WithdrawPosting},
+        },
     },
     client::mismatch,
     clock::now,
@@ -31,6 +34,7 @@ impl PostingOptions {
 
 impl Jobs<'_> {
     /// Posts jobs or courses with the organisation's name and contact, if the home has them. Such a job takes applications.
+    /// A home with a hub hands them to it; [`OwnPosting::hub`] says whether the hub has them.
     ///
     /// # Errors
     /// [`Code::ORGANISATION_NEEDED`] when a posting has neither a page nor a contact; [`Code::CLOSING_DATE_PASSED`];
@@ -40,7 +44,8 @@ impl Jobs<'_> {
         contents: Vec<Announced>,
         options: PostingOptions,
     ) -> Result<Posted, Error> {
-        let (listings, announced) = self.client.call(&Post { contents, options }).await?;
+        let (listings, announced) =
+            self.delivered(self.client.call(&Post { contents, options }).await).await?;
         Ok(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced })
     }
 
@@ -54,9 +59,22 @@ impl Jobs<'_> {
         advert: &Advert,
         replaces: Option<PublicKey>,
     ) -> Result<OwnPosting, Error> {
+        self.post_advert_with(advert, replaces, None).await
+    }
+
+    /// The same, with [`PostingOptions::board`].
+    ///
+    /// # Errors
+    /// As for [`Jobs::post_advert`] and [`Jobs::set_on_board`].
+    pub async fn post_advert_with(
+        &self,
+        advert: &Advert,
+        replaces: Option<PublicKey>,
+        board: Option<bool>,
+    ) -> Result<OwnPosting, Error> {
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
-        let options =
-            PostingOptions { town, hours, closes, replaces, lease_ms: None, text: advert.text.clone() };
+        let text = advert.text.clone();
+        let options = PostingOptions { town, hours, closes, replaces, text, board, lease_ms: None };
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()
@@ -92,8 +110,13 @@ impl Jobs<'_> {
         mut options: PostingOptions,
     ) -> Result<Vec<OwnPosting>, Error> {
         options.closes.get_or_insert_with(PostingOptions::usual_closing_date);
-        let (listings, _) = self.client.call(&Post { contents, options }).await?;
-        Ok(listings.into_iter().map(Listing::into_own).collect())
+        let (listings, _) = self.delivered(self.client.call(&Post { contents, options }).await).await?;
+        let own = self.own_listings().await?;
+        let at_hub = |key| own.iter().find(|one| one.key == key).and_then(|one| one.hub.clone());
+        Ok(listings
+            .into_iter()
+            .map(|listing| Listing { hub: at_hub(listing.key), ..listing }.into_own())
+            .collect())
     }
 
     /// Withdraws a posting. One that has ended already is no error.
@@ -101,7 +124,34 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be written to.
     pub async fn withdraw_posting(&self, key: PublicKey) -> Result<(), Error> {
-        self.client.call(&WithdrawPosting(key)).await
+        self.delivered(self.client.call(&WithdrawPosting(key)).await).await
+    }
+
+    /// Has the job board of the home's hub show a posted job, or stop showing it. The result says whether the hub did.
+    ///
+    /// # Errors
+    /// [`Code::POSTING_NOT_FOUND`], [`Code::BOARD_UNAVAILABLE`], [`Code::BOARD_INCOMPLETE`].
+    pub async fn set_on_board(&self, key: PublicKey, is_on: bool) -> Result<OwnPosting, Error> {
+        self.delivered(self.client.call(&SetOnBoard { posting: key, is_on }).await).await?;
+        self.own_postings().await?.into_iter().find(|own| own.key == key).ok_or_else(mismatch)
+    }
+
+    /// The titles of withdrawn postings that a hub may still renew and show, because it has not been reached. Nobody is asked.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn unconfirmed_withdrawals(&self) -> Result<Vec<String>, Error> {
+        let duties = self.client.call_if_known(&ListHostingDuties {}).await?;
+        Ok(duties.withdrawn.into_iter().map(|one| one.title).collect())
+    }
+
+    /// Tells the hubs of a change that succeeded. It is saved, so upkeep makes up for a failure.
+    pub(super) async fn delivered<T>(&self, change: Result<T, Error>) -> Result<T, Error> {
+        let changed = change?;
+        if let Err(error) = self.client.hub().deliver_postings().await {
+            tracing::warn!(%error, "the hubs were not told of the postings");
+        }
+        Ok(changed)
     }
 
     /// The home's open postings.
@@ -117,15 +167,15 @@ impl Jobs<'_> {
         self.client.call(&ListOwnPostings).await
     }
 
-    /// Signs the postings again after the home's hubs have changed.
+    /// Signs the postings again after the home's hubs have changed, and moves them.
     pub(crate) async fn follow_hubs(&self) -> Result<(), Error> {
-        self.client.call(&RenewPostings).await.map(drop)
+        self.delivered(self.client.call(&RenewPostings).await).await.map(drop)
     }
 
-    /// Renews postings for as long as it is polled.
+    /// Renews postings, and compares them with what the hubs have, for as long as it is polled.
     pub(crate) async fn renew_postings(self) {
         loop {
-            let next = self.client.call(&RenewPostings).await.unwrap_or_else(|error| {
+            let next = self.delivered(self.client.call(&RenewPostings).await).await.unwrap_or_else(|error| {
                 tracing::warn!(%error, "postings were not renewed; trying again");
                 None
             });

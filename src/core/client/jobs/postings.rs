@@ -132,7 +132,7 @@ impl Board {
     }
 
     pub(super) fn add(&mut self, listings: Vec<Listing>) {
-        for Listing { row, key, issued, url } in listings {
+        for Listing { row, key, issued, url, .. } in listings {
             // Pages overlap when postings arrive between them.
             if self.particulars.insert(row.id, Particulars { key, issued, url }).is_none() {
                 self.notices.push(row);

@@ -67,6 +67,12 @@ impl Jobs<'_> {
         skip: usize,
         most: usize,
     ) -> Result<Option<usize>, Error> {
+        if !self.is_home_missing() && !matches!(selection, Selection::Kind { only_own: true, .. }) {
+            self.client
+                .hub()
+                .catch_up_postings(selection.seeker().and_then(|seeker| seeker.region.clone()))
+                .await;
+        }
         let mut asked = SelectPostings { selection, skip, most };
         while !self.is_home_missing() {
             let Some(page) = self.client.call_if_known(&asked).await? else { break };

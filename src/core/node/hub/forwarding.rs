@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         storage::StorageError,
     },
     id::NodeId,
+    key::PublicKey,
     limits::{ADDRESSES_MAX, HUB_OUTGOING_MAX},
 };
 use tokio::time::Instant;
@@ -35,7 +36,8 @@ pub(in crate::node) struct Outgoing {
     next_token: u64,
 }
 
-enum Purpose {
+pub(super) enum Purpose {
+    Advert(PublicKey),
     Forward(Requester),
     Locate(NodeId, Requester),
     Relay(Relay),
@@ -52,6 +54,11 @@ impl Outgoing {
     pub(super) fn room(&self) -> usize {
         let is_background = |purpose: &&Purpose| matches!(purpose, Purpose::Probe(_) | Purpose::Relay(_));
         BACKGROUND_MAX.saturating_sub(self.waiting.values().filter(is_background).count())
+    }
+
+    /// How many requests for adverts are under way.
+    pub(super) fn adverts(&self) -> usize {
+        self.waiting.values().filter(|purpose| matches!(purpose, Purpose::Advert(_))).count()
     }
 
     fn is_under_way(&self, relay: &Relay) -> bool {
@@ -125,6 +132,7 @@ impl Node {
         server.due_at = Instant::now();
         let store = &self.own.store;
         match purpose {
+            Purpose::Advert(posting) => self.cache_advert(&posting, &result.unwrap_or_default()),
             Purpose::Forward(requester) => {
                 let response = result.map_or(Response::Denied(Denial::Unreachable), Response::Forwarded);
                 self.respond_as_hub(requester, response).await;
@@ -161,7 +169,13 @@ impl Node {
         self.hub_server.as_ref().is_none_or(|server| server.outgoing.waiting.len() >= HUB_OUTGOING_MAX)
     }
 
-    async fn send_as_hub(&mut self, peer: NodeId, addresses: Vec<String>, bytes: Vec<u8>, purpose: Purpose) {
+    pub(super) async fn send_as_hub(
+        &mut self,
+        peer: NodeId,
+        addresses: Vec<String>,
+        bytes: Vec<u8>,
+        purpose: Purpose,
+    ) {
         let Some(server) = &mut self.hub_server else { return };
         let token = OUTGOING | server.outgoing.next_token;
         server.outgoing.next_token += 1;

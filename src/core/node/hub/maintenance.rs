@@ -56,17 +56,22 @@ impl Node {
     /// Returns the pause until the next step. One kind of work does not hold up the others when it fails.
     async fn hub_step(&mut self) -> Result<Duration, StorageError> {
         let mut result = self.end_series_of_other_audience().and(self.announce_due_leases());
-        for work in [Work::Expiry, Work::Relays, Work::Probes] {
+        result = result.and(self.tend_hub_postings());
+        for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Adverts] {
             if self.pause_before(work)? == Duration::ZERO {
                 result = result.and(match work {
                     Work::Relays => self.send_due_relays().await,
                     Work::Probes => self.send_due_probes().await,
+                    Work::Adverts => self.fetch_due_adverts().await,
                     _ => self.expire_rows(),
                 });
             }
         }
         result?;
-        let all = [Work::Leases, Work::Expiry, Work::Relays, Work::Probes];
+        if self.has_unlisted_postings() {
+            return Ok(Duration::ZERO);
+        }
+        let all = [Work::Leases, Work::Expiry, Work::Relays, Work::Probes, Work::Postings, Work::Adverts];
         all.into_iter().try_fold(PAUSE_MAX, |pause, work| Ok(pause.min(self.pause_before(work)?)))
     }
 
@@ -74,6 +79,9 @@ impl Node {
         let Some(server) = &self.hub_server else { return Ok(PAUSE_MAX) };
         // The end of a request makes room, and the next step due.
         if matches!(work, Work::Relays | Work::Probes) && server.outgoing.room() == 0 {
+            return Ok(PAUSE_MAX);
+        }
+        if work == Work::Adverts && self.advert_room() == 0 {
             return Ok(PAUSE_MAX);
         }
         Ok(server.hub.next_at(&self.own.store.mailboxes(), work)?.map_or(PAUSE_MAX, |at| at.until(now())))

@@ -3,7 +3,7 @@
 //! What a request changed is on disk before its response leaves. As at the holder's own node, a withdrawal is the exception: a full
 //! disk must not keep anybody listed.
 
-use std::{net::IpAddr, time::Duration};
+use std::{collections::BTreeSet, net::IpAddr, time::Duration};
 
 use knackmesh_protocol::{
     extension::{self, Envelope},
@@ -51,6 +51,8 @@ pub(in crate::node) struct Server {
     pub(super) settings: HubSettings,
     pub(super) outgoing: Outgoing,
     pub(super) mails: Mails,
+    /// The postings that may have changed since the hub listed them.
+    pub(super) unlisted: BTreeSet<PublicKey>,
     /// When periodic work is due.
     pub(super) due_at: Instant,
     /// When the write-ahead log is emptied, if anything was written.
@@ -83,6 +85,7 @@ impl Server {
             settings: HubSettings::default(),
             outgoing: Outgoing::default(),
             mails: Mails::default(),
+            unlisted: BTreeSet::new(),
             due_at: Instant::now(),
             // A killed process may have left some.
             scrub_at: Some(Instant::now() + SCRUB_AFTER),
@@ -219,7 +222,9 @@ impl Node {
         let members_only = settings.audience == Audience::Members;
         match &mut self.hub_server {
             Some(server) => server.configure(settings),
-            None => self.hub_server = Some(Server::new(&self.own, settings)),
+            None => {
+                self.hub_server.insert(Server::new(&self.own, settings)).unlisted.extend(self.notices.keys())
+            }
         }
         // A running hub keeps its audience.
         if self.network.is_none() {

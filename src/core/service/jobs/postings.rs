@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     advert,
+    hub::postings::{Renewal, renewals},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::ADVERT_TEXT_BYTES_MAX,
+    limits::{ADVERT_TEXT_BYTES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
     signed::Signed,
@@ -19,7 +20,10 @@ use crate::{
     api::{
         Code, Error, Exit,
         inquiry::details::OrganisationProfile,
-        jobs::{PostingOptions, postings::Listing},
+        jobs::{
+            PostingOptions,
+            hosting::{HostingReceipt, UnconfirmedWithdrawal},
+        },
     },
     clock::now,
     service::{OpenHome, search::shortlist::RETENTION_DAYS},
@@ -33,6 +37,8 @@ pub(crate) struct Own {
     pub next: u32,
     /// What is announced now.
     pub notices: Vec<OwnNotice>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub withdrawn: Vec<UnconfirmedWithdrawal>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -40,6 +46,12 @@ pub(crate) struct OwnNotice {
     /// The number of its key.
     pub number: u32,
     pub notice: Signed<Notice>,
+    /// Whether it is meant for its hub's job board.
+    #[serde(default)]
+    pub board: bool,
+    /// What its hub last answered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub receipt: Option<HostingReceipt>,
 }
 
 pub(crate) const SETTING: &str = "notices";
@@ -65,13 +77,25 @@ impl OwnNotice {
     /// The middle of its lease, if its closing date is after the end of that.
     pub fn renews_at(&self) -> Option<Timestamp> {
         let body = self.notice.body();
-        (body.expires() < self.details().end()?).then(|| body.issued().plus_ms(self.lease_ms() / 2))
+        (body.expires() < self.details().end()?).then(|| body.issued().plus_ms(self.lease_ms().div_ceil(2)))
     }
 
     /// The length of its next lease, if that is due.
     pub fn renewal_ms(&self, at: Timestamp) -> Option<u64> {
         let left_ms = self.details().end()?.since_ms(at);
         (self.renews_at()? <= at && left_ms > 0).then(|| self.lease_ms().min(left_ms))
+    }
+
+    /// The latest of the leases that its hub announces by itself, if one is due.
+    pub fn hosted_renewal(&self, at: Timestamp) -> Option<Renewal> {
+        self.details().hub_node?;
+        renewals(self.notice.body()).take_while(|renewal| renewal.issued <= at).last()
+    }
+
+    /// The greatest sequence that may have been signed, also for a hub.
+    pub fn ceiling(&self) -> u64 {
+        let ahead = if self.details().hub_node.is_some() { SERIES_LENGTH_MAX as u64 } else { 0 };
+        self.notice.body().sequence().saturating_add(ahead)
     }
 
     /// The length of a lease that replaces the present one at once.
@@ -96,11 +120,6 @@ pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced
 }
 
 impl OpenHome {
-    pub(crate) fn own_postings(&self) -> Result<Vec<Listing>, StoreError> {
-        let (own, at) = (self.own_notices()?.notices, now());
-        Ok(own.iter().filter(|own| own.is_open(at)).map(|own| Listing::new(&own.notice, true)).collect())
-    }
-
     /// A job or course with its details in its page. A job of an organisation with a contact takes applications.
     pub(crate) fn with_details(
         &self,
@@ -199,6 +218,8 @@ mod tests {
             OwnNotice {
                 number: 0,
                 notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap(),
+                board: false,
+                receipt: None,
             }
         };
         let dated = posting(Some(30));

@@ -28,6 +28,8 @@ pub(super) struct NewPosting {
     until: Option<String>,
     /// The text that everybody can read; by default the advert, and empty for none.
     text: Option<String>,
+    /// Whether the job board of the home's hub shows it; by default as before, and not for a new job.
+    board: Option<bool>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -78,7 +80,7 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     let mut advert = blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await?;
     advert.closes = until.or(advert.closes);
     advert.text = new.text.unwrap_or(advert.text);
-    client.jobs().post_advert(&advert, None).await
+    client.jobs().post_advert_with(&advert, None, new.board).await
 }
 
 /// Answers with the postings that are left.

@@ -8,6 +8,7 @@ use super::{
     contacting::{employer, job_facts},
     facts,
     form::Form,
+    hosting,
     labels::{self, Labels, Wanted},
     places, requirements,
     site::{Outcome, Screen, Site},
@@ -139,7 +140,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
         Ok(name) => name,
         Err(detour) => return Ok(detour),
     };
-    let labels = Labels::new(site, language);
+    let (labels, has_hub) = (Labels::new(site, language), hosting::has_hub(site).await?);
     let title = language.say("hire-post");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("hire-post-how")) } }
@@ -155,6 +156,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                 (form.field("text", "hire-advert").hint("announce-text-hint").lines(12))
             }
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
+            @if has_hub { (hosting::board_checkbox(form)) }
             p.actions {
                 button.main-action { (title) }
                 a href={ "/hire/" (number) "/edit" } { (language.say("hire-edit")) }
@@ -179,11 +181,12 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
         draft.advert.text = text;
     }
     if !form.has_faults() {
+        let board = hosting::wants_board(&form).then_some(true);
         let posted = async {
             if draft != saved {
                 hiring.edit(number, draft.clone()).await?;
             }
-            hiring.post(number).await
+            hiring.post_with(number, board).await
         };
         match posted.await {
             Ok(_) => return to_job(number),

@@ -13,8 +13,12 @@ mod saved;
 mod shortlist;
 
 use super::{
-    admin::recognising, dates, form, frame, jobs::facts, labels, parts, places, profile::card, sent, site,
-    words,
+    admin::recognising,
+    dates, form, frame,
+    jobs::{facts, hosting},
+    labels, parts, places,
+    profile::card,
+    sent, site, words,
 };
 
 screens! { v:

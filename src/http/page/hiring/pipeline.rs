@@ -8,6 +8,7 @@ use super::{
     cards::{self, Bar, Cards, Compared},
     dates, facts,
     form::Form,
+    hosting,
     labels::Labels,
     parts::{Names, tag},
     points, requirements, saved,
@@ -67,9 +68,11 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
         hidden: Some(("tab", stage.as_str().to_owned())),
         selected: selected.len(),
     };
+    let unconfirmed = hosting::unconfirmed(site, language).await?;
     let shown = Cards { site, language, town: draft.advert.town };
     let body = html! {
         (head(site, language, job, &draft, posting.as_ref()))
+        (unconfirmed)
         (form.summary())
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
@@ -141,9 +144,10 @@ fn head(
             @if let Some(posting) = posting {
                 @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| facts::day_text(day, language));
                 form.actions method="post" action={ "/hire/" (job.number) "/withdraw" } {
-                    (tag("good", &language.with("hire-posted-until", [("day", day.into())])))
+                    (hosting::posted_tag(language, day, posting.hub.as_ref()))
                     button.as-link.slim { (language.say("hire-withdraw")) }
                 }
+                @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), &format!("/hire/{}", job.number))) }
             }
         }
     }

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::{
     dates, facts,
     form::Form,
-    growing,
+    growing, hosting,
     labels::{self, Labels, Wanted},
     places,
     sent::Sent,
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit, jobs::postings::Listing},
-    client::jobs::{NeedLine, PostingOptions},
+    client::jobs::{NeedLine, PostingAtHub, PostingOptions},
 };
 
 pub(super) const PLACE: &str = "/announce";
@@ -28,11 +28,13 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
     own.sort_by_cached_key(|own| (own.row.content.is_role(), own.row.content.title().to_lowercase()));
     let has_organisation = site.client().inquiry().organisation().await?.is_some();
     let is_about_job = ["text", "jobs", "role"].iter().any(|field| form.is_faulty(field));
+    let unconfirmed = hosting::unconfirmed(site, language).await?;
     let title = language.say("announce-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("announce-how")) } }
         (form.summary())
         (said)
+        (unconfirmed)
         @if !has_organisation {
             p.note { (language.say("announce-nameless")) " " a href="/our-organisation?next=%2Fannounce" { (language.say("announce-name")) } }
         }
@@ -40,7 +42,7 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
         @for group in own.chunk_by(|a, b| a.row.content.is_role() == b.row.content.is_role()) {
             section.shown {
                 h2 { (language.say(if group[0].row.content.is_role() { "announce-own-jobs" } else { "announce-own-courses" })) }
-                form method="post" action="/announce/withdraw" { ul.ruled-list { @for own in group { (line(language, own)) } } }
+                ul.ruled-list { @for own in group { (line(language, own)) } }
             }
         }
         form.panel method="post" action="/announce/courses/draft" enctype="multipart/form-data" {
@@ -70,16 +72,20 @@ fn line(language: Language, own: &Listing) -> Markup {
     };
     let parts = [
         details.town.map(|town| places::town(language, town)),
-        Some(language.with("announce-until", [("day", day.into())])),
+        Some(match own.hub.as_ref().is_some_and(PostingAtHub::is_blocked) {
+            true => language.say("hosting-not-posted"),
+            false => language.with("announce-until", [("day", day.into())]),
+        }),
         own.row.page().map(shown),
     ];
     html! {
         li {
-            div.row-head {
+            form.row-head method="post" action="/announce/withdraw" {
                 h3 { (title) }
                 button.slim.grave name="key" value=(own.key) { (language.say("announce-withdraw")) span.quiet { ": " (title) } }
             }
             p.soft { (parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")) }
+            @if let Some(hub) = &own.hub { (hosting::standing(language, hub, own.row.content.is_role().then_some(own.key), PLACE)) }
         }
     }
 }

@@ -39,10 +39,11 @@ use crate::{
 /// The courses whose title or skills have the words asked for, those of recognised schools first.
 pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
     let (board, names) = (site.client().jobs().board_of_courses().await?, Names::read(site).await?);
-    site.work(move |site| listed(site, &Form::of(language, asked), &board, &names)).await?
+    let partial = super::hosting::partial(site, language).await?;
+    site.work(move |site| listed(site, &Form::of(language, asked), &board, &names, &partial)).await?
 }
 
-fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
+fn listed(site: &Site, form: &Form, board: &Board, names: &Names, partial: &Markup) -> Outcome {
     let (language, vocabulary, labels) = (form.language, site.vocabulary(), Labels::new(site, form.language));
     let wanted = form.sent.get("q").to_lowercase();
     let certificate = licence::credential_id(&wanted);
@@ -65,6 +66,7 @@ fn listed(site: &Site, form: &Form, board: &Board, names: &Names) -> Outcome {
     let title = language.say("courses-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("courses-how")) } }
+        (partial)
         form.line.two action="/courses" role="search" {
             (labels::picker(form, "q", "courses-search", Wanted::Skill))
             button { (language.say("jobs-show")) }

@@ -14,7 +14,7 @@ use super::{
     announcing::{self, PLACE, damaged},
     facts,
     form::Form,
-    growing,
+    growing, hosting,
     labels::{self, Labels, Wanted},
     parts, places,
     sent::Sent,
@@ -36,9 +36,13 @@ pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcom
         })
         .await?;
     match read {
-        Some((noted, options)) => {
-            show(site, &filled(language, &noted.role, &options), &noted.role, &noted.notes)
-        }
+        Some((noted, options)) => show(
+            site,
+            &filled(language, &noted.role, &options),
+            &noted.role,
+            &noted.notes,
+            hosting::has_hub(site).await?,
+        ),
         None => announcing::show(site, &form, &Markup::default()).await,
     }
 }
@@ -87,8 +91,8 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let is_warned = excluding(sent.get("title")).is_none() || role.title == sent.get("title");
     let is_final = sent.get("what") == "announce" && is_warned && sent.get("skill").is_empty();
     let mut form = Form::of(language, sent);
-    let options =
-        update!(PostingOptions { text: form.sent.get("text").to_owned(), ..announcing::options(&mut form) });
+    let (text, board) = (form.sent.get("text").to_owned(), Some(hosting::wants_board(&form)));
+    let options = update!(PostingOptions { text, board, ..announcing::options(&mut form) });
     edit_needs(site, &mut role, &mut form);
     edit_facts(&mut role, &mut form, &options);
     if is_final && !form.has_faults() {
@@ -97,7 +101,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
             Err(error) => announcing::refused(&mut form, "apply", &error),
         }
     }
-    show(site, &form, &role, &[])
+    show(site, &form, &role, &[], hosting::has_hub(site).await?)
 }
 
 async fn post(site: &Site, role: &RoleFile, options: PostingOptions) -> Result<(), Error> {
@@ -159,7 +163,7 @@ fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &PostingOptions) {
     };
 }
 
-fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String]) -> Outcome {
+fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String], has_hub: bool) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let title = language.say("announce-new-job");
     let is_open = ["region", "available", "apply"]
@@ -196,6 +200,7 @@ fn show(site: &Site, form: &Form, role: &RoleFile, notes: &[String]) -> Outcome 
                 }
                 @for issuer in &role.accepts { p { (language.say("announce-accepts")) " " code { (issuer) } } }
                 details open[is_open || !role.terms.modes.is_empty()] { summary { (language.say("announce-more")) } (more(form)) }
+                @if has_hub { (hosting::board_checkbox(form)) }
                 input type="hidden" name="draft" value=(serde_json::to_string(role).map_err(|_| damaged())?);
                 button.main-action name="what" value="announce" { (language.say("announce-post")) }
             }

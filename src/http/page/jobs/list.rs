@@ -6,7 +6,7 @@ use super::{
     applying,
     cards::{self, AT_ONCE, Part},
     form::Form,
-    growing,
+    growing, hosting,
     labels::Labels,
     parts::Names,
     places,
@@ -49,10 +49,12 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         (None, true) => language.say("jobs-remote"),
         (None, false) => language.say("jobs-all"),
     };
+    let partial = hosting::partial(site, language).await?;
     let title = language.say("jobs-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("jobs-how")) } }
         (form.summary())
+        (partial)
         (applying::unsent(language, &market.applications, names))
         @if market.holdings.is_empty() {
             p.note { (language.say("jobs-no-skills")) " " a href="/profile" { (language.say("jobs-to-profile")) } }

@@ -7,15 +7,19 @@ mod courses;
 mod drafting;
 pub(super) mod facts;
 pub(super) mod growing;
+pub(super) mod hosting;
 mod job;
 mod list;
 mod trend_chart;
 mod trends;
 
-use super::{admin::recognising, dates, form, inquiry, labels, parts, places, profile, sent, site, words};
+use super::{
+    admin::recognising, dates, form, frame, inquiry, labels, parts, places, profile, sent, site, words,
+};
 
 screens! { v:
     get "/announce" => announcing::show(&v.site, &form::Form::new(v.language), &maud::Markup::default()).await,
+    post "/announce/board" => hosting::switch_board(&v.site, &v.sent).await,
     post "/announce/courses" => courses::announce(&v.site, v.language, v.sent).await,
     post "/announce/courses/draft" => courses::draft(&v.site, v.language, v.sent).await,
     post "/announce/job" => drafting::change(&v.site, v.language, v.sent).await,

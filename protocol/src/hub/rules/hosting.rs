@@ -1,0 +1,337 @@
+//! Postings that the hub renews for their owners, and its job board.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Failure, Hub, Result, Work, admission, listing, node_key, require,
+    tables::{ALL, Table, damaged},
+};
+use crate::{
+    hub::{
+        postings::{Hosted, Hosting, details_of, suits_board},
+        request::{Denial, Response},
+        storage::Storage,
+    },
+    id::{Id, NodeId},
+    key::PublicKey,
+    limits::{CLOCK_SKEW_MAX_MS, HOSTED_POSTINGS_PART, MAILBOX_BYTES_MAX, NOTICES_MAX, OWN_NOTICES_MAX},
+    notice::{Notice, NoticeItem},
+    signed::Signed,
+    summary::Tombstone,
+    time::Timestamp,
+};
+
+/// A hosted posting. It is due when a lease is, and at its end.
+#[derive(Serialize, Deserialize)]
+struct Record {
+    owner: PublicKey,
+    hosted: Hosted,
+    /// The sequence of its first lease.
+    first: u64,
+    /// When each lease is issued.
+    issued: Vec<Timestamp>,
+    ends: Timestamp,
+    posted: Timestamp,
+    is_on_board: bool,
+    /// What it counts for in the quotas.
+    bytes: u64,
+}
+
+/// A posting that a hub hosts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct HostedPosting {
+    /// Its present lease.
+    pub lease: Signed<Notice>,
+    /// The member's view, or the employer's node key.
+    pub owner: PublicKey,
+    /// When its last lease ends.
+    pub ends: Timestamp,
+    /// Whether the job board shows it.
+    pub is_on_board: bool,
+}
+
+fn record_key(posting: &PublicKey) -> Vec<u8> {
+    Table::Posting.key(&[posting.as_bytes()])
+}
+
+fn load(storage: &dyn Storage, posting: &PublicKey) -> Result<Option<Record>> {
+    storage.read(&record_key(posting))
+}
+
+impl Record {
+    fn lease_key(&self, position: usize) -> Vec<u8> {
+        Table::PostingLease.key(&[self.hosted.posting.as_bytes(), &(position as u64).to_be_bytes()])
+    }
+
+    fn owner_key(&self) -> Vec<u8> {
+        Table::PostingOwner.key(&[&node_key(&NodeId::of(&self.owner)), self.hosted.posting.as_bytes()])
+    }
+
+    /// The newest come first.
+    fn board_key(&self) -> Vec<u8> {
+        Table::Board.key(&[&(!self.posted.unix_ms()).to_be_bytes(), self.hosted.posting.as_bytes()])
+    }
+
+    fn lease_at(&self, storage: &dyn Storage, now: Timestamp) -> Result<Signed<Notice>> {
+        let position = self.issued.iter().rposition(|issued| *issued <= now).unwrap_or(0);
+        let bytes = storage.get(&self.lease_key(position))?.unwrap_or_default();
+        match NoticeItem::decode_kept(&bytes).map_err(damaged)? {
+            NoticeItem::Notice(lease) => Ok(lease),
+            NoticeItem::Tombstone(_) => Err(damaged("a lease is a tombstone")),
+        }
+    }
+
+    fn delete(&self, storage: &mut dyn Storage) -> Result<()> {
+        for position in 0..self.issued.len() {
+            storage.delete(&self.lease_key(position))?;
+        }
+        for key in [self.owner_key(), self.board_key(), record_key(&self.hosted.posting)] {
+            storage.remove(&key)?;
+        }
+        storage.add_to_total(Table::PostingLease, -self.bytes.cast_signed())
+    }
+}
+
+/// Each posting of an owner, with its bytes.
+fn owned(storage: &dyn Storage, owner: &NodeId) -> Result<Vec<(Hosted, u64)>> {
+    let rows = storage.rows(&Table::PostingOwner.key(&[&node_key(owner)]), ALL)?;
+    Ok(rows.into_iter().map(|(_, row)| row).collect())
+}
+
+/// Stops hosting and listing the postings of an owner, who is named as a node. Elsewhere their present leases run out.
+pub(super) fn end_all_of(storage: &mut dyn Storage, owner: &NodeId) -> Result<()> {
+    for (hosted, _) in owned(storage, owner)? {
+        end(storage, &hosted.posting)?;
+        listing::forget(storage, &hosted.posting)?;
+    }
+    Ok(())
+}
+
+fn end(storage: &mut dyn Storage, posting: &PublicKey) -> Result<()> {
+    load(storage, posting)?.map_or(Ok(()), |record| record.delete(storage))
+}
+
+/// Stops hosting a posting that `item` withdraws or replaces, and says whether it is still hosted.
+pub(super) fn outlasts(storage: &mut dyn Storage, item: &NoticeItem) -> Result<bool> {
+    let Some(record) = load(storage, &item.view())? else { return Ok(false) };
+    let is_over = match item {
+        NoticeItem::Notice(notice) => notice.body().sequence() > record.hosted.last,
+        NoticeItem::Tombstone(tombstone) => tombstone.body().ceiling() >= record.first,
+    };
+    if is_over {
+        record.delete(storage)?;
+    }
+    Ok(!is_over)
+}
+
+/// When the last lease of a hosted posting ends.
+pub(super) fn ends(storage: &dyn Storage, posting: &PublicKey) -> Result<Option<Timestamp>> {
+    Ok(load(storage, posting)?.map(|record| record.ends))
+}
+
+impl Hub {
+    /// Members and employers who joined may have postings hosted.
+    fn require_owner(&self, storage: &dyn Storage, owner: &PublicKey) -> Result<(), Failure> {
+        let is_known =
+            self.has_mailbox(storage, owner)? || admission::has_joined(storage, &NodeId::of(owner))?;
+        Ok(require(is_known, Denial::NotMember)?)
+    }
+
+    pub(super) fn hosted_for(&self, storage: &dyn Storage, owner: &PublicKey) -> Result<Response, Failure> {
+        self.require_owner(storage, owner)?;
+        let postings = owned(storage, &NodeId::of(owner))?.into_iter().map(|(hosted, _)| hosted).collect();
+        let board = self.settings.address.url.clone().filter(|_| !self.settings.members_only);
+        Ok(Response::Hosted { postings, board })
+    }
+
+    pub(super) fn host(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        owner: PublicKey,
+        hosting: &Hosting,
+    ) -> Result<Response, Failure> {
+        self.require_owner(storage, &owner)?;
+        let mandate = hosting.mandate.body();
+        require(mandate.owner == owner && hosting.is_legal(&self.id), Denial::Illegal)?;
+        let (first, last) = hosting.leases.first().zip(hosting.leases.last()).ok_or(Denial::Illegal)?;
+        let (first, last, posting) = (first.body(), last.body(), mandate.posting);
+        require(first.issued() <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < last.expires(), Denial::Illegal)?;
+        require(!self.is_removed(storage, first)?, Denial::Unsupported)?;
+        let earlier = load(storage, &posting)?;
+        let is_outdated = earlier.as_ref().is_some_and(|earlier| earlier.hosted.last > last.sequence())
+            || listing::supersedes(storage, &posting, first.sequence(), last.sequence())?;
+        require(!is_outdated, Denial::Illegal)?;
+
+        let leases: Vec<Vec<u8>> =
+            hosting.leases.iter().map(|lease| NoticeItem::Notice(lease.clone()).encode()).collect();
+        let bytes = (leases.iter().map(Vec::len).sum::<usize>() + hosting.text.len()) as u64;
+        let mut others = owned(storage, &NodeId::of(&owner))?;
+        others.retain(|(hosted, _)| hosted.posting != posting);
+        let own_bytes = bytes + others.iter().map(|(_, bytes)| bytes).sum::<u64>();
+        require(others.len() < OWN_NOTICES_MAX && own_bytes <= MAILBOX_BYTES_MAX as u64, Denial::Full)?;
+        // Withdrawn postings leave tombstones, so the list needs a bound of its own.
+        require(earlier.is_some() || storage.total(Table::Seen)? < 3 * NOTICES_MAX as u64, Denial::Full)?;
+        let more = bytes.saturating_sub(earlier.as_ref().map_or(0, |earlier| earlier.bytes));
+        let has_share =
+            storage.total(Table::PostingLease)? + more <= self.settings.bytes_max / HOSTED_POSTINGS_PART;
+        require(more == 0 || (has_share && self.has_room(storage, more as usize)?), Denial::Full)?;
+
+        end(storage, &posting)?;
+        let details = details_of(first);
+        let record = Record {
+            owner,
+            hosted: Hosted { posting, last: last.sequence(), board: mandate.board },
+            first: first.sequence(),
+            issued: hosting.leases.iter().map(|lease| lease.body().issued()).collect(),
+            ends: last.expires(),
+            posted: details.posted.map_or(first.issued(), |posted| posted.min(first.issued())),
+            is_on_board: mandate.board && suits_board(first.content()),
+            bytes,
+        };
+        for (position, lease) in leases.iter().enumerate() {
+            storage.put(&record.lease_key(position), lease)?;
+        }
+        storage.add_to_total(Table::PostingLease, bytes.cast_signed())?;
+        storage.write(&record.owner_key(), &(record.hosted, bytes), None)?;
+        if record.is_on_board {
+            storage.write(&record.board_key(), &posting, None)?;
+        }
+        storage.write(&record_key(&posting), &record, Some(now))?;
+        let present = record.lease_at(storage, now)?;
+        self.saw_posting(storage, now, &NoticeItem::Notice(present))?;
+        if let Some(digest) = details.text {
+            listing::keep_advert(storage, &posting, digest, &hosting.text, record.ends)?;
+        }
+        Ok(Response::Done)
+    }
+
+    pub(super) fn unhost(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        owner: &PublicKey,
+        posting: &PublicKey,
+        tombstone: Option<Signed<Tombstone>>,
+    ) -> Result<Response, Failure> {
+        require(tombstone.as_ref().is_none_or(|signed| signed.body().view() == *posting), Denial::Illegal)?;
+        if load(storage, posting)?.is_some_and(|record| record.owner == *owner) {
+            end(storage, posting)?;
+            listing::forget(storage, posting)?;
+            if let Some(item) = tombstone.map(NoticeItem::Tombstone) {
+                self.saw_posting(storage, now, &item)?;
+                storage.write(
+                    &Table::PostingTombstone.key(&[posting.as_bytes()]),
+                    &(owner, item),
+                    Some(now),
+                )?;
+            }
+        }
+        Ok(Response::Done)
+    }
+
+    /// At most `limit` leases and tombstones of hosted postings that are due to be announced, each with its owner.
+    pub fn due_postings(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        limit: usize,
+    ) -> Result<Vec<(PublicKey, NoticeItem)>> {
+        let mut due = Vec::new();
+        for key in storage.due(Work::Postings, now, limit)? {
+            if Table::PostingTombstone.has(&key) {
+                due.extend(storage.read::<(PublicKey, NoticeItem)>(&key)?);
+                storage.remove(&key)?;
+                continue;
+            }
+            let record: Record = storage.read(&key)?.ok_or_else(|| damaged("a timer has no row"))?;
+            if record.ends <= now {
+                record.delete(storage)?;
+                continue;
+            }
+            let next = record.issued.iter().copied().find(|issued| *issued > now);
+            storage.reschedule(&key, next.unwrap_or(record.ends))?;
+            let item = NoticeItem::Notice(record.lease_at(storage, now)?);
+            self.saw_posting(storage, now, &item)?;
+            due.push((record.owner, item));
+        }
+        Ok(due)
+    }
+
+    /// A hosted posting that is open.
+    pub fn hosted_posting(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        posting: &PublicKey,
+    ) -> Result<Option<HostedPosting>> {
+        let Some(record) = load(storage, posting)?.filter(|record| now < record.ends) else {
+            return Ok(None);
+        };
+        Ok(Some(HostedPosting {
+            lease: record.lease_at(storage, now)?,
+            owner: record.owner,
+            ends: record.ends,
+            is_on_board: record.is_on_board && !self.settings.members_only,
+        }))
+    }
+
+    /// A page of the keys of all hosted postings, in their order.
+    pub fn hosted_postings(
+        &self,
+        storage: &dyn Storage,
+        after: Option<&PublicKey>,
+        limit: usize,
+    ) -> Result<Vec<PublicKey>> {
+        let after = after.map(record_key);
+        let rows = storage.rows_after::<Record>(&Table::Posting.key(&[]), after.as_deref(), limit)?;
+        Ok(rows.into_iter().map(|(_, record)| record.hosted.posting).collect())
+    }
+
+    /// A page of the keys of the jobs on the board, newest first. It is the first page if `after` is no longer hosted.
+    pub fn board(
+        &self,
+        storage: &dyn Storage,
+        after: Option<&PublicKey>,
+        limit: usize,
+    ) -> Result<Vec<PublicKey>> {
+        if self.settings.members_only {
+            return Ok(Vec::new());
+        }
+        let after = after.map(|posting| load(storage, posting)).transpose()?.flatten();
+        let after = after.map(|record| record.board_key());
+        let rows = storage.rows_after(&Table::Board.key(&[]), after.as_deref(), limit)?;
+        Ok(rows.into_iter().map(|(_, posting)| posting).collect())
+    }
+
+    /// Removes a hosted posting for the operator, and says whether it existed. The hub never again hosts or lists its key, or
+    /// its title from the same organisation.
+    pub fn remove_posting(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        posting: &PublicKey,
+    ) -> Result<bool> {
+        let Some(record) = load(storage, posting)? else { return Ok(false) };
+        for mark in self.removal_marks(record.lease_at(storage, now)?.body()) {
+            storage.write(&mark, &0_u64, None)?;
+        }
+        record.delete(storage)?;
+        listing::forget(storage, posting)?;
+        Ok(true)
+    }
+
+    pub(super) fn is_removed(&self, storage: &dyn Storage, notice: &Notice) -> Result<bool> {
+        let [by_key, by_title] = self.removal_marks(notice);
+        Ok(storage.contains(&by_key)? || storage.contains(&by_title)?)
+    }
+
+    fn removal_marks(&self, notice: &Notice) -> [Vec<u8>; 2] {
+        let title = Id::of(notice.content().title().to_lowercase().as_bytes());
+        [
+            self.mark("removed posting", &[notice.view().as_bytes()]),
+            self.mark("removed title", &[&title.0, notice.by().as_str().as_bytes()]),
+        ]
+    }
+}

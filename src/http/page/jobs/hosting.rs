@@ -1,0 +1,106 @@
+//! How an own posting stands at its hub and on the hub's job board, and whether a hub's list of postings is complete.
+
+use knackmesh_protocol::key::PublicKey;
+use maud::{Markup, html};
+
+use super::{
+    form::Form,
+    frame,
+    parts::tag,
+    sent::Sent,
+    site::{Answer, Outcome, Site},
+    words::Language,
+};
+use crate::{
+    api::Error,
+    client::jobs::{BoardState, HostingState, PostingAtHub},
+};
+
+/// Whether a form should offer the job board.
+pub(crate) async fn has_hub(site: &Site) -> Result<bool, Error> {
+    let hubs = site.client().hub();
+    Ok(hubs.is_member().await? || !hubs.joined().await?.is_empty())
+}
+
+pub(crate) fn board_checkbox(form: &Form) -> Markup {
+    html! {
+        label.pick {
+            input type="checkbox" name="board" checked[wants_board(form)];
+            (form.language.say("board-choice"))
+        }
+    }
+}
+
+pub(crate) fn wants_board(form: &Form) -> bool {
+    !form.sent.get("board").is_empty()
+}
+
+/// That a posting is open until `day`, or that it is not posted.
+pub(crate) fn posted_tag(language: Language, day: String, at_hub: Option<&PostingAtHub>) -> Markup {
+    match at_hub.is_some_and(PostingAtHub::is_blocked) {
+        true => tag("care", &language.say("hosting-not-posted")),
+        false => tag("good", &language.with("hire-posted-until", [("day", day.into())])),
+    }
+}
+
+/// What the hub does with a posting. A job has a button for the board, which leads back to `here`.
+pub(crate) fn standing(
+    language: Language,
+    at_hub: &PostingAtHub,
+    job: Option<PublicKey>,
+    here: &str,
+) -> Markup {
+    let with_hub = |name: &str| language.with(name, [("hub", at_hub.hub.as_str().into())]);
+    let state = with_hub(match at_hub.state {
+        HostingState::Hosted => "hosting-hosted",
+        HostingState::Waiting => "hosting-waiting",
+        HostingState::Removed => "hosting-removed",
+        HostingState::Unsupported => "hosting-unsupported",
+        _ => "hosting-refused",
+    });
+    let board = match at_hub.board {
+        BoardState::Shown => Some(language.say("board-shown")),
+        BoardState::Incomplete => Some(language.say("error-board-incomplete")),
+        BoardState::Unavailable => Some(with_hub("board-none")),
+        _ => None,
+    };
+    let (is_hosted, is_off) = (at_hub.state == HostingState::Hosted, at_hub.board == BoardState::Off);
+    html! {
+        @if is_hosted { p.soft { (state) } } @else {
+            p.note.care { (state) }
+            (frame::technical(language, at_hub.problem.as_deref()))
+        }
+        @if let Some(key) = job.filter(|_| is_hosted) {
+            form.actions method="post" action="/announce/board" {
+                @if let Some(board) = board {
+                    span { (board) @if let Some(url) = &at_hub.board_url { " " code { (url) } } }
+                }
+                input type="hidden" name="key" value=(key);
+                input type="hidden" name="next" value=(here);
+                button.as-link.slim name="board" value=(if is_off { "on" } else { "" }) {
+                    (language.say(if is_off { "board-show" } else { "board-hide" }))
+                }
+            }
+        }
+    }
+}
+
+pub(super) async fn switch_board(site: &Site, sent: &Sent) -> Outcome {
+    let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
+    site.client().jobs().set_on_board(key, !sent.get("board").is_empty()).await?;
+    Ok(Answer::Go(sent.local_path("next").unwrap_or(super::announcing::PLACE).to_owned()))
+}
+
+/// A warning of the postings that a hub may still show.
+pub(crate) async fn unconfirmed(site: &Site, language: Language) -> Result<Markup, Error> {
+    let titles = site.client().jobs().unconfirmed_withdrawals().await?;
+    Ok(html! {
+        @if !titles.is_empty() { p.note.care { (language.with("hosting-unconfirmed", [("titles", titles.join(", ").into())])) } }
+    })
+}
+
+/// A warning that a list may lack postings.
+pub(super) async fn partial(site: &Site, language: Language) -> Result<Markup, Error> {
+    let is_partial = site.client().hub().are_postings_partial().await?;
+    Ok(html! { @if is_partial { p.note.care { (language.say("hosting-partial")) } } })
+}
