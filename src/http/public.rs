@@ -1,23 +1,21 @@
 //! A server for the public internet: HTTPS with a certificate that stays current, or plain HTTP behind a proxy. It logs no addresses.
 
 pub(super) mod frame;
+pub(super) mod overload;
 mod renewal;
 
 use std::{
     io,
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener},
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
+    sync::atomic::Ordering,
     time::Duration,
 };
 
 use axum::{
     Extension, Router,
-    extract::{ConnectInfo, FromRequestParts, State},
+    extract::{ConnectInfo, FromRequestParts},
     http::{HeaderMap, HeaderValue, StatusCode, header, request::Parts},
-    middleware::map_response_with_state,
+    middleware::{from_fn_with_state, map_response},
     response::Response,
 };
 use axum_server::tls_rustls::RustlsConfig;
@@ -25,7 +23,7 @@ use knackmesh_protocol::limits::{
     HUB_HTTP_TIMEOUT_MS, PUBLIC_CONNECTIONS_MAX, PUBLIC_CONNECTIONS_PER_GROUP_MAX,
 };
 
-use self::renewal::Renewal;
+use self::{overload::Refusals, renewal::Renewal};
 use super::{
     guard,
     listener::{Capacity, Serving},
@@ -33,7 +31,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit,
-        hub::site::{CertificateSource, SiteCondition},
+        hub::site::{CertificateSource, Site, SiteCondition},
     },
     home::Home,
     hub_settings::HttpsSettings,
@@ -51,7 +49,7 @@ pub(super) struct PublicServer {
     pub address: SocketAddr,
     serving: Serving,
     renewal: Renewal,
-    turned_away: Arc<AtomicU64>,
+    refusals: Refusals,
 }
 
 impl PublicServer {
@@ -84,22 +82,23 @@ impl PublicServer {
     ) -> Result<Self, Error> {
         let listener = bind(listen).map_err(|e| cannot_listen(listen, &e))?;
         let address = listener.local_addr().map_err(|e| cannot_listen(listen, &e))?;
-        let turned_away = Arc::new(AtomicU64::new(0));
+        let refusals = Refusals::default();
         let router = router(address)?
             .layer(Extension(BehindProxy(is_behind_proxy)))
-            .layer(map_response_with_state(turned_away.clone(), finish));
+            .layer(from_fn_with_state(refusals.clone(), overload::explain))
+            .layer(map_response(finish));
         let capacity = Capacity {
             connections: PUBLIC_CONNECTIONS_MAX,
             per_group: PUBLIC_CONNECTIONS_PER_GROUP_MAX,
             lifetime: Some(Duration::from_millis(HUB_HTTP_TIMEOUT_MS)),
-            refused: turned_away.clone(),
+            refused: refusals.overloaded.clone(),
         };
         let serving = Serving::with_capacity(listener, tls, router, capacity);
-        Ok(PublicServer { address, serving, renewal, turned_away })
+        Ok(PublicServer { address, serving, renewal, refusals })
     }
 
-    /// Keeps the certificate current, and the [`SiteCondition`] of a hub's home up to date. Tells `say` what happens. Never ends.
-    pub async fn maintain(&mut self, hub: Option<&Home>, say: impl Fn(&str)) {
+    /// Keeps the certificate current, and the [`SiteCondition`] in a home up to date. Tells `say` what happens. Never ends.
+    pub async fn maintain(&mut self, site: Option<(&Home, Site)>, say: impl Fn(&str)) {
         let (mut condition, mut saved) = (SiteCondition::default(), None);
         let mut ticks = tokio::time::interval(REPORT_INTERVAL);
         loop {
@@ -110,14 +109,17 @@ impl PublicServer {
                         condition.certificate_error = None;
                     }
                     Err(reason) => {
-                        say(&format!("no new certificate: {reason}{}", hub.map_or("", |_| "; see `knack doctor`")));
+                        say(&format!("no new certificate: {reason}{}", if matches!(site, Some((_, Site::Hub))) { "; see `knack doctor`" } else { "" }));
                         condition.certificate_error = Some(reason);
                     }
                 },
-                _ = ticks.tick() => condition.turned_away = self.turned_away.load(Ordering::Relaxed),
+                _ = ticks.tick() => {
+                    condition.turned_away = self.refusals.overloaded.load(Ordering::Relaxed);
+                    condition.rate_limited = self.refusals.rate_limited.load(Ordering::Relaxed);
+                }
             }
-            if let Some(home) = hub.filter(|_| saved.as_ref() != Some(&condition)) {
-                match condition.save(home) {
+            if let Some((home, site)) = site.filter(|_| saved.as_ref() != Some(&condition)) {
+                match condition.save(home, site) {
                     Ok(()) => saved = Some(condition.clone()),
                     Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
                 }
@@ -160,11 +162,8 @@ fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
     Error::new(Exit::Failed, format!("the web server cannot listen on {address}: {error}"), hint)
 }
 
-/// Adds the headers of every response, and counts those that turn somebody away.
-async fn finish(State(turned_away): State<Arc<AtomicU64>>, mut response: Response) -> Response {
-    if response.status() == StatusCode::SERVICE_UNAVAILABLE {
-        turned_away.fetch_add(1, Ordering::Relaxed);
-    }
+/// Adds the headers of every response.
+async fn finish(mut response: Response) -> Response {
     let headers = response.headers_mut();
     guard::seal(headers);
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(CONTENT_SECURITY_POLICY));

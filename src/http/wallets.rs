@@ -21,7 +21,7 @@ use axum::{
 };
 use knackmesh_protocol::{
     limits::{
-        HUB_HTTP_BUFFERED_BYTES_MAX, WALLET_MESSAGE_BYTES_MAX, WALLET_REQUESTS_BURST,
+        WALLET_MESSAGE_BYTES_MAX, WALLET_REQUESTS_BURST,
         WALLET_REQUESTS_EVERY_MS, WALLET_RESPONSE_BYTES_MAX, WALLET_WORK_MAX,
     },
     peer::RateLimit,
@@ -29,9 +29,9 @@ use knackmesh_protocol::{
 use serde_json::json;
 use tokio::sync::Semaphore;
 
-use super::public::{ClientAddress, PublicServer, frame};
+use super::public::{ClientAddress, PublicServer, frame, overload::Buffer};
 use crate::{
-    api::{Error, Exit},
+    api::{Error, Exit, hub::site::Site},
     client::{Client, random},
     clock::now,
     home::Home,
@@ -53,7 +53,8 @@ pub struct WalletServer {
     /// Its settings, with the port that it got.
     pub settings: WalletSettings,
     server: PublicServer,
-    _served: Option<Served>,
+    home: Home,
+    served: Option<Served>,
 }
 
 impl WalletServer {
@@ -85,7 +86,7 @@ impl WalletServer {
                 return Err(Error::new(Exit::Network, message, "start it with `knack up`"));
             }
         };
-        Ok(WalletServer { settings, server, _served: served })
+        Ok(WalletServer { settings, server, home: home.clone(), served })
     }
 
     pub fn address(&self) -> std::net::SocketAddr {
@@ -94,7 +95,7 @@ impl WalletServer {
 
     /// Keeps the certificate current, and tells `say` what happens. Never ends.
     pub async fn maintain(&mut self, say: impl Fn(&str)) {
-        self.server.maintain(None, say).await;
+        self.server.maintain(self.served.is_some().then_some((&self.home, Site::Wallets)), say).await;
     }
 
     /// Lets the requests that are being answered end.
@@ -136,8 +137,7 @@ struct Shared {
     scope: Scope,
     tickets: Mutex<Tickets>,
     rate_limit: Mutex<RateLimit>,
-    /// A permit for each byte of large request bodies.
-    buffer: Arc<Semaphore>,
+    buffer: Buffer,
     work: Arc<Semaphore>,
 }
 
@@ -162,7 +162,7 @@ fn router(client: Client, url: &str, scope: Scope) -> Result<Router, Error> {
         scope,
         tickets: Mutex::new(Tickets::new(random()?)),
         rate_limit: Mutex::new(RateLimit::new(WALLET_REQUESTS_BURST, WALLET_REQUESTS_EVERY_MS)),
-        buffer: Arc::new(Semaphore::new(HUB_HTTP_BUFFERED_BYTES_MAX)),
+        buffer: Buffer::default(),
         work: Arc::new(Semaphore::new(WALLET_WORK_MAX)),
     }));
     let mut routes = Router::new()
@@ -203,13 +203,13 @@ async fn guard(
             ];
             (StatusCode::NO_CONTENT, allowed).into_response()
         }
-        true => work(state, request, next).await.into_response(),
+        true => work(state, from, request, next).await.into_response(),
     };
     response.headers_mut().insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
     response
 }
 
-async fn work(state: State, request: Request, next: Next) -> Result<Response, Refusal> {
+async fn work(state: State, from: ClientAddress, request: Request, next: Next) -> Result<Response, Refusal> {
     let (parts, body) = request.into_parts();
     let has_presentations =
         ["/responses/", "/exchanges/"].iter().any(|path| parts.uri.path().starts_with(path));
@@ -222,9 +222,9 @@ async fn work(state: State, request: Request, next: Next) -> Result<Response, Re
     };
     let length = body.size_hint().exact().unwrap_or(most as u64);
     let length =
-        u32::try_from(length).ok().filter(|length| *length as usize <= most).ok_or_else(too_large)?;
-    let share = if length as usize > WALLET_MESSAGE_BYTES_MAX { length } else { 0 };
-    let share = state.0.buffer.clone().try_acquire_many_owned(share).map_err(|_| busy())?;
+        usize::try_from(length).ok().filter(|length| *length <= most).ok_or_else(too_large)?;
+    let share = if length > WALLET_MESSAGE_BYTES_MAX { length } else { 0 };
+    let share = state.0.buffer.take(from.0, share).ok_or_else(busy)?;
     // The body is read first, so that a slow sender holds no worker.
     let body = to_bytes(body, most).await.map_err(|_| too_large())?;
     let worker = state.0.work.clone().acquire_owned().await.map_err(|_| busy())?;
@@ -277,13 +277,7 @@ impl IntoResponse for Refusal {
     fn into_response(self) -> Response {
         let Refusal(status, Denial { error, description }) = self;
         let challenge = format!("Bearer error=\"{error}\", error_description=\"{description}\"");
-        let extra = match status {
-            StatusCode::UNAUTHORIZED => Some([(header::WWW_AUTHENTICATE, challenge)]),
-            StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE => {
-                Some([(header::RETRY_AFTER, "10".to_owned())])
-            }
-            _ => None,
-        };
+        let extra = (status == StatusCode::UNAUTHORIZED).then_some([(header::WWW_AUTHENTICATE, challenge)]);
         (status, extra, Json(json!({"error": error, "error_description": description}))).into_response()
     }
 }

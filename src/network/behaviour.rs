@@ -5,7 +5,6 @@ use std::time::Duration;
 use knackmesh_protocol::{id::Id, limits};
 use libp2p::{
     PeerId, StreamProtocol, Swarm, SwarmBuilder, autonat, connection_limits,
-    connection_limits::ConnectionLimits,
     core::{Transport, upgrade::Version},
     dcutr,
     gossipsub::{self, IdentTopic},
@@ -170,12 +169,6 @@ fn behaviour(
     key: &Keypair,
     counters: Option<&mut Registry>,
 ) -> Result<Behaviour, NetworkError> {
-    let limits = ConnectionLimits::default()
-        .with_max_pending_incoming(Some(limits::CONNECTIONS_PENDING_MAX))
-        .with_max_pending_outgoing(Some(limits::CONNECTIONS_PENDING_MAX))
-        .with_max_established_incoming(Some(limits::CONNECTIONS_INBOUND_MAX))
-        .with_max_established(Some(limits::CONNECTIONS_MAX))
-        .with_max_established_per_peer(Some(limits::CONNECTIONS_PER_PEER_MAX));
     let rpc = request_response::Config::default()
         .with_request_timeout(Duration::from_millis(limits::REQUEST_TIMEOUT_MS))
         .with_max_concurrent_streams(limits::STREAMS_PER_CONNECTION_MAX);
@@ -200,7 +193,7 @@ fn behaviour(
     };
     let answering = role.hubs().map(|peers| Except { inner: speaking(ProtocolSupport::Inbound), peers });
     Ok(Behaviour {
-        limits: connection_limits::Behaviour::new(limits),
+        limits: connection_limits::Behaviour::new(role.capacity().limits()),
         groups: groups::Behaviour::new(config.crowding),
         identify: Agreed(identify(config, key.public())),
         ping: ping::Behaviour::default(),

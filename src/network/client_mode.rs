@@ -15,6 +15,7 @@ use tokio::sync::oneshot;
 
 use crate::{
     Contact, Event, Network, NetworkConfig, NetworkError, Reach, address,
+    capacity::Capacity,
     swarm::{Driver, Order},
 };
 
@@ -58,6 +59,10 @@ impl Role {
             upnp: false,
             ..config
         }
+    }
+
+    pub(super) fn capacity(&self) -> Capacity {
+        if *self == Role::Peer { Capacity::Peer } else { Capacity::Client }
     }
 
     /// A client's hubs; `None` for a peer.

@@ -20,10 +20,12 @@ use libp2p::{
     },
 };
 
+use crate::capacity::Capacity;
+
 /// How connections are counted by address group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crowding {
-    /// Inbound connections from one group, at most [`limits::CONNECTIONS_PER_GROUP_MAX`].
+    /// Inbound connections from one group, at most [`limits::CONNECTIONS_PER_GROUP_MAX`] unless the node is a server.
     pub per_group: usize,
     /// Whether this machine itself is a group: it is none, unless that is to be tested.
     pub loopback: bool,
@@ -48,6 +50,7 @@ enum Group {
 /// Counts inbound connections and refuses those too many.
 pub(super) struct Behaviour {
     crowding: Crowding,
+    pub(super) capacity: Capacity,
     /// Those being established and those that stand.
     connections: HashMap<ConnectionId, Group>,
     counts: HashMap<Group, usize>,
@@ -61,7 +64,7 @@ struct TooMany;
 
 impl Behaviour {
     pub(super) fn new(crowding: Crowding) -> Self {
-        Behaviour { crowding, connections: HashMap::new(), counts: HashMap::new(), refused: 0 }
+        Behaviour { crowding, capacity: Capacity::Peer, connections: HashMap::new(), counts: HashMap::new(), refused: 0 }
     }
 
     /// Connections refused so far.
@@ -117,7 +120,7 @@ impl Behaviour {
         let Some(group) = self.group(remote) else { return Ok(()) };
         let most = match group {
             Group::Relayed => limits::CONNECTIONS_RELAYED_INBOUND_MAX,
-            _ => self.crowding.per_group.min(limits::CONNECTIONS_PER_GROUP_MAX),
+            _ => self.capacity.per_group(self.crowding.per_group),
         };
         let count = self.counts.entry(group).or_default();
         if *count >= most {
@@ -232,6 +235,18 @@ mod tests {
         assert!(come(&mut groups, "/ip6/2001:db8:1:4::1/tcp/1").is_none());
         assert!(come(&mut groups, "/ip6/2001:db8:2:4::1/tcp/1").is_some());
         assert_eq!(groups.refused(), 3);
+    }
+
+    #[test]
+    fn a_server_takes_a_class_beside_a_flood() {
+        let mut groups = Behaviour::new(Crowding::default());
+        groups.capacity = Capacity::Server;
+        let mut admitted = |ids: std::ops::Range<usize>, from: &str| {
+            ids.filter(|id| groups.enter(ConnectionId::new_unchecked(*id), &address(from)).is_ok()).count()
+        };
+        assert_eq!(admitted(0..5000, "/ip4/203.0.113.1/tcp/1"), limits::SERVER_CONNECTIONS_PER_GROUP_MAX);
+        // Each student dials TCP and QUIC.
+        assert_eq!(admitted(5000..5600, "/ip4/198.51.100.1/tcp/1"), 600);
     }
 
     #[test]

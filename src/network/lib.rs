@@ -18,6 +18,7 @@
 mod address;
 mod agreed;
 mod behaviour;
+mod capacity;
 mod client_mode;
 mod codec;
 mod dialling;
@@ -438,7 +439,7 @@ pub struct Snapshot {
     pub strangers: Vec<String>,
     /// Connections: inbound, outbound, and of both those through relays.
     pub connections: (usize, usize, usize),
-    /// Inbound connections refused because of their address group.
+    /// Inbound connections refused because their address group, or the node, had too many.
     pub crowded_out: u64,
     /// Peers in a gossip mesh of this node.
     pub mesh: usize,

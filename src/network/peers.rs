@@ -10,10 +10,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use knackmesh_protocol::limits;
+use knackmesh_protocol::{limits, peer::Group};
 use libp2p::{Multiaddr, PeerId, swarm::ConnectionId};
 
-use crate::address;
+use crate::{address, capacity::Guest};
 
 // Whoever fills the room for inbound connections takes none from our own dials.
 const _: () = assert!(
@@ -194,23 +194,38 @@ impl Peers {
         })
     }
 
+    /// The peers that only dialled this node.
+    pub(super) fn guests(
+        &self,
+        now: Instant,
+        busy: impl Fn(&PeerId) -> bool,
+        group: impl Fn(&Multiaddr) -> Group,
+    ) -> Vec<Guest> {
+        let guest = |(peer, entry): (&PeerId, &Peer)| {
+            let (group, connections) = (group(self.address(peer)?), entry.connections.len());
+            Some(Guest { peer: *peer, group, connections, is_idle: entry.is_settled(now) && !busy(peer) })
+        };
+        self.table.iter().filter(|(_, entry)| !entry.outbound()).filter_map(guest).collect()
+    }
+
     /// Peers to disconnect so that both directions keep to their marks; never those that are `busy`. Of those dialled itself the node
     /// closes none up to `outbound.1`, and then all but `outbound.0`: look-ups dial many, and often the same ones.
     pub(super) fn surplus(
         &self,
         now: Instant,
         outbound: (usize, usize),
+        inbound_high: usize,
         busy: impl Fn(&PeerId) -> bool,
         mut random: impl FnMut() -> u64,
     ) -> Vec<PeerId> {
         let mut surplus = Vec::new();
-        let inbound = (limits::PEERS_INBOUND_HIGH, limits::PEERS_INBOUND_HIGH);
+        let inbound = (inbound_high, inbound_high);
         for (outbound, (low, high)) in [(true, outbound), (false, inbound)] {
             let peers = self.table.iter().filter(|(_, entry)| entry.outbound() == outbound);
             let count = peers.clone().count();
             let excess = if count > high { count - low } else { 0 };
             let mut idle: Vec<PeerId> = peers
-                .filter(|(_, entry)| entry.connections.iter().all(|c| now.duration_since(c.since) >= AGE_MIN))
+                .filter(|(_, entry)| entry.is_settled(now))
                 .map(|(peer, _)| *peer)
                 .filter(|peer| !busy(peer))
                 .collect();
@@ -223,6 +238,10 @@ impl Peers {
 }
 
 impl Peer {
+    fn is_settled(&self, now: Instant) -> bool {
+        self.connections.iter().all(|connection| now.duration_since(connection.since) >= AGE_MIN)
+    }
+
     /// Whether we made one of the connections.
     fn outbound(&self) -> bool {
         self.connections.iter().any(|connection| connection.outbound)
@@ -340,7 +359,7 @@ mod tests {
             seed += 7;
             seed
         };
-        let marks = (limits::PEERS_HIGH, limits::PEERS_SPARE);
+        let (marks, high) = ((limits::PEERS_HIGH, limits::PEERS_SPARE), limits::PEERS_INBOUND_HIGH);
         let cases = [
             (limits::PEERS_SPARE, limits::PEERS_INBOUND_HIGH, 0),
             (
@@ -352,9 +371,9 @@ mod tests {
         ];
         for (outbound, inbound, expected) in cases {
             let peers = peers(outbound, inbound, start);
-            assert_eq!(peers.surplus(start, marks, |_| false, &mut random).len(), 0, "too young");
-            assert_eq!(peers.surplus(later, marks, |_| true, &mut random).len(), 0, "busy");
-            let mut surplus = peers.surplus(later, marks, |_| false, &mut random);
+            assert_eq!(peers.surplus(start, marks, high, |_| false, &mut random).len(), 0, "too young");
+            assert_eq!(peers.surplus(later, marks, high, |_| true, &mut random).len(), 0, "busy");
+            let mut surplus = peers.surplus(later, marks, high, |_| false, &mut random);
             surplus.sort();
             surplus.dedup();
             assert_eq!(surplus.len(), expected);

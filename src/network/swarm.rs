@@ -26,6 +26,7 @@ use crate::{
     Command, Contact, Event, NetworkConfig, NetworkError, PeerInfo, Protocols, Reach, ReplyTo, Snapshot,
     address,
     behaviour::{self, Behaviour, BehaviourEvent},
+    capacity::{self, Capacity},
     client_mode::{self, ClientState, Role, RoleOrder},
     gossip::Unsent,
     moving::Moves,
@@ -59,6 +60,7 @@ pub(super) enum Order {
     Command(Command),
     Snapshot(oneshot::Sender<Snapshot>),
     Role(RoleOrder),
+    BecomeServer,
     Shutdown(oneshot::Sender<()>),
 }
 
@@ -81,6 +83,9 @@ pub(super) struct Driver {
     /// Whether relays can be used: not on lines of a given length.
     pub(super) relays: bool,
     pub(super) client: ClientState,
+    pub(super) capacity: Capacity,
+    /// Inbound connections that were refused because the node had too many.
+    pub(super) found_full: u64,
     pub(super) remembered: Vec<Contact>,
     pub(super) next_whereabouts: Instant,
     node: NodeId,
@@ -139,6 +144,8 @@ impl Driver {
             announced,
             relays: config.trial.lag.is_none() && *role == Role::Peer,
             client: ClientState::new(role, now),
+            capacity: role.capacity(),
+            found_full: 0,
             remembered: config.remembered,
             next_whereabouts: now,
             node,
@@ -182,6 +189,7 @@ impl Driver {
                     // An error means that whoever asked has gone.
                     Some(Order::Snapshot(reply)) => drop(reply.send(self.snapshot())),
                     Some(Order::Role(order)) => self.on_role_order(order).await,
+                    Some(Order::BecomeServer) => self.become_server(),
                     Some(Order::Shutdown(done)) => break Some(done),
                     None => break None,
                 },
@@ -347,6 +355,7 @@ impl Driver {
                     self.dial_failed(&peer, connection_id);
                 }
             }
+            SwarmEvent::IncomingConnectionError { peer_id, error, .. } => self.note_refusal(peer_id, &error),
             SwarmEvent::NewListenAddr { listener_id, address } => {
                 if self.reached.listening(listener_id, &address) {
                     self.publish_whereabouts();
@@ -465,7 +474,15 @@ impl Driver {
             self.publish_whereabouts();
         }
         let is_needed = |peer: &_| self.requests.busy(peer) || self.reached.depends_on(peer);
-        for peer in self.peers.surplus(now, self.peers_high, is_needed, random) {
+        let is_server = self.capacity == Capacity::Server;
+        let inbound_high = if is_server { usize::MAX } else { limits::PEERS_INBOUND_HIGH };
+        let mut surplus = self.peers.surplus(now, self.peers_high, inbound_high, is_needed, random);
+        if is_server {
+            let groups = &self.swarm.behaviour().groups;
+            let guests = self.peers.guests(now, is_needed, |address| groups.party(address));
+            surplus.extend(capacity::evicted(guests, random));
+        }
+        for peer in surplus {
             tracing::debug!(%peer, "one peer too many");
             // An error means that it is gone already.
             let _ = self.swarm.disconnect_peer_id(peer);
@@ -532,7 +549,7 @@ impl Driver {
             known: self.worth_remembering(),
             strangers: self.peers.strangers(FAMILY),
             connections: self.peers.connections(),
-            crowded_out: self.swarm.behaviour().groups.refused(),
+            crowded_out: self.swarm.behaviour().groups.refused() + self.found_full,
             mesh: meshes.len(),
             requests: self.requests.under_way(),
             counters,

@@ -50,10 +50,12 @@ test("an SD-JWT VC is collected once, is in the register, and is refused by @sd-
   assert.deepEqual([claims.iss, Object(claims.cnf).jwk.x], [site.sd_jwt_did, wallet.key.publicJwk.x]);
 
   await refused(wallet.token(offer), /invalid_grant.*pre-authorized code was already used/);
-  await refused(wallet.credential(offer, token, await wallet.proof(offer)), /access token was already used/);
+  // After a dropped connection the same key gets the same credential: by the same request, or from the start.
+  assert.equal(await wallet.credential(offer, token, proof), credential);
+  assert.equal(await wallet.collect(links.sd_jwt_offer), credential);
   await refused(wallet.credential(offer, second, proof), /invalid_nonce.*nonce was already used/);
-  await refused(wallet.credential(offer, second, await wallet.proof(offer)), /credential_request_denied.*already collected/);
-  await refused(wallet.offer(links.sd_jwt_offer), /404/);
+  await refused(new Wallet(await newKey("ES256")).collect(links.sd_jwt_offer), /credential_request_denied.*already collected/);
+  await refused(wallet.offer(links.ldp_offer), /404/);
   assert.deepEqual(school.succeed("issued").filter((/** @type {Message} */ row) => row.subject === wallet.key.did).map((/** @type {Message} */ row) => row.id), [claims.id]);
 
   school.succeed("suspend", claims.id);

@@ -39,6 +39,16 @@ limits! {
     PUBLIC_CONNECTIONS_MAX: usize = 1024;
     /// Of those, from one address group (IPv4 /24, IPv6 /48), such as a campus.
     PUBLIC_CONNECTIONS_PER_GROUP_MAX: usize = 512;
+    /// Bytes of request bodies of one address group that a public HTTPS server holds in memory at once.
+    HTTP_BUFFERED_BYTES_PER_GROUP_MAX: usize = 33_554_432;
+    /// Established inbound libp2p connections of a server: a hub, or an issuer whose pickups wait.
+    SERVER_CONNECTIONS_INBOUND_MAX: u32 = 1280;
+    /// Above so many it closes some of the largest address group.
+    SERVER_CONNECTIONS_INBOUND_HIGH: usize = 1024;
+    /// Its inbound connections that are being established.
+    SERVER_CONNECTIONS_PENDING_MAX: u32 = 1024;
+    /// Its inbound connections from one address group, those being established included.
+    SERVER_CONNECTIONS_PER_GROUP_MAX: usize = 768;
     /// Bytes of request bodies that a hub holds in memory at once.
     HUB_HTTP_BUFFERED_BYTES_MAX: usize = 64 * 1024 * 1024;
     /// How long a request to a hub over HTTP may take, its body included.

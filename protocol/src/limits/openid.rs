@@ -12,9 +12,9 @@ limits! {
     /// Used codes, tokens and nonces that the wallet server remembers until they expire.
     WALLET_TICKETS_MAX: usize = 65_536;
     /// Requests that one address group may send to the wallet server at once: a class behind one router.
-    WALLET_REQUESTS_BURST: u64 = 1000;
+    WALLET_REQUESTS_BURST: u64 = 6000;
     /// The time until that group may send one more.
-    WALLET_REQUESTS_EVERY_MS: u64 = 200;
+    WALLET_REQUESTS_EVERY_MS: u64 = 20;
     /// Requests that the wallet server works on at once.
     WALLET_WORK_MAX: usize = 64;
     /// Wrong transaction codes after which a pickup's link is void.

@@ -7,6 +7,12 @@ limits! {
     PICKUP_CODE_TTL_MAX_MS: u64 = 31_622_400_000;
     /// A text that is searched for a collection code: an e-mail with its attachments.
     PICKUP_TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
+    /// A request to collect that is charged only if it issues nothing.
+    PICKUP_REQUEST_BYTES_MAX: usize = 1024;
+    /// Such requests that issue nothing, from one party at once.
+    PICKUP_FAILURES_BURST: u64 = 1000;
+    /// The time until that party may send one more.
+    PICKUP_FAILURES_EVERY_MS: u64 = 100;
     /// Collection codes that a holder's home remembers.
     COLLECTIONS_MAX: usize = 64;
 }

@@ -21,12 +21,20 @@ pub(super) struct Budgets {
     /// Nodes without a group.
     alone: Turns,
     groups: Turns,
+    /// Requests that were over a rate limit.
+    pub refused: u64,
 }
 
 impl Budgets {
     /// Takes a request that costs as much as `requests` from the budgets of a node and of its group; false when there is not so
     /// much left of one of them.
     pub fn take(&mut self, from: &Contact, requests: u64, now: Timestamp) -> bool {
+        let is_within = self.charge(from, requests, now);
+        self.refused += u64::from(!is_within);
+        is_within
+    }
+
+    fn charge(&mut self, from: &Contact, requests: u64, now: Timestamp) -> bool {
         let node = Party::node(&from.node);
         if from.group == Group::UNGROUPED {
             return self.alone.take(node, requests, OF_A_NODE, now, BUDGETS_MAX) == Some(true);
@@ -53,7 +61,7 @@ mod tests {
         let (here, there) = (Group::v4([192, 0, 2, 1]), Group::v4([198, 51, 100, 1]));
         let burst = REQUESTS_BURST as usize;
         let granted = (0..burst * 2).filter(|_| budgets.take(&contact(0, here), 1, start)).count();
-        assert_eq!(granted, burst);
+        assert_eq!((granted, budgets.refused), (burst, burst as u64));
         let fresh = (1..50_000).filter(|n| budgets.take(&contact(*n, here), 1, start)).count();
         assert!(fresh < burst * GROUP_BUDGETS as usize, "{fresh}");
         assert!(budgets.take(&contact(60_000, Group::UNGROUPED), 1, start));

@@ -139,6 +139,12 @@ impl Peer {
     /// `Busy` past that limit.
     pub fn take_turn(&mut self, now: Timestamp, from: &Contact) -> Result<(), Refusal> {
         let has_turn = self.letters.take(Party::of(from), 1, LETTERS, now, BUDGETS_MAX);
+        self.budgets.refused += u64::from(has_turn != Some(true));
         if has_turn == Some(true) { Ok(()) } else { Err(Refusal::Busy) }
+    }
+
+    /// Requests that were over a rate limit since the start.
+    pub fn rate_limited(&self) -> u64 {
+        self.budgets.refused
     }
 }

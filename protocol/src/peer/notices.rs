@@ -111,6 +111,11 @@ pub struct Notices {
 }
 
 impl Notices {
+    /// Requests that were over a rate limit since the start.
+    pub fn rate_limited(&self) -> u64 {
+        self.budgets.refused
+    }
+
     /// With what was kept before.
     pub fn new(kept: &[NoticeItem], now: Timestamp) -> Self {
         let mut notices = Notices {

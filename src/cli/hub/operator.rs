@@ -98,6 +98,7 @@ impl Status {
             status
                 .denials
                 .iter()
+                .chain(&status.turned_away)
                 .for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
         });

@@ -51,6 +51,9 @@ pub struct Offered {
     pub expires: Timestamp,
     /// The credential, if it was just collected in a VCALM exchange. Nothing else is offered then.
     pub redelivery: Option<String>,
+    /// Whether a wallet collected it by OpenID4VCI, in the format `preferred`. Only that wallet's key gets it again.
+    #[serde(default)]
+    pub is_collected: bool,
 }
 
 /// A wallet that has proven control of a DID.

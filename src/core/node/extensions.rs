@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     extension::Envelope,
     message::{Refusal, Response},
     peer::Contact,
-    pickup::Collect,
+    pickup::{Attempts, Collect},
     wire,
 };
 
@@ -27,6 +27,9 @@ const EXTENSION: u64 = 1 << 60;
 pub(super) struct Extensions {
     waiting: BTreeMap<u64, Sender>,
     next_token: u64,
+    pub pickup_attempts: Attempts,
+    /// Attempts that were over that limit.
+    pub pickups_refused: u64,
 }
 
 impl Extensions {
@@ -69,6 +72,9 @@ impl Node {
             && let Some(envelope) = Envelope::decode(bytes).ok().filter(|envelope| envelope.name() == "hub")
         {
             return self.answer_hub(from, envelope.body(), Requester::Peer(to)).await;
+        }
+        if let Some(response) = self.answer_pickup_attempt(from, bytes) {
+            return self.respond_to_peer(to, response).await;
         }
         let refused = |refusal| Response::Refused(refusal).encode();
         let bytes =

@@ -3,10 +3,10 @@
 use serde_json::Value;
 use tokio::sync::oneshot;
 
-use super::{Node, NodeError};
+use super::{Node, NodeError, capacity};
 use crate::api::{
     Error,
-    admin::SendExtension,
+    admin::{GetTurnedAway, SendExtension},
     hiring::methods as hiring,
     hub::exchange,
     hub::membership,
@@ -32,6 +32,7 @@ macro_rules! dispatch {
         }
 
         pub(super) async fn invoke($node: &mut Node, call: Call, $sender: Sender) -> Result<(), NodeError> {
+            let affects_capacity = capacity::depends_on(&call);
             let result = match call.method.as_str() {
                 $(<$now>::NAME => match decode::<$now>(call.params) {
                     #[allow(unused_variables, reason = "some methods have no parameters")]
@@ -48,6 +49,9 @@ macro_rules! dispatch {
                 },)*
                 _ => $node.own.invoke(call).await,
             };
+            if affects_capacity {
+                $node.review_capacity().await;
+            }
             // A client that hung up does not want the answer.
             let _ = $sender.send(result);
             $node.tell_news();
@@ -70,7 +74,8 @@ dispatch! { node, params, sender:
         crate::api::hub::employer::RemoveJoinedHub => node.remove_joined_hub(params).await,
         operation::CheckHideToken => node.check_hide_token(&params.token),
         operation::CreateInvitation => node.create_invitation(params),
-        operation::GetHubStatus => node.hub_status(),
+        operation::GetHubStatus => node.hub_status().await,
+        GetTurnedAway => Ok(node.turned_away().await),
         operation::ListDueMails => node.list_due_mails(),
         operation::ReloadHub => node.reload_hub().await,
         operation::RemoveMailbox => node.remove_mailbox(params.member),

@@ -5,6 +5,7 @@
 
 mod applications;
 mod calls;
+mod capacity;
 mod durability;
 mod error;
 mod events;
@@ -357,6 +358,7 @@ impl Node {
         let (network, events) = Network::start_as(settings, &self.mode.role).await?;
         let listen = network.snapshot().await?.listen;
         self.network = Some(network.clone());
+        self.review_capacity().await;
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
         let (handle, pending) = Handle::of_node();
         let (stop, stopped) = watch::channel(false);

@@ -1,6 +1,6 @@
 //! What the node says of itself to its owner: how it stands in the network, and what is counted.
 
-use std::fmt::Write;
+use std::{collections::BTreeMap, fmt::Write};
 
 use knackmesh_protocol::peer::ClockDifference;
 
@@ -42,6 +42,8 @@ impl Node {
         let own = metrics_of(&self.condition_of(snapshot)?, running);
         let mut text = counted.strip_suffix(END).unwrap_or(&counted).to_owned();
         text.push_str(&own);
+        let help = "Connections and requests that were refused for lack of capacity";
+        write_reasons(&mut text, "turned_away", help, &self.turned_away().await.0);
         if let Some(server) = &self.hub_server {
             write_hub_metrics(&mut text, &server.status(&self.own.store, self.network.is_some())?);
         }
@@ -49,7 +51,7 @@ impl Node {
         Ok(Reply::Metrics(text))
     }
 
-    async fn looked_at(&self) -> Option<Snapshot> {
+    pub(super) async fn looked_at(&self) -> Option<Snapshot> {
         match &self.network {
             Some(network) => network.snapshot().await.ok(),
             None => None,
@@ -147,9 +149,13 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
         write_figure(text, name, "gauge", help, &[("", value)]);
     }
     write_figure(text, "hub_requests", "counter", "Requests to the hub", &[("", hub.requests)]);
-    let labels: Vec<_> = hub.denials.keys().map(|reason| format!("{{reason=\"{reason}\"}}")).collect();
-    let denials: Vec<_> = labels.iter().map(String::as_str).zip(hub.denials.values().copied()).collect();
-    write_figure(text, "hub_denials", "counter", "Requests that the hub denied", &denials);
+    write_reasons(text, "hub_denials", "Requests that the hub denied", &hub.denials);
+}
+
+fn write_reasons(text: &mut String, name: &str, help: &str, counts: &BTreeMap<String, u64>) {
+    let labels: Vec<_> = counts.keys().map(|reason| format!("{{reason=\"{reason}\"}}")).collect();
+    let values: Vec<_> = labels.iter().map(String::as_str).zip(counts.values().copied()).collect();
+    write_figure(text, name, "counter", help, &values);
 }
 
 /// The node's own figures, without an end.
@@ -171,7 +177,7 @@ fn metrics_of(report: &ConditionReport, searches_running: usize) -> String {
             [("{direction=\"inbound\"}", count(c.inbound)), ("{direction=\"outbound\"}", count(c.outbound))];
         figure("connections", "gauge", "Connections", &directions);
         figure("connections_relayed", "gauge", "Connections through relays", &[("", count(c.relayed))]);
-        let refused = "Inbound connections refused because of their subnet";
+        let refused = "Inbound connections refused because their subnet, or the node, had too many";
         figure("connections_crowded_out", "counter", refused, &[("", c.crowded_out)]);
         figure(
             "peers",

@@ -116,6 +116,19 @@ fn a_ticket_is_good_once_for_its_kind_its_server_and_its_time() {
 }
 
 #[test]
+fn a_nonce_is_repeated_only_with_its_access_token_and_in_its_time() {
+    let mut tickets = Tickets::new([1; 32]);
+    let [own, other] = [(); 2].map(|()| {
+        let text = tickets.mint(Kind::AccessToken, "pickup", NOW);
+        tickets.read(Kind::AccessToken, &text, NOW).unwrap()
+    });
+    let nonce = tickets.mint(Kind::Nonce, "", NOW);
+    let uses = [(&own, 0), (&own, 1), (&other, 1), (&own, WALLET_TICKET_TTL_MS)];
+    let accepted = uses.map(|(token, ms)| tickets.spend_nonce(&nonce, token, NOW.plus_ms(ms)).is_ok());
+    assert_eq!(accepted, [true, true, false, false]);
+}
+
+#[test]
 fn a_key_proof_is_by_its_key_for_this_issuer_and_recent() {
     let request = |change: Value, typ: &str, signer: u8| {
         let mut claims = json!({"aud": URL, "iat": NOW.unix_ms() / 1000, "nonce": "n"});

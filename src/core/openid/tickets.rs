@@ -1,8 +1,8 @@
-//! Pre-authorized codes, access tokens and nonces: short-lived, and used once.
+//! Pre-authorized codes, access tokens and nonces: short-lived, and all but access tokens used once.
 //!
 //! A ticket carries its own expiry and a MAC, so handing one out costs no memory. Only used ones are remembered.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use knackmesh_protocol::{
@@ -44,13 +44,14 @@ pub struct Ticket {
 pub struct Tickets {
     key: [u8; 32],
     minted: u64,
-    used: BTreeSet<(Timestamp, u64)>,
+    /// For a nonce, the number of the access token that it was used with.
+    used: BTreeMap<(Timestamp, u64), Option<u64>>,
 }
 
 impl Tickets {
     /// `key` is secret and random.
     pub fn new(key: [u8; 32]) -> Self {
-        Tickets { key, minted: 0, used: BTreeSet::new() }
+        Tickets { key, minted: 0, used: BTreeMap::new() }
     }
 
     pub fn mint(&mut self, kind: Kind, subject: &str, now: Timestamp) -> String {
@@ -82,7 +83,18 @@ impl Tickets {
         if self.used.len() + tickets.len() > WALLET_TICKETS_MAX {
             return Err(Denial::new("temporarily_unavailable", "the server is busy"));
         }
-        self.used.extend(tickets.iter().map(|ticket| (ticket.expires, ticket.number)));
+        self.used.extend(tickets.iter().map(|ticket| ((ticket.expires, ticket.number), None)));
+        Ok(())
+    }
+
+    /// Uses a nonce up for all access tokens but this one, whose wallet may have to repeat its request.
+    pub fn spend_nonce(&mut self, text: &str, token: &Ticket, now: Timestamp) -> Result<(), Denial> {
+        let nonce = self.authentic(Kind::Nonce, text).ok_or_else(|| Kind::Nonce.deny("is unknown"))?;
+        let key = (nonce.expires, nonce.number);
+        if nonce.expires <= now || self.used.get(&key) != Some(&Some(token.number)) {
+            self.spend(&[&nonce], now)?;
+            self.used.insert(key, Some(token.number));
+        }
         Ok(())
     }
 
@@ -92,7 +104,7 @@ impl Tickets {
     }
 
     fn check_unused(&self, ticket: &Ticket) -> Result<(), Denial> {
-        match self.used.contains(&(ticket.expires, ticket.number)) {
+        match self.used.contains_key(&(ticket.expires, ticket.number)) {
             true => Err(ticket.kind.deny("was already used")),
             false => Ok(()),
         }

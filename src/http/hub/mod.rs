@@ -12,14 +12,12 @@ use axum::{
     Router,
     routing::{get, post},
 };
-use knackmesh_protocol::limits::HUB_HTTP_BUFFERED_BYTES_MAX;
-use tokio::sync::Semaphore;
 
-use super::{public::PublicServer, wallets};
+use super::{public::{PublicServer, overload::Buffer}, wallets};
 use crate::{
     api::{
         Error, Exit,
-        hub::site::{JOIN_PATH, REQUEST_PATH, WELL_KNOWN_PATH},
+        hub::site::{JOIN_PATH, REQUEST_PATH, Site, WELL_KNOWN_PATH},
     },
     client::Client,
     home::Home,
@@ -33,8 +31,7 @@ struct State {
     client: Client,
     /// As they were at the start, like the node's audience.
     settings: Arc<HubSettings>,
-    /// A permit for each byte of large request bodies.
-    buffer: Arc<Semaphore>,
+    buffer: Buffer,
 }
 
 /// The web site of a home, which has one if its `hub.toml` has `[https]`.
@@ -55,7 +52,7 @@ impl HubSite {
         let domain = settings.domain().ok_or_else(|| {
             Error::new(Exit::Usage, "hub.toml has [https] but no `url`", "run `knack hub set-up DOMAIN`")
         })?;
-        let buffer = Arc::new(Semaphore::new(HUB_HTTP_BUFFERED_BYTES_MAX));
+        let buffer = Buffer::default();
         let (wallets, served) = wallets::of_hub(home, &client, settings.url.as_deref())?.unwrap_or_default();
         let router = router(State { client, settings: settings.clone(), buffer }).merge(wallets);
         let server = PublicServer::start(home, domain, &settings.contact, https, router)?;
@@ -66,7 +63,7 @@ impl HubSite {
     pub async fn maintain(&mut self, say: impl Fn(&str)) {
         let Some(Running { server, home, .. }) = &mut self.0 else { return pending().await };
         say(&format!("the hub's web server listens on {}", server.address));
-        server.maintain(Some(home), say).await;
+        server.maintain(Some((home, Site::Hub)), say).await;
     }
 
     /// Lets the requests that are being answered end.

@@ -26,8 +26,8 @@ pub(super) async fn answer(
     if length > MESSAGE_BYTES_MAX as u64 {
         return too_large.into_response();
     }
-    let share = if length > SMALL_BODY_BYTES { length as u32 } else { 0 };
-    let Ok(_share) = state.buffer.try_acquire_many(share) else { return unavailable() };
+    let share = if length > SMALL_BODY_BYTES { length as usize } else { 0 };
+    let Some(_share) = state.buffer.take(from, share) else { return unavailable() };
     let Ok(request) = to_bytes(body, MESSAGE_BYTES_MAX).await else { return too_large.into_response() };
     match state.client.hub().answer(&request, from).await {
         Ok(response) => ([(header::CONTENT_TYPE, "application/cbor")], response).into_response(),

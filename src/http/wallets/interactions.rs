@@ -50,6 +50,9 @@ pub(super) async fn show(
     let (found, url) = (find(&state, &id).await, state.url());
     if !accept.contains("application/json") || accept.contains("text/html") {
         let page = match found {
+            Ok(Interaction::Pickup(offered)) if offered.is_collected => {
+                Ok(pages::collected(language, url, &id, &offered))
+            }
             Ok(Interaction::Pickup(offered)) => Ok(pages::offer(language, url, &id, &offered)),
             Ok(Interaction::Request(ask)) => openid4vp::begin(&ask, &headers, language),
             Err(error) => Err(error),
@@ -59,8 +62,8 @@ pub(super) async fn show(
     let exchange = vcalm::exchange_url(url, &id);
     let protocols = match found.map_err(Refusal::not_found)? {
         Interaction::Pickup(Offered { redelivery: Some(_), .. }) => vcalm::protocols(Some(exchange), None),
-        Interaction::Pickup(Offered { has_pin, .. }) => vcalm::protocols(
-            (!has_pin).then_some(exchange),
+        Interaction::Pickup(Offered { has_pin, is_collected, .. }) => vcalm::protocols(
+            (!has_pin && !is_collected).then_some(exchange),
             Some((OFFER_PROTOCOLS, issuing::offer_link(url, &id, None))),
         ),
         Interaction::Request(ask) => {

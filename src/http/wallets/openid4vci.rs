@@ -50,14 +50,15 @@ pub(super) async fn offer_of_one(
 /// Each offer has a new code, so a wallet that gives up half way does not use up the printed link.
 async fn offer(state: &State, id: &str, configuration: Option<&str>) -> Answer {
     let offered = state.client().issuer().offered(id).await.map_err(Refusal::not_found)?;
-    if offered.redelivery.is_some() {
+    let mut configurations =
+        if offered.preferred == Format::SdJwt { vec![SD_JWT, LDP] } else { vec![LDP, SD_JWT] };
+    if offered.is_collected {
+        configurations.truncate(1);
+    }
+    configurations.retain(|one| configuration.is_none_or(|wanted| wanted == *one));
+    if offered.redelivery.is_some() || configurations.is_empty() {
         return Err(Denial::new("not_found", "this certificate was already collected").into());
     }
-    let configurations = match configuration {
-        Some(one) => vec![one],
-        None if offered.preferred == Format::SdJwt => vec![SD_JWT, LDP],
-        None => vec![LDP, SD_JWT],
-    };
     let code = state.tickets().mint(Kind::Code, id, now());
     Ok(Json(issuing::offer(state.url(), &configurations, &code, offered.has_pin)))
 }
@@ -88,10 +89,11 @@ pub(super) async fn credential(
     let (_, token) = bearer.ok_or_else(|| Denial::new("invalid_token", "a bearer token is missing"))?;
     let token = state.tickets().read(Kind::AccessToken, token.trim(), now())?;
     let request = CredentialRequest::verify(&body, state.url(), now())?;
-    let nonce = state.tickets().read(Kind::Nonce, &request.nonce, now())?;
+    // The token stays valid: the pickup's record decides who gets the credential.
+    state.tickets().spend_nonce(&request.nonce, &token, now())?;
     let (id, holder, url) = (token.subject.clone(), request.holder.clone(), state.url().to_owned());
     let claim = WalletClaim { id, holder, format: request.format, url, by_exchange: false };
-    Ok(Json(request.response(hand_over(&state, claim, &[&token, &nonce]).await?)))
+    Ok(Json(request.response(hand_over(&state, claim, &[]).await?)))
 }
 
 /// Uses the tickets up for the credential. They stay valid if the server fails.

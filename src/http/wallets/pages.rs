@@ -4,7 +4,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{credential::Format, time::Timestamp};
 use maud::{Markup, PreEscaped, html};
 
 use super::Refusal;
@@ -110,6 +110,27 @@ pub(super) fn offer(language: Language, url: &str, id: &str, offered: &Offered) 
     page(language, Some(&offered.issuer_name), &offered.achievement, body)
 }
 
+/// For a wallet whose connection dropped while it collected.
+pub(super) fn collected(language: Language, url: &str, id: &str, offered: &Offered) -> Response {
+    let link = offer_link(url, id, Some(if offered.preferred == Format::SdJwt { SD_JWT } else { LDP }));
+    let words = language.pick(
+        ("It is not in your wallet?", "Try again with the same wallet"),
+        ("Es fehlt in Ihrer Wallet?", "Mit derselben Wallet erneut versuchen"),
+    );
+    let body = html! {
+        p { (language.pick(
+            "Only the wallet that collected it can get it again. If that was not you, or if it fails, ask whoever sent you the link.",
+            "Nur die Wallet, die es abgeholt hat, erhält es noch einmal. Waren das nicht Sie, oder gelingt es nicht, fragen Sie den Absender des Links.",
+        )) }
+        (way(language, words, &link, &link))
+    };
+    page(language, Some(&offered.issuer_name), already_collected(language), body)
+}
+
+fn already_collected(language: Language) -> &'static str {
+    language.pick("This certificate was already collected", "Dieses Zertifikat wurde schon abgeholt")
+}
+
 pub(super) fn request(language: Language, ask: &Ask, browser: &str) -> Response {
     let words =
         language.pick(("Most wallets", "Open my wallet"), ("Die meisten Wallets", "Meine Wallet öffnen"));
@@ -171,9 +192,7 @@ pub(super) fn closed(language: Language, error: Error) -> Response {
         _ if status.is_server_error() => {
             language.pick("Please try again later", "Bitte versuchen Sie es später wieder")
         }
-        _ if code == Code::COLLECTION_TAKEN => {
-            language.pick("This certificate was already collected", "Dieses Zertifikat wurde schon abgeholt")
-        }
+        _ if code == Code::COLLECTION_TAKEN => already_collected(language),
         _ if code == Code::COLLECTION_REVOKED => {
             language.pick("This certificate was revoked", "Dieses Zertifikat wurde widerrufen")
         }

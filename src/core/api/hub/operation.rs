@@ -37,6 +37,10 @@ pub struct HubStatus {
     pub requests: u64,
     /// Those that were denied, by reason: `busy`, `full`, `code` and so on.
     pub denials: BTreeMap<String, u64>,
+    /// Those who were turned away before the hub saw their request: `connections`, `requests` and `pickups` over libp2p,
+    /// `overloaded` and `rate_limited` at its web server.
+    #[serde(default)]
+    pub turned_away: BTreeMap<String, u64>,
     /// Why the disk takes no more messages.
     pub disk_error: Option<String>,
 }

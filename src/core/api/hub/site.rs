@@ -215,18 +215,35 @@ pub struct SiteCondition {
     pub certificate_error: Option<String>,
     /// Connections and requests that found no room since the start.
     pub turned_away: u64,
+    /// Requests that were over a rate limit since the start.
+    pub rate_limited: u64,
+}
+
+/// The public servers of a home.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Site {
+    Hub,
+    /// A wallet server that listens by itself.
+    Wallets,
+}
+
+impl Site {
+    fn file(self, home: &Home) -> PathBuf {
+        home.dir().join(match self {
+            Site::Hub => "https.json",
+            Site::Wallets => "wallet-server.json",
+        })
+    }
 }
 
 impl SiteCondition {
-    const FILE: &str = "https.json";
-
     /// `None` if no server has run.
-    pub fn load(home: &Home) -> Option<Self> {
-        serde_json::from_slice(&fs::read(home.dir().join(Self::FILE)).ok()?).ok()
+    pub fn load(home: &Home, site: Site) -> Option<Self> {
+        serde_json::from_slice(&fs::read(site.file(home)).ok()?).ok()
     }
 
-    pub fn save(&self, home: &Home) -> Result<(), HomeError> {
-        let file = home.dir().join(Self::FILE);
+    pub fn save(&self, home: &Home, site: Site) -> Result<(), HomeError> {
+        let file = site.file(home);
         let json = serde_json::to_vec(self).map_err(|e| HomeError::Io(file.clone(), e.into()))?;
         write_new(&file, &json)
     }

@@ -1,6 +1,6 @@
 //! What `knack doctor` checks on a hub: one check a function, each with a stable name.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::text::counted;
 use tokio::{
@@ -12,9 +12,10 @@ use super::Hubs;
 use crate::{
     api::{
         CheckRow, Error, State,
+        admin::GetTurnedAway,
         hub::{
             operation::HubStatus,
-            site::{CertificateSource, SiteCondition, WELL_KNOWN_PATH, WellKnown},
+            site::{CertificateSource, Site, SiteCondition, WELL_KNOWN_PATH, WellKnown},
         },
     },
     certificates::{AcmeFiles, ServerCertificate},
@@ -35,11 +36,16 @@ const DAY_MS: u64 = 86_400_000;
 const MIB: u64 = 1024 * 1024;
 
 impl Hubs<'_> {
-    /// Adds the checks of a hub to those of its node. Does nothing in a home that is no hub.
+    /// Adds the checks of a hub to those of its node. Another home only learns whom it turned away, if anybody.
     pub(crate) async fn diagnose(&self, checks: &mut Vec<CheckRow>) -> Result<(), Error> {
         let home = self.client.home()?;
         let found = match HubSettings::load(home) {
-            Ok(None) => return Ok(()),
+            Ok(None) => {
+                // The check `store` says why a home does not answer.
+                let counts = self.client.call(&GetTurnedAway {}).await.unwrap_or_default().0;
+                checks.extend((!counts.is_empty()).then(|| refusals(&BTreeMap::new(), &counts)));
+                return Ok(());
+            }
             Ok(Some(settings)) => self.status().await.map(|status| (settings, status)),
             Err(error) => Err(Error::from(error)),
         };
@@ -54,7 +60,7 @@ impl Hubs<'_> {
         if config.bootstrap.is_empty() {
             allow_no_peers(checks, &settings);
         }
-        let condition = SiteCondition::load(home).unwrap_or_default();
+        let condition = SiteCondition::load(home, Site::Hub).unwrap_or_default();
         checks.extend([quotas(&status), disk(home, &status)]);
         if let Some(domain) = settings.domain() {
             let resolved = name(domain).await;
@@ -73,7 +79,7 @@ impl Hubs<'_> {
                 checks.extend(["https", "node-port"].map(skipped));
             }
         }
-        checks.extend([self.mail_check(&settings).await, turned_away(&status, &condition)]);
+        checks.extend([self.mail_check(&settings).await, turned_away(&status)]);
         Ok(())
     }
 
@@ -239,27 +245,33 @@ fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &Sit
     }
 }
 
-fn turned_away(status: &HubStatus, condition: &SiteCondition) -> CheckRow {
-    const CHECK: &str = "turned-away";
+fn turned_away(status: &HubStatus) -> CheckRow {
     if !status.running {
-        return row(CHECK, State::Skipped, "the hub does not run", "knack up");
+        return row("turned-away", State::Skipped, "the hub does not run", "knack up");
     }
-    let denials = status.denials.iter().map(|(reason, count)| (reason.as_str(), *count));
-    let counts: Vec<_> =
-        denials.chain([("overloaded", condition.turned_away)]).filter(|(_, count)| *count > 0).collect();
-    if counts.is_empty() {
+    refusals(&status.denials, &status.turned_away)
+}
+
+/// A hub's denials, and those whom a limit kept from the hub or the node.
+fn refusals(denials: &BTreeMap<String, u64>, limited: &BTreeMap<String, u64>) -> CheckRow {
+    const CHECK: &str = "turned-away";
+    let listed: Vec<_> =
+        denials.iter().chain(limited).map(|(reason, count)| format!("{count} {reason}")).collect();
+    if listed.is_empty() {
         return good(CHECK, "nobody since the start");
     }
-    let listed: Vec<_> = counts.iter().map(|(reason, count)| format!("{count} {reason}")).collect();
     let found = format!("since the start: {}", listed.join(", "));
-    let has = |wanted: &[&str]| counts.iter().any(|(reason, _)| wanted.contains(reason));
-    if has(&["full", "busy", "overloaded"]) {
+    let has = |wanted: &[&str]| wanted.iter().any(|reason| denials.contains_key(*reason));
+    if has(&["full", "busy"]) {
         row(
             CHECK,
             State::Weak,
             found,
             "check the quotas and the disk; a flood also counts here, and needs no action",
         )
+    } else if !limited.is_empty() {
+        let hint = "a crowd or a flood met a limit, and clients try again; check `network.connections_per_group`";
+        row(CHECK, State::Weak, found, hint)
     } else if has(&["code"]) {
         row(
             CHECK,

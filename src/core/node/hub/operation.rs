@@ -41,10 +41,11 @@ impl Node {
         Ok(())
     }
 
-    pub(in crate::node) fn hub_status(&mut self) -> Result<HubStatus, Error> {
+    pub(in crate::node) async fn hub_status(&mut self) -> Result<HubStatus, Error> {
         let running = self.network.is_some();
+        let turned_away = self.turned_away().await.0;
         let (server, store) = self.operated_hub()?;
-        server.status(store, running)
+        Ok(HubStatus { turned_away, ..server.status(store, running)? })
     }
 
     pub(in crate::node) fn create_invitation(

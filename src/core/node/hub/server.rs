@@ -61,7 +61,7 @@ pub(in crate::node) struct Server {
     pub(super) addresses_at: Instant,
     /// Why the last transaction failed.
     disk_error: Option<String>,
-    /// Requests that were denied for that reason.
+    /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
     unsaved: u64,
 }
 
@@ -159,6 +159,10 @@ impl Server {
         saved.map(|()| value)
     }
 
+    pub(in crate::node) fn has_site(&self) -> bool {
+        self.settings.https.is_some()
+    }
+
     pub(super) fn has_disk_error(&self) -> bool {
         self.disk_error.is_some()
     }
@@ -197,6 +201,7 @@ impl Server {
             store_bytes: store.size_bytes(),
             requests: counted.requests,
             denials: counted.denials.iter().map(|(reason, count)| ((*reason).to_owned(), *count)).collect(),
+            turned_away: Default::default(),
             disk_error: self.disk_error.clone(),
         };
         if self.unsaved > 0 {
@@ -235,19 +240,21 @@ impl Node {
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         let Some(server) = &mut self.hub_server else { return };
-        let (mut next, effects) = server.handle(&self.own.store, from, bytes);
+        let (next, effects) = server.handle(&self.own.store, from, bytes);
+        let mut is_refused = false;
         for effect in effects {
             match effect {
                 Effect::Withdraw { tombstones, is_member: false } => {
                     if !self.take_from_stranger(from, tombstones) {
-                        next = Next::Respond(Response::Denied(Denial::Busy));
+                        is_refused = true;
                     }
                 }
                 effect => self.carry_out_effects(vec![effect]),
             }
         }
         match next {
-            Next::Respond(response) => self.respond_as_hub(requester, response).await,
+            _ if is_refused => self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await,
+            Next::Respond(response) => self.send_hub_response(requester, response).await,
             Next::Forward { to, request } => self.forward_request(to, request, requester).await,
             Next::Locate(node) => self.locate_node(node, requester).await,
             Next::SendCode { address, language, code } => {
@@ -273,7 +280,15 @@ impl Node {
         Ok(())
     }
 
+    /// Answers with what the node decided.
     pub(super) async fn respond_as_hub(&mut self, requester: Requester, response: Response) {
+        if let Some(server) = &mut self.hub_server {
+            server.unsaved += u64::from(response == Response::Denied(Denial::Busy));
+        }
+        self.send_hub_response(requester, response).await;
+    }
+
+    async fn send_hub_response(&mut self, requester: Requester, response: Response) {
         match requester {
             Requester::Peer(to) => {
                 self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await

@@ -20,7 +20,7 @@ use crate::{
         link,
     },
     service::OpenHome,
-    store::pickups::{Channel, PickupRecord, Pin},
+    store::pickups::{Channel, Collected, PickupRecord, Pin},
     wallet_settings::{STATUS_PATH, WalletSettings},
 };
 
@@ -55,21 +55,17 @@ impl OpenHome {
         let record = self.linked_pickup(id)?;
         let redelivery = match &record.collected {
             None => None,
+            Some(_) if is_repeatable(&record) => None,
             Some(one)
                 if one.channel == Some(Channel::Exchange)
                     && now().since_ms(one.at) < PICKUP_REDELIVERY_MS =>
             {
-                Some(
-                    self.store
-                        .issued
-                        .get(&one.credential)?
-                        .and_then(|issued| issued.text)
-                        .ok_or_else(collected)?,
-                )
+                Some(self.issued_text(one)?)
             }
             Some(_) => return Err(collected()),
         };
         Ok(Offered {
+            is_collected: is_repeatable(&record),
             achievement: record.achievement,
             issuer_name: record.issuer_name,
             preferred: record.preferred.0,
@@ -80,7 +76,7 @@ impl OpenHome {
     }
 
     pub(crate) fn check_pin(&self, params: CheckPin) -> Result<Result<(), Error>, Error> {
-        let mut record = self.waiting_pickup(&params.id)?;
+        let mut record = self.collectable_pickup(&params.id)?;
         let wrong =
             |message: String| Error::new(Exit::Refused, message, "ask the issuer").with_code(Code::PIN_WRONG);
         let pin = match (&mut record.pin, params.pin) {
@@ -107,10 +103,14 @@ impl OpenHome {
 
     /// The credential always gets a status, which the wallet server publishes.
     pub(crate) fn hand_over_to_wallet(&mut self, claim: WalletClaim) -> Result<String, Error> {
-        let mut record = self.waiting_pickup(&claim.id)?;
+        let mut record = self.collectable_pickup(&claim.id)?;
         if claim.by_exchange && record.pin.is_some() {
             let message = "this certificate has a PIN, which only a wallet with OpenID4VCI can enter";
             return Err(Error::new(Exit::Refused, message, "use another wallet").with_code(Code::PIN_NEEDED));
+        }
+        if let Some(earlier) = &record.collected {
+            let is_repeat = earlier.holder == claim.holder && record.preferred.0 == claim.format;
+            return if is_repeat { self.issued_text(earlier) } else { Err(collected()) };
         }
         let algorithm = if claim.format == Format::SdJwt { Algorithm::Es256 } else { Algorithm::EdDsa };
         (record.preferred, record.status) = ((claim.format, Some(algorithm)), true);
@@ -123,9 +123,20 @@ impl OpenHome {
         self.pickup_behind(&secret)?.map_err(|refusal| refusal_of(&refusal))
     }
 
-    fn waiting_pickup(&self, id: &str) -> Result<PickupRecord, Error> {
-        Some(self.linked_pickup(id)?).filter(|record| record.collected.is_none()).ok_or_else(collected)
+    fn collectable_pickup(&self, id: &str) -> Result<PickupRecord, Error> {
+        let record = self.linked_pickup(id)?;
+        if record.collected.is_none() || is_repeatable(&record) { Ok(record) } else { Err(collected()) }
     }
+
+    fn issued_text(&self, earlier: &Collected) -> Result<String, Error> {
+        self.store.issued.get(&earlier.credential)?.and_then(|issued| issued.text).ok_or_else(collected)
+    }
+}
+
+/// The response may not have reached the wallet, so its key gets the credential again for as long as the link is valid.
+fn is_repeatable(record: &PickupRecord) -> bool {
+    let channel = record.collected.as_ref().and_then(|one| one.channel);
+    channel == Some(Channel::Openid4vci) && now() < record.expires
 }
 
 fn collected() -> Error {

@@ -1,0 +1,72 @@
+//! A node as a server: when it takes a server's limits, and whom it turned away.
+
+use knackmesh_protocol::limits::{SERVER_CONNECTIONS_INBOUND_MAX, SERVER_CONNECTIONS_PENDING_MAX};
+use tracing::{debug, warn};
+
+use super::Node;
+use crate::{
+    api::{
+        admin::{Reason, TurnedAway},
+        hub::{
+            operation::ReloadHub,
+            site::{Site, SiteCondition},
+        },
+        issuer::pickup::{CreatePickups, ResendPickup},
+        method::{Call, Method},
+    },
+    clock::now,
+    descriptors,
+    store::pickups::{PickupQuery, Stage},
+    wallet_settings::Served,
+};
+
+/// The descriptors of a server whose connections are all taken.
+const DESCRIPTORS_NEEDED: u64 =
+    descriptors::NEEDED + SERVER_CONNECTIONS_INBOUND_MAX as u64 + SERVER_CONNECTIONS_PENDING_MAX as u64;
+
+/// Whether a call can make a node a server.
+pub(super) fn depends_on(call: &Call) -> bool {
+    [CreatePickups::NAME, ResendPickup::NAME, ReloadHub::NAME].contains(&call.method.as_str())
+}
+
+impl Node {
+    /// Gives a hub, and an issuer whose pickups wait, a server's limits.
+    pub(super) async fn review_capacity(&mut self) {
+        let Some(network) = self.network.clone() else { return };
+        let open = PickupQuery {
+            stage: Some(Stage::Waiting),
+            expired: Some((false, now())),
+            ..PickupQuery::default()
+        };
+        let is_server = self.hub_server.is_some()
+            || self.own.store.pickups().list(&open, 0, 0).is_ok_and(|(_, waiting)| waiting > 0);
+        if !is_server {
+            return;
+        }
+        if let Some(allowed) = descriptors::raise().filter(|allowed| *allowed < DESCRIPTORS_NEEDED) {
+            warn!(allowed, needed = DESCRIPTORS_NEEDED, "too few open files for a server; raise `ulimit -n`");
+        } else if let Err(error) = network.become_server().await {
+            debug!(%error, "the network keeps its limits");
+        }
+    }
+
+    /// What the node and the home's web servers refused for lack of capacity, apart from a hub's denials.
+    pub(super) async fn turned_away(&self) -> TurnedAway {
+        let mut counts = TurnedAway::default();
+        if let Some(snapshot) = self.looked_at().await {
+            counts.add(Reason::Connections, snapshot.crowded_out);
+            counts.add(Reason::Requests, self.peer.rate_limited() + self.notices.rate_limited());
+            counts.add(Reason::Pickups, self.extensions.pickups_refused);
+        }
+        // A server that has stopped leaves its file behind.
+        let has_site = self.network.is_some() && self.hub_server.as_ref().is_some_and(|hub| hub.has_site());
+        let serves_wallets = matches!(Served::running(&self.own.home), Ok(Some(_)));
+        for (site, is_running) in [(Site::Hub, has_site), (Site::Wallets, serves_wallets)] {
+            if let Some(condition) = SiteCondition::load(&self.own.home, site).filter(|_| is_running) {
+                counts.add(Reason::Overloaded, condition.turned_away);
+                counts.add(Reason::RateLimited, condition.rate_limited);
+            }
+        }
+        counts
+    }
+}
