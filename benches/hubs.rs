@@ -2,6 +2,7 @@
 //!
 //! Every member is a sample person with eight claims and a series of 30 days. `KNACK_BENCH_MEMBERS` is their number (5,000).
 //! `KNACK_BENCH_HOME` names a folder that keeps the filled home for the next run. It reads `/proc`, so it needs Linux.
+//! In a release build it fails if the hub's peak resident memory reaches 200 MB.
 
 use std::{
     env, fs,
@@ -41,6 +42,11 @@ use tokio::sync::mpsc;
 
 /// Members who are sent a message, and then fetch it.
 const REQUESTS: usize = 500;
+/// Members who are connected at the end: a class.
+const CONNECTED: usize = 300;
+/// What a hub of the default size may take in a release build.
+const RESIDENT_BYTES_MAX: u64 = 200_000_000;
+const DEFAULT_MEMBERS: usize = 5000;
 /// Members in one transaction while the store is filled.
 const BATCH: usize = 250;
 /// Longer than the index waits before it commits.
@@ -49,7 +55,8 @@ const PATIENCE: Duration = Duration::from_secs(1800);
 
 #[tokio::main]
 async fn main() {
-    let members = env::var("KNACK_BENCH_MEMBERS").map_or(5000, |text| text.parse().expect("a number"));
+    let members =
+        env::var("KNACK_BENCH_MEMBERS").map_or(DEFAULT_MEMBERS, |text| text.parse().expect("a number"));
     let temporary = tempfile::tempdir().expect("a temporary folder");
     let folder = env::var_os("KNACK_BENCH_HOME").map_or_else(|| temporary.path().join("hub"), PathBuf::from);
     let home = Home::find(Some(folder.clone())).expect("a folder");
@@ -66,7 +73,7 @@ async fn main() {
     let (announced, announcing_ms) = (began.elapsed(), hub.processor_ms());
     tokio::time::sleep(SETTLING).await;
 
-    let mut caller = Caller::connect(node, address).await;
+    let mut caller = Caller::connect(node.clone(), address.clone()).await;
     let count = REQUESTS.min(members);
     let (mut puts, mut fetches) = (Vec::new(), Vec::new());
     for number in 0..count {
@@ -82,6 +89,19 @@ async fn main() {
         |response: &Response| matches!(response, Response::Messages { messages, .. } if !messages.is_empty());
     let fetch = caller.measure(&hub, fetches, has_messages).await;
 
+    let resident = hub.memory_bytes("VmRSS:");
+    knackmesh::descriptors::raise();
+    let connected = CONNECTED.min(members);
+    for _ in 0..connected {
+        let mut member = Caller::connect(node.clone(), address.clone()).await;
+        tokio::spawn(async move {
+            let _network = member.network;
+            while member.events.recv().await.is_some() {}
+        });
+    }
+    let peers = client.admin().status().await.expect("the hub answers").peers;
+    let (resident_connected, peak) = (hub.memory_bytes("VmRSS:"), hub.memory_bytes("VmHWM:"));
+
     println!("| a hub of {members} members | |\n|---|---|");
     println!("| ready after | {} ms |", ready.as_millis());
     println!(
@@ -95,8 +115,12 @@ async fn main() {
             elapsed.as_millis()
         );
     }
-    println!("| peak resident memory | {} MB |", hub.peak_bytes() / 1_000_000);
+    println!("| resident memory | {} MB |", resident / 1_000_000);
+    println!("| resident memory with {peers} nodes connected | {} MB |", resident_connected / 1_000_000);
+    println!("| peak resident memory | {} MB |", peak / 1_000_000);
     println!("| on disk | {} MB |", size(&folder) / 1_000_000);
+    let is_bounded = members <= DEFAULT_MEMBERS && !cfg!(debug_assertions);
+    assert!(!is_bounded || peak < RESIDENT_BYTES_MAX, "the hub took over {RESIDENT_BYTES_MAX} bytes");
 }
 
 fn key(number: usize) -> SecretKey {
@@ -182,10 +206,10 @@ impl Process {
         fields.skip(11).take(2).map(|ticks| 10 * ticks.parse::<u64>().expect("a number")).sum()
     }
 
-    fn peak_bytes(&self) -> u64 {
+    fn memory_bytes(&self, field: &str) -> u64 {
         let status = self.read("status");
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
-        1024 * peak.expect("a peak").trim().parse::<u64>().expect("a number")
+        let value = status.lines().find_map(|line| line.strip_prefix(field)?.strip_suffix("kB"));
+        1024 * value.expect("that field").trim().parse::<u64>().expect("a number")
     }
 }
 

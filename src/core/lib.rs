@@ -15,12 +15,12 @@ mod update;
 
 pub mod backup;
 pub mod home;
-pub mod mail;
 pub mod qr;
 
 pub mod certificates;
 pub mod taxonomies;
 
+pub mod mail;
 pub mod settings;
 pub mod store;
 

@@ -1,18 +1,27 @@
 //! Sending e-mail through the operator's SMTP relay or a command: the only place that knows lettre.
 
+mod relay;
+
 use std::{
     io::Write,
-    net::IpAddr,
+    path::PathBuf,
     process::{Command, Stdio},
-    time::Duration,
+    time::{Duration, Instant},
 };
 
-use lettre::{Address, SmtpTransport, Transport, address::Envelope};
+use knackmesh_protocol::limits::MAIL_DATA_TIMEOUT_MS;
+use lettre::Address;
 use mail_builder::{MessageBuilder, headers::raw::Raw};
 use serde::{Deserialize, Serialize};
 
-/// How long the relay may take over each step.
-const TIMEOUT: Duration = Duration::from_secs(20);
+use self::relay::{Caller, Relay, ascii_host};
+use crate::certificates;
+
+/// Between two looks at whether a command has ended.
+const COMMAND_POLL: Duration = Duration::from_millis(20);
+
+/// How `sendmail` says that the user or the host is unknown (`sysexits.h`).
+const UNKNOWN_ADDRESS_EXITS: [i32; 2] = [67, 68];
 
 /// What `hub.toml` says under `[mail]`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,18 +36,25 @@ pub struct MailSettings {
     /// Instead of a relay: a program and its arguments, which reads the message on standard input, as `sendmail -t` does.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub command: Vec<String>,
+    /// A PEM file with the authority of the relay's certificate, if neither the system nor this program knows it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ca: Option<PathBuf>,
 }
 
-/// Why an e-mail was not sent.
+/// Why an e-mail was not sent. What a relay said may name the recipient, so it belongs in no log.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum MailError {
     #[error("the mail settings: {0}")]
     Settings(String),
     #[error("the recipient is not an e-mail address")]
     Recipient,
-    /// The text may name the recipient, so it belongs in no log.
+    #[error("the mail relay refused the address: {0}")]
+    Address(String),
     #[error("the mail relay refused the message: {0}")]
     Refused(String),
+    /// It may take the message later.
+    #[error("the mail relay did not take the message: {0}")]
+    Deferred(String),
     #[error("the mail relay was not reached: {0}")]
     Unreachable(String),
 }
@@ -48,66 +64,78 @@ pub(crate) struct Mail {
     pub to: String,
     pub subject: String,
     pub text: String,
+    /// Where a POST ends these e-mails.
+    pub unsubscribe: Option<String>,
 }
 
 impl MailSettings {
     /// Sending through a relay.
     pub fn smtp(url: String, from: String) -> Self {
-        MailSettings { from, smtp: Some(url), command: Vec::new() }
+        MailSettings { from, smtp: Some(url), ..MailSettings::default() }
     }
 
     /// Whether the settings are complete. Nothing is contacted.
     pub(crate) fn validate(&self) -> Result<(), MailError> {
         self.sender()?;
+        self.private_authorities()?;
         self.relay().map(drop)
     }
 
-    /// Connects to the relay and logs in, without sending. Blocks.
-    pub(crate) fn probe(&self) -> Result<(), MailError> {
-        self.sender()?;
-        match self.relay()?.map(|relay| relay.test_connection()) {
-            Some(Err(error)) => Err(failure(&error)),
-            Some(Ok(false)) => Err(MailError::Unreachable("it closed the connection".to_owned())),
-            Some(Ok(true)) | None => Ok(()),
-        }
+    /// Connects to the relay as the hub at `domain` and logs in, without sending. Blocks.
+    pub(crate) fn probe(&self, domain: Option<&str>) -> Result<(), MailError> {
+        let caller = self.caller(domain)?;
+        self.relay()?.map_or(Ok(()), |relay| relay.probe(&caller))
     }
 
-    /// Hands a message over. Blocks.
-    pub(crate) fn send(&self, mail: &Mail) -> Result<(), MailError> {
-        let (from, to) = (self.sender()?, mail.to.parse::<Address>().map_err(|_| MailError::Recipient)?);
+    /// Hands a message over, as the hub at `domain`. Blocks, for minutes if the relay is slow.
+    pub(crate) fn send(&self, domain: Option<&str>, mail: &Mail) -> Result<(), MailError> {
+        let (from, to) = (self.sender()?, address(&mail.to).ok_or(MailError::Recipient)?);
         let unique = getrandom::u64().map_err(|e| MailError::Unreachable(e.to_string()))?;
-        let message = MessageBuilder::new()
+        let mut message = MessageBuilder::new()
             .from(from.to_string())
             .to(to.to_string())
             .message_id(format!("{unique:016x}@{}", from.domain()))
             .subject(mail.subject.as_str())
             // Keeps out-of-office replies away (RFC 3834).
             .header("Auto-Submitted", Raw::new("auto-generated"))
-            .text_body(mail.text.as_str())
-            .write_to_vec()
-            .map_err(|e| MailError::Settings(e.to_string()))?;
-        let Some(relay) = self.relay()? else { return self.pipe(&message) };
-        let envelope = Envelope::new(Some(from), vec![to]).map_err(|_| MailError::Recipient)?;
-        relay.send_raw(&envelope, &message).map(drop).map_err(|error| failure(&error))
+            .text_body(mail.text.as_str());
+        if let Some(url) = &mail.unsubscribe {
+            message = message.header("List-Unsubscribe", Raw::new(format!("<{url}>")));
+            // RFC 8058 asks for HTTPS.
+            if url.starts_with("https:") {
+                message = message.header("List-Unsubscribe-Post", Raw::new("List-Unsubscribe=One-Click"));
+            }
+        }
+        let message = message.write_to_vec().map_err(|e| MailError::Settings(e.to_string()))?;
+        match self.relay()? {
+            Some(relay) => relay.send(&self.caller(domain)?, from, to, &message),
+            None => self.pipe(&message),
+        }
     }
 
     fn sender(&self) -> Result<Address, MailError> {
-        self.from.parse().map_err(|_| MailError::Settings("`from` is not an e-mail address".to_owned()))
+        address(&self.from).ok_or_else(|| MailError::Settings("`from` is not an e-mail address".to_owned()))
+    }
+
+    /// A hub without a domain goes by that of its sender.
+    fn caller(&self, domain: Option<&str>) -> Result<Caller, MailError> {
+        let name = domain.unwrap_or(self.sender()?.domain()).to_owned();
+        let authorities = self.private_authorities()?;
+        Ok(Caller { name, authorities })
+    }
+
+    fn private_authorities(&self) -> Result<Vec<rustls::pki_types::CertificateDer<'static>>, MailError> {
+        let Some(file) = &self.ca else { return Ok(Vec::new()) };
+        let read = certificates::read_authorities(file).and_then(|_| certificates::read_chain(file));
+        read.map_err(|e| MailError::Settings(format!("`ca`: {e}")))
     }
 
     /// `None` where a command sends.
-    fn relay(&self) -> Result<Option<SmtpTransport>, MailError> {
-        let wrong = |cause: &str| MailError::Settings(cause.to_owned());
+    fn relay(&self) -> Result<Option<Relay>, MailError> {
         match (&self.smtp, self.command.is_empty()) {
             (None, false) => Ok(None),
-            (Some(url), true) if exposes_password(url) => {
-                Err(wrong("the password would travel unencrypted; use smtps:// or add ?tls=required"))
-            }
-            (Some(url), true) => {
-                let relay = SmtpTransport::from_url(url).map_err(|e| wrong(&format!("`smtp`: {e}")))?;
-                Ok(Some(relay.timeout(Some(TIMEOUT)).build()))
-            }
-            _ => Err(wrong("set either `smtp` or `command`")),
+            (Some(url), true) => Relay::parse(url).map(Some),
+            _ => Err(MailError::Settings("set either `smtp` or `command`".to_owned())),
         }
     }
 
@@ -124,36 +152,30 @@ impl MailSettings {
             .spawn()
             .map_err(failed)?;
         let written = child.stdin.take().map_or(Ok(()), |mut input| input.write_all(message));
+        let end = Instant::now() + Duration::from_millis(MAIL_DATA_TIMEOUT_MS);
+        while child.try_wait().map_err(failed)?.is_none() {
+            if Instant::now() >= end {
+                child.kill().map_err(failed)?;
+            }
+            std::thread::sleep(COMMAND_POLL);
+        }
         let status = child.wait().map_err(failed)?;
-        if status.success() {
-            written.map_err(failed)
-        } else {
-            Err(MailError::Refused(format!("{program}: {status}")))
+        match status.code() {
+            Some(0) => written.map_err(failed),
+            Some(code) if UNKNOWN_ADDRESS_EXITS.contains(&code) => {
+                Err(MailError::Address(format!("{program}: {status}")))
+            }
+            _ => Err(MailError::Deferred(format!("{program}: {status}"))),
         }
     }
 }
 
-fn failure(error: &lettre::transport::smtp::Error) -> MailError {
-    if error.is_permanent() || error.is_transient() {
-        MailError::Refused(error.to_string())
-    } else {
-        MailError::Unreachable(error.to_string())
+/// An address with its domain in punycode, which needs no SMTPUTF8.
+fn address(text: &str) -> Option<Address> {
+    match text.rsplit_once('@')? {
+        (_, domain) if domain.is_ascii() => text.parse().ok(),
+        (user, domain) => Address::new(user, ascii_host(domain)?).ok(),
     }
-}
-
-/// Whether a relay's URL would send a login to another machine without insisting on TLS.
-fn exposes_password(url: &str) -> bool {
-    let url = url.trim().to_ascii_lowercase();
-    let Some((_, place)) = url.strip_prefix("smtp://").and_then(|rest| rest.rsplit_once('@')) else {
-        return false;
-    };
-    let host = match place.strip_prefix('[') {
-        Some(bracketed) => bracketed.split(']').next(),
-        None => place.split([':', '/', '?']).next(),
-    };
-    let is_local =
-        |host: &str| host == "localhost" || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
-    !host.is_some_and(is_local) && !place.ends_with("?tls=required")
 }
 
 #[cfg(test)]
@@ -179,10 +201,19 @@ mod tests {
     }
 
     #[test]
+    fn an_international_domain_becomes_punycode() {
+        let written = |text| address(text).map(|address| address.to_string());
+        assert_eq!(written("Anna@Müller.example").as_deref(), Some("Anna@xn--mller-kva.example"));
+        assert_eq!(written("Anna@Example.org").as_deref(), Some("Anna@Example.org"));
+        assert_eq!(written("anna@mül ler.example"), None);
+    }
+
+    #[test]
     fn a_recipient_cannot_add_a_header() {
         let settings = MailSettings::smtp("smtp://127.0.0.1:1".to_owned(), "hub@guild.example".to_owned());
         let to = "a@example.org\r\nBcc: b@example.org".to_owned();
-        let sent = settings.send(&Mail { to, subject: String::new(), text: String::new() });
+        let sent =
+            settings.send(None, &Mail { to, subject: String::new(), text: String::new(), unsubscribe: None });
         assert!(matches!(sent, Err(MailError::Recipient)), "{sent:?}");
     }
 }

@@ -21,8 +21,8 @@ use axum::{
 };
 use knackmesh_protocol::{
     limits::{
-        WALLET_MESSAGE_BYTES_MAX, WALLET_REQUESTS_BURST,
-        WALLET_REQUESTS_EVERY_MS, WALLET_RESPONSE_BYTES_MAX, WALLET_WORK_MAX,
+        WALLET_MESSAGE_BYTES_MAX, WALLET_REQUESTS_BURST, WALLET_REQUESTS_EVERY_MS, WALLET_RESPONSE_BYTES_MAX,
+        WALLET_WORK_MAX,
     },
     peer::RateLimit,
 };
@@ -221,8 +221,7 @@ async fn work(state: State, from: ClientAddress, request: Request, next: Next) -
         )
     };
     let length = body.size_hint().exact().unwrap_or(most as u64);
-    let length =
-        usize::try_from(length).ok().filter(|length| *length <= most).ok_or_else(too_large)?;
+    let length = usize::try_from(length).ok().filter(|length| *length <= most).ok_or_else(too_large)?;
     let share = if length > WALLET_MESSAGE_BYTES_MAX { length } else { 0 };
     let share = state.0.buffer.take(from.0, share).ok_or_else(busy)?;
     // The body is read first, so that a slow sender holds no worker.

@@ -64,7 +64,13 @@ struct TooMany;
 
 impl Behaviour {
     pub(super) fn new(crowding: Crowding) -> Self {
-        Behaviour { crowding, capacity: Capacity::Peer, connections: HashMap::new(), counts: HashMap::new(), refused: 0 }
+        Behaviour {
+            crowding,
+            capacity: Capacity::Peer,
+            connections: HashMap::new(),
+            counts: HashMap::new(),
+            refused: 0,
+        }
     }
 
     /// Connections refused so far.

@@ -1,6 +1,7 @@
 //! Hubs, with real nodes.
 
 mod board;
+mod capacity;
 pub(crate) mod fixture;
 mod leases;
 pub(crate) mod mailbox;

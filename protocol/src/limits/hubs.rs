@@ -79,11 +79,19 @@ limits! {
     MAIL_REMINDER_MS: u64 = 259_200_000;
     /// How long before the end of a series its member is notified.
     MAIL_ENDING_MS: u64 = 604_800_000;
+    /// Confirmation codes that wait for a hub's mail relay.
+    MAIL_CODES_WAITING_MAX: usize = 2048;
+    /// Connections to that relay at once; one is kept for confirmation codes.
+    MAIL_CONNECTIONS_MAX: usize = 3;
+    /// How long the relay may take over its greeting or a command (RFC 5321).
+    MAIL_STEP_TIMEOUT_MS: u64 = 300_000;
+    /// How long it, or a command that sends mail, may take to accept a message.
+    MAIL_DATA_TIMEOUT_MS: u64 = 600_000;
     /// The time between two probes of a first hub by its standby.
     STANDBY_PROBE_MS: u64 = 1_800_000;
     /// The longest time between two tries to deliver a relayed request.
     HUB_RELAY_RETRY_MAX_MS: u64 = 3_600_000;
-    /// Requests that a hub has under way for its members, and confirmation codes that wait for its mail relay.
+    /// Requests that a hub has under way for its members.
     HUB_OUTGOING_MAX: usize = 128;
     /// Free space below which a hub acts as full; on a small disk, a twentieth of it.
     HUB_DISK_RESERVE_BYTES: u64 = 268_435_456;

@@ -1,6 +1,7 @@
 //! Hubs, without a network.
 
 mod audience;
+mod class;
 mod rules;
 mod rules_fixture;
 mod rules_leases;

@@ -227,3 +227,24 @@ fn one_mail_and_one_reminder_until_a_fetch_and_one_before_the_end() {
     assert_eq!(bench.hub.check_token(&bench.storage, &mail.token).unwrap(), None);
     assert_eq!(kinds_after(&mut bench, 3), []);
 }
+
+#[test]
+fn a_refused_mail_is_not_repeated_and_unsubscribing_deletes_only_the_address() {
+    let (member, searcher) = (key(1), key(4));
+    let mut bench = Bench::with_member(&member);
+    bench.order(&member, deposit(&series(&member, bench.now, 30)));
+    let code = ask_for_code(&mut bench, &member);
+    bench.order(&member, Action::Confirm { code });
+    bench.put(1, &searcher, &member, message(1));
+    let mail = bench.hub.due_mails(&bench.storage, bench.now, 10).unwrap().remove(0);
+    bench.hub.drop_mail(&mut bench.storage, &mail).unwrap();
+    assert_eq!(kinds_after(&mut bench, 10), []);
+    assert_eq!(bench.status(&member).mail, "ada@example.org");
+
+    for was_known in [true, false] {
+        assert_eq!(bench.hub.unsubscribe(&mut bench.storage, &mail.token).unwrap(), was_known);
+    }
+    let mailbox = bench.status(&member);
+    assert_eq!((mailbox.mail.as_str(), mailbox.waiting, mailbox.series > 0), ("", 1, true));
+    assert_eq!(kinds_after(&mut bench, 15), [], "nor is the end of the series announced");
+}

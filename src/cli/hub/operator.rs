@@ -100,6 +100,10 @@ impl Status {
                 .iter()
                 .chain(&status.turned_away)
                 .for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
+            status
+                .mail_failures
+                .iter()
+                .for_each(|(reason, count)| line("not mailed", &format!("{count} {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
         });
         Ok(ExitCode::SUCCESS)

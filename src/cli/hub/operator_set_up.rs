@@ -57,6 +57,10 @@ pub struct Args {
     #[arg(long, value_name = "ADDRESS", requires = "smtp")]
     mail_from: Option<String>,
 
+    /// The authority of the relay's certificate, in PEM, if the system does not know it
+    #[arg(long, value_name = "FILE", requires = "smtp")]
+    smtp_ca: Option<std::path::PathBuf>,
+
     #[command(flatten)]
     https: HttpsOptions,
 
@@ -88,7 +92,11 @@ impl Args {
                 .members_only
                 .then_some(Audience::Members)
                 .or(self.public.then_some(Audience::Network)),
-            mail: self.smtp.zip(self.mail_from).map(|(url, from)| MailSettings::smtp(url, from)),
+            mail: self.smtp.zip(self.mail_from).map(|(url, from)| {
+                let mut mail = MailSettings::smtp(url, from);
+                mail.ca = self.smtp_ca;
+                mail
+            }),
             listen: self.https.listen,
             certificate: self.https.certificate(),
             port: self.port,

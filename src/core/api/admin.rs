@@ -2,11 +2,13 @@
 
 pub(crate) mod network;
 pub(crate) mod outcome;
+mod turned_away;
 
 use knackmesh_protocol::{message::Replica, peer::Placement, skill::SkillId, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::turned_away::{GetTurnedAway, Reason, TurnedAway};
 use crate::{
     api::{Code, Error, Exit, Refusal, method::Method, rfc3339, schemas},
     settings::SettingError,

@@ -80,6 +80,7 @@ dispatch! { node, params, sender:
         operation::ReloadHub => node.reload_hub().await,
         operation::RemoveMailbox => node.remove_mailbox(params.member),
         operation::SettleMail => node.settle_mail(params).await,
+        operation::Unsubscribe => node.unsubscribe(&params.token),
         operation::UseHideToken => node.use_hide_token(&params.token),
         series::GetDeposit => node.series_deposit(params),
         series::GetDuties => node.series_duties(),

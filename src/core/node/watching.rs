@@ -150,6 +150,7 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
     }
     write_figure(text, "hub_requests", "counter", "Requests to the hub", &[("", hub.requests)]);
     write_reasons(text, "hub_denials", "Requests that the hub denied", &hub.denials);
+    write_reasons(text, "hub_mail_failures", "E-mails that the relay did not take", &hub.mail_failures);
 }
 
 fn write_reasons(text: &mut String, name: &str, help: &str, counts: &BTreeMap<String, u64>) {

@@ -5,6 +5,7 @@ mod frame;
 mod hiding;
 mod pages;
 mod requests;
+mod unsubscribing;
 
 use std::{future::pending, sync::Arc};
 
@@ -13,7 +14,10 @@ use axum::{
     routing::{get, post},
 };
 
-use super::{public::{PublicServer, overload::Buffer}, wallets};
+use super::{
+    public::{PublicServer, overload::Buffer},
+    wallets,
+};
 use crate::{
     api::{
         Error, Exit,
@@ -84,6 +88,7 @@ fn router(state: State) -> Router {
         .route("/style.css", get(frame::stylesheet))
         .merge(board::routes())
         .merge(hiding::routes())
+        .merge(unsubscribing::routes())
         .fallback(pages::not_found)
         .with_state(state)
 }

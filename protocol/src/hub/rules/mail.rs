@@ -175,6 +175,28 @@ impl Hub {
         mail.key(storage)?.map_or(Ok(()), |key| storage.reschedule(&key, until))
     }
 
+    /// Records that the relay refused an e-mail for good. Neither it nor its reminder is sent.
+    pub fn drop_mail(&self, storage: &mut dyn Storage, mail: &Mail) -> Result<()> {
+        let Some(key) = mail.key(storage)? else { return Ok(()) };
+        match mail.kind {
+            MailKind::Waiting | MailKind::Reminder => {
+                storage.write(&key, &Notification { view: mail.view, kind: MailKind::Reminder }, None)
+            }
+            MailKind::Ending(_) => series_ended(storage, &mail.view),
+        }
+    }
+
+    /// Deletes the address that a token was sent to; false for an unknown token. A code for another address stays valid.
+    pub fn unsubscribe(&self, storage: &mut dyn Storage, token: &str) -> Result<bool> {
+        let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(false) };
+        let Some(mut account) = Account::load(storage, &view)? else { return Ok(false) };
+        let pending = account.pending.take();
+        self.forget_address(storage, &mut account)?;
+        account.pending = pending;
+        account.save(storage)?;
+        Ok(true)
+    }
+
     /// What a token would hide; `None` for an unknown one.
     pub fn check_token(&self, storage: &dyn Storage, token: &str) -> Result<Option<Hiding>> {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };

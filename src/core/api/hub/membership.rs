@@ -40,6 +40,8 @@ impl Code {
     pub const HUB_MEMBER: Code = Code::new("hub_member");
     /// A text is no e-mail address.
     pub const HUB_MAIL_ADDRESS: Code = Code::new("hub_mail_address");
+    /// The hub's mail relay refuses an address.
+    pub const HUB_MAIL_REFUSED: Code = Code::new("hub_mail_refused");
 }
 
 impl From<Denial> for Error {
@@ -73,6 +75,9 @@ pub struct Membership {
     /// Empty for none.
     pub mail: String,
     pub mail_confirmed: bool,
+    /// An address that the hub has deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_ended: Option<String>,
     pub joined: Timestamp,
     /// From then on the mailbox is only drained.
     pub left: Option<Timestamp>,
@@ -145,6 +150,8 @@ pub(crate) enum Change {
         address: String,
         confirmed: bool,
     },
+    /// The hub no longer has the confirmed address.
+    MailEnded,
     Lost(bool),
     Leave,
     Forget,
@@ -183,6 +190,9 @@ pub struct HubRow {
     pub mail: String,
     /// Whether that address is confirmed.
     pub mail_confirmed: bool,
+    /// An address that the hub no longer notifies, because its mail server refused it or its owner unsubscribed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_ended: Option<String>,
     /// When it last answered, to the minute.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -220,6 +230,7 @@ impl HubList {
             offers_mail: one.offers_mail,
             mail: one.mail.clone(),
             mail_confirmed: one.mail_confirmed,
+            mail_ended: one.mail_ended.clone(),
             last_contact: one.last_contact,
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
             lost: one.is_lost,

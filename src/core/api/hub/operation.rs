@@ -41,6 +41,9 @@ pub struct HubStatus {
     /// `overloaded` and `rate_limited` at its web server.
     #[serde(default)]
     pub turned_away: BTreeMap<String, u64>,
+    /// E-mails that were not sent since the node started, by reason: `address_refused`, `refused` or `deferred`.
+    #[serde(default)]
+    pub mail_failures: BTreeMap<String, u64>,
     /// Why the disk takes no more messages.
     pub disk_error: Option<String>,
 }
@@ -62,12 +65,12 @@ pub struct Invitation {
 /// An e-mail that the hub wants sent.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct DueMail {
-    /// Names it until the next list of due e-mails.
+    /// Names it for as long as it is due.
     pub number: u64,
     pub address: String,
     pub language: String,
     pub kind: MailKind,
-    /// For the link "Hide me"; empty in a confirmation.
+    /// For the links "Hide me" and "Unsubscribe"; empty in a confirmation.
     pub hide_token: String,
 }
 
@@ -76,6 +79,20 @@ pub(crate) enum MailKind {
     Confirmation { code: String },
     Waiting,
     SeriesEnds { at: Timestamp },
+}
+
+/// What came of an attempt to send an e-mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum MailOutcome {
+    Sent,
+    /// The relay takes nothing for this recipient.
+    AddressRefused,
+    /// It refuses this message for good.
+    Refused,
+    /// It may take it later.
+    Deferred,
+    /// It was not reached.
+    Unreachable,
 }
 
 /// What a "Hide me" token stands for.
@@ -95,8 +112,10 @@ methods! {
     /// A request that came over HTTP. The output is the response, in hexadecimal too.
     AnswerRequest "hub.answer_request" { request_hex: String, from: IpAddr } -> String;
     ListDueMails "hub.list_due_mails" {} -> Vec<DueMail>;
-    SettleMail "hub.settle_mail" { number: u64, is_sent: bool } -> ();
+    SettleMail "hub.settle_mail" { number: u64, outcome: MailOutcome } -> ();
     CheckHideToken "hub.check_hide_token" { token: String } -> HideState;
+    /// False for an unknown token.
+    Unsubscribe "hub.unsubscribe" { token: String } -> bool;
     UseHideToken "hub.use_hide_token" { token: String } -> HideState;
 }
 

@@ -79,16 +79,20 @@ impl Hubs<'_> {
                 checks.extend(["https", "node-port"].map(skipped));
             }
         }
-        checks.extend([self.mail_check(&settings).await, turned_away(&status)]);
+        checks.extend([self.mail_check(&settings, &status).await, turned_away(&status)]);
         Ok(())
     }
 
-    async fn mail_check(&self, settings: &HubSettings) -> CheckRow {
+    async fn mail_check(&self, settings: &HubSettings, status: &HubStatus) -> CheckRow {
         let Some(mail) = &settings.mail else {
             let hint = "knack hub set-up DOMAIN --smtp URL --mail-from ADDRESS";
             return row("mail", State::Skipped, "members get no notifications", hint);
         };
         match self.check_mail().await {
+            Ok(()) if !status.mail_failures.is_empty() => {
+                let found = format!("not sent since the start: {}", listed(&status.mail_failures).join(", "));
+                row("mail", State::Weak, found, "`knack hub test-mail ADDRESS` shows the relay's reasons")
+            }
             Ok(()) if mail.smtp.is_some() => good("mail", "the relay accepts a connection"),
             Ok(()) => row("mail", State::Skipped, "a command sends it", "knack hub test-mail ADDRESS"),
             Err(error) => wrong("mail", error),
@@ -252,11 +256,14 @@ fn turned_away(status: &HubStatus) -> CheckRow {
     refusals(&status.denials, &status.turned_away)
 }
 
+fn listed(counts: &BTreeMap<String, u64>) -> Vec<String> {
+    counts.iter().map(|(reason, count)| format!("{count} {reason}")).collect()
+}
+
 /// A hub's denials, and those whom a limit kept from the hub or the node.
 fn refusals(denials: &BTreeMap<String, u64>, limited: &BTreeMap<String, u64>) -> CheckRow {
     const CHECK: &str = "turned-away";
-    let listed: Vec<_> =
-        denials.iter().chain(limited).map(|(reason, count)| format!("{count} {reason}")).collect();
+    let listed = [denials, limited].map(listed).concat();
     if listed.is_empty() {
         return good(CHECK, "nobody since the start");
     }
@@ -270,7 +277,8 @@ fn refusals(denials: &BTreeMap<String, u64>, limited: &BTreeMap<String, u64>) ->
             "check the quotas and the disk; a flood also counts here, and needs no action",
         )
     } else if !limited.is_empty() {
-        let hint = "a crowd or a flood met a limit, and clients try again; check `network.connections_per_group`";
+        let hint =
+            "a crowd or a flood met a limit, and clients try again; check `network.connections_per_group`";
         row(CHECK, State::Weak, found, hint)
     } else if has(&["code"]) {
         row(

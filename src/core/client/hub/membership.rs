@@ -106,7 +106,7 @@ impl Hubs<'_> {
     /// Has a hub send a confirmation code to an e-mail address; an empty one ends notifications. `language` is `en` or `de`.
     ///
     /// # Errors
-    /// [`Code::HUB_NONE`], [`Code::HUB_MAIL_ADDRESS`], [`Code::HUB_UNSUPPORTED`], or when the hub is not reached.
+    /// [`Code::HUB_NONE`], [`Code::HUB_MAIL_ADDRESS`], [`Code::HUB_MAIL_REFUSED`], [`Code::HUB_UNSUPPORTED`], or when the hub is not reached.
     pub async fn set_mail(&self, hub: Option<&str>, address: &str, language: &str) -> Result<HubRow, Error> {
         check_address(address)?;
         let hub = self.used_hub(hub).await?.hub;
@@ -230,6 +230,7 @@ impl Hubs<'_> {
             offers_mail: info.mail,
             mail_confirmed: unconfirmed.is_empty() && !mailbox.mail.is_empty(),
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
+            mail_ended: None,
             joined: now(),
             left: None,
             last_contact: Some(now()),
@@ -269,7 +270,8 @@ impl Hubs<'_> {
     async fn ask_for_mail(&self, hub: &HubAddress, address: &str, language: &str) -> Result<(), Error> {
         let address = address.trim().to_owned();
         self.order_as_member(hub, Action::Notify { address: address.clone(), language: language.to_owned() })
-            .await?;
+            .await
+            .map_err(|error| about_mail(error, &address, language))?;
         self.change_membership(&hub.node, Change::Mail { address, confirmed: false }).await
     }
 
@@ -350,8 +352,13 @@ impl Hubs<'_> {
         let Response::Mailbox(mailbox) = self.order_as_member(&one.hub, Action::Status).await? else {
             return Err(unexpected());
         };
-        if one.mail_confirmed && mailbox.mail.is_empty() {
-            self.change_membership(node, Change::Mail { address: String::new(), confirmed: false }).await?;
+        self.check_mail_address(one, &mailbox.mail).await
+    }
+
+    /// Notes that a hub no longer has the confirmed address, so that the member is told.
+    pub(super) async fn check_mail_address(&self, one: &Membership, at_hub: &str) -> Result<(), Error> {
+        if one.mail_confirmed && at_hub.is_empty() {
+            self.change_membership(&one.hub.node, Change::MailEnded).await?;
         }
         Ok(())
     }
@@ -412,6 +419,20 @@ fn addresses(given: &[String], info: &Info) -> Vec<String> {
 /// A hub's text without what a terminal would obey.
 fn plain(text: &str) -> String {
     text.chars().filter(|c| !c.is_control()).take(HUB_TEXT_BYTES_MAX).collect()
+}
+
+/// What a denial of `notify` means.
+fn about_mail(error: Error, address: &str, language: &str) -> Error {
+    if error.code == Code::HUB_ILLEGAL && !address.is_empty() && ["en", "de"].contains(&language) {
+        Error::new(Exit::Refused, format!("the address {address} was refused"), "check it, or give another")
+            .with_code(Code::HUB_MAIL_REFUSED)
+    } else if error.code == Code::HUB_UNSUPPORTED {
+        Error { message: "the hub sends no e-mail, or its mail relay refused this one".to_owned(), ..error }
+    } else if error.code == Code::PEER_UNREACHABLE {
+        Error { message: "the hub's mail relay did not take the code".to_owned(), ..error }
+    } else {
+        error
+    }
 }
 
 fn check_address(address: &str) -> Result<(), Error> {

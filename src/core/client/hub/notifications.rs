@@ -1,14 +1,20 @@
 //! A hub's e-mails. None names a sender, a job or a count.
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
-use tracing::warn;
+use futures::{StreamExt, stream::FuturesUnordered};
+use knackmesh_protocol::limits::{MAIL_CONNECTIONS_MAX, MAIL_DATA_TIMEOUT_MS};
+use tokio::{
+    sync::oneshot,
+    time::{Instant, sleep, timeout},
+};
+use tracing::{debug, warn};
 
 use super::Hubs;
 use crate::{
     api::{
         Error, Exit,
-        hub::operation::{DueMail, MailKind},
+        hub::operation::{DueMail, MailKind, MailOutcome},
     },
     hub_settings::HubSettings,
     mail::{Mail, MailError, MailSettings},
@@ -19,6 +25,9 @@ const POLL: Duration = Duration::from_secs(1);
 
 /// How often it tries a relay that does not answer.
 const RETRY: Duration = Duration::from_secs(5);
+
+/// How long one e-mail may take in all, so that a relay that answers byte by byte keeps no connection for ever.
+const SESSION_TIMEOUT: Duration = Duration::from_millis(3 * MAIL_DATA_TIMEOUT_MS);
 
 /// How often a home looks whether it has become a hub that sends e-mail.
 const IDLE: Duration = Duration::from_secs(30);
@@ -34,8 +43,9 @@ impl Hubs<'_> {
             to: address.to_owned(),
             subject: format!("Test message from {}", label(&hub)),
             text: "This hub can send e-mail notifications.\n".to_owned(),
+            unsubscribe: None,
         };
-        Ok(blocking(move || settings.send(&mail)).await?)
+        Ok(blocking(move || settings.send(hub.domain(), &mail)).await?)
     }
 
     /// Connects to the mail relay, without sending.
@@ -43,40 +53,42 @@ impl Hubs<'_> {
     /// # Errors
     /// When mail is not set up, or the relay refuses.
     pub async fn check_mail(&self) -> Result<(), Error> {
-        let (_, settings) = self.mail_settings()?;
-        Ok(blocking(move || settings.probe()).await?)
+        let (hub, settings) = self.mail_settings()?;
+        Ok(blocking(move || settings.probe(hub.domain())).await?)
     }
 
-    /// Sends e-mails as they become due. Never ends.
+    /// Sends e-mails as they become due, a few at once, so that a slow one holds up no other. Never ends.
     pub(crate) async fn keep_notifying(&self) {
-        let mut is_failing = false;
+        let (mut sending, mut numbers) = (FuturesUnordered::new(), BTreeSet::new());
+        // When the relay was last not reached, unless it was since.
+        let mut failed_at: Option<Instant> = None;
         loop {
-            let Ok((hub, settings)) = self.mail_settings() else {
-                tokio::time::sleep(IDLE).await;
-                continue;
-            };
-            let failure = self.send_due_mails(&hub, &settings).await.err();
-            if let Some(error) = failure.as_ref().filter(|_| !is_failing) {
-                warn!(%error, "e-mail notifications are delayed");
-            }
-            is_failing = failure.is_some();
-            tokio::time::sleep(if is_failing { RETRY } else { POLL }).await;
-        }
-    }
-
-    async fn send_due_mails(&self, hub: &HubSettings, settings: &MailSettings) -> Result<(), Error> {
-        for due in self.due_mails().await? {
-            let (mail, settings) = (compose(hub, &due), settings.clone());
-            match blocking(move || settings.send(&mail)).await {
-                Ok(()) => self.mail_sent(&due).await?,
-                Err(MailError::Recipient | MailError::Refused(_)) => {
-                    warn!("the mail relay refused a notification; `knack hub test-mail` shows its reasons");
-                    self.postpone_mail(&due).await?;
+            let settings = self.mail_settings();
+            if let Ok((hub, settings)) = &settings {
+                let is_pausing = failed_at.is_some_and(|at| at.elapsed() < RETRY);
+                for due in self.due_mails().await.unwrap_or_default() {
+                    let connections = match due.kind {
+                        MailKind::Confirmation { .. } => MAIL_CONNECTIONS_MAX,
+                        _ if is_pausing => 0,
+                        _ => MAIL_CONNECTIONS_MAX - 1,
+                    };
+                    if numbers.len() < connections && numbers.insert(due.number) {
+                        sending.push(deliver(hub.clone(), settings.clone(), due, failed_at.is_some()));
+                    }
                 }
-                Err(error) => return Err(error.into()),
+            }
+            tokio::select! {
+                Some((number, outcome)) = sending.next() => {
+                    numbers.remove(&number);
+                    failed_at = (outcome == MailOutcome::Unreachable).then(Instant::now);
+                    if let Err(error) = self.settle_mail(number, outcome).await {
+                        debug!(%error, "what came of an e-mail was not recorded");
+                        sleep(RETRY).await;
+                    }
+                }
+                () = sleep(if settings.is_ok() { POLL } else { IDLE }) => {}
             }
         }
-        Ok(())
     }
 
     fn mail_settings(&self) -> Result<(HubSettings, MailSettings), Error> {
@@ -93,19 +105,52 @@ impl From<MailError> for Error {
         let (exit, hint) = match error {
             MailError::Settings(_) => (Exit::Usage, "correct [mail] in hub.toml"),
             MailError::Recipient => (Exit::Usage, "give an address such as you@example.org"),
-            MailError::Refused(_) => {
+            MailError::Address(_) => (Exit::Refused, "check the address, or try another"),
+            MailError::Refused(_) | MailError::Deferred(_) => {
                 (Exit::Refused, "check the login and the sender under [mail] in hub.toml")
             }
             MailError::Unreachable(_) => {
-                (Exit::Network, "check the host, port and TLS under [mail] in hub.toml")
+                (Exit::Network, "check the host, port, TLS and `ca` under [mail] in hub.toml")
             }
         };
         Error::new(exit, error.to_string(), hint)
     }
 }
 
+/// In a thread of its own: the runtime would wait for one of its pool, and a slow relay keep the hub from stopping.
 async fn blocking(work: impl FnOnce() -> Result<(), MailError> + Send + 'static) -> Result<(), MailError> {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|e| Err(MailError::Unreachable(e.to_string())))
+    let (sender, result) = oneshot::channel();
+    std::thread::Builder::new()
+        .spawn(move || drop(sender.send(work())))
+        .map_err(|e| MailError::Unreachable(e.to_string()))?;
+    let result = timeout(SESSION_TIMEOUT, result).await.ok().and_then(Result::ok);
+    result.unwrap_or_else(|| Err(MailError::Deferred("it did not answer in time".to_owned())))
+}
+
+/// Sends an e-mail, and logs a failure without what the relay said of the recipient.
+async fn deliver(
+    hub: HubSettings,
+    settings: MailSettings,
+    due: DueMail,
+    is_failing: bool,
+) -> (u64, MailOutcome) {
+    let mail = compose(&hub, &due);
+    let outcome = match blocking(move || settings.send(hub.domain(), &mail)).await {
+        Ok(()) => MailOutcome::Sent,
+        Err(MailError::Recipient | MailError::Address(_)) => MailOutcome::AddressRefused,
+        Err(MailError::Refused(_)) => MailOutcome::Refused,
+        Err(MailError::Deferred(_)) => MailOutcome::Deferred,
+        Err(error @ (MailError::Settings(_) | MailError::Unreachable(_))) => {
+            if !is_failing {
+                warn!(%error, "e-mail notifications are delayed");
+            }
+            return (due.number, MailOutcome::Unreachable);
+        }
+    };
+    if outcome != MailOutcome::Sent {
+        warn!(?outcome, "the mail relay did not take an e-mail; `knack hub test-mail` shows its reasons");
+    }
+    (due.number, outcome)
 }
 
 fn label(hub: &HubSettings) -> String {
@@ -154,10 +199,14 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
     };
     // An address that is not confirmed yet may be a stranger's.
     let may_hide = !matches!(due.kind, MailKind::Confirmation { .. }) && !due.hide_token.is_empty();
-    if let Some(url) = hub.url.as_ref().filter(|_| may_hide) {
+    let url = hub.url.as_ref().filter(|_| may_hide);
+    let unsubscribe = url.map(|url| format!("{url}/unsubscribe/{}", due.hide_token));
+    if let Some((url, unsubscribe)) = url.zip(unsubscribe.as_ref()) {
         let lead =
             pick("Hide me from employers".to_owned(), "Mein Profil vor Arbeitgebern verbergen".to_owned());
         text.push_str(&format!("\n{lead}:\n{url}/hide/{}\n", due.hide_token));
+        let lead = pick("Stop these e-mails".to_owned(), "Diese E-Mails abbestellen".to_owned());
+        text.push_str(&format!("\n{lead}:\n{unsubscribe}\n"));
     }
-    Mail { to: due.address.clone(), subject, text }
+    Mail { to: due.address.clone(), subject, text, unsubscribe }
 }

@@ -11,7 +11,8 @@ use crate::{
         hub::membership::Membership,
         hub::operation::{
             AnswerRequest, CheckHideToken, CreateInvitation, DueMail, GetHubStatus, HideState, HubStatus,
-            Invitation, ListDueMails, ReloadHub, RemoveMailbox, SettleMail, UseHideToken,
+            Invitation, ListDueMails, MailOutcome, ReloadHub, RemoveMailbox, SettleMail, Unsubscribe,
+            UseHideToken,
         },
     },
     client::mismatch,
@@ -91,13 +92,14 @@ impl Hubs<'_> {
         self.client.call(&ListDueMails {}).await
     }
 
-    pub(crate) async fn mail_sent(&self, mail: &DueMail) -> Result<(), Error> {
-        self.client.call(&SettleMail { number: mail.number, is_sent: true }).await
+    pub(crate) async fn settle_mail(&self, number: u64, outcome: MailOutcome) -> Result<(), Error> {
+        self.client.call(&SettleMail { number, outcome }).await
     }
 
-    /// The relay refused an e-mail. A notification is tried again later; a member who waits for a code is told.
-    pub(crate) async fn postpone_mail(&self, mail: &DueMail) -> Result<(), Error> {
-        self.client.call(&SettleMail { number: mail.number, is_sent: false }).await
+    /// Deletes the address of the member whose e-mail had this token. False for an unknown token.
+    #[doc(hidden)]
+    pub async fn unsubscribe(&self, token: &str) -> Result<bool, Error> {
+        self.client.call(&Unsubscribe { token: token.to_owned() }).await
     }
 
     #[doc(hidden)]

@@ -192,6 +192,7 @@ impl Hubs<'_> {
             return Err(unexpected_answer());
         };
         self.client.call(&NoteMailbox { hub: hub.hub.node.clone(), mailbox: mailbox.clone() }).await?;
+        self.check_mail_address(hub, &mailbox.mail).await?;
         Ok(mailbox)
     }
 

@@ -216,8 +216,12 @@ fn plan(
     }
     hub.audience = options.audience.unwrap_or(hub.audience);
     if let Some(mail) = &options.mail {
-        mail.validate().map_err(|e| usage(e.to_string(), "correct --smtp and --mail-from"))?;
-        hub.mail = Some(mail.clone());
+        mail.validate().map_err(|e| usage(e.to_string(), "correct --smtp, --smtp-ca and --mail-from"))?;
+        let mut mail = mail.clone();
+        if let Some(ca) = &mut mail.ca {
+            *ca = path::absolute(&ca).map_err(|e| HomeError::Io(ca.clone(), e))?;
+        }
+        hub.mail = Some(mail);
     }
 
     let kept = hub.https.as_ref().map(|https| (https, hub.url == Some(origin.url())));

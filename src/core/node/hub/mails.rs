@@ -7,7 +7,7 @@ use knackmesh_protocol::{
         request::{Denial, Response},
         rules::{self, Mail},
     },
-    limits::{HUB_OUTGOING_MAX, REQUEST_TIMEOUT_MS},
+    limits::{MAIL_CODES_WAITING_MAX, REQUEST_TIMEOUT_MS},
 };
 use tokio::time::Instant;
 
@@ -15,7 +15,7 @@ use super::server::Requester;
 use crate::{
     api::{
         Error,
-        hub::operation::{DueMail, HideState, MailKind, SettleMail},
+        hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail},
     },
     clock::now,
     node::Node,
@@ -24,10 +24,10 @@ use crate::{
 /// How long a member waits for the relay to take a confirmation code: less than a request may take.
 const CONFIRMATION_TIMEOUT: Duration = Duration::from_millis(REQUEST_TIMEOUT_MS - 2000);
 
-/// Notifications in one list. Few, so that a confirmation code does not wait long behind them.
-const NOTIFICATIONS_MAX: usize = 10;
+/// E-mails of each kind in one list: more than are sent at once.
+const LISTED_MAX: usize = 10;
 
-/// How long a notification that the relay refused is put off.
+/// How long a notification that the relay deferred is put off.
 const POSTPONE_MS: u64 = 3_600_000;
 
 /// E-mails on their way to the relay, by number.
@@ -37,17 +37,23 @@ pub(super) struct Mails {
     /// Those of the last list.
     notifications: BTreeMap<u64, Mail>,
     next_number: u64,
+    /// When the mail loop last asked for a list.
+    listed_at: Option<Instant>,
+    /// Whether the last attempt did not reach the relay.
+    is_unreachable: bool,
+    pub failures: BTreeMap<String, u64>,
 }
 
 struct Confirmation {
     mail: DueMail,
-    requester: Requester,
+    /// `None` once the member was told that the code is on its way.
+    requester: Option<Requester>,
     deadline: Instant,
 }
 
 impl Mails {
     pub fn next_deadline(&self) -> Option<Instant> {
-        self.confirmations.values().next().map(|confirmation| confirmation.deadline)
+        self.confirmations.values().find(|one| one.requester.is_some()).map(|one| one.deadline)
     }
 
     fn number(&mut self) -> u64 {
@@ -55,10 +61,28 @@ impl Mails {
         self.next_number
     }
 
-    fn take_overdue(&mut self) -> Option<Requester> {
-        let first =
-            self.confirmations.first_entry().filter(|first| first.get().deadline <= Instant::now())?;
-        Some(first.remove().requester)
+    /// A member who has waited long enough. A relay that is merely slow still gets the code.
+    fn take_overdue(&mut self) -> Option<(Requester, Response)> {
+        let (&number, first) = self.confirmations.iter_mut().find(|(_, one)| one.requester.is_some())?;
+        let is_overdue = first.deadline <= Instant::now();
+        let requester = first.requester.take_if(|_| is_overdue)?;
+        if !self.is_unreachable && self.listed_at.is_some_and(|at| at.elapsed() < CONFIRMATION_TIMEOUT) {
+            return Some((requester, Response::Done));
+        }
+        self.confirmations.remove(&number);
+        Some((requester, Response::Denied(Denial::Unreachable)))
+    }
+
+    fn note(&mut self, outcome: MailOutcome) {
+        self.is_unreachable = outcome == MailOutcome::Unreachable;
+        let reason = match outcome {
+            // `knack doctor` tries the relay itself.
+            MailOutcome::Sent | MailOutcome::Unreachable => return,
+            MailOutcome::AddressRefused => "address_refused",
+            MailOutcome::Refused => "refused",
+            MailOutcome::Deferred => "deferred",
+        };
+        *self.failures.entry(reason.to_owned()).or_default() += 1;
     }
 }
 
@@ -71,30 +95,38 @@ impl Node {
         requester: Requester,
     ) {
         let Some(server) = &mut self.hub_server else { return };
-        if server.mails.confirmations.len() >= HUB_OUTGOING_MAX {
+        if server.mails.confirmations.len() >= MAIL_CODES_WAITING_MAX {
             return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await;
         }
         let (number, kind) = (server.mails.number(), MailKind::Confirmation { code });
         let mail = DueMail { number, address, language, kind, hide_token: String::new() };
         let deadline = Instant::now() + CONFIRMATION_TIMEOUT;
-        server.mails.confirmations.insert(number, Confirmation { mail, requester, deadline });
+        server
+            .mails
+            .confirmations
+            .insert(number, Confirmation { mail, requester: Some(requester), deadline });
     }
 
     pub(super) async fn give_up_confirmations(&mut self) {
-        while let Some(requester) = self.hub_server.as_mut().and_then(|server| server.mails.take_overdue()) {
-            self.respond_as_hub(requester, Response::Denied(Denial::Unreachable)).await;
+        while let Some((requester, response)) =
+            self.hub_server.as_mut().and_then(|server| server.mails.take_overdue())
+        {
+            self.respond_as_hub(requester, response).await;
         }
     }
 
     pub(in crate::node) fn list_due_mails(&mut self) -> Result<Vec<DueMail>, Error> {
         let (server, store) = self.operated_hub()?;
         // What cannot be recorded as sent would be sent again and again.
-        let limit = if server.has_disk_error() { 0 } else { NOTIFICATIONS_MAX };
+        let limit = if server.has_disk_error() { 0 } else { LISTED_MAX };
         let mails = &mut server.mails;
-        let mut due: Vec<_> = mails.confirmations.values().map(|waiting| waiting.mail.clone()).collect();
-        mails.notifications.clear();
+        let mut due: Vec<_> =
+            mails.confirmations.values().take(LISTED_MAX).map(|waiting| waiting.mail.clone()).collect();
+        mails.listed_at = Some(Instant::now());
+        let earlier = std::mem::take(&mut mails.notifications);
         for mail in server.hub.due_mails(&store.mailboxes(), now(), limit)? {
-            let number = mails.number();
+            let known = earlier.iter().find(|(_, one)| **one == mail);
+            let number = known.map_or_else(|| mails.number(), |(number, _)| *number);
             due.push(DueMail {
                 number,
                 address: mail.address.clone(),
@@ -112,15 +144,27 @@ impl Node {
 
     pub(in crate::node) async fn settle_mail(&mut self, params: SettleMail) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
-        if let Some(mail) = server.mails.notifications.remove(&params.number) {
-            server.transact(store, |hub, table| match params.is_sent {
-                true => hub.mail_sent(table, now(), &mail),
-                false => hub.postpone_mail(table, &mail, now().plus_ms(POSTPONE_MS)),
+        let SettleMail { number, outcome } = params;
+        server.mails.note(outcome);
+        if let Some(mail) = server.mails.notifications.remove(&number) {
+            server.transact(store, |hub, table| match outcome {
+                MailOutcome::Sent => hub.mail_sent(table, now(), &mail),
+                MailOutcome::AddressRefused => hub.unsubscribe(table, &mail.token).map(drop),
+                MailOutcome::Refused => hub.drop_mail(table, &mail),
+                MailOutcome::Deferred => hub.postpone_mail(table, &mail, now().plus_ms(POSTPONE_MS)),
+                MailOutcome::Unreachable => Ok(()),
             })?;
-        } else if let Some(confirmation) = server.mails.confirmations.remove(&params.number) {
-            let response =
-                if params.is_sent { Response::Done } else { Response::Denied(Denial::Unreachable) };
-            self.respond_as_hub(confirmation.requester, response).await;
+        } else if let Some(requester) =
+            server.mails.confirmations.remove(&number).and_then(|one| one.requester)
+        {
+            // Released members know no other denials.
+            let response = match outcome {
+                MailOutcome::Sent => Response::Done,
+                MailOutcome::AddressRefused => Response::Denied(Denial::Illegal),
+                MailOutcome::Refused => Response::Denied(Denial::Unsupported),
+                MailOutcome::Deferred | MailOutcome::Unreachable => Response::Denied(Denial::Unreachable),
+            };
+            self.respond_as_hub(requester, response).await;
         }
         Ok(())
     }
@@ -132,6 +176,11 @@ impl Node {
             Some(hiding) if hiding.is_published => HideState::Findable,
             Some(_) => HideState::Hidden,
         })
+    }
+
+    pub(in crate::node) fn unsubscribe(&mut self, token: &str) -> Result<bool, Error> {
+        let (server, store) = self.operated_hub()?;
+        Ok(server.transact(store, |hub, table| hub.unsubscribe(table, token))?)
     }
 
     /// A withdrawal, so it takes effect even if the disk refuses.

@@ -202,6 +202,7 @@ impl Server {
             requests: counted.requests,
             denials: counted.denials.iter().map(|(reason, count)| ((*reason).to_owned(), *count)).collect(),
             turned_away: Default::default(),
+            mail_failures: self.mails.failures.clone(),
             disk_error: self.disk_error.clone(),
         };
         if self.unsaved > 0 {

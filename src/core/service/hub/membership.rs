@@ -56,7 +56,13 @@ impl OpenHome {
             Change::Offers { members_only, mail } => {
                 (one.members_only, one.offers_mail) = (members_only, mail)
             }
-            Change::Mail { address, confirmed } => (one.mail, one.mail_confirmed) = (address, confirmed),
+            Change::Mail { address, confirmed } => {
+                (one.mail, one.mail_confirmed, one.mail_ended) = (address, confirmed, None);
+            }
+            Change::MailEnded if one.mail_confirmed => {
+                (one.mail_ended, one.mail_confirmed) = (Some(std::mem::take(&mut one.mail)), false);
+            }
+            Change::MailEnded => {}
             Change::Lost(is_lost) => one.is_lost = is_lost,
             Change::Leave => one.left = one.left.or(Some(now())),
             Change::Forget => drop(all.remove(at)),

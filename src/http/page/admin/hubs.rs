@@ -107,6 +107,9 @@ fn mail(form: &Form, hub: &HubRow) -> Markup {
                 button.slim name="hub" value=(hub.node) { (language.say("hubs-mail-end")) }
             }
         } @else if hub.offers_mail {
+            @if let Some(address) = &hub.mail_ended {
+                p { (language.with("hubs-mail-ended", [("address", address.as_str().into())])) }
+            }
             form.flow method="post" action="/settings/hubs/mail" {
                 (form.field(&address, "hubs-mail").hint("hubs-mail-hint").kind("email").required())
                 button name="hub" value=(hub.node) { (language.say("hubs-mail-send")) }
