@@ -13,7 +13,7 @@ from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
 
-from aiosmtpd.controller import Controller  # type: ignore[import-not-found, unused-ignore]
+from aiosmtpd.controller import Controller
 from harness import Case, Home, Process, free_port, until
 from https import Site, checks, openssl
 
