@@ -314,6 +314,32 @@ impl Content {
         ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
     }
 
+    /// The same without these claims and their proofs. Own words, the place and the terms stay.
+    ///
+    /// # Errors
+    /// When no claim is left.
+    pub fn without(
+        &self,
+        skills: &BTreeSet<SkillId>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Content, SummaryError> {
+        let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
+        let proof = |(index, text): (usize, &String)| {
+            let proven = kept.iter().filter(|claim| claim.proof() == Some(index));
+            let skills: Vec<SkillId> = proven.map(|claim| claim.skill.clone()).collect();
+            (!skills.is_empty()).then(|| (text.clone(), skills))
+        };
+        let proofs = self.proofs.iter().enumerate().filter_map(proof).collect();
+        let mut claims: Vec<Claim> =
+            kept.iter().map(|&claim| Claim { proof: None, ..claim.clone() }).collect();
+        let headline = selection::headline(&claims, &self.own_words(), vocabulary);
+        if !claims.is_empty() {
+            claims.extend_from_slice(self.place_claims());
+        }
+        Content::try_from(ContentDraft { claims, headline, terms: self.terms.clone(), proofs: Vec::new() })?
+            .with_proofs(proofs)
+    }
+
     /// Replaces the proofs of the content. Each proof comes with the skills whose claims it proves.
     ///
     /// # Errors

@@ -30,6 +30,18 @@ pub(super) fn notice(state: &PublicationState) -> Option<String> {
     }
 }
 
+/// What to say of credentials that expire while the profile is published.
+pub(super) fn expiring(names: &[String]) -> Option<String> {
+    let names = Some(names.join(", ")).filter(|names| !names.is_empty())?;
+    Some(format!("the claims of a credential leave your profile up to three days before it expires: {names}"))
+}
+
+/// What to say of credentials whose claims were taken out.
+pub(super) fn removed(state: &PublicationState) -> Option<String> {
+    let names = Some(state.removed.join(", ")).filter(|names| !names.is_empty())?;
+    Some(format!("no longer in your profile, because revoked, suspended or expired: {names}"))
+}
+
 /// What to say if the profile or its credentials have changed since they were published.
 pub(super) async fn draft_notice(session: &Client, state: &PublicationState) -> Option<&'static str> {
     let differs = session.publication().is_outdated(state).await;

@@ -107,6 +107,8 @@ impl Args {
         bar.finish_and_clear();
         let report = published?;
         let hubs = session.publication().hubs().await?;
+        let clocks: Vec<String> =
+            session.hub().list().await?.used().filter_map(|hub| hub.clock_notice()).collect();
         if report.linked {
             screen.say("these proofs link your pseudonym to your DID, or to an earlier publication");
         }
@@ -131,11 +133,18 @@ impl Args {
                     shown(credential)
                 ));
             }
+            lease::expiring(&report.expiring).iter().for_each(|notice| screen.say(notice));
             if let Some(begins) = report.begins {
                 screen.say(&format!("it begins at {}, after what you signed last", instant(begins)));
             }
             if !report.hubs.is_empty() {
-                lease::print_receipts(&report.hubs, "announces it, also while you are offline");
+                let done = if report.clock.is_some() {
+                    "has it"
+                } else {
+                    "announces it, also while you are offline"
+                };
+                lease::print_receipts(&report.hubs, done);
+                clocks.iter().for_each(|notice| screen.say(notice));
                 lease::hub_warnings(&hubs).iter().for_each(|line| screen.say(line));
             } else if !report.announced {
                 screen.say("no node runs for this home: it is announced when you start one with `knack up`");

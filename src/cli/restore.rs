@@ -14,7 +14,7 @@ use crate::{home::Home, hub_settings::HubSettings};
 ///
 /// The home has the same DID and the same credentials. Nothing is published from it until you publish again. An
 /// issuer's home continues in new status lists, and exports the earlier ones only after reading their published
-/// copies.
+/// copies. A restored hub keeps its mailboxes, but announces and e-mails no member until that member confirms again.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -54,6 +54,9 @@ impl Args {
             screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
             if HubSettings::path(home).exists() {
                 screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
+                screen.say("members may have withdrawn since the backup, so their postings, profiles and e-mail addresses were not restored");
+                screen.say("a member is found again after starting Knack; one who got e-mails must also publish and enter the address again");
+                screen.say("mailboxes and invitations are as in the backup: repeat each removal since then (`knack hub remove`, `knack hub jobs`)");
             } else {
                 screen.say("nothing is published from here: `knack up`, then `knack publish`");
             }

@@ -8,7 +8,11 @@ use super::{
     Outcome, Screen, client, lease,
     screen::{self, counted},
 };
-use crate::{api::publication::state::FullStatus, home::Home, taxonomies};
+use crate::{
+    api::publication::state::{FullStatus, Obstacle},
+    home::Home,
+    taxonomies,
+};
 
 /// Show the state of this home's node
 ///
@@ -48,15 +52,19 @@ impl Args {
                 let vocabulary = taxonomies::vocabulary(home);
                 let labels: Vec<String> = content.claims().iter().map(|claim| content.label(claim.skill(), &vocabulary)).collect();
                 data!("published  {}", labels.join(", "));
-                match (status.peers, publication.shared) {
-                    (_, true) if publication.members_only => data!("visible    only to those who have joined your hub"),
-                    (_, true) if !publication.deposited_at.is_empty() => data!("visible    through your hub"),
-                    _ if !publication.deposited_at.is_empty() => data!("visible    not yet: no hub has confirmed it"),
-                    (0, false) => data!("visible    not yet: you are not connected"),
-                    (0, true) => data!("visible    only on nodes that have a copy: you are not connected"),
+                match (publication.obstacle, status.peers, publication.shared) {
+                    (Some(why @ (Obstacle::Unconfirmed | Obstacle::NotBegun { .. })), ..) => data!("visible    not yet: {why}"),
+                    (Some(why @ Obstacle::NoContact), ..) => data!("visible    unknown: {why}"),
+                    (Some(why), ..) => data!("visible    no: {why}"),
+                    _ if publication.members_only => data!("visible    only to those who have joined your hub"),
+                    _ if !publication.deposited_at.is_empty() => data!("visible    through your hub"),
+                    (None, 0, false) => data!("visible    not yet: you are not connected"),
+                    (None, 0, true) => data!("visible    only on nodes that have a copy: you are not connected"),
                     _ => {}
                 }
             }
+            lease::expiring(&publication.expiring).iter().for_each(|notice| data!("expiring   {notice}"));
+            lease::removed(&publication).iter().for_each(|notice| data!("removed    {notice}"));
             for hub in &unconfirmed {
                 data!("visible    possibly still: {} has not confirmed your withdrawal; `knack withdraw` tries again", hub.label);
             }

@@ -138,7 +138,7 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
             instant(since)
         );
         data!(
-            "of those recipients, only nodes connected now are asked: repeat this later, or contact them yourself"
+            "of those recipients, only nodes connected now are asked, and employers who write to you through a hub: repeat this later, or contact them yourself"
         );
     }
     for row in &recalled.not_reached {
@@ -160,22 +160,40 @@ async fn status(home: &Home, screen: &Screen) -> Outcome {
         confirmed: confirmed.iter().map(tracked).collect(),
         waiting: waiting.iter().map(tracked).collect(),
     };
-    let failed = waiting.iter().filter(|row| row.trouble.is_some()).count();
+    // A member's hubs confirm a withdrawal, and have received nothing to delete.
+    let is_member = client(home).hub().is_member().await?;
+    let is_deletion = |row: &&DeletionRow| !is_member || row.what != "published";
+    let count = |rows: &[DeletionRow]| rows.iter().filter(is_deletion).count();
+    let failed = waiting.iter().filter(is_deletion).filter(|row| row.trouble.is_some()).count();
+    let hubs = [confirmed, waiting].map(|rows| rows.len() - count(rows));
     screen.show(&status, || {
         if confirmed.is_empty() && waiting.is_empty() {
             screen.say("no erasure request was sent");
             return;
         }
+        if hubs != [0, 0] {
+            data!("withdrawal confirmed by {} of {}", hubs[0], counted(hubs[0] + hubs[1], "hub"));
+        }
         data!(
             "{} confirmed, {} pending{}",
-            counted(confirmed.len(), "deletion"),
-            waiting.len() - failed,
+            counted(count(confirmed), "deletion"),
+            count(waiting) - failed,
             if failed > 0 { format!(", {failed} failed") } else { String::new() }
         );
         let mut lines = table(["node", "what", "asked", "deleted"]);
         for row in waiting.iter().chain(confirmed) {
             let DeletionRow { node, what, to, since, confirmed, .. } = row;
             let what = to.as_ref().map_or_else(|| what.clone(), |to| format!("{what} to {}", short(to)));
+            if node == DeletionRow::UNKNOWN_NODE {
+                let what = "presented after the backup".to_owned();
+                lines.add_row([
+                    node.clone(),
+                    what,
+                    instant(*since),
+                    "pending: asked when they next write".to_owned(),
+                ]);
+                continue;
+            }
             let done = confirmed.map_or_else(|| row.delivery(&at_hub).to_string(), instant);
             lines.add_row([short(node), what, instant(*since), done]);
         }

@@ -38,9 +38,19 @@ pub fn unset(home: &Home, key: &str) -> Result<(), SettingError> {
 /// # Errors
 /// When the file cannot be read or written.
 pub fn add_bootstrap(home: &Home, addresses: &[String]) -> Result<(), SettingError> {
+    replace_bootstrap(home, &[], addresses)
+}
+
+/// The same, in the place of `outdated` ones.
+pub(crate) fn replace_bootstrap(
+    home: &Home,
+    outdated: &[String],
+    addresses: &[String],
+) -> Result<(), SettingError> {
     SettingsFile::config(home).change(|settings| {
         let list = settings.entry("bootstrap").or_insert_with(|| Item::Value(Array::new().into()));
         let list = list.as_array_mut().ok_or("`bootstrap` is no list")?;
+        list.retain(|known| outdated.iter().all(|address| known.as_str() != Some(address)));
         for address in addresses {
             if !list.iter().any(|known| known.as_str() == Some(address)) {
                 list.push_formatted(Value::from(address).decorated("\n    ", ""));

@@ -90,7 +90,7 @@ pub mod openid4vp {
 pub mod publication {
     pub use knackmesh_core::api::publication::{
         certified::{ChooseLevel, LevelChoice},
-        state::PublicationState,
+        state::{Obstacle, PublicationState},
     };
     pub use knackmesh_core::client::publication::{
         ClaimsOrder, ErasureReport, ProofsOrder, Publication, Publish, PublishReport, RecordCheck,

@@ -10,3 +10,4 @@ mod members_only;
 mod ninety_days;
 mod postings;
 mod server;
+mod truth;

@@ -65,22 +65,15 @@ fn a_stapled_status_spares_the_issuer_the_question() {
     assert_eq!(result["verified"], true);
     assert_eq!(site.asked().len(), asked, "{:?}", site.asked());
 
-    // What the holder fetches anew is what its running node staples from then on.
+    // A holder who learns of the revocation stops publishing its claims, which are all that she has.
     site.publish_status(true, now());
     assert_eq!(holder.json(&["credentials", "--fetch"])[0]["unrevoked"], "FAIL");
-    let (result, report) = search(&seeker, &[]);
+    seeker.knows(0);
+    let status = holder.status();
     assert_eq!(
-        (check(&result, "unrevoked"), reason(&result, "unrevoked").as_str()),
-        (&json!("FAIL"), "revoked")
+        (&status["published_until"], &status["removed"]),
+        (&Value::Null, &json!(["Systems programming"]))
     );
-    assert_eq!(
-        (&result["verified"], &result["claims"][0]["proven"]),
-        (&json!(false), &json!(false)),
-        "{report:#}"
-    );
-    let strict = seeker.query("rust tier:issuer");
-    assert_eq!(strict["results"], json!([]), "{strict:#}");
-    assert!(text(&strict["withheld"][0]["reason"]).contains("revoked"), "{strict:#}");
 }
 
 #[test]
@@ -96,6 +89,27 @@ fn a_revocation_that_the_seeker_has_seen_beats_an_older_stapled_status() {
         (&result["verified"], reason(&result, "unrevoked").as_str()),
         (&json!(false), "revoked"),
         "{report:#}"
+    );
+    let strict = seeker.query("rust tier:issuer");
+    assert_eq!(strict["results"], json!([]), "{strict:#}");
+    assert!(text(&strict["withheld"][0]["reason"]).contains("revoked"), "{strict:#}");
+}
+
+#[test]
+fn a_revoked_credential_leaves_a_direct_publication_which_keeps_its_other_claims() {
+    let site = Site::keyed();
+    site.publish_status(false, now().minus_ms(60_000));
+    let (holder, seeker) = scene(&site);
+    holder.json(&["profile", "--claim", "python=3"]);
+    holder.json(&["publish"]);
+    holder.json(&["profile", "--claim", "java=3"]);
+    site.publish_status(true, now());
+    holder.json(&["credentials", "--fetch"]);
+    until("the claim is gone", || seeker.finds("rust").is_empty().then_some(()));
+    assert_eq!(
+        [seeker.finds("python").len(), seeker.finds("java").len()],
+        [1, 0],
+        "nothing new is published"
     );
 }
 
@@ -184,8 +198,7 @@ fn a_node_fetches_the_status_of_its_own_credentials_again_where_its_settings_say
     holder.up(seeker.listen());
     site.publish_status(true, now());
     until("the node asks how its credential stands", || (site.asked().len() > asked).then_some(()));
-    until("the node staples what it learnt", || {
-        let (result, _) = search(&seeker, &[]);
-        (reason(&result, "unrevoked") == "revoked").then_some(())
+    until("the node no longer presents it", || {
+        (seeker.query("rust")["coverage"]["presented"] == 0).then_some(())
     });
 }

@@ -136,6 +136,20 @@ pub enum Action {
         /// Their ids.
         ids: Vec<Id>,
     },
+    /// Like `Reply`, but it is dropped unless the conversation is established, and it does not establish one.
+    Report {
+        /// The key of the conversation.
+        conversation: PublicKey,
+        /// The message.
+        message: Sealed,
+        /// From when it can be fetched.
+        due: Timestamp,
+    },
+    /// Tells which process uses the mailbox. Answered by [`Response::Preceded`] if the last check-in had another token.
+    CheckIn {
+        /// Random, and different in each process.
+        token: Id,
+    },
     /// Replaces the leases that the hub announces. Answered by [`Response::Mailbox`].
     Deposit {
         /// The leases.
@@ -219,6 +233,13 @@ pub enum Response {
         messages: Vec<Stored>,
         /// Whether more are waiting.
         more: bool,
+    },
+    /// The check-in before this one.
+    Preceded {
+        /// Its token.
+        token: Id,
+        /// How long ago it was; it may have been repeated for another hour.
+        ago_ms: u64,
     },
     /// The hub's signed confirmation, which names the first tombstone.
     Withdrawn(Signed<Acknowledgement>),

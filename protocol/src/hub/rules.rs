@@ -6,6 +6,8 @@
 //! Specification: `spec/hub.md`.
 
 mod admission;
+mod clock;
+mod copies;
 mod deposits;
 mod hosting;
 mod listing;
@@ -22,6 +24,8 @@ use serde::Deserialize;
 
 pub use self::{
     admission::{EMPLOYER_CODE_PREFIX, Invited},
+    clock::{ClockJump, clock_jump},
+    copies::forget_consents,
     hosting::HostedPosting,
     listing::AdvertFetch,
     mail::{Hiding, Mail, MailKind},
@@ -375,6 +379,7 @@ impl Hub {
 
     /// Deletes at most `limit` expired things, and says whether more have expired.
     pub fn expire(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<bool> {
+        let now = now.minus_ms(clock::ahead_ms(storage, now)?);
         for key in storage.due(Work::Expiry, now, limit)? {
             if Table::Head.has(&key) {
                 messages::delete(storage, &key)?;
@@ -393,6 +398,10 @@ impl Hub {
             (Work::Leases, Announcing::Paused) => Ok(None),
             (Work::Leases, Announcing::Repeating { .. }) => Ok(Some(Timestamp::EPOCH)),
             (Work::Mails, _) if !self.settings.mail => Ok(None),
+            (Work::Expiry, _) => {
+                let ahead_ms = clock::recorded_ahead_ms(storage)?;
+                Ok(storage.first_due(work)?.map(|at| at.plus_ms(ahead_ms)))
+            }
             _ => storage.first_due(work),
         }
     }
@@ -514,13 +523,18 @@ impl Hub {
             }
             Action::Fetch { member } => {
                 require(is_member || member != signer, Denial::NotMember)?;
-                messages::fetch(storage, &member, &signer)?.into()
+                messages::fetch(storage, now, &member, &signer)?.into()
             }
             Action::Acknowledge { member, ids } => {
                 require(is_member || member != signer, Denial::NotMember)?;
                 self.acknowledge(storage, now, &member, &signer, &ids)?;
                 done(Vec::new())
             }
+            Action::Report { conversation, message, due } => {
+                self.report(storage, now, &account?.view, &conversation, &message, due)?;
+                done(Vec::new())
+            }
+            Action::CheckIn { token } => self.check_in(storage, now, &account?.view, token)?.into(),
             Action::Deposit { leases, tombstones, standby_for } => {
                 self.deposit(storage, now, account?, &leases, &tombstones, standby_for)?;
                 Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), vec![Effect::LeasesDue])

@@ -18,6 +18,9 @@ use crate::{
 /// How long after its signing a series begins. It keeps each sequence below the time of issue.
 const LEAD_MS: u64 = 1000;
 
+/// How long a lease outlasts the issue of the next one, at least, so that the next can spread.
+const OVERLAP_MS: u64 = 3_600_000;
+
 /// The sequences of one act of signing lie less than this above its first.
 pub const SEQUENCE_SPAN: u64 = (HUBS_MAX * SERIES_LENGTH_MAX) as u64;
 
@@ -27,9 +30,11 @@ pub const SEQUENCE_SPAN: u64 = (HUBS_MAX * SERIES_LENGTH_MAX) as u64;
 pub struct Plan {
     /// What each lease says.
     pub content: Content,
+    /// When credentials behind the content expire, in order, each with the content that is left. No lease outlasts its content.
+    pub stages: Vec<(Timestamp, Content)>,
     /// The first hub, then the standby.
     pub hubs: Vec<NodeId>,
-    /// The chosen end. A proof that expires earlier ends the series with it.
+    /// The chosen end. A proof in the last stage that expires earlier ends the series with it.
     pub end: Timestamp,
     /// The greatest sequence or ceiling that the view may have signed.
     pub last_sequence: u64,
@@ -82,6 +87,7 @@ impl Plan {
     pub fn new(content: Content, hubs: Vec<NodeId>, end: Timestamp) -> Self {
         Plan {
             content,
+            stages: Vec::new(),
             hubs,
             end,
             last_sequence: 0,
@@ -102,7 +108,8 @@ impl Plan {
         if self.end.since_ms(now) > SERIES_MAX_MS {
             return Err(SigningError::TooLong);
         }
-        let proofs = self.content.proofs().iter().filter_map(|text| PublishedProof::parse(text).ok());
+        let last = self.stages.last().map_or(&self.content, |(_, content)| content);
+        let proofs = last.proofs().iter().filter_map(|text| PublishedProof::parse(text).ok());
         let end = proofs.filter_map(|proof| proof.credential().valid_until()).fold(self.end, Timestamp::min);
         let start = now.unix_ms().max(self.last_sequence.saturating_add(1));
         let begins = Timestamp::from_unix_ms(start).plus_ms(LEAD_MS);
@@ -111,11 +118,15 @@ impl Plan {
         };
         let (mut leases, mut consent) = (vec![Vec::new(); self.hubs.len()], None);
         let mut ceiling = start;
-        for step in 0..=room_ms / SERIES_STEP_MS {
+        let last_step = room_ms / SERIES_STEP_MS;
+        for step in 0..=last_step {
             let issued = begins.plus_ms(step * SERIES_STEP_MS);
-            let content = rebind(&self.content, &self.proof_keys, &view.public(), issued)?;
+            let needed =
+                if step == last_step { end } else { end.min(issued.plus_ms(SERIES_STEP_MS + OVERLAP_MS)) };
+            let (content, expiry) = self.content_until(needed);
+            let content = rebind(content, &self.proof_keys, &view.public(), issued)?;
             for (rank, (hub, leases)) in (0..).zip(self.hubs.iter().zip(&mut leases)) {
-                let lease_ms = end.since_ms(issued).min(LEASE_MAX_MS);
+                let lease_ms = expiry.map_or(end, |at| at.min(end)).since_ms(issued).min(LEASE_MAX_MS);
                 let given = Consent::give(view.public(), content.clone(), Present::Ask, issued, lease_ms)?;
                 let given = if self.members_only { given.for_members_of(hub.clone())? } else { given };
                 let given = Signed::sign(given, view);
@@ -136,6 +147,12 @@ impl Plan {
             tombstones: Tombstones::sign(view, ceiling, now, end.max(self.greatest_expiry)),
             consent: consent.ok_or(SigningError::Hubs)?,
         })
+    }
+
+    /// The fullest content that holds until `needed`, and when it expires.
+    fn content_until(&self, needed: Timestamp) -> (&Content, Option<Timestamp>) {
+        let (past, coming) = self.stages.split_at(self.stages.partition_point(|(at, _)| *at < needed));
+        (past.last().map_or(&self.content, |(_, content)| content), coming.first().map(|(at, _)| *at))
     }
 }
 

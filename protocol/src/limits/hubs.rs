@@ -19,6 +19,14 @@ limits! {
     MAILBOX_MESSAGE_TTL_MS: u64 = 2_592_000_000;
     /// How long a hub keeps an erasure request.
     MAILBOX_ERASURE_TTL_MS: u64 = 31_536_000_000;
+    /// How long after a message arrived a hub releases the member's report that it was fetched.
+    MAILBOX_REPORT_DELAY_MS: u64 = 2_505_600_000;
+    /// A larger step of a hub's clock, or a longer outage, is distrusted.
+    HUB_CLOCK_JUMP_MS: u64 = 604_800_000;
+    /// How long it is distrusted while no neighbour confirms or contradicts it.
+    HUB_CLOCK_DOUBT_MS: u64 = 2_592_000_000;
+    /// How far a member's clock may be ahead of its hub's for the member to sign by the hub's time.
+    MEMBER_CLOCK_AHEAD_MAX_MS: u64 = 86_400_000;
     /// How long a mailbox outlives its member's last request.
     MAILBOX_IDLE_MS: u64 = 10_368_000_000;
     /// Messages in each direction of a mailbox. Strangers get half of those to the member.

@@ -59,6 +59,11 @@ impl Peer {
         self.clocks.difference()
     }
 
+    /// Forgets what connected nodes said of the time, since the own clock has jumped.
+    pub fn forget_clocks(&mut self) {
+        self.clocks.ahead_ms.clear();
+    }
+
     /// A node named its time.
     pub(super) fn hear_time(&mut self, from: &NodeId, theirs: Timestamp, now: Timestamp) {
         if self.connected.contains(from) {

@@ -10,4 +10,5 @@ mod rules_relays;
 mod sealed;
 mod series;
 mod spread;
+mod truth;
 mod vectors;

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     hub::{
         postings::{Hosting, PostingPage, last_sequence, renewals},
         request::{Action, Denial, Request, Response},
-        rules::{Invited, Work},
+        rules::{Invited, Work, forget_consents},
     },
     id::NodeId,
     key::{PublicKey, SecretKey},
@@ -126,6 +126,25 @@ fn a_hosted_posting_is_open_until_its_closing_date_without_its_owner() {
     assert_eq!((bench.text(TEXT), bench.board()), (None, vec![]));
     assert_eq!(bench.hub.next_at(&bench.storage, Work::Postings), Ok(None));
     assert!(bench.hub.statistics(&bench.storage).unwrap().bytes < 1000);
+}
+
+#[test]
+fn a_posting_survives_a_jump_of_the_clock_but_not_a_restore() {
+    let (owner, job) = (key(1), job(0));
+    let mut bench = Bench::with_member(&owner);
+    assert_eq!(bench.host(&owner, &job, true), DONE);
+    for (days, announced) in [(0, 1), (365, 0), (1, 1)] {
+        bench.now = start().plus_ms(days * DAY_MS);
+        bench.hub.watch_clock(&mut bench.storage, bench.now, None).unwrap();
+        bench.wait(0);
+        assert_eq!((bench.due_postings().len(), bench.board().len()), (announced, 1), "day {days}");
+    }
+    assert_eq!(bench.text(TEXT).as_deref(), Some(TEXT));
+
+    forget_consents(&mut bench.storage).unwrap();
+    assert_eq!((bench.board(), bench.page("", 0).items.len(), bench.text(TEXT)), (Vec::new(), 0, None));
+    assert_eq!(bench.host(&owner, &job, true), DONE);
+    assert_eq!(bench.page("", 0).items.len(), 1);
 }
 
 #[test]

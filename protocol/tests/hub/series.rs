@@ -88,6 +88,32 @@ fn ninety_days_are_thirty_leases_for_each_hub() {
 }
 
 #[test]
+fn a_claim_that_expires_leaves_the_series_without_a_gap_and_the_rest_stays() {
+    let (vocabulary, licence) = (Vocabulary::sample(), "urn:skill:licence".parse::<SkillId>().unwrap());
+    let claims = [(skill(), Level::MIN), (licence.clone(), Level::MIN)];
+    let (content, _) = Content::draft(&[], &claims, Terms::default(), &vocabulary, &view()).unwrap();
+    let rest = content.without(&[licence.clone()].into(), &vocabulary).unwrap();
+    assert_eq!(rest, plan(1, day(30)).content);
+    assert!(rest.without(&[skill()].into(), &vocabulary).is_err());
+    let hour = |number: u64| NOW.plus_ms(number * 3_600_000);
+    for expiry in (5..30 * 24).step_by(37).map(hour) {
+        let mut plan = plan(1, day(30));
+        (plan.content, plan.stages) = (content.clone(), vec![(expiry, rest.clone())]);
+        let series = plan.sign(&view(), NOW).unwrap();
+        assert_eq!(series.end(), day(30));
+        for lease in series.leases[0].all().iter().map(|lease| lease.body()) {
+            assert!(lease.content().claim(&licence).is_none() || lease.expires() <= expiry);
+        }
+        for at in (1..30 * 24).map(hour) {
+            let lease = series.leases[0].current(at).expect("no gap").body();
+            assert!(
+                lease.content().claim(&licence).is_some() || expiry <= at.plus_ms(SERIES_STEP_MS + 3_600_000)
+            );
+        }
+    }
+}
+
+#[test]
 fn the_end_and_the_hubs_are_bounded() {
     let sign = |hubs, end| plan(hubs, end).sign(&view(), NOW).map(|series| series.leases[0].all().len());
     assert_eq!(sign(1, NOW.plus_ms(SERIES_MAX_MS + 1)), Err(SigningError::TooLong));

@@ -158,6 +158,14 @@ pub(crate) fn print(hub: &HubRow) {
         None if hub.silent => data!("{role}    {label}, silent: {contact}"),
         None => data!("{role}    {label}, {contact}"),
     }
+    if hub.closes.is_some() {
+        return;
+    }
+    hub.clock_notice().iter().for_each(|notice| data!("clock      {notice}"));
+    if let Some(notice) = hub.other_computer_notice() {
+        data!("computers  {notice}");
+        data!("           {}", HubRow::OTHER_COMPUTER_HINT);
+    }
 }
 
 /// Exchanges messages with the hubs, and says what failed.
@@ -166,6 +174,10 @@ pub(crate) async fn catch_up(home: &Home, screen: &Screen) {
     let troubles = client(home).hub().catch_up().await.unwrap_or_else(|error| vec![error.message]);
     for trouble in troubles {
         screen.say(&format!("{trouble}; `knack up` keeps trying"));
+    }
+    let hubs = client(home).hub().list().await.unwrap_or_default();
+    if let Some(notice) = hubs.used().find_map(HubRow::other_computer_notice) {
+        screen.say(&format!("{notice}; {}", HubRow::OTHER_COMPUTER_HINT));
     }
 }
 

@@ -105,6 +105,10 @@ impl Status {
                 .iter()
                 .for_each(|(reason, count)| line("not mailed", &format!("{count} {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
+            status
+                .clock_jump
+                .iter()
+                .for_each(|jump| line("clock", &crate::client::hub::HubStatus::clock_notice(jump)));
         });
         Ok(ExitCode::SUCCESS)
     }

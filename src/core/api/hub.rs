@@ -3,6 +3,7 @@
 pub mod employer;
 pub(crate) mod exchange;
 pub mod membership;
+pub mod observed;
 pub mod operation;
 pub mod series;
 pub mod site;

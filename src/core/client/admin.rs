@@ -98,6 +98,7 @@ impl Admin<'_> {
             checks.retain(|row| {
                 !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str())
             });
+            Box::pin(self.client.hub().diagnose_membership(&mut checks)).await?;
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
         Ok(DoctorReport { healthy, checks })

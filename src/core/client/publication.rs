@@ -24,7 +24,7 @@ use crate::api::{
         membership::{ListMemberships, Membership},
         series::{HubReceipt, publishing_hubs},
     },
-    publication::state::{GetPublication, PublicationState},
+    publication::state::{GetPublication, Obstacle, PublicationState},
 };
 
 /// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
@@ -118,6 +118,7 @@ impl Publication<'_> {
     /// Publishes without waiting for replicas.
     #[doc(hidden)]
     pub async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
+        Box::pin(self.client.hub().observe_all()).await?;
         let mut report = self.sign(publish).await?;
         if self.hubs().await?.is_empty() {
             return Ok(report);
@@ -126,7 +127,17 @@ impl Publication<'_> {
         report.hubs = delivery.of_series();
         match delivery.duties.series {
             Some(series) => {
-                report.ends_with = series.ends_with;
+                let clocks = delivery
+                    .duties
+                    .hubs
+                    .iter()
+                    .filter(|hub| hub.is_used())
+                    .filter_map(|hub| hub.observed.wrong_clock());
+                let obstacle = series.obstacle(&delivery.duties.hubs, crate::clock::now());
+                report.clock = report
+                    .clock
+                    .or(clocks.map(Into::into).next().filter(|_| obstacle == Some(Obstacle::Clock)));
+                (report.ends_with, report.expiring) = (series.ends_with, series.expiring);
                 report.begins =
                     Some(series.begins).filter(|begins| begins.since_ms(crate::clock::now()) > SOON_MS);
             }
@@ -163,6 +174,7 @@ impl Publication<'_> {
                 clock,
                 hubs: Vec::new(),
                 ends_with: None,
+                expiring: Vec::new(),
                 begins: None,
             }
         )

@@ -16,6 +16,7 @@ impl Client {
             self.jobs().deliver_applications(),
             self.wallet().retry_collections(),
             self.hub().tend_memberships(),
+            Box::pin(self.hub().follow_moved_hubs()),
             self.workforce().keep_consents_current(),
             async { self.hub().keep_notifying().await },
             self.hiring().keep_searching()

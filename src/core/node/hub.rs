@@ -9,6 +9,8 @@ mod mails;
 mod maintenance;
 mod operation;
 mod postings;
+mod reports;
 mod series;
 pub(super) mod server;
+mod validity;
 pub(super) mod withdrawals;

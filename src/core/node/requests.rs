@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     inquiry::Undertaking,
     key::Did,
-    limits::{LEASE_MAX_MS, SEARCH_DEADLINE_MAX_MS, SEARCH_LEADS_MAX},
+    limits::{LEASE_MAX_MS, MEMBER_CLOCK_AHEAD_MAX_MS, SEARCH_DEADLINE_MAX_MS, SEARCH_LEADS_MAX},
     message::{self, Item},
     peer::{ClockDifference, Command, Reply as PeerReply, SearchError, Specification},
     published,
@@ -110,7 +110,7 @@ impl Node {
             Ok(mut answer) => {
                 if erases_all && answer.is_ok() {
                     let asked = self.own.request_erasure_of_unrecorded(self.peer.peers());
-                    answer = self.own.commit(asked.map_err(Error::from).and(answer));
+                    answer = self.own.commit(asked.and(answer));
                 }
                 if may_end_news {
                     self.tell_news();
@@ -181,9 +181,21 @@ impl Node {
         Ok(())
     }
 
-    fn note_clock(&mut self) {
-        let clock = self.peer.clock_difference().filter(ClockDifference::is_wrong);
-        self.own.clock_ahead_ms = clock.map_or(0, |clock| clock.ahead_ms.max(0).unsigned_abs());
+    pub(super) fn note_clock(&mut self) {
+        let ahead_ms =
+            |clock: ClockDifference| if clock.is_wrong() { clock.ahead_ms.max(0).unsigned_abs() } else { 0 };
+        self.own.clock_ahead_ms = match self.own.hub_clock() {
+            // One hub must not be able to date a withdrawal far into the past.
+            Ok(Some(clock)) => {
+                Some(ahead_ms(clock)).filter(|ms| *ms <= MEMBER_CLOCK_AHEAD_MAX_MS).unwrap_or(0)
+            }
+            _ => self.peer.clock_difference().map_or(0, ahead_ms),
+        };
+    }
+
+    /// How far the own clock is from those of others. A member hears the time from its hubs.
+    pub(super) fn clock_difference(&self) -> Option<ClockDifference> {
+        self.own.hub_clock().ok().flatten().or_else(|| self.peer.clock_difference())
     }
 
     pub(super) fn run_search(

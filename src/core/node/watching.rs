@@ -74,13 +74,13 @@ impl Node {
             credentials: self.own.store.credential_count().unwrap_or_default(),
             refused: self.refused(),
             searches: self.searches,
-            network: snapshot.map(|snapshot| network_report(snapshot, self.peer.clock_difference())),
+            network: snapshot.map(|snapshot| network_report(snapshot, self.clock_difference())),
         })
     }
 
     /// How far the clock is off, where that matters.
     pub(super) fn wrong_clock(&self) -> Option<ClockRow> {
-        self.peer.clock_difference().filter(ClockDifference::is_wrong).map(Into::into)
+        self.clock_difference().filter(ClockDifference::is_wrong).map(Into::into)
     }
 }
 
@@ -145,6 +145,11 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
         ("hub_bytes", "Bytes of stored messages", hub.bytes),
         ("hub_bytes_max", "The quota of bytes", hub.bytes_max),
         ("hub_disk_error", "Whether the disk is full or refuses writes", u64::from(hub.disk_error.is_some())),
+        (
+            "hub_clock_jump",
+            "Whether the hub distrusts a jump of its clock",
+            u64::from(hub.clock_jump.is_some()),
+        ),
     ] {
         write_figure(text, name, "gauge", help, &[("", value)]);
     }

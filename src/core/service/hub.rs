@@ -2,4 +2,5 @@
 
 mod employer;
 pub(crate) mod membership;
+mod observed;
 mod series;

@@ -23,12 +23,13 @@ use super::{
     Answer,
     inquiry::erasure::Erasures,
     knowledge::Knowledge,
+    publication::validity::Reviewed,
     tlog::split_view::Rumours,
     trust::{anchors, list::Recognised},
 };
 use crate::{
     api::{
-        ClaimsOrder, Error, Exit, ProofsOrder, QueryOrder, Request, ShortlistOrder,
+        ClaimsOrder, Error, Exit, InquiryOrder, ProofsOrder, QueryOrder, Request, ShortlistOrder,
         trust::witnesses::Witnesses,
     },
     fetch::{FetchConfig, Fetcher},
@@ -65,6 +66,10 @@ pub(crate) struct OpenHome {
     pub erasures: Erasures,
     /// How far the own clock is ahead of those of connected nodes, if it is wrong.
     pub clock_ahead_ms: u64,
+    /// The last review of the credentials behind the publication.
+    pub reviewed: Option<Reviewed>,
+    /// The token with which this process checks in at hubs.
+    pub check_in: Option<Id>,
 }
 
 /// The requests that need the peer, the index or the network.
@@ -127,6 +132,8 @@ impl OpenHome {
             untold: BTreeSet::new(),
             erasures: Erasures::default(),
             clock_ahead_ms: 0,
+            reviewed: None,
+            check_in: None,
         })
     }
 
@@ -182,7 +189,12 @@ impl OpenHome {
             Request::Present(order) => self.present(order),
             Request::Show(order) => self.show(&order).await,
             Request::Forget { names } => self.forget(&names),
-            Request::Inquiries(order) => self.inquiries(*order),
+            Request::Inquiries(order) => match *order {
+                InquiryOrder::Accept { number, .. } | InquiryOrder::Show { number, .. } => {
+                    self.recall_presentable(number).await.and_then(|()| self.inquiries(*order))
+                }
+                _ => self.inquiries(*order),
+            },
             Request::Consent(order) => self.consent(order),
             Request::Score { rank } => self.score_file(rank),
             Request::Contract(order) => self.contract(*order).await,
@@ -236,7 +248,7 @@ impl OpenHome {
 impl Wallet for OpenHome {
     fn credential(&self, id: &Id) -> Option<Credential> {
         let kept = self.store.credential(id).ok().flatten()?;
-        Credential::parse(&kept.text).ok()
+        Credential::parse(&kept.text).ok().filter(|credential| !self.has_ended(credential))
     }
 
     fn team(&self, exchange: &Exchange) -> Option<team::Answer> {

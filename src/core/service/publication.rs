@@ -6,4 +6,6 @@ pub(crate) mod consent_record;
 pub(crate) mod draft;
 pub(crate) mod proofs;
 pub(crate) mod state;
+mod unrecorded;
+pub(crate) mod validity;
 pub(crate) mod words;

@@ -3,10 +3,12 @@
 //! What an old copy does not know of must not come back or be given out twice. So a restored home has nothing published, takes its
 //! single-use keys for given and its copies for used, and signs above whatever the home signed before. What it issued goes on in new
 //! status lists; the old ones lack what was revoked since, until the published ones were read ([`super::Issued::merge`]).
+//! A restored hub has no series and no e-mail addresses.
 
 use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
+    hub::rules::forget_consents,
     limits::{LEASE_MAX_MS, SINGLE_USE_KEYS_MAX},
     message::Item,
     time::Timestamp,
@@ -18,6 +20,9 @@ use super::{FORM, KeptCopy, Published, Store, StoreError, database::Database};
 
 /// Single-use keys that a home may have given out since the backup was made.
 const KEYS_SINCE: u32 = 256;
+
+/// The setting with the tokens by which a member tells its own check-ins at a hub from another computer's.
+pub(crate) const CHECK_INS: &str = "check_ins";
 
 /// From when a restored home is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +112,10 @@ pub fn unpack(path: &Path, now: Timestamp, series: u64) -> Result<BTreeMap<Strin
             store.put_credential(&id, &kept)?;
         }
     }
+    store.remove(CHECK_INS)?;
+    let mut mailboxes = store.mailboxes();
+    forget_consents(&mut mailboxes).map_err(|_| StoreError::Entry("hub_rows"))?;
+    mailboxes.commit()?;
     store.issued.begin_anew(series)?;
     store.pickups().restored()?;
     store.set("restored", &Restored { at: now, made })?;

@@ -2,7 +2,7 @@
 //!
 //! A journal holds ids and times only, so it can outlive an erasure. It is a row of `settings`, which earlier releases ignore.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{id::Id, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -16,6 +16,9 @@ pub(crate) struct Journal {
     /// When a hub first took each outgoing item.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub at_hub: BTreeMap<Id, Timestamp>,
+    /// Outgoing items that a member fetched from a hub. It does not say when.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub fetched: BTreeSet<Id>,
     /// Why an outgoing item was given up.
     pub failed: BTreeMap<Id, String>,
     /// When the other party was last heard from.

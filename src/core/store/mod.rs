@@ -55,6 +55,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
+pub(crate) use self::archive::CHECK_INS;
 pub(crate) use self::attachments::attachment_item;
 use self::database::{Database, Form};
 pub(crate) use self::erasure::Erasure;

@@ -125,7 +125,7 @@ fn its_backups_are_restored() {
     let kept = ["credentials", "profile", "disclosures", "inbox"];
     assert_eq!(prints_as_released(&holder, |command| kept.contains(&command)), kept.len());
     let status = hub.json(&["hub", "status"]);
-    assert!(holds(&status, &json!({"mailboxes": 1, "series": 1, "messages": 1})), "{status:#}");
+    assert!(holds(&status, &json!({"mailboxes": 1, "series": 0, "messages": 1})), "{status:#}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Failure, Hub, Outcome, Result, Work, mail,
+    Effect, Failure, Hub, Outcome, Result, Work, clock, mail,
     mailboxes::Account,
     marks::DAY_MS,
     node_key, require,
@@ -169,13 +169,15 @@ impl Hub {
                 due
             }
         };
-        let mut leases = Vec::new();
+        let (mut leases, ahead_ms) = (Vec::new(), clock::ahead_ms(storage, now)?);
         for (key, deposit) in deposits {
             let withdrawn = ceiling(&deposit.view);
             if withdrawn >= deposit.sequence {
                 self.withdrawn(storage, now, &deposit.view, withdrawn)?;
-            } else if deposit.expires <= now {
+            } else if deposit.expires.plus_ms(ahead_ms) <= now {
                 end(storage, &deposit.view)?;
+            } else if deposit.expires <= now {
+                storage.reschedule(&key, deposit.expires.plus_ms(ahead_ms))?;
             } else {
                 let next =
                     if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Failure, Hub, Result, Work, admission, listing, node_key, require,
+    Failure, Hub, Result, Work, admission, clock, listing, node_key, require,
     tables::{ALL, Table, damaged},
 };
 use crate::{
@@ -106,6 +106,18 @@ pub(super) fn end_all_of(storage: &mut dyn Storage, owner: &NodeId) -> Result<()
         listing::forget(storage, &hosted.posting)?;
     }
     Ok(())
+}
+
+/// Stops hosting every posting.
+pub(super) fn end_all(storage: &mut dyn Storage) -> Result<()> {
+    let records = storage.rows::<Record>(&Table::Posting.key(&[]), ALL)?;
+    records.iter().try_for_each(|(_, record)| record.delete(storage))
+}
+
+/// Makes every hosted posting due.
+pub(super) fn repeat_all(storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
+    let records = storage.rows::<Record>(&Table::Posting.key(&[]), ALL)?;
+    records.iter().try_for_each(|(key, _)| storage.reschedule(key, now))
 }
 
 fn end(storage: &mut dyn Storage, posting: &PublicKey) -> Result<()> {
@@ -247,7 +259,10 @@ impl Hub {
             }
             let record: Record = storage.read(&key)?.ok_or_else(|| damaged("a timer has no row"))?;
             if record.ends <= now {
-                record.delete(storage)?;
+                match record.ends.plus_ms(clock::ahead_ms(storage, now)?) {
+                    trusted_end if now < trusted_end => storage.reschedule(&key, trusted_end)?,
+                    _ => record.delete(storage)?,
+                }
                 continue;
             }
             let next = record.issued.iter().copied().find(|issued| *issued > now);

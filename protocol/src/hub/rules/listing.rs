@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Hub, Result, Work, hosting,
-    tables::{Table, damaged},
+    tables::{ALL, Table, damaged},
 };
 use crate::{
     advert::GetAdvert,
@@ -107,6 +107,21 @@ pub(super) fn forget(storage: &mut dyn Storage, posting: &PublicKey) -> Result<(
     let Some(seen) = storage.read::<Seen>(&seen_key(posting))? else { return Ok(()) };
     let advert = seen.digest.map(|digest| advert_key(digest, posting));
     for key in [seen_key(posting), entry_key(seen.number), missing_key(posting)].into_iter().chain(advert) {
+        storage.remove(&key)?;
+    }
+    Ok(())
+}
+
+/// Stops listing every posting, and deletes all adverts. Withdrawals stay.
+pub(super) fn forget_open(storage: &mut dyn Storage) -> Result<()> {
+    for (key, seen) in storage.rows::<Seen>(&Table::Seen.key(&[]), ALL)? {
+        let posting = key.last_chunk::<32>().ok_or_else(|| damaged("a key is too short"))?;
+        if !seen.is_withdrawn {
+            forget(storage, &PublicKey::from_bytes(*posting))?;
+        }
+    }
+    // The advert of a hosted posting outlasts its listed lease.
+    for (key, _) in storage.rows::<String>(&Table::Advert.key(&[]), ALL)? {
         storage.remove(&key)?;
     }
     Ok(())

@@ -156,7 +156,10 @@ impl Hub {
                 recipient.ok_or_else(|| damaged("an e-mail has no address"))?;
             Ok(Mail { token: self.token(&view, &address), address, language, kind, view })
         };
-        storage.due_rows::<Notification>(Work::Mails, now, limit)?.into_iter().map(mail).collect()
+        super::clock::due_rows::<Notification>(storage, Work::Mails, now, limit)?
+            .into_iter()
+            .map(mail)
+            .collect()
     }
 
     /// Records that an e-mail has left.

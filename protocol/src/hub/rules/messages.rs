@@ -74,6 +74,9 @@ pub(super) enum Room {
     Erasure,
 }
 
+/// The room of a member's reports. No other message from a member takes it.
+const REPORTS: Room = Room::Established;
+
 /// What is known of a message.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Head {
@@ -154,8 +157,15 @@ pub(super) fn fits_established(heads: &[(Vec<u8>, Head)], new: &Head) -> bool {
     fits(heads, new, 2, |_| true) && fits(heads, new, 4, |head| head.conversation == new.conversation)
 }
 
-pub(super) fn fetch(storage: &mut dyn Storage, member: &PublicKey, signer: &PublicKey) -> Result<Response> {
-    let heads = Queue::of_signer(member, signer).heads(storage, HUB_FETCH_MAX + 1)?;
+pub(super) fn fetch(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    member: &PublicKey,
+    signer: &PublicKey,
+) -> Result<Response> {
+    let limit = if member == signer { HUB_FETCH_MAX + 1 } else { ALL };
+    let mut heads = Queue::of_signer(member, signer).heads(storage, limit)?;
+    heads.retain(|(_, head)| member == signer || head.room != REPORTS || head.at <= now);
     let (mut messages, mut bytes) = (Vec::new(), 0);
     for (key, head) in heads.iter().take(HUB_FETCH_MAX) {
         bytes += head.bytes;
@@ -304,6 +314,31 @@ impl Hub {
         let room = if is_erasure { Room::Erasure } else { Room::Reply };
         let head = Head::new(now, message.as_bytes(), room, *conversation);
         self.send(storage, member, &Queue::to_conversation(member, conversation), &head, message.as_bytes())
+    }
+
+    /// Keeps a report until it is due, if its conversation is established.
+    pub(super) fn report(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        member: &PublicKey,
+        conversation: &PublicKey,
+        message: &Sealed,
+        due: Timestamp,
+    ) -> Result<(), Failure> {
+        require(message.as_bytes().len() <= MAILBOX_ERASURE_BYTES_MAX, Denial::TooLarge)?;
+        if !storage.contains(&self.established(member, conversation))? {
+            return Ok(());
+        }
+        let due = due.clamp(now, now.plus_ms(MAILBOX_MESSAGE_TTL_MS));
+        let head = Head::new(due, message.as_bytes(), REPORTS, *conversation);
+        let queue = Queue::to_conversation(member, conversation);
+        let heads = storage.rows(&Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER]]), ALL)?;
+        if !self.is_repeat(storage, &queue, &heads, &head)? {
+            require(self.has_room(storage, head.bytes)? && fits_established(&heads, &head), Denial::Full)?;
+            append(storage, &queue, &head, message.as_bytes())?;
+        }
+        Ok(())
     }
 
     /// Keeps a member's message, which establishes its conversation. A full hub still takes erasure requests.

@@ -63,7 +63,7 @@ pub(super) enum Table {
     Mailbox = b'm',
     /// By view and kind: e-mails to send.
     Notification = b'n',
-    /// One row each: the next message's number, and the audience.
+    /// One row each: the next message's number, the audience, and the clock.
     State = b'o',
     /// By node and view: relayed requests are waiting.
     Queue = b'q',
@@ -213,10 +213,21 @@ impl dyn Storage + '_ {
 
     /// The keys of the rows that are due, earliest first.
     pub(super) fn due(&self, work: Work, now: Timestamp, limit: usize) -> Result<Vec<Vec<u8>>> {
-        let from = timers(work);
-        let to = [from.as_slice(), (now.unix_ms() + 1).to_be_bytes().as_slice()].concat();
-        let rows = self.range(&from, &to, limit)?;
-        rows.iter().map(|(timer, _)| Ok(split(&timer[from.len()..])?.1.to_vec())).collect()
+        self.due_between(work, Timestamp::EPOCH, now, limit)
+    }
+
+    /// The same for those that became due at `first` or later.
+    pub(super) fn due_between(
+        &self,
+        work: Work,
+        first: Timestamp,
+        now: Timestamp,
+        limit: usize,
+    ) -> Result<Vec<Vec<u8>>> {
+        let prefix = timers(work);
+        let bound = |at: u64| [prefix.as_slice(), at.to_be_bytes().as_slice()].concat();
+        let rows = self.range(&bound(first.unix_ms()), &bound(now.unix_ms() + 1), limit)?;
+        rows.iter().map(|(timer, _)| Ok(split(&timer[prefix.len()..])?.1.to_vec())).collect()
     }
 
     /// The rows that are due, earliest first.
@@ -226,11 +237,16 @@ impl dyn Storage + '_ {
         now: Timestamp,
         limit: usize,
     ) -> Result<Vec<(Vec<u8>, T)>> {
+        self.with_rows(self.due(work, now, limit)?)
+    }
+
+    /// The rows of keys that timers name.
+    pub(super) fn with_rows<T: DeserializeOwned>(&self, keys: Vec<Vec<u8>>) -> Result<Vec<(Vec<u8>, T)>> {
         let with_row = |key: Vec<u8>| {
             let row = self.read(&key)?.ok_or_else(|| damaged("a timer has no row"))?;
             Ok((key, row))
         };
-        self.due(work, now, limit)?.into_iter().map(with_row).collect()
+        keys.into_iter().map(with_row).collect()
     }
 
     pub(super) fn first_due(&self, work: Work) -> Result<Option<Timestamp>> {

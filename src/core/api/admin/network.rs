@@ -50,17 +50,24 @@ impl From<ClockDifference> for ClockRow {
     }
 }
 
-impl fmt::Display for ClockRow {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl ClockRow {
+    /// The beginning of a sentence, up to the other clock.
+    pub(crate) fn offset(self) -> String {
         let seconds = self.ahead_ms.unsigned_abs() / 1000;
         // Of hours, nobody needs the seconds.
         let difference = Duration::from_secs(if seconds < 3600 { seconds } else { seconds - seconds % 60 });
         let direction = if self.ahead_ms < 0 { "behind" } else { "ahead of" };
+        format!("this machine's clock is {} {direction}", humantime::format_duration(difference))
+    }
+}
+
+impl fmt::Display for ClockRow {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let whose = match self.nodes {
             1 => "that of the connected node".to_owned(),
             nodes => format!("those of {nodes} connected nodes"),
         };
-        write!(f, "this machine's clock is {} {direction} {whose}", humantime::format_duration(difference))
+        write!(f, "{} {whose}", self.offset())
     }
 }
 

@@ -9,7 +9,8 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, Exit, method::methods, rfc3339, schemas};
+use super::observed::{Clocks, Observed};
+use crate::api::{ClockRow, Code, Error, Exit, method::methods, rfc3339, schemas};
 
 impl Code {
     /// The hub did not answer.
@@ -85,6 +86,8 @@ pub struct Membership {
     /// Whether the hub says that it has no such mailbox.
     #[serde(default)]
     pub is_lost: bool,
+    #[serde(default)]
+    pub observed: Observed,
 }
 
 impl Membership {
@@ -153,6 +156,13 @@ pub(crate) enum Change {
     /// The hub no longer has the confirmed address.
     MailEnded,
     Lost(bool),
+    Clocks(Clocks),
+    /// Another computer used the mailbox at that time.
+    OtherComputer(Timestamp),
+    /// The hub has lost the series, together with the e-mail address.
+    SeriesLost,
+    /// The owner has published.
+    Published,
     Leave,
     Forget,
 }
@@ -205,6 +215,32 @@ pub struct HubRow {
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub closes: Option<Timestamp>,
+    /// How far this machine's clock is from the hub's, where that matters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock: Option<ClockRow>,
+    /// When another computer with the same keys used the mailbox, within the last week.
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub other_computer: Option<Timestamp>,
+}
+
+impl HubRow {
+    #[doc(hidden)]
+    pub const OTHER_COMPUTER_HINT: &str = "use Knack on one computer only; to move, restore a fresh backup on the new one and delete the old home";
+
+    #[doc(hidden)]
+    pub fn clock_notice(&self) -> Option<String> {
+        Some(format!("{} that of hub {}", self.clock?.offset(), self.label))
+    }
+
+    #[doc(hidden)]
+    pub fn other_computer_notice(&self) -> Option<String> {
+        Some(format!(
+            "another computer used your mailbox at {} on {}: each message reaches only the computer that fetches it first",
+            self.label,
+            self.other_computer?.to_rfc3339_seconds()
+        ))
+    }
 }
 
 /// The hubs of a home.
@@ -235,6 +271,8 @@ impl HubList {
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
             lost: one.is_lost,
             closes: one.left.map(|left| left.plus_ms(Membership::DRAIN_MS)),
+            clock: one.observed.wrong_clock().map(Into::into),
+            other_computer: one.observed.other_computer(now),
         };
         HubList { hubs: memberships.iter().enumerate().map(row).collect() }
     }

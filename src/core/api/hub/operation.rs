@@ -2,7 +2,11 @@
 
 use std::{collections::BTreeMap, net::IpAddr};
 
-use knackmesh_protocol::{hub::storage::StorageError, key::PublicKey, time::Timestamp};
+use knackmesh_protocol::{
+    hub::{rules::ClockJump, storage::StorageError},
+    key::PublicKey,
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::api::{Error, Exit, method::methods};
@@ -46,6 +50,22 @@ pub struct HubStatus {
     pub mail_failures: BTreeMap<String, u64>,
     /// Why the disk takes no more messages.
     pub disk_error: Option<String>,
+    /// A step of the clock that the hub does not trust yet. Meanwhile nothing expires because of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock_jump: Option<ClockJump>,
+}
+
+impl HubStatus {
+    /// What the operator is told of a jump of the clock.
+    #[doc(hidden)]
+    pub fn clock_notice(jump: &ClockJump) -> String {
+        format!(
+            "the clock jumped {} days ahead, or the hub was off for that long; nothing is deleted because of it until \
+             a neighbour confirms the time, or until {}",
+            jump.ahead_ms / 86_400_000,
+            jump.until.to_rfc3339_seconds()
+        )
+    }
 }
 
 /// An invitation code. The hub stores only its hash.

@@ -4,13 +4,14 @@ use knackmesh_protocol::{
     hub::{request::Mailbox, series::Tombstones},
     id::NodeId,
     key::SecretKey,
+    limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, STANDBY_SILENCE_MS},
     time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::membership::Membership;
-use crate::api::{Code, method::methods, rfc3339, schemas};
+use crate::api::{Code, method::methods, publication::state::Obstacle, rfc3339, schemas};
 
 impl Code {
     /// The withdrawal is signed and is sent again, but no hub has confirmed it yet.
@@ -67,6 +68,9 @@ pub(crate) struct SignedSeries {
     pub end: Timestamp,
     /// The credential whose expiry ends it before the chosen end.
     pub ends_with: Option<String>,
+    /// The credentials whose claims end before the series does.
+    #[serde(default)]
+    pub expiring: Vec<String>,
     /// Its lowest sequence.
     pub first: u64,
     /// Its greatest sequence.
@@ -105,6 +109,9 @@ pub(crate) struct Duties {
     pub is_published_elsewhere: bool,
     /// Whether the disk has refused this state so far.
     pub is_unsaved: bool,
+    /// Whether a published claim rests on a credential that is revoked or has expired.
+    #[serde(default)]
+    pub has_ended_claims: bool,
 }
 
 methods! {
@@ -113,6 +120,8 @@ methods! {
     GetDeposit "series.deposit" { hub: NodeId } -> Option<String>;
     NoteMailbox "series.note_mailbox" { hub: NodeId, mailbox: Mailbox } -> ();
     NoteWithdrawn "series.note_withdrawn" { hub: NodeId, ceiling: u64 } -> ();
+    /// Signs the publication again without the claims of credentials that have ended.
+    DropEndedClaims "series.drop_ended_claims" {} -> ();
     /// Signs the publication for the present hubs, unless it is for them already.
     SignAnew "series.sign_anew" {} -> SignedAnew;
 }
@@ -141,12 +150,47 @@ impl SignedSeries {
 
     /// How the series stands at each hub that is in use.
     pub fn receipts(&self, hubs: &[Membership]) -> Vec<HubReceipt> {
-        let receipt = |hub: &Membership| HubReceipt {
-            trouble: (self.members_only && !self.hubs.contains(&hub.hub.node))
-                .then(|| "it gets nothing, since you published for the members of another hub".to_owned()),
-            ..HubReceipt::of(hub, &self.confirmed)
+        let receipt = |hub: &Membership| {
+            let trouble = match self.missing_at(hub) {
+                _ if self.members_only && !self.hubs.contains(&hub.hub.node) => {
+                    Some("it gets nothing, since you published for the members of another hub".to_owned())
+                }
+                Some(Obstacle::Unconfirmed) | None => None,
+                Some(obstacle) => Some(obstacle.to_string()),
+            };
+            HubReceipt { trouble, confirmed: self.missing_at(hub).is_none(), ..HubReceipt::of(hub, &[]) }
         };
         hubs.iter().filter(|hub| hub.is_used()).map(receipt).collect()
+    }
+
+    /// Why a search would not find the series now, as far as the home knows.
+    pub fn obstacle(&self, hubs: &[Membership], now: Timestamp) -> Option<Obstacle> {
+        let mut own = self.hubs.iter().filter_map(|node| hubs.iter().find(|one| one.hub.node == *node));
+        let Some(first) = own.next() else { return Some(Obstacle::Unconfirmed) };
+        let heard = |hub: &Membership| hub.last_contact.unwrap_or(hub.joined);
+        let standby = own.find(|standby| heard(standby).since_ms(heard(first)) >= STANDBY_SILENCE_MS);
+        let hub = standby.unwrap_or(first);
+        let clock = hub.observed.wrong_clock();
+        let hub_time = clock.and(hub.observed.clocks).map_or(now, |clocks| {
+            now.plus_ms(clocks.hub.since_ms(clocks.own)).minus_ms(clocks.own.since_ms(clocks.hub))
+        });
+        let is_early = self.begins.since_ms(hub_time) > CLOCK_SKEW_MAX_MS / 2;
+        if clock.is_some() && (is_early || self.end <= hub_time) {
+            return Some(Obstacle::Clock);
+        }
+        let is_silent = now.since_ms(heard(hub)) > LEASE_MAX_MS;
+        self.missing_at(hub)
+            .or(is_early.then_some(Obstacle::NotBegun { begins: self.begins }))
+            .or(is_silent.then_some(Obstacle::NoContact))
+    }
+
+    fn missing_at(&self, hub: &Membership) -> Option<Obstacle> {
+        match (hub.is_lost, self.confirmed.contains(&hub.hub.node), hub.observed.hold) {
+            (true, ..) => Some(Obstacle::MailboxLost),
+            (false, true, _) => None,
+            (false, false, Some(_)) => Some(Obstacle::HubRestored),
+            (false, false, None) => Some(Obstacle::Unconfirmed),
+        }
     }
 }
 
@@ -159,12 +203,16 @@ impl Withdrawal {
 impl Duties {
     /// Whether some hub has yet to confirm something.
     pub fn is_pending(&self) -> bool {
-        let lacks_leases =
-            |series: &SignedSeries| series.hubs.iter().any(|hub| !series.confirmed.contains(hub));
+        let is_held =
+            |hub: &NodeId| self.hubs.iter().any(|one| one.hub.node == *hub && one.observed.hold.is_some());
+        let lacks_leases = |series: &SignedSeries| {
+            series.hubs.iter().any(|hub| !series.confirmed.contains(hub) && !is_held(hub))
+        };
         let lacks_tombstones = |withdrawal: &Withdrawal| {
             self.hubs.iter().any(|hub| !withdrawal.confirmed.contains(&hub.hub.node))
         };
-        self.series.as_ref().is_some_and(lacks_leases)
+        self.has_ended_claims
+            || self.series.as_ref().is_some_and(lacks_leases)
             || self.withdrawal.as_ref().is_some_and(lacks_tombstones)
     }
 }

@@ -66,6 +66,9 @@ impl Code {
 }
 
 impl DeletionRow {
+    /// The `node` of the request to those whom a restored home does not know.
+    pub const UNKNOWN_NODE: &str = "unknown";
+
     #[doc(hidden)]
     pub fn delivery(&self, at_hub: &ErasuresAtHub) -> Delivery {
         let at_hub = at_hub.0.get(&self.node).filter(|at| self.what == "presented" && **at >= self.since);

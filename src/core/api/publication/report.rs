@@ -45,6 +45,9 @@ pub struct PublishReport {
     /// The credential whose expiry ends it before the chosen end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ends_with: Option<String>,
+    /// The credentials whose claims leave it before they expire.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub expiring: Vec<String>,
     /// When hubs begin to announce it, if that is still to come.
     #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::DateTime>")]

@@ -1,5 +1,7 @@
 //! What this home has published, as opposed to its draft.
 
+use std::fmt;
+
 use knackmesh_protocol::{
     skill::SkillId,
     summary::{Claim, Content},
@@ -37,6 +39,15 @@ pub struct PublicationState {
     /// The credential whose expiry ends it before the chosen end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_with: Option<String>,
+    /// The credentials whose claims leave it before they expire.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub expiring: Vec<String>,
+    /// The revoked or expired credentials whose claims were taken out since the owner last published.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removed: Vec<String>,
+    /// Why a search would not find it now.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<Obstacle>,
     /// When the publication ends, once it is in its last quarter and its last week.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -45,6 +56,45 @@ pub struct PublicationState {
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub lease_ended: Option<Timestamp>,
+}
+
+/// Why a search would not find what is published.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(tag = "reason", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Obstacle {
+    /// The hub has not confirmed it.
+    Unconfirmed,
+    /// The hub has closed the mailbox.
+    MailboxLost,
+    /// The hub has lost it, and the owner may have been hidden or removed in between.
+    HubRestored,
+    /// By the clocks of others it has not begun, or has ended.
+    Clock,
+    /// It begins later, after something that was signed by a fast clock.
+    NotBegun {
+        /// When.
+        #[serde(with = "rfc3339")]
+        #[schemars(with = "schemas::DateTime")]
+        begins: Timestamp,
+    },
+    /// The hub was not heard from for longer than a lease lasts, so nothing is known.
+    NoContact,
+}
+
+impl fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Obstacle::Unconfirmed => "no hub has confirmed it",
+            Obstacle::MailboxLost => "your hub has closed your mailbox; `knack hub use` opens it again",
+            Obstacle::HubRestored => {
+                "your hub has lost your profile, and you may have been hidden or removed since; `knack publish` confirms it"
+            }
+            Obstacle::Clock => "this machine's clock and those of others differ too much; see `knack doctor`",
+            Obstacle::NotBegun { begins } => return write!(f, "it begins at {}", begins.to_rfc3339_seconds()),
+            Obstacle::NoContact => "there was no contact with your hub for over a week; `knack up` asks it",
+        })
+    }
 }
 
 /// A difference between the draft and what is published.

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use knackmesh_protocol::text::counted;
+use knackmesh_protocol::{limits::SERIES_MAX_MS, text::counted};
 use tokio::{
     net::{TcpStream, lookup_host},
     time::timeout,
@@ -62,6 +62,7 @@ impl Hubs<'_> {
         }
         let condition = SiteCondition::load(home, Site::Hub).unwrap_or_default();
         checks.extend([quotas(&status), disk(home, &status)]);
+        checks.extend(clock_jump(&status));
         if let Some(domain) = settings.domain() {
             let resolved = name(domain).await;
             let can_probe = status.running && resolved.state != State::Wrong;
@@ -134,6 +135,14 @@ fn quotas(status: &HubStatus) -> CheckRow {
         used if used >= QUOTA_PERCENT_HIGH => row("hub", State::Weak, found, hint),
         _ => good("hub", found),
     }
+}
+
+/// An outage can explain a short jump.
+fn clock_jump(status: &HubStatus) -> Option<CheckRow> {
+    let jump = status.clock_jump?;
+    let state = if jump.ahead_ms > SERIES_MAX_MS { State::Wrong } else { State::Weak };
+    let hint = "if the clock is wrong, set it and have it kept right (NTP); the hub continues by itself";
+    Some(row("hub-clock", state, HubStatus::clock_notice(&jump), hint))
 }
 
 fn disk(home: &Home, status: &HubStatus) -> CheckRow {

@@ -67,6 +67,7 @@ impl Hubs<'_> {
 
     async fn exchange_once(self) -> Result<Vec<String>, Error> {
         let mut troubles = self.deliver_series().await?.troubles();
+        self.observe_all().await?;
         self.client.call(&ListChannels {}).await?;
         tokio::select! {
             () = self.exchange_messages() => {}
@@ -199,7 +200,14 @@ impl Hubs<'_> {
             let messages = messages.iter().map(Encoded::of).collect();
             let take = TakeMessages { hub: hub.node.clone(), inquiry: channel.inquiry, messages };
             for receipt in self.client.call(&take).await? {
-                self.order(hub, key, receipt.decode()?).await?;
+                let receipt: Action = receipt.decode()?;
+                let is_optional = matches!(receipt, Action::Report { .. });
+                match self.order(hub, key, receipt).await {
+                    // A hub of an earlier release takes no reports, and a full one must still be emptied.
+                    Err(error)
+                        if is_optional && [Code::HUB_ILLEGAL, Code::HUB_FULL].contains(&error.code) => {}
+                    result => drop(result?),
+                }
             }
             self.order(hub, key, Action::Acknowledge { member, ids }).await?;
             if !more {

@@ -6,10 +6,10 @@ use futures::future::join_all;
 use knackmesh_protocol::{
     hub::{
         HubAddress,
-        request::{Action, Info, Response},
+        request::{Action, Response},
     },
     id::NodeId,
-    limits::{ADDRESSES_MAX, HUB_TEXT_BYTES_MAX, MAILBOX_IDLE_MS},
+    limits::{HUB_TEXT_BYTES_MAX, MAILBOX_IDLE_MS},
 };
 use tracing::debug;
 
@@ -17,6 +17,7 @@ use super::{
     Hubs,
     employer::is_employer_code,
     location::{self, Location},
+    relocation::merged,
     transport::unexpected,
 };
 use crate::{
@@ -31,7 +32,6 @@ use crate::{
     clock::now,
     home::Config,
     hub_settings::HubSettings,
-    network::{Audience, audience},
     node::{Node, Running},
     service::hub::membership::check_room,
 };
@@ -42,8 +42,6 @@ const RECONNECTING: Duration = Duration::from_secs(3);
 const POLL: Duration = Duration::from_millis(50);
 /// Between two rounds of upkeep.
 const TEND_EVERY: Duration = Duration::from_secs(5 * 60);
-/// A hub is asked to describe itself in one of so many rounds.
-const DESCRIBE_EVERY: u64 = 12;
 
 impl Hubs<'_> {
     /// The hubs that the home uses, or has left lately. Nobody is asked.
@@ -203,7 +201,7 @@ impl Hubs<'_> {
             return Err(error.with_code(Code::HUB_UNSUPPORTED));
         }
         let known = self.memberships().await?.into_iter().find(|one| one.hub.node == hub.node);
-        hub.addresses = addresses(&hub.addresses, &info);
+        hub.addresses = merged(&hub.addresses, &info.address.addresses);
         let lacks_invitation = info.invited_only && code.is_empty();
         // The hub's own word for its URL comes last, and only for HTTPS.
         let stated =
@@ -235,9 +233,10 @@ impl Hubs<'_> {
             left: None,
             last_contact: Some(now()),
             is_lost: false,
+            observed: Default::default(),
         };
         self.client.call(&AddMembership { membership }).await?;
-        let mut problems = Vec::new();
+        let mut problems = Vec::from_iter(self.observe_all().await.err());
         if let Some(address) = &request.mail {
             problems.extend(
                 self.ask_for_mail(&hub, address, request.language.as_deref().unwrap_or("en")).await.err(),
@@ -303,8 +302,8 @@ impl Hubs<'_> {
     /// The upkeep of memberships, for as long as it is polled.
     pub(crate) async fn tend_memberships(self) {
         let rounds = async {
-            for round in 0_u64.. {
-                if let Err(error) = self.tend_hubs(round % DESCRIBE_EVERY == 0).await {
+            loop {
+                if let Err(error) = self.tend_hubs().await {
                     debug!(%error, "the hubs were not tended");
                 }
                 tokio::time::sleep(TEND_EVERY).await;
@@ -321,7 +320,7 @@ impl Hubs<'_> {
         tokio::join!(Box::pin(rounds), Box::pin(locating));
     }
 
-    async fn tend_hubs(&self, describes: bool) -> Result<(), Error> {
+    async fn tend_hubs(&self) -> Result<(), Error> {
         let all = self.memberships().await?;
         if all.iter().any(Membership::is_used) {
             self.client.call(&VisitCorrespondents {}).await?;
@@ -329,8 +328,7 @@ impl Hubs<'_> {
         for one in &all {
             let tended = match one.left {
                 Some(left) => self.wind_up(one, now().since_ms(left)).await,
-                None if describes => self.check_on(one).await,
-                None => Ok(()),
+                None => self.check_on(one).await,
             };
             if let Err(error) = tended {
                 debug!(%error, "a hub was not tended");
@@ -339,20 +337,26 @@ impl Hubs<'_> {
         Ok(())
     }
 
-    /// Learns a hub's new addresses and name, and whether it still has the e-mail address.
+    /// Learns a hub's new addresses and name.
     async fn check_on(&self, one: &Membership) -> Result<(), Error> {
-        let (info, node) = (self.info(&one.hub).await?, &one.hub.node);
+        let (info, known) = match self.observe(one).await {
+            Ok(info) => (info, one.hub.addresses.clone()),
+            Err(error) => {
+                let located = self.locate_hub(one).await?.ok_or(error)?;
+                (self.observe(&located).await?, located.hub.addresses)
+            }
+        };
+        let node = &one.hub.node;
         let (addresses, name, contact) =
-            (addresses(&one.hub.addresses, &info), plain(&info.name), plain(&info.contact));
+            (merged(&known, &info.address.addresses), plain(&info.name), plain(&info.contact));
         let has_moved = addresses != one.hub.addresses;
-        self.change_membership(node, Change::Described { addresses, name, contact }).await?;
+        if has_moved || (&name, &contact) != (&one.name, &one.contact) {
+            self.change_membership(node, Change::Described { addresses, name, contact }).await?;
+        }
         if has_moved {
             self.client.call(&ApplyMemberships {}).await?;
         }
-        let Response::Mailbox(mailbox) = self.order_as_member(&one.hub, Action::Status).await? else {
-            return Err(unexpected());
-        };
-        self.check_mail_address(one, &mailbox.mail).await
+        Ok(())
     }
 
     /// Notes that a hub no longer has the confirmed address, so that the member is told.
@@ -396,24 +400,6 @@ impl Hubs<'_> {
             debug!(%error, "a node's addresses were not passed on");
         }
     }
-}
-
-/// The addresses that were given, then the public ones that the hub states. The oldest give way, but for the first.
-fn addresses(given: &[String], info: &Info) -> Vec<String> {
-    let mut all = given.to_vec();
-    let stated = &info.address.addresses;
-    for address in stated.iter().filter(|address| audience(address) == Some(Audience::Internet)) {
-        if !all.contains(address) {
-            if all.len() == ADDRESSES_MAX {
-                let Some(outdated) = all.iter().skip(1).position(|known| !stated.contains(known)) else {
-                    break;
-                };
-                all.remove(outdated + 1);
-            }
-            all.push(address.clone());
-        }
-    }
-    all
 }
 
 /// A hub's text without what a terminal would obey.

@@ -18,8 +18,8 @@ use crate::{
         hub::{
             membership::Membership,
             series::{
-                Duties, GetDeposit, GetDuties, HubReceipt, NoteMailbox, NoteWithdrawn, SignAnew, SignedAnew,
-                SignedSeries, Withdrawal,
+                DropEndedClaims, Duties, GetDeposit, GetDuties, HubReceipt, NoteMailbox, NoteWithdrawn,
+                SignAnew, SignedAnew, SignedSeries, Withdrawal,
             },
         },
     },
@@ -69,6 +69,12 @@ impl Delivery {
         self.duties.hubs.iter().filter(|hub| hub.is_used()).filter_map(trouble).collect()
     }
 
+    /// Whether every hub at which the owner could have pressed "Hide me" has answered. A new series would undo that.
+    fn rules_out_hiding(&self) -> bool {
+        let is_open = |hub: &Membership| hub.is_used() && hub.mail_confirmed && !hub.is_lost;
+        !self.duties.hubs.iter().any(|hub| is_open(hub) && self.troubles.contains_key(&hub.hub.node))
+    }
+
     fn explained(&self, mut receipt: HubReceipt) -> HubReceipt {
         if !receipt.confirmed && receipt.trouble.is_none() {
             let trouble = self.troubles.iter().find(|(node, _)| node.to_string() == receipt.node);
@@ -98,16 +104,34 @@ impl Hubs<'_> {
     /// Brings every hub up to date. One that cannot be reached is noted in the result.
     pub(crate) async fn deliver_series(&self) -> Result<Delivery, Error> {
         let before = self.client.call_if_known(&GetDuties {}).await?;
-        if before.hubs.is_empty() {
+        if before.hubs.is_empty() && !before.has_ended_claims {
             return Ok(Delivery::default());
         }
         let delivery = self.contact_all(&before).await?;
+        if delivery.duties.has_ended_claims && delivery.rules_out_hiding() {
+            self.client.call(&DropEndedClaims {}).await?;
+            return self.contact_all(&self.client.call(&GetDuties {}).await?).await;
+        }
         let ceiling = |duties: &Duties| duties.withdrawal.as_ref().map(|withdrawal| withdrawal.ceiling);
         // One hub reported a "Hide me", which the others must learn.
         if ceiling(&delivery.duties) != ceiling(&before) {
             return self.contact_all(&delivery.duties).await;
         }
         Ok(delivery)
+    }
+
+    /// Takes the claims of revoked and expired credentials out of the publication now, as a running node does by itself.
+    #[doc(hidden)]
+    pub async fn drop_ended_claims(&self) -> Result<(), Error> {
+        if !self.client.call_if_known(&GetDuties {}).await?.has_ended_claims {
+            return Ok(());
+        }
+        let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
+        let delivered = Box::pin(self.deliver_series()).await;
+        if let Some(node) = temporary {
+            node.stop().await?;
+        }
+        delivered.map(drop)
     }
 
     /// Retries what hubs have not confirmed, and compares what they hold. Never ends.
@@ -121,7 +145,7 @@ impl Hubs<'_> {
             let duties = self.client.call(&GetDuties {}).await.unwrap_or_default();
             let is_new = duties.is_pending() && !was_pending;
             was_pending = duties.is_pending();
-            if duties.hubs.is_empty() {
+            if duties.hubs.is_empty() && !duties.has_ended_claims {
                 tokio::time::sleep(IDLE_EVERY).await;
                 continue;
             }

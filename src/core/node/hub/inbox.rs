@@ -68,8 +68,12 @@ impl Node {
             let key = if params.inquiry.is_some() { &identity.root } else { &identity.view };
             match (stored.message.open(key), params.inquiry) {
                 (Err(error), _) => debug!(%error, "a fetched message is dropped"),
-                (Ok(message), None) => self.take_as_member(&params.hub, &stored, message)?,
+                (Ok(message), None) => {
+                    self.take_as_member(&params.hub, &stored, message.clone())?;
+                    receipts.extend(self.reports_on(&stored, &message)?.iter().map(Encoded::of));
+                }
                 (Ok(message), Some(inquiry)) => {
+                    self.take_report(inquiry, &message)?;
                     receipts.extend(self.take_as_searcher(inquiry, message)?.as_ref().map(Encoded::of));
                 }
             }

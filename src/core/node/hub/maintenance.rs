@@ -1,16 +1,20 @@
 //! A hub's periodic work, in steps short enough for requests to be answered between them.
 
-use std::{net::IpAddr, time::Duration};
+use std::{collections::BTreeSet, net::IpAddr, time::Duration};
 
 use knackmesh_protocol::{
-    hub::{rules::Work, storage::StorageError},
+    hub::{
+        rules::{ClockJump, Work},
+        storage::StorageError,
+    },
     key::PublicKey,
     limits::ADDRESSES_MAX,
 };
 use tokio::time::Instant;
-use tracing::debug;
+use tracing::{debug, info, warn};
 
 use crate::{
+    api::{Error, hub::operation::HubStatus},
     clock::now,
     network::{self, Audience},
     node::Node,
@@ -18,6 +22,9 @@ use crate::{
 
 /// Deposits or expired rows in one step.
 const STEP: usize = 100;
+
+/// The setting with the ports that members were last given.
+const PORTS: &str = "hub_ports";
 
 /// The longest pause, which also follows a failure. The clock, the disk and the node's addresses can change unannounced.
 const PAUSE_MAX: Duration = Duration::from_secs(10);
@@ -55,7 +62,8 @@ impl Node {
 
     /// Returns the pause until the next step. One kind of work does not hold up the others when it fails.
     async fn hub_step(&mut self) -> Result<Duration, StorageError> {
-        let mut result = self.end_series_of_other_audience().and(self.announce_due_leases());
+        let mut result =
+            self.watch_hub_clock().and(self.end_series_of_other_audience()).and(self.announce_due_leases());
         result = result.and(self.tend_hub_postings());
         for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Adverts] {
             if self.pause_before(work)? == Duration::ZERO {
@@ -85,6 +93,29 @@ impl Node {
             return Ok(PAUSE_MAX);
         }
         Ok(server.hub.next_at(&self.own.store.mailboxes(), work)?.map_or(PAUSE_MAX, |at| at.until(now())))
+    }
+
+    /// Records the time, and tells the operator when the clock has jumped.
+    fn watch_hub_clock(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        let neighbours = self.peer.clock_difference();
+        let decision =
+            server.decide(&self.own.store, |hub, table| hub.watch_clock(table, now(), neighbours))?;
+        let ahead_ms = |jump: Option<ClockJump>| jump.map(|jump| jump.ahead_ms);
+        let before = std::mem::replace(&mut server.clock_jump, decision.value);
+        match decision.value {
+            // Without a disk the same jump is found at each step, and has grown.
+            jump if ahead_ms(jump) == ahead_ms(before) || (before.is_some() && decision.saved.is_err()) => {}
+            Some(jump) => {
+                warn!("{}", HubStatus::clock_notice(&jump));
+                self.peer.forget_clocks();
+            }
+            None => {
+                info!("the hub trusts its clock again");
+                self.reload_withdrawals();
+            }
+        }
+        decision.saved
     }
 
     fn expire_rows(&mut self) -> Result<(), StorageError> {
@@ -121,6 +152,31 @@ impl Node {
             server.hub.settings_mut().address.addresses =
                 advertised(snapshot.listen, server.settings.domain());
         }
+        let noted = self.note_hub_ports();
+        if let Err(error) = self.own.commit(noted) {
+            debug!(%error, "the hub's ports were not recorded");
+        }
+    }
+
+    /// Warns the operator when none of the earlier ports is left, and no web site can tell members the new ones.
+    fn note_hub_ports(&self) -> Result<(), Error> {
+        let Some(address) = self.hub_server.as_ref().map(|server| &server.hub.settings().address) else {
+            return Ok(());
+        };
+        let port = |address: &String| address.split('/').nth(4)?.parse::<u16>().ok();
+        let ports: BTreeSet<u16> = address.addresses.iter().filter_map(port).collect();
+        let before: BTreeSet<u16> = self.own.store.setting(PORTS)?.unwrap_or_default();
+        if ports.is_empty() || ports == before {
+            return Ok(());
+        }
+        if !before.is_empty() && before.is_disjoint(&ports) && address.url.is_none() {
+            warn!(
+                "the hub's port has changed and it has no domain: start it on its earlier port, or members without a standby \
+                 must run `knack hub use '{}'`",
+                address.addresses.join(" ")
+            );
+        }
+        Ok(self.own.store.set(PORTS, &ports)?)
     }
 }
 

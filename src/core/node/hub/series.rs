@@ -9,7 +9,7 @@ use knackmesh_protocol::{
         signing::{self, Plan, SEQUENCE_SPAN, Series, SigningError},
     },
     id::NodeId,
-    limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, LEASE_MIN_MS, SERIES_MAX_MS},
+    limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, LEASE_MIN_MS, MEMBER_CLOCK_AHEAD_MAX_MS, SERIES_MAX_MS},
     peer::{Change, Command, Input, Publication},
     summary::{Content, Opening},
     time::Timestamp,
@@ -19,9 +19,9 @@ use tokio::sync::oneshot;
 
 use crate::{
     api::{
-        ClaimsOrder, Error, Exit, ProofsOrder, Reply,
+        ClaimsOrder, ClockRow, Error, Exit, ProofsOrder, Reply,
         hub::{
-            membership::Membership,
+            membership::{self, Membership},
             series::{
                 Duties, ForeignSeries, GetDeposit, NoteMailbox, NoteWithdrawn, SeriesState, SignedAnew,
                 SignedSeries, Withdrawal, publishing_hubs,
@@ -30,7 +30,7 @@ use crate::{
     },
     clock::now,
     node::{Node, requests::Wait},
-    service::Answer,
+    service::{Answer, publication::validity::Expiries},
     store::{Deletion, StoreError},
 };
 
@@ -47,10 +47,24 @@ impl Node {
         if lease_ms > SERIES_MAX_MS {
             return Err(unsigned(SigningError::TooLong));
         }
+        let clock = self.own.hub_clock()?;
+        // Sequences follow the clock and never go back, so this series would hold up every later one.
+        if let Some(clock) =
+            clock.filter(|clock| clock.ahead_ms.max(0).unsigned_abs() > MEMBER_CLOCK_AHEAD_MAX_MS)
+        {
+            let message =
+                format!("{} that of your hub, so nobody would find you", ClockRow::from(clock).offset());
+            let hint = "correct the wrong clock, then publish again while `knack up` runs";
+            return Err(Error::new(Exit::Refused, message, hint));
+        }
         let hubs = publishing_hubs(self.own.used_hubs()?);
         let (draft, present) = self.own.draft_to_publish(present, proofs, claims).await?;
         let series = self.sign_series(draft.content, draft.openings, &hubs, now().plus_ms(lease_ms))?;
-        let (content, clock) = (series.first().content(), self.peer.clock_difference());
+        let confirm =
+            |hub: &Membership| self.own.change_membership(&hub.hub.node, membership::Change::Published);
+        let confirmed = hubs.iter().try_for_each(confirm);
+        self.own.commit(confirmed)?;
+        let content = series.first().content();
         Ok(Reply::Published {
             view: self.peer.view().to_string(),
             until: series.end(),
@@ -62,12 +76,13 @@ impl Node {
             proofs: content.proofs().len(),
             linked: draft.attached.links,
             left_out: draft.attached.left_out,
-            clock: clock.filter(|clock| clock.hides(lease_ms)).map(Into::into),
+            // A clock that is ahead was corrected for.
+            clock: clock.filter(|clock| clock.ahead_ms < 0 && clock.hides(lease_ms)).map(Into::into),
         })
     }
 
     /// Signs a series and makes it durable, with the withdrawal of whatever it does not merely extend.
-    fn sign_series(
+    pub(super) fn sign_series(
         &mut self,
         content: Content,
         openings: Vec<Opening>,
@@ -75,22 +90,25 @@ impl Node {
         chosen_end: Timestamp,
     ) -> Result<Series, Error> {
         self.keep_own()?;
-        let (now, mut state) = (now(), self.series_state()?);
-        let expiry = self.own.first_expiry(&content, &openings)?.filter(|(at, _)| *at < chosen_end);
+        let (now, mut state) = (self.agreed_time(), self.series_state()?);
+        let chosen_end = chosen_end.min(now.plus_ms(SERIES_MAX_MS));
+        let Expiries { stages, names: expiring, last: expiry } =
+            self.own.expiries(&content, &openings, chosen_end)?;
         let nodes = hubs.iter().map(|hub| hub.hub.node.clone()).collect();
         let mut plan = Plan::new(content, nodes, expiry.as_ref().map_or(chosen_end, |(at, _)| *at));
+        plan.stages = stages;
         plan.last_sequence = self.known_ceiling(&state);
         plan.greatest_expiry = self.known_until(&state)?;
         plan.members_only = hubs.iter().any(|hub| hub.members_only);
         plan.proof_keys = self.own.proof_keys(&plan.content)?;
         let series = plan.sign(&self.own.identity.view, now).map_err(unsigned)?;
 
-        let is_extension =
-            self.current_series(&state).zip(self.peer.publication()).is_some_and(|(old, published)| {
-                (&old.hubs, old.members_only) == (&plan.hubs, plan.members_only)
-                    && plan.greatest_expiry <= series.end()
-                    && *published.summary.body().content() == plan.content
-            });
+        let published = self.peer.publication().map(|one| self.own.published_content(one)).transpose()?;
+        let is_extension = self.current_series(&state).zip(published).is_some_and(|(old, published)| {
+            (&old.hubs, old.members_only) == (&plan.hubs, plan.members_only)
+                && plan.greatest_expiry <= series.end()
+                && published == plan.content
+        });
         let is_withdrawn = state.withdrawal.as_ref().is_some_and(|old| old.ceiling >= plan.last_sequence);
         if !is_extension && !is_withdrawn && plan.greatest_expiry > now {
             state.withdrawal = Some(self.new_withdrawal(plan.last_sequence, plan.greatest_expiry));
@@ -102,6 +120,7 @@ impl Node {
             begins: series.first().issued(),
             end: series.end(),
             ends_with: expiry.map(|(_, name)| name),
+            expiring,
             first: series.first().sequence(),
             ceiling: series.tombstones.ceiling(),
             members_only: plan.members_only,
@@ -128,7 +147,7 @@ impl Node {
         let (now, state) = (now(), self.series_state()?);
         let was_published = self.peer.publication().is_some_and(|one| one.summary.body().expires() > now);
         // A ceiling further ahead would delay the next series. A hub reports what another clock signed above this one.
-        let ceiling = self.known_ceiling(&state).max(now.unix_ms() + SEQUENCE_SPAN);
+        let ceiling = self.known_ceiling(&state).max(self.agreed_time().unix_ms() + SEQUENCE_SPAN);
         let unremembered = if was_published { now } else { now.plus_ms(SERIES_MAX_MS) };
         let until = self.known_until(&state)?.max(unremembered);
         self.retire(state, ceiling, until);
@@ -165,8 +184,24 @@ impl Node {
         self.take_tombstones(&tombstones);
     }
 
-    fn new_withdrawal(&self, ceiling: u64, until: Timestamp) -> Withdrawal {
-        Withdrawal { ceiling, from: now().minus_ms(self.own.clock_ahead_ms), until, confirmed: Vec::new() }
+    fn new_withdrawal(&mut self, ceiling: u64, until: Timestamp) -> Withdrawal {
+        Withdrawal { ceiling, from: self.agreed_time(), until, confirmed: Vec::new() }
+    }
+
+    /// The time to sign with: that of the others, where the own clock is ahead of it.
+    fn agreed_time(&mut self) -> Timestamp {
+        self.note_clock();
+        now().minus_ms(self.own.clock_ahead_ms)
+    }
+
+    /// The hubs of the current series that are in use and still have its audience.
+    pub(super) fn hubs_of_series(&self) -> Result<Vec<Membership>, Error> {
+        let (state, mut hubs) = (self.series_state()?, self.own.used_hubs()?);
+        let series = self.current_series(&state);
+        hubs.retain(|hub| {
+            series.is_some_and(|one| one.hubs.contains(&hub.hub.node) && one.members_only == hub.members_only)
+        });
+        Ok(hubs)
     }
 
     /// The greatest sequence of the view that is known here.
@@ -232,13 +267,15 @@ impl Node {
         Ok(until.filter(|until| *until > now() && self.peer.publication().is_none()))
     }
 
-    pub(in crate::node) fn series_duties(&mut self) -> Result<Duties, Error> {
+    pub(in crate::node) async fn series_duties(&mut self) -> Result<Duties, Error> {
         if let Some(state) = self.unsaved_series.clone() {
             self.save_series(state);
         }
         self.retire_abandoned_series()?;
+        let has_ended_claims = self.has_ended_claims().await;
         let state = self.series_state()?;
         Ok(Duties {
+            has_ended_claims,
             hubs: self.own.memberships()?,
             series: self.current_series(&state).cloned(),
             withdrawal: state.withdrawal.filter(|withdrawal| withdrawal.until > now()),
@@ -268,6 +305,10 @@ impl Node {
     pub(in crate::node) fn series_deposit(&self, params: GetDeposit) -> Result<Option<String>, Error> {
         let state = self.series_state()?;
         let Some(series) = self.current_series(&state) else { return Ok(None) };
+        if self.own.memberships()?.iter().any(|one| one.hub.node == params.hub && one.observed.hold.is_some())
+        {
+            return Ok(None);
+        }
         let mut leases = self.own.store.leases()?.into_iter();
         let Some(leases) = leases.find(|leases| *leases.first().reach().node() == params.hub) else {
             return Ok(None);
@@ -282,7 +323,7 @@ impl Node {
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.
     pub(in crate::node) fn note_mailbox(&mut self, params: NoteMailbox) -> Result<(), Error> {
-        let NoteMailbox { hub, mailbox: Mailbox { series: listed, withdrawn, .. } } = params;
+        let NoteMailbox { hub, mailbox: Mailbox { series: listed, withdrawn, mail, .. } } = params;
         let mut state = self.series_state()?;
         // These numbers are unsigned: a hub must not be able to use up the view's sequences.
         let latest = now().plus_ms(2 * CLOCK_SKEW_MAX_MS).unix_ms().max(self.peer.last_sequence());
@@ -294,6 +335,14 @@ impl Node {
             self.retire(state, ceiling, until);
             self.tell_change();
             state = self.series_state()?;
+        }
+        // With an address the owner could press "Hide me", which a restored hub has forgotten too.
+        let is_lost = |own: &SignedSeries| own.confirmed.contains(&hub) && own.first_at(&hub) != Some(listed);
+        if mail.is_empty()
+            && self.current_series(&state).is_some_and(is_lost)
+            && self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_confirmed)
+        {
+            self.own.change_membership(&hub, membership::Change::SeriesLost)?;
         }
         let before = state.clone();
         if self.current_series(&state).is_some() {
@@ -341,6 +390,7 @@ impl Node {
         publication: Publication,
         notes: &mut Vec<String>,
     ) -> Result<(), Error> {
+        let content = self.own.published_content(&publication)?;
         let Publication { summary, openings, .. } = publication;
         let (summary, state) = (summary.body(), self.series_state()?);
         let (old, mut hubs) = (self.current_series(&state).cloned(), publishing_hubs(self.own.used_hubs()?));
@@ -362,15 +412,20 @@ impl Node {
             notes.push(format!("your publication is withdrawn, since {why}: `knack publish` publishes anew"));
         } else if hubs.is_empty() {
             let left_ms = summary.expires().since_ms(now());
-            self.publish_directly(summary.content(), openings, left_ms.clamp(LEASE_MIN_MS, LEASE_MAX_MS))
-                .await?;
+            self.publish_directly(
+                &content,
+                openings,
+                Present::Ask,
+                left_ms.clamp(LEASE_MIN_MS, LEASE_MAX_MS),
+            )
+            .await?;
             notes
                 .push("your publication now names your own node, whose peers see your IP address".to_owned());
             if left_ms > LEASE_MAX_MS {
                 notes.push("without a hub it ends after 7 days".to_owned());
             }
         } else {
-            let series = self.sign_series(summary.content().clone(), openings, &hubs, summary.expires())?;
+            let series = self.sign_series(content, openings, &hubs, summary.expires())?;
             if series.end() < summary.expires() {
                 notes.push(
                     "your publication now ends earlier, with a credential in it that expires".to_owned(),
@@ -391,17 +446,18 @@ impl Node {
         Ok(())
     }
 
-    async fn publish_directly(
+    pub(super) async fn publish_directly(
         &mut self,
         content: &Content,
         openings: Vec<Opening>,
+        present: Present,
         lease_ms: u64,
     ) -> Result<(), Error> {
         let keys = self.own.proof_keys(content)?;
         let content = signing::rebind(content, &keys, &self.peer.view(), now()).map_err(unsigned)?;
         let (sender, mut receiver) = oneshot::channel();
         let wait = Wait::Publish { sender, linked: false, left_out: Vec::new() };
-        self.command(Command::Publish { content, openings, present: Present::Ask, lease_ms }, wait);
+        self.command(Command::Publish { content, openings, present, lease_ms }, wait);
         self.settle().await?;
         let unanswered =
             |_| Error::new(Exit::Failed, "the publication was not signed anew", "run `knack publish`");

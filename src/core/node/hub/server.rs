@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         request::{Denial, Request, Response},
-        rules::{Effect, Hub, Next, Outcome, Settings},
+        rules::{ClockJump, Effect, Hub, Next, Outcome, Settings, clock_jump},
         series::Tombstones,
         storage::StorageError,
         withdrawals,
@@ -59,6 +59,8 @@ pub(in crate::node) struct Server {
     pub(super) scrub_at: Option<Instant>,
     /// When the hub's own addresses are looked at again.
     pub(super) addresses_at: Instant,
+    /// The jump of the clock that the operator was last told of.
+    pub(super) clock_jump: Option<ClockJump>,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -90,6 +92,7 @@ impl Server {
             // A killed process may have left some.
             scrub_at: Some(Instant::now() + SCRUB_AFTER),
             addresses_at: Instant::now(),
+            clock_jump: None,
             disk_error: None,
             unsaved: 0,
         };
@@ -204,6 +207,7 @@ impl Server {
             turned_away: Default::default(),
             mail_failures: self.mails.failures.clone(),
             disk_error: self.disk_error.clone(),
+            clock_jump: clock_jump(&store.mailboxes(), now())?,
         };
         if self.unsaved > 0 {
             *status.denials.entry("busy".to_owned()).or_default() += self.unsaved;

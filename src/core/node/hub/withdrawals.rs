@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     extension::{self, Envelope},
     hub::{
+        rules::clock_jump,
         series::Tombstones,
         withdrawals::{Archive, Head, Request, Withdrawals},
     },
@@ -41,6 +42,9 @@ pub(in crate::node) struct Spreading {
     withdrawals: Withdrawals,
     /// Series that are not on the disk yet.
     unsaved: BTreeMap<Id, (Head, Tombstones)>,
+    /// Series that are to be deleted from the disk.
+    ended: Vec<Id>,
+    random: u64,
     save_at: Timestamp,
     held_back: Option<HeldBack>,
 }
@@ -57,6 +61,7 @@ struct HeldBack {
 struct Series<'a> {
     items: &'a Items,
     unsaved: &'a mut BTreeMap<Id, (Head, Tombstones)>,
+    ended: &'a mut Vec<Id>,
 }
 
 impl Archive for Series<'_> {
@@ -70,15 +75,14 @@ impl Archive for Series<'_> {
 
     fn keep(&mut self, head: &Head, series: &Tombstones) {
         self.unsaved.insert(head.id, (*head, series.clone()));
+        self.ended.retain(|id| *id != head.id);
         // Before the one that it replaces is deleted. A refusal is reported and retried by `save`.
         let _ = self.items.keep_series(head, series);
     }
 
     fn forget(&mut self, id: &Id) {
         self.unsaved.remove(id);
-        if let Err(error) = self.items.forget_series(id) {
-            warn!(%error, "a series of tombstones stays on the disk until it ends");
-        }
+        self.ended.push(*id);
     }
 }
 
@@ -86,7 +90,14 @@ impl Spreading {
     pub fn new(items: &Items, seed: &[u8; 32]) -> Self {
         let random = Id::of(seed).0.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte));
         let withdrawals = Withdrawals::new(items.series_heads(), random, now());
-        Spreading { withdrawals, unsaved: BTreeMap::new(), save_at: Timestamp::EPOCH, held_back: None }
+        Spreading {
+            withdrawals,
+            unsaved: BTreeMap::new(),
+            ended: Vec::new(),
+            random,
+            save_at: Timestamp::EPOCH,
+            held_back: None,
+        }
     }
 
     /// Whether the response to a request with this token is about series.
@@ -114,7 +125,7 @@ impl Spreading {
     }
 
     fn parts<'a>(&'a mut self, items: &'a Items) -> (&'a mut Withdrawals, Series<'a>) {
-        (&mut self.withdrawals, Series { items, unsaved: &mut self.unsaved })
+        (&mut self.withdrawals, Series { items, unsaved: &mut self.unsaved, ended: &mut self.ended })
     }
 
     /// Makes the series durable. What the disk refuses stays in memory, and is announced all the same.
@@ -231,6 +242,7 @@ impl Node {
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
         withdrawals.tend(now(), &mut archive);
         self.spreading.save(&self.shelf.items);
+        self.delete_ended_series();
         self.apply_due_tombstones();
         if let Some(held) = self.spreading.held_back.take_if(|held| held.until <= now()) {
             for (lease, is_public) in held.leases.into_values() {
@@ -246,6 +258,27 @@ impl Node {
             }
         }
         Ok(())
+    }
+
+    /// A hub that distrusts its clock leaves them on the disk.
+    fn delete_ended_series(&mut self) {
+        let ended = std::mem::take(&mut self.spreading.ended);
+        if ended.is_empty() || !matches!(clock_jump(&self.own.store.mailboxes(), now()), Ok(None)) {
+            return;
+        }
+        if let Err(error) = ended.iter().try_for_each(|id| self.shelf.items.forget_series(id)) {
+            warn!(%error, "a series of tombstones stays on the disk until it ends");
+        }
+    }
+
+    /// Reads the series again, with those that had ended by a wrong clock.
+    pub(super) fn reload_withdrawals(&mut self) {
+        let unsaved = self.spreading.unsaved.values().map(|(head, _)| *head);
+        let heads: BTreeMap<Id, Head> =
+            self.shelf.items.series_heads().into_iter().chain(unsaved).map(|head| (head.id, head)).collect();
+        self.spreading.withdrawals =
+            Withdrawals::new(heads.into_values().collect(), self.spreading.random, now());
+        self.peer.peers().iter().for_each(|node| self.spreading.connected(node));
     }
 
     /// A member keeps nothing for others and leaves its own series to its hubs; a members-only hub names no view to anybody.

@@ -7,7 +7,10 @@ use knackmesh_protocol::{hub::series::hub_of, id::NodeId, limits::HUBS_MAX};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::membership::{Change, Membership},
+        hub::{
+            membership::{Change, Membership},
+            observed::{Hold, Observed},
+        },
     },
     clock::now,
     service::OpenHome,
@@ -35,7 +38,13 @@ impl OpenHome {
         check_room(&all, &membership.hub.node)?;
         all.retain(|one| one.is_used() || one.hub.node != membership.hub.node);
         match all.iter_mut().find(|one| one.hub.node == membership.hub.node) {
-            Some(known) => *known = Membership { joined: known.joined, ..membership },
+            Some(known) => {
+                let has_lost_mail = known.mail_confirmed && !membership.mail_confirmed && !known.is_lost;
+                let hold =
+                    (has_lost_mail || known.observed.hold == Some(Hold::Hidden)).then_some(Hold::Hidden);
+                let observed = Observed { hold, ..known.observed.clone() };
+                *known = Membership { joined: known.joined, observed, ..membership };
+            }
             None => all.push(membership),
         }
         self.has_posted = true;
@@ -63,7 +72,14 @@ impl OpenHome {
                 (one.mail_ended, one.mail_confirmed) = (Some(std::mem::take(&mut one.mail)), false);
             }
             Change::MailEnded => {}
-            Change::Lost(is_lost) => one.is_lost = is_lost,
+            Change::Lost(is_lost) => {
+                one.is_lost = is_lost;
+                one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));
+            }
+            Change::SeriesLost => one.observed.hold = Some(Hold::Hidden),
+            Change::Published => one.observed.hold = one.is_lost.then_some(Hold::Removed),
+            Change::Clocks(clocks) => one.observed.clocks = Some(clocks),
+            Change::OtherComputer(at) => one.observed.other_computer = Some(at),
             Change::Leave => one.left = one.left.or(Some(now())),
             Change::Forget => drop(all.remove(at)),
         }

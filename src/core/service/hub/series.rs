@@ -1,12 +1,6 @@
-//! What a home knows for signing a series: its state, the keys of its proofs, and when its credentials expire.
+//! What a home knows for signing a series: its state, and the keys of its proofs.
 
-use knackmesh_protocol::{
-    credential::Credential,
-    key::SigningKey,
-    published::PublishedProof,
-    summary::{Content, Opening},
-    time::Timestamp,
-};
+use knackmesh_protocol::{key::SigningKey, published::PublishedProof, summary::Content};
 
 use crate::{
     api::{Error, hub::series::SeriesState},
@@ -34,26 +28,6 @@ impl OpenHome {
             keys.extend(index.map(|index| SigningKey::from(root.single_use(index))));
         }
         Ok(keys)
-    }
-
-    /// When the first credential behind a content expires, and what to call it.
-    pub(crate) fn first_expiry(
-        &self,
-        content: &Content,
-        openings: &[Opening],
-    ) -> Result<Option<(Timestamp, String)>, Error> {
-        let mut expiries = Vec::new();
-        for opening in openings {
-            let kept = self.store.credential(&opening.credential)?;
-            let credential = kept.and_then(|kept| Credential::parse(&kept.text).ok());
-            expiries.extend(credential.and_then(|one| Some((one.valid_until()?, one.title()))));
-        }
-        // A proof hides the name of its credential.
-        let of_proof = |proof: PublishedProof| {
-            let skill = self.vocabulary.display_name(&proof.skills().first()?.skill).into_owned();
-            Some((proof.credential().valid_until()?, skill))
-        };
-        Ok(expiries.into_iter().chain(proofs(content).filter_map(of_proof)).min_by_key(|(at, _)| *at))
     }
 }
 

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, signed::Signed, time::Timestamp,
+    follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, limits::MAILBOX_MESSAGE_TTL_MS,
+    signed::Signed, time::Timestamp,
 };
 use serde_json::{Value, json};
 
@@ -24,6 +25,8 @@ use crate::{
 pub(crate) struct Queued(BTreeMap<Id, Timestamp>);
 
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
+
+const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetched";
 
 impl OpenHome {
     pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, StoreError> {
@@ -55,10 +58,20 @@ impl OpenHome {
             let is_answered =
                 id == thread.inquiry.id() && thread.state != Progress::Underway && journal.heard.is_some();
             let at_hub = journal.at_hub.get(&id).map(|at| Delivery::AtHub { at: *at });
-            // A member sends no read receipts, so a searcher's item that is at the hub cannot time out.
+            // A member sends no read receipts, so a searcher's item that is at the hub lasts as long as the hub keeps it.
             let can_time_out = !thread.sent || at_hub.is_none();
+            let is_unanswered = |left: &Timestamp| journal.heard.is_none_or(|heard| heard < *left);
+            let has_expired = thread.sent
+                && queued.0.get(&id).is_none_or(|until| *until <= now())
+                && journal
+                    .at_hub
+                    .get(&id)
+                    .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
             match (queued.0.get(&id), journal.failed.get(&id).or(unattributed)) {
-                _ if at.is_some() || is_answered => Delivery::Delivered { at },
+                _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
+                    Delivery::Delivered { at }
+                }
+                (_, None) if has_expired => Delivery::Failed { reason: EXPIRED.to_owned() },
                 (Some(until), _) if can_time_out && *until <= now() => {
                     Delivery::Failed { reason: TIMED_OUT.to_owned() }
                 }

@@ -122,7 +122,10 @@ impl OpenHome {
             );
         }
         let asked = thread.inquiry.body();
-        let has_proof = openings.iter().any(|opening| asked.skills().contains(&opening.skill));
+        let proves = |opening: &Opening| {
+            asked.skills().contains(&opening.skill) && self.credential(&opening.credential).is_some()
+        };
+        let has_proof = openings.iter().any(proves);
         let (disclosure, mut data) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
             let (disclosure, credentials) = self.disclose(&thread, openings, &reply.share)?;
             (Some(Box::new(disclosure)), credentials)
@@ -195,7 +198,7 @@ impl OpenHome {
         let answer =
             answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, openings);
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
-            let message = "no credential that you published proves any of these skills";
+            let message = "no credential that you published proves any of these skills, or it is revoked or has expired";
             let hint =
                 "name others with --share (`knack credential list` lists them), or show none with --bare";
             Error::new(Exit::Refused, message, hint).with_code(Code::SKILLS_UNPROVEN)

@@ -147,7 +147,8 @@ impl OpenHome {
                 if last.is_some_and(|last| last.id == id) {
                     return Ok(());
                 }
-                let claims = consent.body().content().claims().iter();
+                let content = self.published_content(publication)?;
+                let claims = content.claims().iter();
                 let shown =
                     claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned()).collect();
                 self.store.consents.forget_published()?;
@@ -347,21 +348,8 @@ impl OpenHome {
             .map(|restored| restored.made))
     }
 
-    /// A restored home does not know who was shown something after its backup, so it asks every connected node.
-    pub(crate) fn request_erasure_of_unrecorded(
-        &mut self,
-        connected: &BTreeSet<NodeId>,
-    ) -> Result<(), StoreError> {
-        if self.record_gap(GetRecordGap)?.is_none() {
-            return Ok(());
-        }
-        let mut recipients =
-            connected.iter().filter_map(|node| Some(Recipient { seeker: node.key()?, node: node.clone() }));
-        recipients.try_for_each(|recipient| self.request_erasure(&recipient, true, now()))
-    }
-
     /// Queues an erasure request, signed by the key that the recipient knows: one who saw no credential must not learn the DID.
-    fn request_erasure(
+    pub(super) fn request_erasure(
         &mut self,
         recipient: &Recipient,
         is_pseudonymous: bool,
@@ -391,8 +379,13 @@ impl OpenHome {
     }
 
     fn deletions(&self) -> Result<DeletionsReport, StoreError> {
-        let mut rows: Vec<DeletionRow> = Vec::new();
+        let mut rows = Vec::from_iter(self.unrecorded_deletion()?);
+        let hubs: BTreeSet<NodeId> = self.memberships()?.into_iter().map(|one| one.hub.node).collect();
         for (node, deletion) in self.store.consents.deletions()? {
+            // A restored home of an earlier release asked its hubs as if they were recipients.
+            if hubs.contains(&node) && deletion.seeker.is_some_and(|seeker| NodeId::of(&seeker) == node) {
+                continue;
+            }
             let (trouble, Deletion { seeker, since, confirmed, .. }) = (failure(&deletion), deletion);
             let what = if seeker.is_some() { "presented" } else { "published" }.to_owned();
             let to =

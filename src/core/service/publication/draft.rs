@@ -107,6 +107,7 @@ impl OpenHome {
         self.note_unshared()?;
         self.store.set("present", &present)?;
         self.store.set("chosen_claims", &chosen)?;
+        self.store.set(super::validity::REMOVED, &BTreeSet::<String>::new())?;
         self.use_up(&draft.attached.copies)?;
         self.store.flush()?;
         Ok((draft, present))

@@ -1,11 +1,16 @@
 //! The state of the owner's publication.
 
-use knackmesh_protocol::{hub::series::signed_at, limits::LEASE_MAX_MS, summary::Summary, time::Timestamp};
+use knackmesh_protocol::{
+    hub::series::signed_at,
+    limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS},
+    summary::Summary,
+    time::Timestamp,
+};
 
 use crate::{
     api::{
         Error,
-        publication::state::{GetPublication, PublicationState},
+        publication::state::{GetPublication, Obstacle, PublicationState},
     },
     clock::now,
     service::OpenHome,
@@ -45,8 +50,19 @@ impl OpenHome {
                 (self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new())
             }
         };
+        let latest = now.minus_ms(self.clock_ahead_ms).plus_ms(CLOCK_SKEW_MAX_MS);
+        let obstacle = match &series {
+            Some(series) => series.obstacle(&self.used_hubs()?, now),
+            None => current
+                .filter(|summary| self.clock_ahead_ms > 0 && summary.issued() > latest)
+                .map(|_| Obstacle::Clock),
+        };
+        let published = publication.as_ref().filter(|_| current.is_some());
         Ok(PublicationState {
-            published: current.map(|summary| summary.content().clone()),
+            published: published.map(|one| self.published_content(one)).transpose()?,
+            obstacle,
+            expiring: series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default(),
+            removed: self.store.setting(super::validity::REMOVED)?.unwrap_or_default(),
             shared: current.is_some() && shared,
             deposited_at: hubs,
             members_only: series.as_ref().is_some_and(|series| series.members_only),

@@ -87,6 +87,16 @@ fn state(language: Language, hub: &HubRow) -> Markup {
         } @else {
             p { (say(if hub.role == HubRole::Standby { "hubs-contact-standby" } else { "hubs-contact" })) }
         }
+        @if let Some(clock) = hub.clock {
+            @let minutes = clock.ahead_ms.unsigned_abs() / 60_000;
+            p.note.care { (language.with("hubs-clock", [("hub", hub.label.as_str().into()), ("n", minutes.into())])) }
+        }
+        @if let Some(at) = hub.other_computer {
+            div.note.care {
+                strong { (language.with("hubs-two-computers", [("at", dates::moment(language, at).into())])) }
+                p { (language.say("hubs-two-computers-why")) }
+            }
+        }
     }
 }
 

@@ -64,7 +64,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
             }
         }
         @if all.len() > skip + rows.len() { p { a.button href={ "/seen-by?from=" (skip + AT_ONCE) } { (language.say("seen-older")) } } }
-        (confirmed(language, &deletions))
+        (confirmed(language, &deletions, site.client().hub().is_member().await?))
         section { h2 { (language.say("seen-rules")) } p { a href="/settings#rules" { (language.say("seen-rules-change")) } } }
     };
     Screen::of(title, "/seen-by", body)
@@ -117,8 +117,12 @@ fn line(
 }
 
 /// What confirmations there are, and what one is worth.
-fn confirmed(language: Language, deletions: &DeletionsReport) -> Markup {
-    let (done, all) = (deletions.confirmed.len(), deletions.confirmed.len() + deletions.waiting.len());
+fn confirmed(language: Language, deletions: &DeletionsReport, is_member: bool) -> Markup {
+    // A member's hubs confirm a withdrawal, and have received nothing to delete.
+    let count = |rows: &[crate::api::DeletionRow]| {
+        rows.iter().filter(|row| !is_member || row.what != "published").count()
+    };
+    let (done, all) = (count(&deletions.confirmed), count(&deletions.confirmed) + count(&deletions.waiting));
     html! {
         @if all > 0 {
             section aria-labelledby="deleted" {

@@ -12,7 +12,10 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{Code, DeletionRow, Error, InquiryState, ProfileOrder, publication::state::PublicationState},
+    api::{
+        Code, DeletionRow, Error, InquiryState, ProfileOrder,
+        publication::state::{Obstacle, PublicationState},
+    },
     client::publication::WithdrawReport,
     clock::now,
     page::{admin::hubs, issuer::collecting, jobs::cards::job_cards, tools::projects},
@@ -47,6 +50,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let (codes, hubs) = (collecting::waiting(site, language).await?, site.client().hub().list().await?);
     let has_hub = !site.client().publication().hubs().await?.is_empty();
     let (title, window) = match status.published_until {
+        Some(until) if publication.obstacle.is_some() => obstructed(language, until, publication.obstacle),
         Some(until) if has_hub && publication.shared => visible(language, until, &publication),
         Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
         Some(until) if status.peers > 0 => visible(language, until, &publication),
@@ -60,6 +64,9 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (window)
         @if let Some(name) = &publication.ends_with {
             p.note { (language.with("home-ends-with", [("name", name.as_str().into())])) }
+        }
+        @for (name, credentials) in [("home-expiring", &publication.expiring), ("home-removed", &publication.removed)] {
+            @if !credentials.is_empty() { p.note { (language.with(name, [("name", credentials.join(", ").into())])) } }
         }
         @for (name, end) in [("home-lease-ending", publication.lease_ending), ("home-lease-ended", publication.lease_ended)] {
             @if let Some(end) = end {
@@ -98,7 +105,7 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     let own = site.profile().hiding;
     let deletions = site.client().publication().deletions().await?;
     let of = |rows: &[DeletionRow]| {
-        rows.iter().filter(|row| row.to.is_none()).map(|row| row.since).collect::<Vec<_>>()
+        rows.iter().filter(|row| row.what == "published").map(|row| row.since).collect::<Vec<_>>()
     };
     let (done, waiting) = (of(&deletions.confirmed), of(&deletions.waiting));
     let Some(at) = done.iter().chain(&waiting).min().copied() else { return Ok(own) };
@@ -125,6 +132,33 @@ fn visible(language: Language, until: Timestamp, publication: &PublicationState)
             form.actions method="post" action="/hide" {
                 button.switch { (language.say("home-hide")) }
                 a href="/others-see" { (language.say("home-visible-more")) }
+            }
+        }
+    };
+    (title, window)
+}
+
+/// Published, but a search would not find it.
+fn obstructed(language: Language, until: Timestamp, obstacle: Option<Obstacle>) -> (String, Markup) {
+    let (at, names) = match obstacle {
+        Some(Obstacle::MailboxLost) => (until, ("home-not-visible", "hubs-lost-why")),
+        Some(Obstacle::HubRestored) => (until, ("home-not-visible", "home-hub-restored-why")),
+        Some(Obstacle::Clock) => (until, ("home-not-visible", "home-clock-why")),
+        Some(Obstacle::NotBegun { begins }) => (begins, ("home-not-visible", "home-not-begun-why")),
+        Some(Obstacle::NoContact) => (until, ("home-no-contact", "hubs-silent-why")),
+        _ => (until, ("home-undeposited", "home-undeposited-why")),
+    };
+    let title = language.say(names.0);
+    let window = html! {
+        section.window aria-labelledby="state" {
+            div.flow {
+                h1 #state { (title) }
+                p { (language.with(names.1, [("until", dates::moment(language, at).into())])) }
+            }
+            (panes(language, Some(until)))
+            form.actions method="post" action="/hide" {
+                button.switch { (language.say("home-hide")) }
+                a href="/others-see" { (language.say("home-publish-again")) }
             }
         }
     };

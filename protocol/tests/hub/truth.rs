@@ -1,0 +1,149 @@
+//! A hub's rules after a restore and a jump of its clock, and for reports and check-ins.
+
+use knackmesh_protocol::{
+    hub::{
+        request::{Action, Denial, Response},
+        rules::{ClockJump, Next, Work, clock_jump, forget_consents},
+    },
+    id::Id,
+    key::SecretKey,
+    limits::{HUB_CLOCK_DOUBT_MS, MAILBOX_IDLE_MS, MAILBOX_MESSAGES_MAX},
+    peer::ClockDifference,
+    time::Timestamp,
+};
+
+use super::rules_fixture::*;
+
+const YEAR_MS: u64 = 365 * DAY_MS;
+
+/// A member with a series, a confirmed address and a waiting message, and the token of her "Hide me" link.
+fn settled(member: &SecretKey) -> (Bench, String) {
+    let mut bench = Bench::with_member(member);
+    bench.hub.settings_mut().mail = true;
+    let notify = Action::Notify { address: "ada@example.org".to_owned(), language: "en".to_owned() };
+    let Next::SendCode { code, .. } = bench.next(member, notify) else { panic!("no code") };
+    assert_eq!(bench.order(member, Action::Confirm { code }), DONE);
+    bench.order(member, deposit(&series(member, bench.now, 90)));
+    bench.put(1, &key(4), member, message(1));
+    let token = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap().remove(0).token;
+    assert_eq!((watch(&mut bench, None), bench.announcements().len()), (None, 1));
+    (bench, token)
+}
+
+/// `ahead_ms` is how far neighbours say that the clock is ahead.
+fn watch(bench: &mut Bench, ahead_ms: Option<i64>) -> Option<ClockJump> {
+    let neighbours = ahead_ms.map(|ahead_ms| ClockDifference { ahead_ms, nodes: 3 });
+    bench.hub.watch_clock(&mut bench.storage, bench.now, neighbours).unwrap()
+}
+
+/// Mailboxes, messages and series, after all periodic work.
+fn held(bench: &mut Bench) -> [u64; 3] {
+    bench.wait(0);
+    bench.announcements();
+    for work in [Work::Expiry, Work::Leases] {
+        assert!(
+            bench.hub.next_at(&bench.storage, work).unwrap().is_none_or(|at| at > bench.now),
+            "{work:?} spins"
+        );
+    }
+    let counted = bench.hub.statistics(&bench.storage).unwrap();
+    [counted.mailboxes, counted.messages, counted.series]
+}
+
+#[test]
+fn a_restored_hub_announces_and_mails_nobody_until_the_member_confirms() {
+    let member = key(1);
+    let (mut bench, token) = settled(&member);
+    forget_consents(&mut bench.storage).unwrap();
+    bench.hub.resume();
+    bench.put(2, &key(5), &member, message(2));
+    assert_eq!(bench.announcements(), []);
+    assert_eq!(bench.hub.due_mails(&bench.storage, bench.now.plus_ms(89 * DAY_MS), 9).unwrap(), []);
+    assert_eq!(bench.hub.hide(&mut bench.storage, bench.now, &token).unwrap(), None);
+    let mailbox = bench.status(&member);
+    assert_eq!((mailbox.waiting, mailbox.series, mailbox.mail.as_str()), (2, 0, ""));
+    bench.order(&member, deposit(&series(&member, bench.now, 90)));
+    assert_eq!(bench.announcements().len(), 1);
+}
+
+#[test]
+fn a_clock_that_jumps_a_year_deletes_nothing_and_all_goes_on_when_it_returns() {
+    let member = key(1);
+    let (mut bench, _) = settled(&member);
+    bench.now = start().plus_ms(YEAR_MS);
+    assert_eq!(held(&mut bench), [1, 1, 1], "before the jump is recorded");
+    // What neighbours said before the jump does not count.
+    assert_eq!(watch(&mut bench, Some(0)).map(|jump| jump.ahead_ms), Some(YEAR_MS));
+    assert_eq!(held(&mut bench), [1, 1, 1]);
+    let mails = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap();
+    assert_eq!(mails.len(), 1, "the waiting message, and not the end of the series");
+
+    bench.now = start().plus_ms(DAY_MS);
+    assert_eq!((watch(&mut bench, None), bench.announcements().len()), (None, 1));
+    assert_eq!(bench.drain(&member, &member), [message(1)]);
+    assert_eq!(bench.status(&member).mail, "ada@example.org");
+}
+
+#[test]
+fn a_jump_is_trusted_once_neighbours_confirm_it_or_nobody_has_contradicted_it_for_long() {
+    let run = |days: u64, neighbours: Option<i64>| {
+        let (mut bench, _) = settled(&key(1));
+        bench.now = start().plus_ms(YEAR_MS);
+        watch(&mut bench, None);
+        for _ in 0..days {
+            bench.now = bench.now.plus_ms(DAY_MS);
+            watch(&mut bench, neighbours);
+        }
+        (held(&mut bench), clock_jump(&bench.storage, bench.now).unwrap().is_some())
+    };
+    let doubt = HUB_CLOCK_DOUBT_MS / DAY_MS;
+    assert_eq!(run(1, Some(500)), ([0, 0, 0], false));
+    assert_eq!(run(doubt - 1, None), ([1, 1, 1], true));
+    assert_eq!(run(doubt, None), ([0, 0, 0], false));
+    assert_eq!(run(doubt + 5, Some(YEAR_MS as i64)), ([1, 0, 1], true), "the message has had its 30 days");
+}
+
+#[test]
+fn a_report_reaches_only_an_established_conversation_and_only_when_it_is_due() {
+    let (member, known, stranger) = (key(1), key(4), key(5));
+    let mut bench = Bench::with_member(&member);
+    let report = |to: &SecretKey, number, due| Action::Report {
+        conversation: to.public(),
+        message: message(number),
+        due,
+    };
+    bench.reply(&member, &known, message(1), false);
+    let later = bench.now.plus_ms(29 * DAY_MS);
+    for action in [
+        report(&known, 2, later),
+        report(&known, 3, Timestamp::EPOCH),
+        report(&stranger, 4, Timestamp::EPOCH),
+    ] {
+        assert_eq!(bench.order(&member, action), DONE);
+    }
+    assert_eq!(bench.drain(&known, &member), [message(1), message(3)]);
+    assert_eq!(bench.drain(&stranger, &member), []);
+    assert_eq!(bench.put(1, &stranger, &member, message_of(5, 256 * 1024)), denied(Denial::TooLarge));
+    bench.wait(50 * DAY_MS);
+    assert_eq!(bench.drain(&known, &member), [message(2)]);
+
+    let mut answers = (100..).map(|number| bench.order(&member, report(&known, number, later)));
+    assert_eq!(answers.position(|answer| answer != DONE), Some(MAILBOX_MESSAGES_MAX / 4));
+    assert_eq!(bench.reply(&member, &known, message(6), false), DONE, "reports have their own room");
+}
+
+#[test]
+fn a_check_in_is_answered_with_the_token_of_another_process() {
+    let member = key(1);
+    let mut bench = Bench::with_member(&member);
+    let (laptop, desktop) = (Id::of(b"laptop"), Id::of(b"desktop"));
+    for _ in 0..2 {
+        assert_eq!(bench.order(&member, Action::CheckIn { token: laptop }), DONE);
+    }
+    bench.wait(HOUR_MS);
+    let preceded = Response::Preceded { token: laptop, ago_ms: HOUR_MS };
+    assert_eq!(bench.order(&member, Action::CheckIn { token: desktop }), preceded);
+    assert_eq!(bench.order(&key(2), Action::CheckIn { token: laptop }), denied(Denial::NotMember));
+    bench.wait(MAILBOX_IDLE_MS + 2 * DAY_MS);
+    assert_eq!(bench.hub.statistics(&bench.storage).unwrap().bytes, 0);
+}

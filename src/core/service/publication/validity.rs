@@ -1,0 +1,164 @@
+//! Published claims last only as long as the credentials behind them.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::SystemTime,
+};
+
+use knackmesh_protocol::{
+    credential::{Check, Credential},
+    id::Id,
+    limits::WALLET_DIGEST_AGE_MAX_MS,
+    peer::Publication,
+    published::PublishedProof,
+    skill::SkillId,
+    summary::{Content, Opening},
+    text::shown,
+    time::Timestamp,
+};
+
+use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
+
+/// The setting that names the credentials whose claims have left the profile since the owner last published.
+pub(super) const REMOVED: &str = "removed_claims";
+
+/// A credential, and the published claims that rest on it.
+pub(crate) struct Backer {
+    pub name: String,
+    pub skills: BTreeSet<SkillId>,
+    credential: Credential,
+}
+
+/// How a content changes as its credentials expire.
+#[derive(Default)]
+pub(crate) struct Expiries {
+    /// Each expiry, with what is left after it.
+    pub stages: Vec<(Timestamp, Content)>,
+    /// The credentials that expire at those times.
+    pub names: Vec<String>,
+    /// The expiry after which nothing is left, and its credential.
+    pub last: Option<(Timestamp, String)>,
+}
+
+/// A review that found nothing, and what it depends on.
+#[derive(Clone, Copy)]
+pub(crate) struct Reviewed {
+    summary: Id,
+    /// When a document or a status list was last fetched.
+    fetched: Option<SystemTime>,
+    until: Timestamp,
+}
+
+impl OpenHome {
+    /// Whether a credential has expired, or a known status list says that it is revoked or suspended.
+    pub(crate) fn has_ended(&self, credential: &Credential) -> bool {
+        let is_listed = || !credential.staples(&self.knowledge.own().status_lists).is_empty();
+        credential.valid_until().is_some_and(|until| until < now())
+            || (is_listed() && credential.verify(&self.verifier()).unrevoked == Check::Fail)
+    }
+
+    /// Reads the cached status of the credentials that an answer to an inquiry could present.
+    pub(crate) async fn recall_presentable(&mut self, number: u64) -> Result<(), Error> {
+        let Some(thread) = self.store.inquiries.get(number)?.filter(|thread| !thread.sent) else {
+            return Ok(());
+        };
+        let published = self.store.published()?.publication.into_iter().flat_map(|one| one.openings);
+        let ids: BTreeSet<Id> =
+            thread.openings.into_iter().chain(published).map(|one| one.credential).collect();
+        let credentials: Result<Vec<_>, _> =
+            ids.iter().filter_map(|id| self.parsed(id).transpose()).collect();
+        self.recall(&credentials?).await
+    }
+
+    /// What a publication says now. Its own summary is the last lease of a series, which lacks the claims that expire earlier.
+    pub(crate) fn published_content(&self, publication: &Publication) -> Result<Content, StoreError> {
+        let last = publication.summary.body();
+        let series = self.stored_series()?.series.filter(|series| series.contains(last.sequence()));
+        let leases = match series {
+            Some(series) if !series.expiring.is_empty() => self.store.leases()?,
+            _ => Vec::new(),
+        };
+        let current = leases.first().map(|all| all.current(now()).map_or(all.first(), |lease| lease.body()));
+        Ok(current.unwrap_or(last).content().clone())
+    }
+
+    /// The expiries of the credentials behind a content, before `end`.
+    pub(crate) fn expiries(
+        &self,
+        content: &Content,
+        openings: &[Opening],
+        end: Timestamp,
+    ) -> Result<Expiries, StoreError> {
+        let expiry = |backer: Backer| Some((backer.credential.valid_until().filter(|at| *at < end)?, backer));
+        let mut expiring: Vec<_> = self.backers(content, openings)?.into_iter().filter_map(expiry).collect();
+        expiring.sort_by_key(|(at, _)| *at);
+        let (mut expiries, mut ended) = (Expiries::default(), BTreeSet::new());
+        for (at, Backer { name, skills, .. }) in expiring {
+            if skills.is_subset(&ended) {
+                continue;
+            }
+            ended.extend(skills);
+            let Ok(rest) = content.without(&ended, &self.vocabulary) else {
+                expiries.last = Some((at, name));
+                break;
+            };
+            expiries.stages.push((at, rest));
+            expiries.names.push(name);
+        }
+        Ok(expiries)
+    }
+
+    /// The credentials behind a publication that have ended. Cheap while nothing has changed.
+    pub(crate) async fn ended_backers(&mut self, publication: &Publication) -> Result<Vec<Backer>, Error> {
+        let summary = publication.summary.id();
+        let fetched = std::fs::metadata(self.home.cache()).and_then(|folder| folder.modified()).ok();
+        if self
+            .reviewed
+            .is_some_and(|last| (last.summary, last.fetched) == (summary, fetched) && now() < last.until)
+        {
+            return Ok(Vec::new());
+        }
+        let mut backers = self.backers(&self.published_content(publication)?, &publication.openings)?;
+        let credentials: Vec<Credential> = backers.iter().map(|backer| backer.credential.clone()).collect();
+        self.recall(&credentials).await?;
+        backers.retain(|backer| self.has_ended(&backer.credential));
+        let expiries = credentials.iter().filter_map(Credential::valid_until);
+        let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
+        self.reviewed = backers.is_empty().then_some(Reviewed { summary, fetched, until });
+        Ok(backers)
+    }
+
+    /// Records that the claims of these credentials have left the profile.
+    pub(crate) fn note_removed(&self, backers: &[Backer]) -> Result<(), StoreError> {
+        let mut names: BTreeSet<String> = self.store.setting(REMOVED)?.unwrap_or_default();
+        names.extend(backers.iter().map(|backer| backer.name.clone()));
+        self.store.set(REMOVED, &names)
+    }
+
+    fn backers(&self, content: &Content, openings: &[Opening]) -> Result<Vec<Backer>, StoreError> {
+        let mut backed: BTreeMap<Id, BTreeSet<SkillId>> = BTreeMap::new();
+        for opening in openings.iter().filter(|opening| content.claim(&opening.skill).is_some()) {
+            backed.entry(opening.credential).or_default().insert(opening.skill.clone());
+        }
+        let mut backers = Vec::new();
+        for (id, skills) in backed {
+            let backer =
+                |credential: Credential| Backer { name: shown(&credential.title()), skills, credential };
+            backers.extend(self.parsed(&id)?.map(backer));
+        }
+        for (index, text) in content.proofs().iter().enumerate() {
+            let proven = content.claims().iter().filter(|claim| claim.proof() == Some(index));
+            let skills: BTreeSet<SkillId> = proven.map(|claim| claim.skill().clone()).collect();
+            if let (Ok(proof), Some(first)) = (PublishedProof::parse(text), skills.first()) {
+                // A proof hides the name of its credential.
+                let name = self.vocabulary.display_name(first).into_owned();
+                backers.push(Backer { name, skills, credential: proof.credential().clone() });
+            }
+        }
+        Ok(backers)
+    }
+
+    fn parsed(&self, id: &Id) -> Result<Option<Credential>, StoreError> {
+        Ok(self.store.credential(id)?.and_then(|kept| Credential::parse(&kept.text).ok()))
+    }
+}

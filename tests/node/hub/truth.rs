@@ -1,0 +1,311 @@
+//! What members, employers and operators are told after restores, revocations and absence. All people are sample data.
+
+use std::fs;
+
+use knackmesh_protocol::credential::Format;
+use serde_json::{Value, json};
+
+use super::fixture::{self, Cast};
+use crate::{
+    harness::{
+        Knack,
+        https::{Answer, Server},
+        site::{self, Site, now},
+        text, until,
+        visitor::Visitor,
+    },
+    pair::{CONTACT, INQUIRE, back_up, sees, shifted_clock},
+};
+
+fn finds(node: &Knack, query: &str, count: usize) {
+    until(&format!("{count} found for {query}"), || (node.finds(query).len() == count).then_some(()));
+}
+
+/// Replaces a stopped home with the backup of `of`, and returns what `restore` says.
+fn restore(node: &Knack, of: &Knack) -> String {
+    fs::remove_dir_all(node.home()).expect("removed");
+    node.run(&["restore", &of.file("backup"), "--passphrase-file", &of.file("phrase")]).ok().stderr
+}
+
+fn check(node: &Knack, name: &str) -> Value {
+    let report = node.run(&["doctor", "--json"]).json();
+    let mut checks = report["checks"].as_array().expect("checks").iter();
+    checks.find(|row| row["check"] == name).cloned().unwrap_or_default()
+}
+
+fn converse(employer: &Knack, member: &Knack) {
+    employer.json(&INQUIRE);
+    sees(member, &["inbox"], "/0/state", "waiting");
+    member.json(&["accept", "1", "--contact", CONTACT]);
+    sees(employer, &["inquiries", "1"], "/state", "accepted");
+}
+
+#[test]
+fn a_restored_hub_announces_only_members_who_confirm_again() {
+    let mut hub = Knack::new("hub");
+    let mails = hub.file("mails");
+    let settings = format!("[mail]\nfrom = \"hub@guild.example\"\ncommand = [\"tee\", \"-a\", {mails:?}]\n");
+    fs::write(hub.home().join("hub.toml"), settings).expect("written");
+    fixture::start_hub(&mut hub);
+    let mut members =
+        ["stays", "withdraws", "is removed", "gets mail"].map(|name| fixture::member(name, &hub));
+    members[3].json(&["hub", "use", &fixture::address(&hub), "--mail", "ada@example.org"]);
+    let code = until("the code is sent", || {
+        let sent = fs::read_to_string(&mails).ok()?;
+        sent.lines()
+            .find(|line| line.len() == 8 && line.bytes().all(|c| c.is_ascii_digit()))
+            .map(str::to_owned)
+    });
+    members[3].json(&["hub", "confirm", &code]);
+    members.iter().for_each(|member| drop(member.json(&["publish"])));
+    back_up(&hub, "backup");
+    members[1].json(&["withdraw"]);
+    hub.json(&["hub", "remove", &members[2].view()]);
+    members.iter_mut().for_each(Knack::kill);
+    members[2].json(&["inbox"]);
+    assert_eq!(members[2].status()["obstacle"]["reason"], "mailbox_lost");
+
+    hub.stop();
+    assert!(restore(&hub, &hub).contains("profiles and e-mail addresses were not restored"));
+    fixture::start_hub(&mut hub);
+    assert_eq!(hub.json(&["hub", "status"])["series"], 0);
+    // The inbox has a stopped member contact the hub.
+    members.iter().for_each(|member| drop(member.json(&["inbox"])));
+    assert_eq!(hub.json(&["hub", "status"])["series"], 1);
+    assert_eq!(until("one is found", || hub.finds("rust").pop()), members[0].view());
+    for member in &members[2..] {
+        assert_eq!(member.status()["obstacle"]["reason"], "hub_restored");
+        assert!(member.run(&["status"]).stdout.contains("visible    no: "));
+    }
+    fixture::start_member(&mut members[3]);
+    assert!(Visitor::of(&members[3]).get("/home").contains("Your hub has lost your profile"));
+    assert_eq!(members[3].json(&["hub", "list"])["hubs"][0]["mail"], "");
+    assert_eq!(members[3].json(&["publish"])["hubs"][0]["confirmed"], true);
+    finds(&hub, "rust", 2);
+}
+
+#[test]
+fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes() {
+    let Cast { hub: _hub, mut member, employer } = fixture::cast();
+    back_up(&member, "backup");
+    converse(&employer, &member);
+    member.stop();
+    restore(&member, &member);
+    fixture::start_member(&mut member);
+    employer.json(&["message", "1", "Tuesday?"]);
+    member.json(&["inbox"]);
+    sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "failed");
+
+    member.json(&["withdraw", "--all"]);
+    assert!(member.run(&["withdraw", "status"]).stdout.contains("0 deletions confirmed, 1 pending"));
+    employer.json(&["message", "1", "Friday?"]);
+    until("the employer has deleted", || {
+        member.json(&["inbox"]);
+        employer.json(&["inquiries", "1"])["erased"].is_string().then_some(())
+    });
+    assert!(!employer.json(&["inquiries", "1"]).to_string().contains(CONTACT));
+    until("the member knows that", || {
+        member.run(&["withdraw", "status"]).stdout.contains("1 deletion confirmed, 1 pending").then_some(())
+    });
+    assert_eq!(member.status()["hubs"][0].get("other_computer"), None, "a restore is no second computer");
+}
+
+#[test]
+fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
+    let Some(later) = shifted_clock("+40d") else { return };
+    let Cast { mut hub, mut member, mut employer } = fixture::cast();
+    converse(&employer, &member);
+    employer.json(&["message", "1", "Tuesday?"]);
+    sees(&member, &["inbox", "1"], "/letters/1/text", "Tuesday?");
+    until("the hub holds the report alone", || {
+        member.json(&["inbox"]);
+        (hub.json(&["hub", "status"])["messages"] == 1).then_some(())
+    });
+    member.stop();
+    employer.json(&["message", "1", "Friday?"]);
+    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "at_hub");
+    assert_eq!(
+        employer.json(&["inquiries", "1"])["letters"][1]["delivery"]["state"],
+        "at_hub",
+        "no read receipt"
+    );
+    for node in [&mut employer, &mut hub] {
+        node.stop();
+        node.environment.clone_from(&later);
+    }
+    fixture::start_hub(&mut hub);
+    fixture::start_employer(&mut employer, &hub);
+    sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "delivered");
+    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "failed");
+}
+
+#[test]
+fn a_revoked_credential_leaves_the_profile_and_is_not_presented() {
+    let (site, hub, mut member) = (Site::keyed(), fixture::hub("hub"), Knack::new("member"));
+    site.publish_status(false, now().minus_ms(1000));
+    site.trusted_by(&member);
+    fs::write(member.file("award.json"), site.award(&member.did(), Format::Jcs).text()).expect("written");
+    member.json(&["import", &member.file("award.json"), "--fetch"]);
+    member.json(&["profile", "--claim", "python=3"]);
+    fixture::start_member(&mut member);
+    member.json(&["hub", "use", &fixture::address(&hub)]);
+    let end = member.json(&["publish", "--for", "90d"])["published_until"].take();
+    let employer = fixture::employer("employer", &hub);
+    finds(&employer, "rust", 1);
+    employer.json(&INQUIRE);
+    sees(&member, &["inbox"], "/0/state", "waiting");
+    member.stop();
+
+    site.publish_status(true, now());
+    let said = member.run(&["credential", "list", "--fetch"]).ok().stderr;
+    assert!(said.contains("no longer in your profile") && said.contains("Systems programming"), "{said}");
+    finds(&employer, "rust", 0);
+    finds(&employer, "python", 1);
+    assert_eq!(member.status()["published_until"], end);
+    assert_eq!(member.run(&["accept", "1", "--share", "rust"]).code, Some(5));
+    member.json(&["accept", "1"]);
+    fixture::start_member(&mut member);
+    sees(&employer, &["inquiries", "1"], "/state", "accepted");
+    assert_eq!(employer.json(&["inquiries", "1"])["presented"], Value::Null);
+}
+
+#[test]
+fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
+    let (site, mut hub) = (Site::keyed(), fixture::hub("hub"));
+    let mut member = fixture::member("member", &hub);
+    let mut award = site::issuance(site.did(), &member.did(), Vec::new());
+    award.valid_until = Some(now().plus_ms(5 * 86_400_000));
+    let award = award.sign(&site.signer(), Format::Jcs, now()).expect("issued");
+    fs::write(member.file("award.json"), award.text()).expect("written");
+    member.json(&["import", &member.file("award.json")]);
+    member.json(&["profile", "--claim", "python=3"]);
+    let published = member.json(&["publish", "--for", "90d"]);
+    assert_eq!((&published["expiring"], published.get("ends_with")), (&json!(["Systems programming"]), None));
+    assert!(member.status()["published"].to_string().contains("rust"));
+    member.stop();
+    finds(&hub, "rust", 1);
+
+    let Some(later) = shifted_clock("+6d") else { return };
+    hub.stop();
+    hub.environment = later;
+    fixture::start_hub(&mut hub);
+    finds(&hub, "python", 1);
+    finds(&hub, "rust", 0);
+}
+
+#[test]
+fn a_member_whose_clock_is_ahead_is_found_and_told() {
+    let (Some(hour), Some(year)) = (shifted_clock("+1h"), shifted_clock("+365d")) else { return };
+    let hub = fixture::hub("hub");
+    let mut member = fixture::member("member", &hub);
+    member.stop();
+    member.environment = hour;
+    fixture::start_member(&mut member);
+    let said = member.run(&["publish"]).ok().stderr;
+    assert!(said.contains("ahead of that of hub"), "{said}");
+    finds(&hub, "rust", 1);
+    assert_eq!(member.status().get("obstacle"), None);
+    assert_eq!(check(&member, "time")["state"], "wrong");
+    assert!(Visitor::of(&member).get("/home").contains("The clocks of this computer and of"));
+    member.json(&["withdraw"]);
+    finds(&hub, "rust", 0);
+
+    member.stop();
+    member.environment = year;
+    fixture::start_member(&mut member);
+    let refused = member.run(&["publish"]);
+    assert!(refused.code == Some(5) && refused.stderr.contains("nobody would find you"), "{refused:?}");
+    member.stop();
+    member.environment.clear();
+    fixture::start_member(&mut member);
+    assert_eq!(member.json(&["publish"]).get("begins"), None, "the wrong clock has used up no sequences");
+    finds(&hub, "rust", 1);
+}
+
+#[test]
+fn two_computers_with_one_identity_are_both_told() {
+    let hub = fixture::hub("hub");
+    let (mut laptop, desktop) = (fixture::member("laptop", &hub), Knack::new("desktop"));
+    back_up(&laptop, "backup");
+    laptop.stop();
+    laptop.json(&["inbox"]);
+    restore(&desktop, &laptop);
+    assert!(!desktop.run(&["inbox"]).ok().stderr.contains("another computer"), "a move is no fault");
+    for computer in [&laptop, &desktop] {
+        let said = computer.run(&["inbox"]).ok().stderr;
+        assert!(said.contains("each message reaches only the computer that fetches it first"), "{said}");
+    }
+    assert_eq!(check(&laptop, "one-computer")["state"], "weak");
+}
+
+#[test]
+fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
+    let Some(year) = shifted_clock("+365d") else { return };
+    let Cast { mut hub, mut member, mut employer } = fixture::cast();
+    let mut gone = fixture::member("gone", &hub);
+    member.stop();
+    employer.json(&INQUIRE);
+    sees(&employer, &["inquiries"], "/0/delivery/state", "at_hub");
+    gone.json(&["publish", "--for", "90d"]);
+    finds(&employer, "rust", 2);
+    employer.stop();
+    gone.json(&["withdraw"]);
+    gone.stop();
+
+    hub.stop();
+    hub.environment = year;
+    fixture::start_hub(&mut hub);
+    until("the operator is told", || hub.talk().contains("the clock jumped 365 days").then_some(()));
+    assert_eq!(check(&hub, "hub-clock")["state"], "wrong");
+    hub.stop();
+    hub.environment.clear();
+    fixture::start_hub(&mut hub);
+    let status = hub.json(&["hub", "status"]);
+    assert_eq!(
+        json!([status["mailboxes"], status["messages"], status["series"], status["clock_jump"]]),
+        json!([2, 1, 1, null])
+    );
+    // Only the hub has the tombstones.
+    fixture::start_employer(&mut employer, &hub);
+    until("the one who stayed is found", || (employer.finds("rust") == [member.view()]).then_some(()));
+    sees(&member, &["inbox"], "/0/state", "waiting");
+}
+
+#[test]
+fn a_hubs_new_port_is_learnt_from_its_site_or_from_the_standby() {
+    let (mut hub, mut standby) = (fixture::hub("hub"), Knack::new("standby"));
+    fixture::start_hub_with(&mut standby, &["--bootstrap", &fixture::address(&hub)]);
+    let mut member = fixture::member("member", &hub);
+    member.json(&["hub", "use", &fixture::address(&standby)]);
+    member.stop();
+    let (id, file) = (text(&hub.status()["peer_id"]), hub.file("address"));
+    let site = Server::plain(move |path| match (path, fs::read_to_string(&file)) {
+        ("/.well-known/knack", Ok(address)) => Answer::json(
+            json!({ "peer_id": id, "addresses": [address], "name": "", "contact": "" }).to_string(),
+        ),
+        _ => Answer::status(404),
+    });
+    let mut employer = Knack::new("employer");
+    employer.run(&["config", "set", "fetch.allow_loopback", "true"]).ok();
+    employer.up(&[]);
+    employer.json(&["join", &site.url("")]);
+    employer.stop();
+
+    hub.stop();
+    fs::remove_file(hub.file("address")).expect("removed");
+    fixture::start_hub_with(&mut hub, &["--bootstrap", &fixture::address(&standby)]);
+    until("the operator is told", || hub.talk().contains("port has changed").then_some(()));
+    until("the hubs are connected", || (standby.status()["peers"] != 0).then_some(()));
+    fixture::start_member(&mut member);
+    until("the member deposits at both hubs", || {
+        let hubs = member.json(&["publish"])["hubs"].take();
+        (hubs[0]["confirmed"] == true).then_some(())
+    });
+    standby.stop();
+    employer.up(&[]);
+    until("the employer has the new address", || {
+        let settings = fs::read_to_string(employer.home().join("config.toml")).ok()?;
+        settings.contains(&fixture::address(&hub)).then_some(())
+    });
+    finds(&employer, "rust", 1);
+}
