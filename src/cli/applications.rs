@@ -40,6 +40,9 @@ impl Args {
 pub(super) fn state(row: &ApplicationRow) -> String {
     match row.state {
         ApplicationState::Sent => format!("sent: inquiry {}", row.inquiry.unwrap_or_default()),
+        ApplicationState::Waiting if row.at_hub => {
+            "at the hub: the employer gets it when next online; your name, contact and CV follow when your node runs after that".to_owned()
+        }
         ApplicationState::Waiting => "waiting to send: it is retried while your node runs".to_owned(),
         ApplicationState::Closed => "not sent: the job is no longer posted".to_owned(),
         ApplicationState::Changed => "not sent: the job's terms or your profile changed".to_owned(),

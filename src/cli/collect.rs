@@ -30,6 +30,10 @@ pub(super) async fn run(code: &str, home: &Home, screen: &Screen) -> Outcome {
                 text(&collection.issuer_name)
             );
             screen.say("nothing is published until you run `knack publish`");
+        } else if collection.at_hub {
+            screen.say("not collected yet: a hub keeps your claim until the issuer is next online");
+            screen
+                .say("the code is saved; the certificate arrives when your node runs after that: `knack up`");
         } else {
             collection.error.iter().for_each(|error| screen.say(&format!("not collected yet: {error}")));
             screen.say("the code is saved, and your node tries again by itself while `knack up` runs");

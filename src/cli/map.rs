@@ -16,7 +16,7 @@ use super::{
     writing::write_whole,
 };
 use crate::{
-    api::{Error, Exit, JoinedReport, SurveyCode},
+    api::{Error, Exit, JoinedReport, NotASurveyCode, SurveyCode},
     client::workforce::{
         MapReport,
         sources::{MapView, StaffFile},
@@ -68,8 +68,8 @@ Examples:
   knack workforce consent DID@DID@PEER --for 180days --leave-out poker")]
     Consent {
         /// The invitation printed by `knack workforce survey`
-        #[arg(value_name = "DID@DID@PEER")]
-        survey: SurveyCode,
+        #[arg(value_name = "DID@DID@PEER", value_parser = invitation)]
+        survey: (SurveyCode, String),
         /// For how long, two years at most
         #[arg(long = "for", value_name = "DURATION", default_value = "1y", value_parser = lasting_ms)]
         lease: u64,
@@ -167,7 +167,10 @@ impl Args {
                 screen
                     .say("send the last line to the staff; keep your node running, so that it receives their consents");
             }
-            Action::Consent { survey, lease, leave_out, fixed, dry_run } => {
+            Action::Consent { survey: (survey, text), lease, leave_out, fixed, dry_run } => {
+                if !dry_run {
+                    session.hub().note_invitation(&text).await?;
+                }
                 let report = match (dry_run, fixed) {
                     (true, _) => workforce.preview(survey, lease, leave_out).await?,
                     (false, true) => workforce.join(survey, lease, leave_out).await?,
@@ -300,4 +303,9 @@ fn print(report: &MapReport) {
         "{WEAK}counts are rounded down to multiples of {}; a skill that is not listed has fewer people, or none{WEAK:#}",
         report.k
     );
+}
+
+/// An invitation with its text, which may name the surveyor's hub.
+fn invitation(text: &str) -> Result<(SurveyCode, String), NotASurveyCode> {
+    Ok((text.parse()?, text.to_owned()))
 }

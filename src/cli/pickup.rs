@@ -264,7 +264,11 @@ pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen)
         screen.say("hand over each PIN separately: it is on no certificate and in no e-mail");
     }
     if pickups.iter().any(|one| one.code.is_some()) {
+        let is_member = client.hub().is_member().await?;
         screen.say(match client.issuer().pickup_reach().await?.audience {
+            Audience::Relayed | Audience::Internet if is_member => {
+                "your hub keeps people's claims for 30 days; each gets the certificate after your node has run"
+            }
             Audience::Machine => "codes work only on this machine: the node listens on loopback",
             Audience::LocalNetwork => "codes work only within your local network; `knack doctor` says more",
             Audience::Relayed | Audience::Internet => "keep your node running while people collect",

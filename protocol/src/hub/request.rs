@@ -37,6 +37,17 @@ impl Extension for Request {
     type Response = Response;
 }
 
+/// A sealed request that a hub brings to its receiver: the extension `sealed`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+#[non_exhaustive]
+pub struct Push(pub Stored);
+
+impl Extension for Push {
+    const NAME: &'static str = "sealed";
+    type Response = Sealed;
+}
+
 /// A hub's proof of freshness: its time, and a keyed hash of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -212,6 +223,47 @@ pub enum Action {
         #[serde(with = "wire::bytes")]
         request: Vec<u8>,
     },
+    /// Signed by any key: leaves a sealed request for a node, in place of the signer's last one about that topic.
+    Send {
+        /// The receiver.
+        to: NodeId,
+        /// What the request is about.
+        topic: Id,
+        /// The request, sealed to the receiver's key.
+        message: Sealed,
+        /// Whether it causes an e-mail.
+        notifies: bool,
+    },
+    /// Signed by that key: asks for the answer. It is [`Response::Forwarded`], `Done` while the request waits, or `Absent`.
+    Poll {
+        /// The receiver.
+        to: NodeId,
+        /// What the request is about.
+        topic: Id,
+        /// The id of the sealed request.
+        id: Id,
+    },
+    /// Signed by that key: deletes its request about a topic, or the answer.
+    Retract {
+        /// The receiver.
+        to: NodeId,
+        /// What the request is about.
+        topic: Id,
+    },
+    /// Signed by a node: lists the requests that wait for it. Answered by [`Response::Messages`].
+    Receive {
+        /// The view that is notified of them by e-mail.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        member: Option<PublicKey>,
+    },
+    /// Signed by a node: replaces a request by its answer.
+    Respond {
+        /// The id of the sealed request.
+        id: Id,
+        /// The response, as it would be sent to a [`Push`].
+        #[serde(with = "wire::bytes")]
+        response: Vec<u8>,
+    },
     /// Asks where a node listens. Answered by [`Response::Addresses`].
     Locate(NodeId),
 }
@@ -257,6 +309,8 @@ pub enum Response {
     Advert(Option<String>),
     /// The receiver's response.
     Forwarded(#[serde(with = "wire::bytes")] Vec<u8>),
+    /// The hub has neither that request nor its answer.
+    Absent,
     /// Multiaddresses.
     Addresses(Vec<String>),
     /// Nothing was changed.

@@ -15,6 +15,7 @@ mod mail;
 mod mailboxes;
 mod marks;
 mod messages;
+mod nodes;
 mod relays;
 mod tables;
 
@@ -566,6 +567,22 @@ impl Hub {
             Action::Relay { to, request } => {
                 self.relay(storage, now, &account?.view, to, &request)?;
                 done(vec![Effect::RelayDue])
+            }
+            Action::Send { to, topic, message, notifies } => done(self.keep_request(
+                storage,
+                now,
+                from,
+                &nodes::Sent { signer, to, topic, message, notifies },
+            )?),
+            Action::Poll { to, topic, id } => self.poll(storage, &signer, &to, topic, id)?.into(),
+            Action::Retract { to, topic } => {
+                self.retract(storage, &signer, &to, topic)?;
+                done(Vec::new())
+            }
+            Action::Receive { member } => self.receive(storage, now, &NodeId::of(&signer), member)?.into(),
+            Action::Respond { id, response } => {
+                self.respond(storage, now, &NodeId::of(&signer), id, &response)?;
+                done(Vec::new())
             }
             Action::Locate(node) => {
                 account?;

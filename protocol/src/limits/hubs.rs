@@ -39,6 +39,18 @@ limits! {
     STRANGER_MESSAGES_PER_MAILBOX: usize = 5;
     /// Such messages that one party may leave at one hub in a day.
     STRANGER_MESSAGES_PER_HUB: usize = 500;
+    /// Sealed requests that wait at a hub for one node.
+    NODE_QUEUE_REQUESTS_MAX: usize = 2000;
+    /// Their bytes.
+    NODE_QUEUE_BYTES_MAX: usize = 256 * 1024 * 1024;
+    /// Sealed requests that one member, one admitted node or the strangers of one party may leave at a hub in a day.
+    NODE_REQUESTS_PER_DAY: u32 = 5000;
+    /// Of those, larger than a stranger's message.
+    NODE_REQUESTS_LARGE_PER_DAY: u32 = 1000;
+    /// Of those, for nodes that do not use the hub.
+    NODE_REQUESTS_OUTWARD_PER_DAY: u32 = 1000;
+    /// Other nodes whose hubs a home remembers.
+    NODE_HUBS_KEPT_MAX: usize = 4096;
     /// Mailboxes of a hub, unless its operator sets another quota.
     HUB_MAILBOXES_DEFAULT: usize = 10_000;
     /// Bytes of a hub's messages, unless its operator sets another quota.

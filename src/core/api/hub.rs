@@ -5,5 +5,6 @@ pub(crate) mod exchange;
 pub mod membership;
 pub mod observed;
 pub mod operation;
+pub(crate) mod requests;
 pub mod series;
 pub mod site;

@@ -92,6 +92,8 @@ pub struct Proposal {
 }
 
 /// By what somebody finds a contract: its id, and a node that holds it. It is written `ID@PEER`.
+///
+/// A member's ends in `/HUB`, which `Hubs::note_invitation` reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invitation {
     /// The contract.
@@ -117,7 +119,7 @@ impl FromStr for Invitation {
     fn from_str(text: &str) -> Result<Self, NotAnInvitation> {
         let (contract, node) = text.trim().split_once('@').ok_or(NotAnInvitation)?;
         let contract = contract.parse().map_err(|_| NotAnInvitation)?;
-        Ok(Invitation { contract, node: node.parse().map_err(|_| NotAnInvitation)? })
+        Ok(Invitation { contract, node: super::hub::requests::node_and_hub(node).ok_or(NotAnInvitation)?.0 })
     }
 }
 

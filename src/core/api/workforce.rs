@@ -171,6 +171,8 @@ pub enum SurveyOrder {
 }
 
 /// By what an employee finds a survey: the organisation, who counts, and that one's node. It is written `DID@DID@PEER`.
+///
+/// A member's ends in `/HUB`, which `Hubs::note_invitation` reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SurveyCode {
     /// Whose staff is counted.
@@ -202,7 +204,7 @@ impl FromStr for SurveyCode {
         Ok(SurveyCode {
             organisation: organisation.parse().map_err(|_| NotASurveyCode)?,
             surveyor: surveyor.public_key().ok_or(NotASurveyCode)?,
-            node: node.parse().map_err(|_| NotASurveyCode)?,
+            node: super::hub::requests::node_and_hub(node).ok_or(NotASurveyCode)?.0,
         })
     }
 }

@@ -10,6 +10,7 @@ mod observing;
 mod operation;
 mod postings;
 mod relocation;
+pub(crate) mod requests;
 mod series;
 pub mod set_up;
 mod transport;

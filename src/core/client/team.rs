@@ -80,8 +80,11 @@ impl Team<'_> {
         if !contract.contains('@') {
             return self.status(contract).await;
         }
-        self.follow(invitation(contract)?).await?;
+        let invitation = invitation(contract)?;
+        self.client.hub().note_invitation(contract).await?;
+        self.follow(invitation).await?;
         on_wait();
+        Box::pin(self.client.hub().catch_up()).await?;
         let (until, is_running) = (Instant::now() + PATIENCE, self.client.admin().status().await?.running);
         loop {
             if let Some(report) = self.get(contract).await? {
@@ -199,7 +202,14 @@ pub fn invitation(text: &str) -> Result<Invitation, Error> {
 
 /// The first invitation in a text, such as a whole e-mail.
 pub fn invitation_in(text: &str) -> Option<Invitation> {
-    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '@').find_map(|word| word.parse().ok())
+    invitation_as_written(text)?.parse().ok()
+}
+
+/// Its text, with the hub that a member's names.
+pub fn invitation_as_written(text: &str) -> Option<&str> {
+    let is_one = |word: &&str| word.parse::<Invitation>().is_ok();
+    let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"@/".contains(c));
+    words.find_map(|word| Some(word).filter(is_one).or_else(|| word.split('/').find(is_one)))
 }
 
 fn request(order: ContractOrder) -> Request {
@@ -207,7 +217,7 @@ fn request(order: ContractOrder) -> Request {
 }
 
 fn pending() -> Error {
-    let hint = "check that your node runs (`knack up`) and the sponsor's, too, and that both are in one network; then try again";
+    let hint = "keep your node running (`knack up`), and try again when the sponsor has been online; without a hub, both nodes must run at once";
     Error::new(Exit::Network, "the contract has not come yet", hint).with_code(Code::CONTRACT_PENDING)
 }
 
@@ -225,7 +235,10 @@ mod tests {
         fn an_invitation_is_found_in_any_text_around_it(before in "\\PC{0,40}[ \n(<„]", after in "[ \n.)>“]\\PC{0,40}") {
             let invitation = format!("{}@12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq", Id([7; 32]));
             let found = invitation_in(&format!("{before}{invitation}{after}"));
-            proptest::prop_assert_eq!(found.map(|found| found.to_string()), Some(invitation));
+            proptest::prop_assert_eq!(found.map(|found| found.to_string()), Some(invitation.clone()));
+            let with_hub = format!("{invitation}/12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq");
+            let text = format!("{before}{with_hub}{after}");
+            proptest::prop_assert_eq!(invitation_as_written(&text), Some(with_hub.as_str()));
             proptest::prop_assert_eq!(invitation_in(&(before + &after)), None);
         }
     }

@@ -13,6 +13,7 @@ impl Client {
             Box::pin(self.hub().follow_postings()),
             Box::pin(self.hub().keep_series()),
             self.hub().exchange_messages(),
+            Box::pin(self.hub().carry_requests()),
             self.jobs().deliver_applications(),
             self.wallet().retry_collections(),
             self.hub().tend_memberships(),

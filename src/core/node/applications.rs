@@ -20,7 +20,10 @@ impl Node {
     fn applied(&mut self, from: &Contact, envelope: &Envelope) -> Result<Applied, Refusal> {
         self.peer.take_turn(now(), from)?;
         // Otherwise anybody could apply with somebody else's summary.
-        let is_senders = |apply: &Apply| *apply.summary.body().reach().node() == from.node;
+        let is_senders = |apply: &Apply| {
+            let summary = apply.summary.body();
+            *summary.reach().node() == from.node || from.node.key() == Some(summary.view())
+        };
         let apply = envelope.open::<Apply>().filter(is_senders).ok_or(Refusal::Malformed)?;
         let answer = self.own.answer_application(&apply);
         self.own.commit(answer).map_err(|error| {

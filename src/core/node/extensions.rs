@@ -77,19 +77,24 @@ impl Node {
             return self.respond_to_peer(to, response).await;
         }
         let refused = |refusal| Response::Refused(refusal).encode();
-        let bytes =
-            match self.peer.admits_extension(now(), from, bytes.len()).then(|| Envelope::decode(bytes)) {
-                None => refused(Refusal::Busy),
-                Some(Err(_)) => refused(Refusal::Malformed),
-                Some(Ok(envelope)) => {
-                    self.extension(from, &envelope).await.unwrap_or_else(|| refused(Refusal::Malformed))
-                }
-            };
+        // What its own hub brings has passed that hub's rate limits.
+        let is_admitted = self.is_own_hub(&from.node) || self.peer.admits_extension(now(), from, bytes.len());
+        let bytes = match is_admitted.then(|| Envelope::decode(bytes)) {
+            None => refused(Refusal::Busy),
+            Some(Err(_)) => refused(Refusal::Malformed),
+            Some(Ok(envelope)) if envelope.name() == "sealed" => match envelope.open() {
+                Some(push) => Box::pin(self.answer_push(from, push)).await,
+                None => refused(Refusal::Malformed),
+            },
+            Some(Ok(envelope)) => {
+                self.extension(from, &envelope).await.unwrap_or_else(|| refused(Refusal::Malformed))
+            }
+        };
         self.respond_to_peer(to, bytes).await;
     }
 
     /// The response of an extension's handler; `None` for an unknown name or an illegal body.
-    async fn extension(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
+    pub(super) async fn extension(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
         match envelope.name() {
             "withdrawals" => self.answer_withdrawals(from, envelope),
             "attachment" => self.take_part(envelope),

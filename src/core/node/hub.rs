@@ -10,6 +10,7 @@ mod maintenance;
 mod operation;
 mod postings;
 mod reports;
+mod requests;
 mod series;
 pub(super) mod server;
 mod validity;

@@ -38,6 +38,9 @@ const PARCEL: u64 = 1 << 63;
 const AGAIN: Duration = Duration::from_secs(5);
 const AGAIN_MAX: Duration = Duration::from_secs(600);
 
+/// How long a member leaves a parcel to its hub before it tries directly. Only a sealed request tells the receiver where to answer.
+const HEAD_START: Duration = Duration::from_secs(3);
+
 /// Parcels that are on their way at once.
 const AT_ONCE_MAX: usize = 16;
 
@@ -92,6 +95,11 @@ impl Post {
         }
     }
 
+    /// Whether a direct attempt to reach a node has failed.
+    pub fn has_failed(&self, node: &NodeId) -> bool {
+        self.waiting.values().any(|waiting| waiting.to == *node && waiting.tries > 0)
+    }
+
     /// Whether the answer to a request with this token is about a parcel.
     pub fn is_parcel(token: u64) -> bool {
         token & PARCEL != 0
@@ -115,7 +123,9 @@ impl Node {
                 // An older parcel that is backing off would hold up the new one.
                 self.post.hurry(&to);
                 let is_ordered = !matches!(self.request_in(number), Some(Request::Withdraw(_)));
-                let new = Waiting { to, at: Instant::now(), tries: 0, is_on_its_way: false, is_ordered };
+                let wait = if is_ordered && self.is_hub_member() { HEAD_START } else { Duration::ZERO };
+                let new =
+                    Waiting { to, at: Instant::now() + wait, tries: 0, is_on_its_way: false, is_ordered };
                 self.post.waiting.insert(number, new);
             }
         }
@@ -244,6 +254,9 @@ impl Node {
                 waiting.tries += 1;
                 (waiting.at, waiting.is_on_its_way) = (Instant::now() + pause, false);
                 debug!(number, pause = pause.as_secs(), "a message is not delivered yet");
+                if waiting.tries == 1 {
+                    self.post.exchange.changed();
+                }
             }
         }
     }

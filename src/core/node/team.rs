@@ -8,7 +8,7 @@ use std::{
 
 use knackmesh_protocol::{
     id::{Id, NodeId},
-    limits::TEAM_EVERY_MS,
+    limits::{TEAM_EVERY_MS, TEAM_MESSAGE_BYTES_MAX},
     message::{Request, Response},
     team::{Answer, Exchange, Part},
 };
@@ -37,6 +37,8 @@ pub(super) struct Rounds {
     due: BTreeMap<(Id, NodeId), Due>,
     asked: BTreeMap<u64, (Id, NodeId)>,
     next_token: u64,
+    /// Counts the changes that are to be passed on.
+    changes: u64,
     /// Whether the home was looked through.
     is_known: bool,
 }
@@ -51,6 +53,8 @@ struct Due {
     gives: Vec<Id>,
     /// What it was given since it was asked first.
     given: BTreeSet<Id>,
+    /// The change that the other node has not answered for, neither directly nor through a hub.
+    unshared: Option<u64>,
 }
 
 impl Rounds {
@@ -72,6 +76,13 @@ impl Rounds {
         token >> 62 == 1
     }
 
+    /// What a hub can carry: contract, node and change, and whether a direct attempt has failed.
+    pub fn unshared(&self) -> impl Iterator<Item = (Id, NodeId, u64, bool)> {
+        self.due.iter().filter_map(|((contract, node), due)| {
+            Some((*contract, node.clone(), due.unshared?, due.tries > 0))
+        })
+    }
+
     fn begin(&mut self, contract: Id, node: NodeId) {
         let new = || Due {
             at: Instant::now(),
@@ -80,10 +91,13 @@ impl Rounds {
             again: false,
             gives: Vec::new(),
             given: BTreeSet::new(),
+            unshared: None,
         };
+        self.changes += 1;
         let due = self.due.entry((contract, node)).or_insert_with(new);
         (due.at, due.again) = (Instant::now(), due.is_under_way);
         due.given.clear();
+        due.unshared = Some(self.changes);
     }
 
     fn first_due(&self) -> Option<(Id, NodeId)> {
@@ -94,14 +108,20 @@ impl Rounds {
 }
 
 impl Node {
-    /// Asks whom it is time to ask.
-    pub(super) async fn confer(&mut self) -> Result<(), NodeError> {
+    /// Makes every node of a contract due that the owner has changed; after a start, of all.
+    pub(super) fn begin_rounds(&mut self) -> Result<(), StoreError> {
         if !std::mem::replace(&mut self.rounds.is_known, true) {
             self.own.untold.extend(self.own.store.teams.all()?.into_iter().map(|(contract, _)| contract));
         }
         for contract in std::mem::take(&mut self.own.untold) {
             self.spread(contract, None)?;
         }
+        Ok(())
+    }
+
+    /// Asks whom it is time to ask.
+    pub(super) async fn confer(&mut self) -> Result<(), NodeError> {
+        self.begin_rounds()?;
         while let Some(key) = self.rounds.first_due() {
             let (contract, node) = key.clone();
             let Some(team) = self.own.store.teams.get(contract)? else {
@@ -124,6 +144,37 @@ impl Node {
         Ok(())
     }
 
+    /// A request with every part that fits, since the other node cannot say first what it lacks. The same state gives the same bytes.
+    pub(super) fn whole_exchange(&self, contract: Id, to: &NodeId) -> Result<Option<Vec<u8>>, StoreError> {
+        let Some(team) = self.own.store.teams.get(contract)? else { return Ok(None) };
+        let has = self.own.store.teams.ids(contract)?;
+        let parts = self.own.some_parts(contract, has.iter().copied())?;
+        let nodes = team.nodes.into_iter().filter(|other| other != to).collect();
+        Ok(Some(Request::Team(Box::new(Exchange { contract, has, parts, nodes })).encode()))
+    }
+
+    /// What a member's node answered to that. Parts that did not fit into the answer are asked for next.
+    pub(super) fn shared(&mut self, contract: Id, node: &NodeId, change: u64, response: &[u8]) {
+        if let Some(due) = self.rounds.due.get_mut(&(contract, node.clone())) {
+            due.unshared.take_if(|unshared| *unshared == change);
+        }
+        if let Ok(Response::Team(answer)) = Response::decode(response)
+            && self.learn(contract, &answer.parts, answer.nodes, node)
+            && response.len() > TEAM_MESSAGE_BYTES_MAX / 2
+        {
+            self.rounds.begin(contract, node.clone());
+        }
+    }
+
+    /// Asks the sender of a sealed request for the parts that did not fit into it.
+    pub(super) fn ask_for_missing(&mut self, exchange: &Exchange, from: &NodeId) {
+        let key = (exchange.contract, from.clone());
+        if exchange.parts.len() < exchange.has.len() && self.rounds.due.contains_key(&key) {
+            self.rounds.begin(key.0, key.1);
+            self.post.exchange.changed();
+        }
+    }
+
     /// What a member's node said.
     pub(super) fn conferred(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
         let Some(key) = self.rounds.asked.remove(&token) else { return };
@@ -140,17 +191,22 @@ impl Node {
                 due.tries += 1;
                 (due.at, due.is_under_way) = (Instant::now() + pause, false);
                 debug!(pause = pause.as_secs(), "a member's node returned nothing for a contract");
+                if due.tries == 1 {
+                    self.post.exchange.changed();
+                }
             }
             return;
         };
         let Answer { parts, lacks, nodes } = *answer;
-        let is_new = self.learn(*contract, &parts, nodes, node);
+        let (is_new, is_member) = (self.learn(*contract, &parts, nodes, node), self.is_hub_member());
         let Some(due) = self.rounds.due.get_mut(&key) else { return };
         due.tries = 0;
         due.is_under_way = false;
         // What it did not keep it is not given twice.
         due.gives = lacks.into_iter().filter(|id| !due.given.contains(id)).collect();
         let goes_on = std::mem::take(&mut due.again) || is_new || !due.gives.is_empty();
+        // Only a sealed request tells the other node where a member is.
+        due.unshared.take_if(|_| !goes_on && !is_member);
         due.at = if goes_on { Instant::now() } else { Instant::now() + EVERY };
     }
 
@@ -173,7 +229,10 @@ impl Node {
         });
         match learnt {
             Ok((is_new, met)) => {
-                met.into_iter().for_each(|node| self.rounds.begin(contract, node));
+                for node in met {
+                    self.rounds.begin(contract, node);
+                    self.post.exchange.changed();
+                }
                 if is_new && let Err(error) = self.spread(contract, Some(from)) {
                     warn!(%error, "other members are told later");
                 }
@@ -193,6 +252,7 @@ impl Node {
         let team = self.own.store.teams.get(contract)?.unwrap_or_default();
         let others = team.nodes.into_iter().filter(|node| Some(node) != except);
         others.for_each(|node| self.rounds.begin(contract, node));
+        self.post.exchange.changed();
         Ok(())
     }
 }

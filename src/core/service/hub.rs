@@ -3,4 +3,5 @@
 mod employer;
 pub(crate) mod membership;
 mod observed;
+mod nodes;
 mod series;

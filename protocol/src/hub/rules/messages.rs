@@ -41,6 +41,8 @@ pub(super) struct Queue(Vec<u8>);
 
 const TO_MEMBER: u8 = 0;
 const FROM_MEMBER: u8 = 1;
+const FOR_NODE: u8 = 2;
+const ANSWER: u8 = 3;
 
 impl Queue {
     pub fn to_member(member: &PublicKey) -> Self {
@@ -53,6 +55,16 @@ impl Queue {
 
     pub fn to_node(member: &PublicKey, node: &[u8; 32]) -> Self {
         Queue(Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER, 1], node]))
+    }
+
+    /// The sealed requests for a node, from anybody.
+    pub fn for_node(node: &[u8; 32]) -> Self {
+        Queue(Table::Head.key(&[node, &[FOR_NODE]]))
+    }
+
+    /// The answer to one of those.
+    pub fn of_slot(slot: &PublicKey) -> Self {
+        Queue(Table::Head.key(&[slot.as_bytes(), &[ANSWER]]))
     }
 
     fn of_signer(member: &PublicKey, signer: &PublicKey) -> Self {
@@ -81,11 +93,11 @@ const REPORTS: Room = Room::Established;
 #[derive(Serialize, Deserialize)]
 pub(super) struct Head {
     pub id: Id,
-    at: Timestamp,
-    bytes: usize,
-    room: Room,
-    party: u64,
-    conversation: PublicKey,
+    pub at: Timestamp,
+    pub bytes: usize,
+    pub room: Room,
+    pub party: u64,
+    pub conversation: PublicKey,
 }
 
 impl Head {

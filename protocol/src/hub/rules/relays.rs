@@ -1,17 +1,17 @@
-//! Requests that the hub can read: those to and from nodes of earlier releases, and those that it forwards.
+//! Requests that the hub takes to nodes: those that it can read, to and from earlier releases, and the sealed ones.
 
 use serde::{Deserialize, Serialize};
 
 use super::{
     Effect, Failure, Hub, ORDERS, Result, Work, cost,
     messages::{self, Head, Incoming, Queue, Room},
-    node_key, require,
+    node_key, nodes, require,
     tables::{ALL, Table, damaged},
 };
 use crate::{
-    extension::Envelope,
+    extension::{self, Envelope},
     hub::{
-        request::Denial,
+        request::{Denial, Push},
         sealed::{Body, SealError, Sealed},
         storage::Storage,
     },
@@ -40,10 +40,14 @@ pub struct Relay {
     pub to: NodeId,
     /// The request.
     pub request: Vec<u8>,
+    /// Whether the receiver fetches here too, so that it is sent only over a connection that exists.
+    pub is_optional: bool,
     member: PublicKey,
+    /// The id of the sealed request in it.
+    sealed: Option<Id>,
 }
 
-/// That a member has requests for a node.
+/// That a member has requests for a node. For sealed requests the hub's own key is in the member's place.
 #[derive(Serialize, Deserialize)]
 struct Route {
     to: NodeId,
@@ -139,20 +143,38 @@ impl Hub {
     pub fn due_relays(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<Relay>> {
         let mut relays = Vec::new();
         for (key, mut route) in storage.due_rows::<Route>(Work::Relays, now, limit)? {
-            let Some((oldest, _)) = route.queue().heads(storage, 1)?.pop() else {
+            let Some(relay) = self.next_relay(storage, &route)? else {
                 storage.remove(&key)?;
                 continue;
             };
             let wait_ms = (FIRST_RETRY_MS << route.tries.min(16)).min(HUB_RELAY_RETRY_MAX_MS);
             route.tries = route.tries.saturating_add(1);
             storage.write(&key, &route, Some(now.plus_ms(wait_ms)))?;
-            relays.push(Relay {
-                request: messages::body(storage, &oldest)?,
-                to: route.to,
-                member: route.member,
-            });
+            relays.push(relay);
         }
         Ok(relays)
+    }
+
+    /// Of sealed requests, each try takes another party's oldest, so that one that is over a rate limit holds up nobody else.
+    fn next_relay(&self, storage: &dyn Storage, route: &Route) -> Result<Option<Relay>> {
+        let (to, member) = (route.to.clone(), route.member);
+        if member != self.node.public() {
+            let Some((oldest, _)) = route.queue().heads(storage, 1)?.pop() else { return Ok(None) };
+            let request = messages::body(storage, &oldest)?;
+            return Ok(Some(Relay { to, request, is_optional: false, member, sealed: None }));
+        }
+        let mut oldest = nodes::in_fair_order(Queue::for_node(&node_key(&to)).heads(storage, ALL)?);
+        oldest.retain(|(rank, _)| *rank == 0);
+        let Some((_, row)) = oldest.get(route.tries as usize % oldest.len().max(1)) else { return Ok(None) };
+        let request = extension::request(&Push(nodes::stored(storage, row)?));
+        let is_optional = self.is_receiver(storage, &to)?;
+        Ok(Some(Relay { to, request, is_optional, member, sealed: Some(row.1.id) }))
+    }
+
+    /// Makes the sealed requests for a node due.
+    pub(super) fn schedule_push(&self, storage: &mut dyn Storage, now: Timestamp, to: &NodeId) -> Result<()> {
+        let route = Route { to: to.clone(), member: self.node.public(), tries: 0 };
+        storage.write(&route.key(), &route, Some(now))
     }
 
     /// Seals a response to the member, and makes the next request for that node due. After `busy`, or while the member's mailbox is
@@ -164,13 +186,20 @@ impl Hub {
         relay: &Relay,
         response: &[u8],
     ) -> Result<()> {
+        if response == Response::Refused(Refusal::Busy).encode() {
+            return Ok(());
+        }
+        if let Some(id) = relay.sealed {
+            return match self.respond(storage, now, &relay.to, id, response) {
+                Ok(()) => self.schedule_push(storage, now, &relay.to),
+                Err(Failure::Storage(error)) => Err(error),
+                Err(Failure::Denied(_)) => Ok(()),
+            };
+        }
         let route = Route { to: relay.to.clone(), member: relay.member, tries: 0 };
         let (queue, request) = (route.queue(), Id::of(&relay.request));
         let oldest = queue.heads(storage, 1)?.pop().filter(|(_, head)| head.id == request);
         let Some((key, head)) = oldest else { return Ok(()) };
-        if response == Response::Refused(Refusal::Busy).encode() {
-            return Ok(());
-        }
         // After a mailbox is closed, only its erasure requests are left, and nobody fetches their responses.
         if self.has_mailbox(storage, &relay.member)? {
             let is_legal = response.len() <= STRANGER_MESSAGE_BYTES_MAX;

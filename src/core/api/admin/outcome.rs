@@ -99,13 +99,16 @@ impl InviteReport {
     /// `None` when the node has no address that others could dial.
     #[doc(hidden)]
     pub fn of(network: &NetworkReport) -> Option<Self> {
-        let (audience, addresses) = network.invitation()?;
+        network.invitation().map(|(audience, addresses)| InviteReport::at(audience, addresses))
+    }
+
+    pub(crate) fn at(audience: Audience, addresses: Vec<String>) -> Self {
         let works_for = match audience {
             Audience::Machine => "machine",
             Audience::LocalNetwork => "local_network",
             Audience::Relayed | Audience::Internet => "internet",
         };
         let invite = format!("{}{}", Self::COMMAND, addresses.join(" "));
-        Some(InviteReport { invite, addresses, works_for, audience })
+        InviteReport { invite, addresses, works_for, audience }
     }
 }

@@ -317,6 +317,9 @@ pub struct Collection {
     pub issuer_name: Option<String>,
     /// The credential's id in the wallet.
     pub credential: Option<String>,
+    /// Whether a hub keeps the claim for the issuer while it waits.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub at_hub: bool,
     /// Why it was refused, or why the last attempt failed.
     pub error: Option<Error>,
     /// When it was pasted.
@@ -376,6 +379,8 @@ methods! {
     ListCollections "list_collections" {} -> Vec<KeptCollection>;
     /// Without `kept`, forgets it.
     SetCollection "set_collection" { id: String, kept: Option<KeptCollection> } -> ();
+    /// Records that a hub has taken the claim for a waiting code.
+    NoteCollectionAtHub "note_collection_at_hub" { id: String } -> ();
     /// The signed request for a code, as hexadecimal CBOR.
     SignClaim "sign_pickup_claim" { code: String } -> String;
 }

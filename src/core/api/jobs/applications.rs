@@ -54,6 +54,9 @@ pub struct ApplicationRow {
     pub state: ApplicationState,
     /// The number of its conversation, once it is sent.
     pub inquiry: Option<u64>,
+    /// Whether a hub keeps it for the employer while it waits.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub at_hub: bool,
 }
 
 /// What an application would give the employer besides the reply, and on which terms.
@@ -149,6 +152,15 @@ pub(crate) struct SettleApplication {
 
 impl Method for SettleApplication {
     const NAME: &'static str = "settle_application";
+    type Output = ();
+}
+
+/// Records that a hub has taken a waiting application.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct NoteApplicationAtHub(pub PublicKey);
+
+impl Method for NoteApplicationAtHub {
+    const NAME: &'static str = "note_application_at_hub";
     type Output = ();
 }
 

@@ -68,6 +68,7 @@ impl Hubs<'_> {
     async fn exchange_once(self) -> Result<Vec<String>, Error> {
         let mut troubles = self.deliver_series().await?.troubles();
         self.observe_all().await?;
+        troubles.extend(self.carry_now().await.into_iter().map(|error| error.to_string()));
         self.client.call(&ListChannels {}).await?;
         tokio::select! {
             () = self.exchange_messages() => {}
@@ -77,6 +78,14 @@ impl Hubs<'_> {
             },
         }
         Ok(troubles)
+    }
+
+    /// Answers what waits at this home's hubs for its node, and leaves there what is for others: applications, claims of
+    /// certificates, contracts and surveys. [`Client::upkeep`] does the same by itself. Returns what could not be done.
+    pub async fn carry_now(&self) -> Vec<Error> {
+        Box::pin(self.client.jobs().attempt_waiting()).await;
+        Box::pin(self.client.wallet().try_waiting()).await;
+        Box::pin(self.carry_once(&mut Default::default())).await.1
     }
 
     /// Starts a fetch without waiting for it.
@@ -133,7 +142,7 @@ impl Hubs<'_> {
         }
     }
 
-    async fn signals_after(self, seen: Signals) -> Signals {
+    pub(super) async fn signals_after(self, seen: Signals) -> Signals {
         loop {
             match self.client.call(&AwaitSignals { seen }).await {
                 Ok(signals) => return signals,

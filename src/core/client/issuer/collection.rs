@@ -7,6 +7,8 @@ use std::{
 
 use knackmesh_protocol::{
     credential::Credential,
+    extension,
+    hub::HubAddress,
     limits::{MESSAGE_BYTES_MAX, PICKUP_CODE_TTL_MAX_MS},
     pickup::{Collect, CollectionCode, Handover},
     wire,
@@ -17,11 +19,11 @@ use crate::{
     api::{
         Code, Error, Exit, ImportOrder, Request,
         issuer::pickup::{
-            Collection, CollectionState, KeptCollection, ListCollections, SetCollection, SignClaim,
-            refusal_of,
+            Collection, CollectionState, KeptCollection, ListCollections, NoteCollectionAtHub, SetCollection,
+            SignClaim, refusal_of,
         },
     },
-    client::{Client, Connection, mismatch, wallet::Wallet},
+    client::{Client, Connection, hub::requests::NodeRequest, mismatch, wallet::Wallet},
     clock::now,
     network::check_entry,
     service::issuer::collections::find_code,
@@ -31,6 +33,8 @@ use crate::{
 /// The pause between attempts is a tenth of the code's age, within these bounds.
 const RETRY_MIN: Duration = Duration::from_secs(10);
 const RETRY_MAX: Duration = Duration::from_secs(10 * 60);
+/// How long the issuer is tried directly where a hub can carry the claim.
+const DIRECT_WAIT: Duration = Duration::from_secs(4);
 
 impl Wallet<'_> {
     /// Collects the certificate whose code is in `text`, which may be a whole e-mail, and joins its issuer's network.
@@ -55,6 +59,7 @@ impl Wallet<'_> {
             issuer: None,
             issuer_name: None,
             credential: None,
+            at_hub: false,
             error: None,
             since: now(),
         };
@@ -97,22 +102,31 @@ impl Wallet<'_> {
     pub(crate) async fn retry_collections(self) {
         let mut tried: BTreeMap<String, Instant> = BTreeMap::new();
         loop {
+            self.try_due(&mut tried).await;
             tokio::time::sleep(RETRY_MIN).await;
-            let all = self.client.call(&ListCollections {}).await.unwrap_or_else(|error| {
-                debug!(%error, "waiting collection codes were not read");
-                Vec::new()
-            });
-            tried.retain(|id, _| all.iter().any(|kept| kept.collection.id == *id));
-            for KeptCollection { collection, code } in all {
-                let Some(code) = code.and_then(|code| find_code(&code).ok()) else { continue };
-                let pause = Duration::from_millis(now().since_ms(collection.since) / 10).min(RETRY_MAX);
-                if tried.get(&collection.id).is_some_and(|at| at.elapsed() < pause) {
-                    continue;
-                }
-                tried.insert(collection.id.clone(), Instant::now());
-                if let Err(error) = self.try_collecting(&code, collection).await {
-                    warn!(%error, "a certificate was not collected");
-                }
+        }
+    }
+
+    /// Makes one attempt for each waiting code.
+    pub(crate) async fn try_waiting(&self) {
+        self.try_due(&mut BTreeMap::new()).await;
+    }
+
+    async fn try_due(&self, tried: &mut BTreeMap<String, Instant>) {
+        let all = self.client.call(&ListCollections {}).await.unwrap_or_else(|error| {
+            debug!(%error, "waiting collection codes were not read");
+            Vec::new()
+        });
+        tried.retain(|id, _| all.iter().any(|kept| kept.collection.id == *id));
+        for KeptCollection { collection, code } in all {
+            let Some(code) = code.and_then(|code| find_code(&code).ok()) else { continue };
+            let pause = Duration::from_millis(now().since_ms(collection.since) / 10).min(RETRY_MAX);
+            if tried.get(&collection.id).is_some_and(|at| at.elapsed() < pause) {
+                continue;
+            }
+            tried.insert(collection.id.clone(), Instant::now());
+            if let Err(error) = self.try_collecting(&code, collection).await {
+                warn!(%error, "a certificate was not collected");
             }
         }
     }
@@ -125,10 +139,16 @@ impl Wallet<'_> {
     ) -> Result<Collection, Error> {
         let (collection, addresses) = (self.try_collecting(code, waiting).await?, code.addresses());
         let is_relayed = addresses.iter().any(|address| address.contains("/p2p-circuit"));
+        let hub =
+            hub_in(code).filter(|_| collection.at_hub || collection.state == CollectionState::Collected);
+        let addresses = match &hub {
+            Some(hub) => hub.addresses.iter().map(|address| format!("{address}/p2p/{}", hub.node)).collect(),
+            None => addresses,
+        };
         match collection.state {
             CollectionState::Refused => {}
             // Only joining dials through a relay.
-            CollectionState::Waiting if is_relayed => {
+            CollectionState::Waiting if is_relayed && !collection.at_hub => {
                 match self.client.admin().join(&addresses.join(" ")).await {
                     Ok(_) => return self.try_collecting(code, collection).await,
                     Err(error) if error.exit == Exit::Network || error.code == Code::HUB_MEMBER => {}
@@ -147,7 +167,18 @@ impl Wallet<'_> {
     async fn try_collecting(&self, code: &CollectionCode, waiting: Collection) -> Result<Collection, Error> {
         let is_hopeless = now().since_ms(waiting.since) > PICKUP_CODE_TTL_MAX_MS;
         let collection = match self.fetch_certificate(code).await {
-            Ok((credential, id)) => Collection {
+            Ok(None) if !is_hopeless => {
+                let collection = Collection { at_hub: true, error: None, ..waiting.clone() };
+                if !waiting.at_hub {
+                    self.client.call(&NoteCollectionAtHub { id: waiting.id }).await?;
+                }
+                return Ok(collection);
+            }
+            Ok(None) => {
+                let error = Some(refusal_of(&Handover::Expired));
+                Collection { state: CollectionState::Refused, error, ..waiting }
+            }
+            Ok(Some((credential, id))) => Collection {
                 state: CollectionState::Collected,
                 achievement: credential.name(),
                 issuer: Some(credential.issuer().to_owned()),
@@ -161,18 +192,20 @@ impl Wallet<'_> {
             }
             Err(error) => Collection { state: CollectionState::Refused, error: Some(error), ..waiting },
         };
+        let collection = Collection { at_hub: false, ..collection };
         self.keep_collection(&collection, None).await?;
         Ok(collection)
     }
 
-    /// Asks the issuer and stores the credential. Also returns its id in the wallet.
-    async fn fetch_certificate(&self, code: &CollectionCode) -> Result<(Credential, String), Error> {
+    /// Asks the issuer and stores the credential. Also returns its id in the wallet. `None` while a hub keeps the claim.
+    async fn fetch_certificate(&self, code: &CollectionCode) -> Result<Option<(Credential, String)>, Error> {
         let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
         let claim: Collect =
             wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
-        let text = match self.client.extension(code.node(), code.addresses(), &claim).await? {
-            Handover::Issued(text) => text,
-            refused => return Err(refusal_of(&refused)),
+        let text = match Box::pin(self.ask_issuer(code, &claim)).await? {
+            None => return Ok(None),
+            Some(Handover::Issued(text)) => text,
+            Some(refused) => return Err(refusal_of(&refused)),
         };
         let own = claim.0.body().holder.did();
         let credential =
@@ -182,11 +215,54 @@ impl Wallet<'_> {
         })?;
         let stored =
             self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
-        Ok((credential, stored.credential.checks.id))
+        Ok(Some((credential, stored.credential.checks.id)))
+    }
+
+    /// Asks at the hub that the code names. Otherwise it asks directly, and then through a hub of this home.
+    async fn ask_issuer(&self, code: &CollectionCode, claim: &Collect) -> Result<Option<Handover>, Error> {
+        let direct = || self.client.extension(code.node(), code.addresses(), claim);
+        let hubs = Vec::from_iter(hub_in(code));
+        if !self.client.hub().can_carry(&hubs).await? {
+            return direct().await.map(Some);
+        }
+        if hubs.is_empty()
+            && let Ok(Ok(handover)) = tokio::time::timeout(DIRECT_WAIT, direct()).await
+        {
+            return Ok(Some(handover));
+        }
+        let (from, bytes) = (self.client.home()?.keys()?.root, extension::request(claim));
+        let request = NodeRequest { to: code.node(), hubs, from, topic: code.secret().id(), bytes };
+        let is_final = |handover: &Handover| *handover != Handover::Unavailable;
+        match self.client.hub().ask_node::<Collect>(&request, is_final, async {}).await {
+            Err(error) => {
+                debug!(%error, "no hub carries a claim, so both must be online");
+                direct().await.map(Some)
+            }
+            answer => answer,
+        }
     }
 
     async fn keep_collection(&self, collection: &Collection, code: Option<String>) -> Result<(), Error> {
         let kept = Some(KeptCollection { collection: collection.clone(), code });
         self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
     }
+}
+
+/// The addresses of a member's codes: through its hub, as through a relay.
+pub(super) fn addresses_at(hub: &HubAddress) -> Vec<String> {
+    let own = format!("/p2p/{}", hub.node);
+    let through = |address: &String| format!("{}{own}/p2p-circuit", address.trim_end_matches(own.as_str()));
+    hub.addresses.iter().map(through).collect()
+}
+
+/// The first relay that a code names, which may be the issuer's hub.
+fn hub_in(code: &CollectionCode) -> Option<HubAddress> {
+    let addresses = code.addresses();
+    let relays =
+        addresses.iter().filter_map(|address| address.split_once("/p2p-circuit")?.0.rsplit_once("/p2p/"));
+    let (_, first) = relays.clone().next()?;
+    let mut hub = HubAddress::of(first.parse().ok()?);
+    hub.addresses =
+        relays.filter(|(_, node)| *node == first).map(|(address, _)| address.to_owned()).collect();
+    Some(hub)
 }

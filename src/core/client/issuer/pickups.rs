@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX;
 
-use super::{Issuer, SkipReason, WalletLinks, awards::register::Register, badge::awarded};
+use super::{
+    Issuer, SkipReason, WalletLinks, awards::register::Register, badge::awarded, collection::addresses_at,
+};
 use crate::{
     api::{
         Code, Error, Exit, IssuedPage, Registered, Standing,
@@ -15,6 +17,7 @@ use crate::{
         },
     },
     client::{admin::InviteReport, mismatch},
+    network::{Audience, audience},
     wallet_settings::WalletSettings,
 };
 
@@ -231,9 +234,15 @@ impl Issuer<'_> {
         }
     }
 
-    /// The addresses that codes name, and for whom they work.
+    /// The addresses that codes name, and for whom they work. A member's lead through its hub.
     #[doc(hidden)]
     pub async fn pickup_reach(&self) -> Result<InviteReport, Error> {
+        let mut hubs = self.client.hub().memberships().await?;
+        hubs.retain(|one| one.is_used() && !one.hub.addresses.is_empty());
+        if let Some(hub) = hubs.first().map(|one| &one.hub) {
+            let widest = hub.addresses.iter().filter_map(|address| audience(address)).max();
+            return Ok(InviteReport::at(widest.unwrap_or(Audience::Internet), addresses_at(hub)));
+        }
         let network = self.client.admin().condition().await?.network;
         network.as_ref().and_then(InviteReport::of).ok_or_else(|| {
             let message = "a collection code names your node's address, and no node with an address runs";

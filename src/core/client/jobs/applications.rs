@@ -4,8 +4,10 @@ use std::{collections::BTreeMap, time::Duration};
 
 use futures::future::join_all;
 use knackmesh_protocol::{
+    application::{Applied, Apply},
+    extension,
     growth::{Coverage, Holding},
-    id::Id,
+    id::{Id, NodeId},
     key::PublicKey,
     role::Role,
     skill::{Level, SkillId, Tier},
@@ -19,10 +21,11 @@ use crate::api::{
     Code, Error, Exit,
     inquiry::details::Acceptance,
     jobs::applications::{
-        CancelApplication, GetApplication, ListApplicants, ListApplications, PreviewApplication,
-        QueueApplication, SettleApplication, Vacancy,
+        CancelApplication, GetApplication, ListApplicants, ListApplications, NoteApplicationAtHub,
+        PreviewApplication, QueueApplication, SettleApplication, Vacancy,
     },
 };
+use crate::{client::hub::requests::NodeRequest, clock::now};
 
 /// How long the caller waits for the employer's node before the application is left to the retries.
 const FIRST_ATTEMPT: Duration = Duration::from_secs(4);
@@ -49,7 +52,8 @@ impl Jobs<'_> {
     /// Applies with the profile and a reply, whether or not the profile is published. An empty `reply.share` proves the
     /// skills that the job asks for. `seen` is that of the preview that the applicant agreed to.
     ///
-    /// The application is stored first. While the employer is offline, [`Client::upkeep`](crate::Client::upkeep) retries it.
+    /// The application is stored first. While the employer is offline, a hub of either side keeps it, and
+    /// [`Client::upkeep`](crate::Client::upkeep) fetches the answer or retries.
     ///
     /// # Errors
     /// [`Code::ALREADY_APPLIED`], [`Code::APPLICATION_CHANGED`], and as for [`Jobs::preview_application`].
@@ -81,12 +85,19 @@ impl Jobs<'_> {
         self.client.call_if_known(&ListApplications { only_waiting: false }).await
     }
 
-    /// Deletes an application that is waiting or was refused, and returns it.
+    /// Deletes an application that is waiting or was refused, and returns it. [`ApplicationRow::at_hub`] is then set if the hub
+    /// was not reached, so that the employer may still get the profile, though never the reply.
     ///
     /// # Errors
     /// [`Code::APPLICATION_NOT_WAITING`] when there is none, or it was sent.
     pub async fn cancel_application(&self, posting: PublicKey) -> Result<ApplicationRow, Error> {
-        self.client.call(&CancelApplication(posting)).await
+        let waiting = self.client.call(&GetApplication(posting)).await?;
+        let mut row = self.client.call(&CancelApplication(posting)).await?;
+        if let Some((node, apply)) = waiting.filter(|_| row.at_hub) {
+            let request = self.sealed_application(node, &apply).await?;
+            row.at_hub = Box::pin(self.client.hub().retract(&request)).await.is_err();
+        }
+        Ok(row)
     }
 
     /// The applicants to one of the home's postings, or to all, oldest first: those whose reply has arrived and is not erased.
@@ -120,16 +131,23 @@ impl Jobs<'_> {
         }
     }
 
+    /// Makes one attempt for each waiting application.
+    pub(crate) async fn attempt_waiting(&self) {
+        let waiting = self.client.call(&ListApplications { only_waiting: true }).await.unwrap_or_default();
+        for some in waiting.chunks(AT_ONCE) {
+            join_all(some.iter().map(|row| self.attempt(row.posting))).await;
+        }
+    }
+
     /// Both nodes take a repeated attempt for the same application, so one may be abandoned at any point.
     async fn attempt(&self, posting: PublicKey) {
         let attempt = async {
             let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else {
                 return Ok(());
             };
-            // The employer takes an application only from the node that its summary names.
-            let sender = apply.summary.body().reach().node();
-            let answer = match self.client.hub().forward_as(sender, node, &apply).await {
-                Ok(answer) => Some(answer),
+            let answer = match Box::pin(self.ask_employer(posting, node, &apply)).await {
+                Ok(None) => return Ok(()),
+                Ok(answer) => answer,
                 Err(error) if error.code == Code::PEER_OUTDATED => None,
                 Err(error) => return Err(error),
             };
@@ -138,6 +156,39 @@ impl Jobs<'_> {
         if let Err(error) = attempt.await {
             debug!(%error, "an application is not sent yet");
         }
+    }
+
+    /// The pseudonym signs it, which proves that the summary is the sender's.
+    async fn sealed_application(&self, to: NodeId, apply: &Apply) -> Result<NodeRequest, Error> {
+        let (hubs, from) = (self.client.hub().hubs_of(&to).await?, self.client.home()?.keys()?.view);
+        Ok(NodeRequest {
+            to,
+            hubs,
+            from,
+            topic: Id::of(apply.posting.as_bytes()),
+            bytes: extension::request(apply),
+        })
+    }
+
+    /// The employer's answer; `None` while the application waits at a hub.
+    async fn ask_employer(
+        &self,
+        posting: PublicKey,
+        to: NodeId,
+        apply: &Apply,
+    ) -> Result<Option<Applied>, Error> {
+        let request = self.sealed_application(to.clone(), apply).await?;
+        if self.client.hub().can_carry(&request.hubs).await? {
+            // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
+            let is_final = |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if asked.body().reply_by() <= now());
+            let note = async { drop(self.client.call(&NoteApplicationAtHub(posting)).await) };
+            match self.client.hub().ask_node::<Apply>(&request, is_final, note).await {
+                Err(error) => debug!(%error, "no hub carries an application, so both must be online"),
+                answer => return answer,
+            }
+        }
+        // The employer takes an unsealed application only from the node that its summary names.
+        self.client.hub().forward_as(apply.summary.body().reach().node(), to, apply).await.map(Some)
     }
 
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role), Error> {

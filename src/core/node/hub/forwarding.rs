@@ -88,7 +88,8 @@ impl Node {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         let room = server.outgoing.room();
         let mut relays = server.transact(&self.own.store, |hub, table| hub.due_relays(table, now(), room))?;
-        relays.retain(|relay| !server.outgoing.is_under_way(relay));
+        let is_reached = |relay: &Relay| !relay.is_optional || self.peer.peers().contains(&relay.to);
+        relays.retain(|relay| is_reached(relay) && !server.outgoing.is_under_way(relay));
         for relay in relays {
             self.send_as_hub(relay.to.clone(), Vec::new(), relay.request.clone(), Purpose::Relay(relay))
                 .await;

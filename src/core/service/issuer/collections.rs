@@ -41,6 +41,15 @@ impl OpenHome {
         Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }
 
+    /// Nothing happens if the code was collected or forgotten meanwhile.
+    pub(crate) fn note_collection_at_hub(&self, id: &str) -> Result<(), Error> {
+        let mut all = self.collections(ListCollections {})?;
+        for kept in all.iter_mut().filter(|kept| kept.collection.id == id && kept.code.is_some()) {
+            kept.collection.at_hub = true;
+        }
+        Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
+    }
+
     pub(crate) fn sign_pickup_claim(&self, code: &str) -> Result<String, Error> {
         Ok(wire::hex(&wire::encode(&find_code(code)?.claim(&self.identity.root))))
     }

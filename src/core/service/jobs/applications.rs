@@ -95,7 +95,16 @@ impl OpenHome {
         let Vacancy { posting, title, by, organisation, node, terms } = vacancy;
         let apply = Apply::new(posting, title.clone(), terms, summary);
         let state = ApplicationState::Waiting;
-        let row = ApplicationRow { posting, title, by, organisation, at: now(), state, inquiry: None };
+        let row = ApplicationRow {
+            posting,
+            title,
+            by,
+            organisation,
+            at: now(),
+            state,
+            inquiry: None,
+            at_hub: false,
+        };
         self.store.add_application(&posting, &row, &Unsent { node, apply, openings, reply })?;
         Ok(row)
     }
@@ -146,8 +155,15 @@ impl OpenHome {
         } else {
             return Ok(Some((unsent.node, unsent.apply)));
         };
-        self.store.settle_application(posting, &ApplicationRow { state, ..row })?;
+        self.store.settle_application(posting, &ApplicationRow { state, at_hub: false, ..row })?;
         Ok(None)
+    }
+
+    pub(crate) fn note_application_at_hub(&self, posting: &PublicKey) -> Result<(), Error> {
+        if let Some((row, unsent)) = self.unsent(posting)?.filter(|(row, _)| !row.at_hub) {
+            self.store.add_application(posting, &ApplicationRow { at_hub: true, ..row }, &unsent)?;
+        }
+        Ok(())
     }
 
     /// Takes the employer's answer. Nothing happens if the application was cancelled or settled meanwhile.
@@ -155,6 +171,7 @@ impl OpenHome {
         let found =
             self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
         let Some((mut row, Unsent { node, apply, openings, reply })) = found else { return Ok(()) };
+        row.at_hub = false;
         row.state = match order.answer {
             Some(Applied::Inquiry(inquiry)) if apply.is_answered_by(inquiry.body(), &row.by, &node) => {
                 match self.accept_offered(&inquiry, Some(openings), &reply) {

@@ -82,7 +82,7 @@ impl OpenHome {
         Ok(SurveyReport {
             organisation: one.organisation.clone(),
             k: one.k,
-            invitation: invitation.to_string(),
+            invitation: self.invitation_text(&invitation)?,
             people: people.len(),
             until_next: missing,
         })

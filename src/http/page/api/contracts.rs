@@ -102,8 +102,8 @@ pub(super) async fn open(
     client: Client,
     Body(body): Body<ContractInvitation>,
 ) -> Result<ContractReport, Error> {
-    let invitation = team::invitation(&body.invitation)?;
-    client.team().fetch(&invitation.to_string(), || {}).await
+    team::invitation(&body.invitation)?;
+    client.team().fetch(body.invitation.trim(), || {}).await
 }
 
 pub(super) async fn status(client: Client, Path(at): Path<ContractId>) -> Result<ContractReport, Error> {

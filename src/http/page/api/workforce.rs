@@ -263,6 +263,9 @@ pub(super) async fn survey(client: Client, Body(body): Body<NewSurvey>) -> Resul
 pub(super) async fn consent(client: Client, Body(body): Body<SurveyConsent>) -> Result<Participation, Error> {
     let survey: SurveyCode = body.invitation.parse().map_err(|e| invalid("invitation", e))?;
     let (workforce, lease_ms) = (client.workforce(), body.valid_for_ms.unwrap_or(YEAR_MS));
+    if !body.dry_run {
+        client.hub().note_invitation(&body.invitation).await?;
+    }
     let report = match (body.dry_run, body.fixed) {
         (true, _) => workforce.preview(survey, lease_ms, body.leave_out).await,
         (false, true) => workforce.join(survey, lease_ms, body.leave_out).await,

@@ -63,6 +63,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
     let Some(collection) = all.into_iter().find(|one| one.id == id) else { return Ok(Answer::Nothing) };
     let title = language.say(match collection.state {
         CollectionState::Collected => "collect-done",
+        CollectionState::Waiting if collection.at_hub => "collect-at-hub",
         CollectionState::Waiting => "collect-waiting",
         _ => "collect-refused",
     });
@@ -86,7 +87,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
                 p.actions { a.button.main-action href="/profile" { (language.say("collect-to-profile")) } }
             }
             CollectionState::Waiting => {
-                div.head { h1 { (title) } p { (language.say("collect-waiting-why")) } }
+                div.head { h1 { (title) } p { (language.say(if collection.at_hub { "collect-at-hub-why" } else { "collect-waiting-why" })) } }
                 div.actions {
                     a.button.main-action href="/profile" { (language.say("collect-to-profile")) }
                     a href={ "/collect/" (id) } { (language.say("collect-reload")) }

@@ -117,13 +117,14 @@ pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
                 p { a.button.main-action href=(address(row)) { (language.say("apply-conversation")) } }
             };
         }
+        ApplicationState::Waiting if row.at_hub => ("apply-at-hub-why", "apply-cancel"),
         ApplicationState::Waiting => ("apply-waiting-why", "apply-cancel"),
         ApplicationState::Closed => ("apply-closed-why", "apply-remove"),
         ApplicationState::Changed => ("apply-changed-why", "apply-remove"),
         _ => ("apply-undeliverable-why", "apply-remove"),
     };
     html! {
-        p { (state(language, row.state)) }
+        p { @if row.at_hub { (tag("care", &language.say("apply-at-hub"))) } @else { (state(language, row.state)) } }
         p { (language.say(why)) }
         form method="post" action="/job/cancel" {
             button.slim name="key" value=(row.posting) { (language.say(button)) span.quiet { ": " (shown(&row.title)) } }

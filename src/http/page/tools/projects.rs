@@ -251,6 +251,7 @@ async fn follow(site: &Site, mut form: Form) -> Outcome {
     match invitation_in(form.sent.get("line")) {
         Some(invitation) => {
             let to = format!("{PLACE}/{}", invitation.contract);
+            site.client().hub().note_invitation(form.sent.get("line")).await?;
             match site.client().team().follow(invitation).await {
                 Ok(()) => return Ok(Answer::Go(to)),
                 Err(error) => form.error("line", &error),

@@ -136,7 +136,7 @@ impl OpenHome {
             places: (0..contract.seats().len())
                 .map(|seat| self.seating(held, seat))
                 .collect::<Result<_, _>>()?,
-            invitation: invitation.to_string(),
+            invitation: self.invitation_text(&invitation)?,
             awarded: self.store.teams.get(row.id)?.unwrap_or_default().awarded,
             row,
         })

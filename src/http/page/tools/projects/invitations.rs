@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::PLACE;
 use crate::{
     api::{Error, Position},
-    client::team::invitation_in,
+    client::team::{invitation_as_written, invitation_in},
     page::{form::Form, site::Site, words::Language},
 };
 
@@ -48,15 +48,17 @@ pub(crate) async fn text(site: &Site, form: &mut Form) -> String {
 
 /// A line of a message, with a button in place of an invitation in it.
 pub(crate) fn line(language: Language, line: &str, is_own: bool) -> Markup {
-    let Some(invitation) = invitation_in(line) else { return html! { p { (line) } } };
-    let rest = line.replace(&invitation.to_string(), "");
+    let Some((invitation, written)) = invitation_in(line).zip(invitation_as_written(line)) else {
+        return html! { p { (line) } };
+    };
+    let rest = line.replace(written, "");
     html! {
         @if rest.contains(char::is_alphanumeric) { p { (rest) } }
         @if is_own {
             p { a href={ (PLACE) "/" (invitation.contract) } { (language.say("project-read-now")) } }
         } @else {
             form.actions method="post" action=(PLACE) {
-                input type="hidden" name="line" value=(invitation);
+                input type="hidden" name="line" value=(written);
                 button name="what" value="read" { (language.say("project-read-now")) }
                 span.hint { (language.say("project-read-why")) }
             }

@@ -1,0 +1,196 @@
+//! Requests between nodes that a hub carries: which of this node's can go that way, and answering those of others.
+//!
+//! A sealed request is handled by the code of a direct one. Direct attempts go on beside it, since every handler takes a repeat.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    extension::{self, Envelope},
+    hub::{
+        request::{Action, Push, Stored},
+        sealed::{Body, Sealed},
+    },
+    id::{Id, NodeId},
+    message::{Refusal, Request, Response},
+    peer::{ChannelId, Contact, Group, Input, Output},
+};
+use tracing::warn;
+
+use crate::{
+    api::{
+        Error, Exit,
+        hub::{
+            exchange::{Encoded, NoteParcel},
+            requests::{AnswerRequests, Bytes, GetRequest, NoteResponse, Subject, Unanswered},
+        },
+    },
+    clock::now,
+    node::Node,
+    service::{OpenHome, inquiry::routing::Way},
+};
+
+/// The extensions that may be sealed. The others are between neighbours.
+const EXTENSIONS: [&str; 5] = ["advert", "apply", "attachment", "last-message", "pickup"];
+
+/// Whether a request is one between two parties.
+fn is_sealable(request: &[u8]) -> bool {
+    use Request::{Inquire, Letter, Recall, Survey, Team};
+    match Envelope::decode(request) {
+        Ok(envelope) => EXTENSIONS.contains(&envelope.name()),
+        Err(_) => matches!(
+            Request::decode(request),
+            Ok(Inquire(_) | Letter { .. } | Recall(_) | Survey(_) | Team(_))
+        ),
+    }
+}
+
+/// The hub's name for a sender's party, as a group for the rate limits.
+fn group_of(stored: &Stored) -> Group {
+    Group::v6((u128::from(stored.party) << 64).to_be_bytes())
+}
+
+impl Node {
+    /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly.
+    pub(in crate::node) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
+        let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
+        let (is_member, has_joined) =
+            (!self.own.used_hubs()?.is_empty(), !self.own.joined_hubs()?.is_empty());
+        let mut all = Vec::new();
+        if known.is_empty() && !is_member && !has_joined {
+            return Ok(all);
+        }
+        self.begin_rounds()?;
+        let mut add = |to: NodeId, subject, steps, has_failed| {
+            let hubs = known.get(&to).cloned().unwrap_or_default();
+            if !hubs.is_empty() || is_member || (has_joined && has_failed) {
+                all.push(Unanswered { to, hubs, subject, steps });
+            }
+        };
+        for (number, parcel) in self.own.store.inquiries.outbox()? {
+            if let Way::Direct(to) = self.own.way(&parcel)?
+                && now() < parcel.until
+                && self.is_wanted(&parcel)
+                && is_sealable(&parcel.request)
+            {
+                let has_failed = self.post.has_failed(&to);
+                add(to, Subject::Parcel(number), OpenHome::requests_in(&parcel), has_failed);
+            }
+        }
+        for (contract, node, change, has_failed) in self.rounds.unshared() {
+            add(node, Subject::Team(contract, change), 1, has_failed);
+        }
+        Ok(all)
+    }
+
+    pub(in crate::node) fn request_about(&mut self, params: &GetRequest) -> Result<Option<Bytes>, Error> {
+        let request = match params.subject {
+            Subject::Parcel(number) => {
+                let parcel = self.own.store.inquiries.parcel(number)?;
+                // A direct delivery may have shortened it meanwhile.
+                let parcel = parcel.filter(|parcel| params.step < OpenHome::requests_in(parcel));
+                parcel.map(|parcel| self.own.request_of(&parcel, params.step)).transpose()?
+            }
+            Subject::Team(contract, _) => self.whole_exchange(contract, &params.to)?,
+        };
+        Ok(request.as_deref().map(Bytes::of))
+    }
+
+    pub(in crate::node) fn note_response(&mut self, params: &NoteResponse) -> Result<(), Error> {
+        let is_saved = match (params.subject, params.response.as_ref().map(Bytes::to_vec)) {
+            (Subject::Parcel(number), None) => {
+                return self.note_parcel(&NoteParcel { number, is_too_large: false });
+            }
+            (Subject::Parcel(number), Some(bytes)) => self.parcel_fetched(number, &bytes, now()),
+            (Subject::Team(contract, change), Some(bytes)) => {
+                self.shared(contract, &params.to, change, &bytes);
+                true
+            }
+            (Subject::Team(..), None) => true,
+        };
+        is_saved
+            .then_some(())
+            .ok_or_else(|| Error::new(Exit::Failed, "a response was not saved", "check the disk"))
+    }
+
+    /// What is refused as `busy` stays at the hub, and so does whatever its party sent later.
+    pub(in crate::node) async fn answer_requests(
+        &mut self,
+        params: &AnswerRequests,
+    ) -> Result<Vec<Encoded>, Error> {
+        let (mut actions, mut held) = (Vec::new(), Vec::new());
+        for stored in &params.messages {
+            let stored: Stored = stored.decode()?;
+            if held.contains(&stored.party) {
+                continue;
+            }
+            match self.answer_sealed(group_of(&stored), &stored.message).await {
+                Err(Refusal::Busy) => held.push(stored.party),
+                result => {
+                    let response = extension::response::<Push>(result);
+                    actions.push(Encoded::of(&Action::Respond { id: stored.message.id(), response }));
+                }
+            }
+        }
+        Ok(actions)
+    }
+
+    /// Answers a request that a hub brings. Only one of this node's own hubs is believed about the sender's party.
+    pub(in crate::node) async fn answer_push(&mut self, from: &Contact, push: Push) -> Vec<u8> {
+        let stored = push.0;
+        let group = if self.is_own_hub(&from.node) { group_of(&stored) } else { from.group };
+        extension::response::<Push>(self.answer_sealed(group, &stored.message).await)
+    }
+
+    pub(in crate::node) fn is_own_hub(&self, node: &NodeId) -> bool {
+        self.peer.has_joined(node) || (self.is_hub_member() && self.mode.may_ask(node))
+    }
+
+    async fn answer_sealed(&mut self, group: Group, sealed: &Sealed) -> Result<Sealed, Refusal> {
+        let key = self.own.identity.node.clone();
+        let message = sealed.open(&key).map_err(|_| Refusal::NotKept)?;
+        let Body::Request(request) = &message.body else { return Err(Refusal::Malformed) };
+        if !is_sealable(request) {
+            return Err(Refusal::Malformed);
+        }
+        let from = Contact { node: NodeId::of(&message.from), group };
+        let bytes = match Envelope::decode(request) {
+            Ok(envelope) => self.extension(&from, &envelope).await.ok_or(Refusal::Malformed)?,
+            Err(_) => self.answer_as_peer(&from, request).await.ok_or(Refusal::Busy)?,
+        };
+        let refusal = match Response::decode(&bytes) {
+            Ok(Response::Refused(Refusal::Busy)) => return Err(Refusal::Busy),
+            Ok(Response::Refused(refusal)) => Some(refusal),
+            _ => None,
+        };
+        if refusal.is_none() && !message.hubs.is_empty() {
+            let noted = self.own.set_node_hubs(from.node.clone(), message.hubs);
+            self.own.commit(noted).map_err(|_| Refusal::Busy)?;
+        }
+        let body = Body::Response { request: Id::of(request), bytes };
+        Sealed::new(&key, message.from, key.public(), Vec::new(), body).map_err(|_| Refusal::Malformed)
+    }
+
+    /// The peer's response, once what it changed is durable.
+    async fn answer_as_peer(&mut self, from: &Contact, request: &[u8]) -> Option<Vec<u8>> {
+        let channel = ChannelId(self.next_channel);
+        self.next_channel += 1;
+        let mut outputs =
+            self.decide(Input::Request { from: from.clone(), channel, bytes: request.to_vec() });
+        self.refuse_unstorable(&mut outputs);
+        let response = outputs.iter().find_map(|output| match output {
+            Output::Respond { channel: to, bytes } if *to == channel => Some(bytes.clone()),
+            _ => None,
+        });
+        // The channel leads nowhere, so the response is not sent. Without it, nothing is saved before `keep_own` says so.
+        outputs.retain(|output| !matches!(output, Output::Respond { channel: to, .. } if *to == channel));
+        let handled = self.carry_out(outputs).await.map_err(Error::from).and_then(|()| Ok(self.keep_own()?));
+        if let Err(error) = handled {
+            warn!(%error, "a sealed request was not saved; it stays at the hub");
+            return None;
+        }
+        if let Ok(Request::Team(exchange)) = Request::decode(request) {
+            self.ask_for_missing(&exchange, &from.node);
+        }
+        response
+    }
+}

@@ -1,0 +1,64 @@
+//! The hubs of other nodes, as their postings, invitations and sealed requests named them.
+
+use knackmesh_protocol::{
+    hub::HubAddress,
+    id::NodeId,
+    limits::{HUBS_MAX, NODE_HUBS_KEPT_MAX},
+};
+
+use crate::{
+    api::{Error, hub::requests::with_hub},
+    service::OpenHome,
+    store::StoreError,
+};
+
+/// Oldest first.
+const SETTING: &str = "node_hubs";
+
+impl OpenHome {
+    pub(crate) fn node_hubs(&self) -> Result<Vec<(NodeId, Vec<HubAddress>)>, StoreError> {
+        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+
+    pub(crate) fn hubs_of_node(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
+        Ok(self
+            .node_hubs()?
+            .into_iter()
+            .find(|(known, _)| known == node)
+            .map(|(_, hubs)| hubs)
+            .unwrap_or_default())
+    }
+
+    /// Adds a hub that somebody named. It comes first, and keeps addresses that are known already.
+    pub(crate) fn note_node_hub(&mut self, node: NodeId, mut hub: HubAddress) -> Result<(), Error> {
+        let mut hubs = self.hubs_of_node(&node)?;
+        let known = hubs.iter().position(|known| known.node == hub.node).map(|at| hubs.remove(at));
+        if let Some(known) = known.filter(|_| hub.addresses.is_empty()) {
+            hub = known;
+        }
+        hubs.insert(0, hub);
+        self.set_node_hubs(node, hubs)
+    }
+
+    /// Their URLs are dropped: another node must not make this one ask a web server of its choice.
+    pub(crate) fn set_node_hubs(&mut self, node: NodeId, mut hubs: Vec<HubAddress>) -> Result<(), Error> {
+        hubs.truncate(HUBS_MAX);
+        hubs.iter_mut().for_each(|hub| hub.url = None);
+        let (mut all, entry) = (self.node_hubs()?, (node, hubs));
+        if entry.0 == self.identity.node_id || all.contains(&entry) {
+            return Ok(());
+        }
+        all.retain(|(known, _)| *known != entry.0);
+        all.push(entry);
+        all.drain(..all.len().saturating_sub(NODE_HUBS_KEPT_MAX));
+        self.has_posted = true;
+        Ok(self.store.set(SETTING, &all)?)
+    }
+
+    /// An invitation that ends in this node's peer id, with the hub at which it is reached.
+    pub(crate) fn invitation_text(&self, invitation: &impl ToString) -> Result<String, Error> {
+        let used = self.used_hubs()?.into_iter().map(|one| one.hub.node);
+        let hub = used.chain(self.joined_hubs()?.into_iter().map(|one| one.hub.node)).next();
+        Ok(with_hub(invitation.to_string(), hub))
+    }
+}
