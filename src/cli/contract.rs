@@ -216,7 +216,7 @@ async fn invite(session: &Client, report: &ContractReport, screen: &Screen) -> O
 
 /// Whether what was signed can leave now.
 async fn say_when(session: &Client, screen: &Screen) -> Outcome {
-    if !session.admin().status().await?.running {
+    if !session.admin().status().await?.running && !super::hub::member::leave_at_hub(session, screen).await? {
         screen.say("no node runs for this home: others learn of it when you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)

@@ -252,7 +252,7 @@ fn show(view: &MapView, csv: Option<&Path>, screen: &Screen) -> Result<(), Error
 }
 
 async fn say_when(session: &Client, screen: &Screen) -> Result<(), Error> {
-    if !session.admin().status().await?.running {
+    if !session.admin().status().await?.running && !super::hub::member::leave_at_hub(session, screen).await? {
         screen.say("no node runs for this home: the surveyor is told when you start one with `knack up`");
     }
     Ok(())

@@ -6,6 +6,7 @@ mod rules;
 mod rules_fixture;
 mod rules_leases;
 mod rules_postings;
+mod rules_nodes;
 mod rules_relays;
 mod sealed;
 mod series;

@@ -4,8 +4,12 @@ use std::process::ExitCode;
 
 use crate::{
     Outcome, Screen,
-    api::hub::membership::{HubChange, HubRole, HubRow, UseHub},
+    api::{
+        Error,
+        hub::membership::{HubChange, HubRole, HubRow, UseHub},
+    },
     client,
+    client::Client,
     home::Home,
     screen::instant,
 };
@@ -181,6 +185,20 @@ pub(crate) async fn catch_up(home: &Home, screen: &Screen) {
     }
 }
 
+/// Leaves at a hub what a member whose node is stopped has signed. Returns whether all of it is there.
+pub(crate) async fn leave_at_hub(session: &Client, screen: &Screen) -> Result<bool, Error> {
+    if !session.hub().is_member().await? {
+        return Ok(false);
+    }
+    let troubles = Box::pin(session.hub().catch_up()).await?;
+    troubles.iter().for_each(|trouble| screen.say(trouble));
+    if troubles.is_empty() {
+        screen
+            .say("your hub keeps what is for others until they are online; `knack up` fetches their answers");
+    }
+    Ok(troubles.is_empty())
+}
+
 /// Whom a command may dial directly.
 pub(crate) fn dialled_by(command: &str) -> Option<&'static str> {
     match command {
@@ -196,7 +214,7 @@ pub(crate) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
     // The command reports a home that cannot be read.
     if client(home).hub().is_member().await.unwrap_or(false) {
         screen.say(&format!(
-            "not through your hub: your node connects directly to {whom}, who can see its IP address"
+            "not only through your hub: your node connects directly to {whom}, who can see its IP address"
         ));
     }
 }
