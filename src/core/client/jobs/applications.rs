@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     application::{Applied, Apply},
     extension,
     growth::{Coverage, Holding},
+    hub::HubAddress,
     id::{Id, NodeId},
     key::PublicKey,
     role::Role,
@@ -45,7 +46,7 @@ impl Jobs<'_> {
         posting: PublicKey,
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationPreview, Error> {
-        let (vacancy, role) = self.vacancy(posting).await?;
+        let (vacancy, role, _) = self.vacancy(posting).await?;
         self.preview_for(vacancy, &role, vocabulary).await
     }
 
@@ -64,11 +65,14 @@ impl Jobs<'_> {
         seen: Option<Id>,
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationRow, Error> {
-        let (vacancy, role) = self.vacancy(posting).await?;
+        let (vacancy, role, hub) = self.vacancy(posting).await?;
         if reply.share.is_empty() && !reply.bare {
             let showable = self.preview_for(vacancy.clone(), &role, vocabulary).await?.showable;
             reply.share = showable.iter().filter(|row| row.asked).map(|row| row.skill.to_string()).collect();
             reply.bare = reply.share.is_empty();
+        }
+        if let Some(hub) = hub {
+            self.client.hub().note_hub_of(vacancy.node.clone(), hub).await?;
         }
         let queued = self.client.call(&QueueApplication { vacancy, reply, seen }).await?;
         if tokio::time::timeout(FIRST_ATTEMPT, self.attempt(posting)).await.is_err() {
@@ -191,7 +195,7 @@ impl Jobs<'_> {
         self.client.hub().forward_as(apply.summary.body().reach().node(), to, apply).await.map(Some)
     }
 
-    async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role), Error> {
+    async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role, Option<HubAddress>), Error> {
         let board = self.board_of_key(posting).await?;
         let job = board.job_by_key(posting).ok_or_else(closed)?;
         let details = board.details(job.notice);
@@ -201,10 +205,11 @@ impl Jobs<'_> {
             Error::new(Exit::Refused, "this posting takes no application from you through the network", hint)
                 .with_code(Code::POSTING_EXTERNAL)
         })?;
-        let (title, by) = (job.role.title().to_owned(), job.notice.by.clone());
+        let (title, by, hub) = (job.role.title().to_owned(), job.notice.by.clone(), details.hub());
         Ok((
             Vacancy { posting, title, by, organisation: details.organisation, node, terms },
             job.role.clone(),
+            hub,
         ))
     }
 

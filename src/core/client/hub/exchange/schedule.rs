@@ -150,11 +150,15 @@ impl Schedule {
         self.down.values_mut().for_each(|backoff| backoff.pause = backoff.pause.min(SOON));
     }
 
-    /// Whether the fetches that the owner waits for are done. Nobody waits for what has failed before.
+    /// Whether the fetches that the owner waits for are done, and what followed from them is sent.
+    /// Nobody waits for what has failed before.
     pub fn has_fetched(&self) -> bool {
         let is_up = |hub: &NodeId| !self.down.contains_key(hub);
-        let is_pending =
-            |state: &State| state.is_asked && state.backoff.is_none() && is_up(&state.channel.hub.node);
+        let is_pending = |state: &State| {
+            (state.is_asked || state.has_unsent())
+                && state.backoff.is_none()
+                && is_up(&state.channel.hub.node)
+        };
         !self.visited.iter().any(|(hub, fetches)| *fetches && is_up(hub))
             && !self.channels.values().any(is_pending)
     }
