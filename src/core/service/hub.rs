@@ -2,6 +2,6 @@
 
 mod employer;
 pub(crate) mod membership;
-mod observed;
 mod nodes;
+mod observed;
 mod series;
