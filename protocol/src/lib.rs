@@ -67,6 +67,7 @@ pub mod message;
 pub mod extension;
 pub mod follow_up;
 
+pub mod advert;
 pub mod notice;
 pub mod pickup;
 pub mod retrieval;
@@ -74,5 +75,4 @@ pub mod retrieval;
 pub mod hub;
 pub mod peer;
 
-pub mod advert;
 pub mod application;

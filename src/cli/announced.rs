@@ -80,32 +80,33 @@ impl Dated {
         let knack = client(home);
         let Some(closes) = self.until else {
             let posted = knack.jobs().post(contents, lease_ms).await?;
-            return show_posted(&posted, is_hosted(&knack, &posted, screen).await?, screen);
+            return show_posted(&posted, hosting(&knack, &posted, screen).await?.as_ref(), screen);
         };
         options.town = self.town.as_deref().map(crate::api::place::town).transpose()?.or(options.town);
         (options.closes, options.lease_ms) = (Some(closes), Some(lease_ms));
         let has_text = !options.text.trim().is_empty();
         let posted = knack.jobs().post_with(contents, options).await?;
-        let is_hosted = is_hosted(&knack, &posted, screen).await?;
+        let at_hub = hosting(&knack, &posted, screen).await?;
+        let is_hosted = at_hub.as_ref().is_some_and(|hub| hub.state == HostingState::Hosted);
         let when = if is_hosted { "also while your node is stopped" } else { "while your node runs" };
-        if has_text {
+        if has_text && (is_hosted || at_hub.as_ref().is_none_or(|hub| !hub.is_required)) {
             screen.say(&format!("everybody can read the advert's text {when}"));
         }
         screen.say(&format!("it is renewed until {closes} {when}"));
-        show_posted(&posted, is_hosted, screen)
+        show_posted(&posted, at_hub.as_ref(), screen)
     }
 }
 
-/// Whether a hub has all of these postings. Fails if one is of no use without that.
-async fn is_hosted(knack: &Client, posted: &Posted, screen: &Screen) -> Result<bool, Error> {
+/// Reports how the worst of these postings stands at the home's hub, if it has one.
+async fn hosting(knack: &Client, posted: &Posted, screen: &Screen) -> Result<Option<PostingAtHub>, Error> {
     let mut own = knack.jobs().own_listings().await.unwrap_or_default();
     own.retain(|own| posted.notices.iter().any(|row| row.id == own.row.id));
     let at_hub: Vec<PostingAtHub> = own.into_iter().filter_map(|own| own.hub).collect();
     let worst = at_hub.iter().min_by_key(|hub| (hub.error().is_none(), hub.state == HostingState::Hosted));
-    let Some(worst) = worst else { return Ok(false) };
+    let Some(worst) = worst else { return Ok(None) };
     report_hosting(worst, screen)?;
     worst.board_url.iter().for_each(|url| screen.say(&format!("on the job board: {url}")));
-    Ok(worst.state == HostingState::Hosted)
+    Ok(Some(worst.clone()))
 }
 
 /// Says what a hub does with a posting, or fails with it.
@@ -151,9 +152,9 @@ pub(super) async fn warn_if_partial(knack: &Client, screen: &Screen) {
     }
 }
 
-fn show_posted(posted: &Posted, is_hosted: bool, screen: &Screen) -> Outcome {
+fn show_posted(posted: &Posted, at_hub: Option<&PostingAtHub>, screen: &Screen) -> Outcome {
     screen.show(&posted.notices, || print(&posted.notices));
-    if !posted.announced && !is_hosted {
+    if !posted.announced && at_hub.is_none_or(|hub| hub.state != HostingState::Hosted) {
         screen.say("no node is running: the posting is sent when you start one with `knack up`");
     }
     Ok(ExitCode::SUCCESS)

@@ -176,6 +176,9 @@ impl Save {
             Some(number) => client.hiring().edit(number, draft).await?,
             None => client.hiring().save(draft).await?,
         };
+        if let Some(hub) = client.hiring().posting(&job).await?.and_then(|posting| posting.hub) {
+            super::announced::report_hosting(&hub, screen)?;
+        }
         screen.show(&job, || print_jobs(std::slice::from_ref(&job)));
         for (kind, names) in [("required", &job.required), ("preferred", &job.preferred)] {
             if !names.is_empty() {
@@ -290,6 +293,9 @@ impl Fill {
         let ended = client.hiring().fill(number, self.message.as_deref(), hired).await?;
         screen.show(&json!({ "ended": ended }), || data!("ended {}", counted(ended.len(), "conversation")));
         screen.say("the last messages are delivered while your node runs");
+        if let Err(unconfirmed) = super::announced::confirm_withdrawals(&client).await {
+            screen.say(&unconfirmed.message);
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -8,6 +8,7 @@ use crate::{
     Outcome, Screen, announced,
     api::{Code, Error, Exit},
     client,
+    client::jobs::HostingState,
     home::Home,
     screen::{instant, table},
 };
@@ -90,12 +91,16 @@ impl Board {
         };
         let posting = knack.jobs().set_on_board(posting.key, !self.off).await?;
         if let Some(hub) = &posting.hub {
+            if hub.state == HostingState::Waiting {
+                let message = format!("{} was not reached, so its job board is unchanged", hub.hub);
+                let error = Error::new(Exit::Network, message, "a running node keeps trying: `knack up`");
+                return Err(error.with_code(Code::HUB_UNREACHABLE));
+            }
             announced::report_hosting(hub, screen)?;
         }
         screen.show(&posting, || match posting.hub.as_ref().and_then(|hub| hub.board_url.as_ref()) {
             Some(url) => data!("{url}"),
-            None if self.off => data!("off the job board"),
-            None => data!("not on the job board yet"),
+            None => data!("not on the job board"),
         });
         Ok(ExitCode::SUCCESS)
     }

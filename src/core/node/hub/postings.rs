@@ -125,6 +125,9 @@ impl Node {
                 rows.extend(server.hub.hosted_posting(&table, now(), key)?.as_ref().map(row));
             }
         }
+        if server.settings.url.is_none() {
+            rows.iter_mut().for_each(|row| row.is_on_board = false);
+        }
         Ok(rows)
     }
 

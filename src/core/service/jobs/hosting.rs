@@ -9,6 +9,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::{JOINED_HUBS_MAX, LEASE_MAX_MS},
     notice::Announced,
+    posting::Details,
     signed::Signed,
     summary::Tombstone,
     wire,
@@ -76,10 +77,17 @@ impl OpenHome {
             let joined = || joined.iter().find(|one| one.hub.node == *hub).map(|one| one.label());
             used.or_else(joined).unwrap_or_else(|| hub.to_string())
         };
-        let listing = |own: &OwnNotice| Listing {
-            hub: own.details().hub_node.map(|hub| own.at_hub(label(&hub), !used.is_empty())),
-            ..Listing::new(&own.notice, true)
+        let at_hub = |own: &OwnNotice| match own.details() {
+            Details { hub_node: Some(hub), .. } => Some(own.at_hub(label(&hub), !used.is_empty())),
+            // It was posted before joining, and names a node that nobody can reach now.
+            Details { node: Some(_), .. } => used.first().map(|first| PostingAtHub {
+                state: HostingState::Refused,
+                problem: Some("its URL leaves no room to name the hub; shorten it".to_owned()),
+                ..own.at_hub(first.label(), true)
+            }),
+            _ => None,
         };
+        let listing = |own: &OwnNotice| Listing { hub: at_hub(own), ..Listing::new(&own.notice, true) };
         Ok(own.iter().filter(|own| own.is_open(at)).map(listing).collect())
     }
 

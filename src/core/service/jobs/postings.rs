@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     hub::postings::{Renewal, renewals},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::{ADVERT_TEXT_BYTES_MAX, SERIES_LENGTH_MAX},
+    limits::{ADVERT_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
     signed::Signed,
@@ -154,6 +154,10 @@ impl OpenHome {
             return Err(Error::new(Exit::Usage, format!("{title}: nobody could apply or register"), hint)
                 .with_code(Code::ORGANISATION_NEEDED));
         };
+        // A node that takes connections can do without its hub.
+        if details.join(&page).len() > NOTICE_URL_BYTES_MAX && self.used_hubs()?.is_empty() {
+            details.hub_node = None;
+        }
         content.with_page(details.join(&page)).map_err(|e| {
             let hint = "correct the URL, or shorten it or your organisation's name and contact";
             Error::new(Exit::Usage, format!("{title}: {e}, with the posting's details"), hint)

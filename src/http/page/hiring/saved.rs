@@ -25,9 +25,10 @@ pub(super) async fn list(site: &Site, language: Language) -> Outcome {
     if jobs.is_empty() {
         return new_job(site, &Form::new(language)).await;
     }
-    let title = language.say("nav-jobs");
+    let (title, unconfirmed) = (language.say("nav-jobs"), super::hosting::unconfirmed(site, language).await?);
     let body = html! {
         div.row-head { h1 { (title) } a.button.main-action href="/hire/new" { (language.say("hire-new")) } }
+        (unconfirmed)
         ul.panel.ruled-list #jobs data-live="news" { @for job in &jobs { li { (line(language, job)) } } }
         p { a href="/shortlist" { (language.say("hire-all-shortlists")) } }
     };
