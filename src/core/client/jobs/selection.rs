@@ -10,6 +10,7 @@ use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabul
 use super::{Board, Jobs};
 use crate::api::{
     Error, NoticeRow,
+    jobs::postings::RenewPostings,
     jobs::selection::{PAGE, Seeker, SelectPostings, Selection},
 };
 
@@ -22,6 +23,10 @@ impl Jobs<'_> {
     /// Exactly those postings.
     #[doc(hidden)]
     pub async fn postings_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Vec<NoticeRow>, Error> {
+        // A hub may have renewed them while no node ran.
+        if only_own && self.own_listings().await.unwrap_or_default().iter().any(|own| own.hub.is_some()) {
+            self.client.call(&RenewPostings).await?;
+        }
         let mut rows = self.board_of_kind(are_jobs, only_own).await?.notices;
         rows.retain(|row| row.content.is_role() == are_jobs && (row.own || !only_own));
         Ok(rows)
