@@ -3,7 +3,10 @@
 use std::{
     fs,
     io::Read,
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     time::{Duration, Instant},
 };
 
@@ -12,23 +15,32 @@ use knackmesh_protocol::limits::{
     FETCH_TIMEOUT_MS, IMPORT_BYTES_MAX,
 };
 use ureq::{
-    Agent, Body,
+    Agent, Body, Proxy,
     http::{Response, Uri, header},
     tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem},
+    unversioned::transport::DefaultConnector,
 };
 
 use super::{
     FetchConfig, FetchError, Kind,
     error::shown,
-    resolver::{GuardedResolver, Refused},
-    url,
+    proxy::ProxyRules,
+    resolver::{GuardedResolver, Refused, check_proxied},
+    system_authorities, url,
 };
+
+/// Whether the last server was vouched for by a local authority. Behind a proxy that inspects TLS all are, so those are
+/// then tried first.
+static PREFERS_LOCAL: AtomicBool = AtomicBool::new(false);
 
 /// Makes requests over the network, one at a time.
 #[derive(Debug)]
 pub(super) struct Client {
-    /// One that trusts the built-in authorities; then one that trusts those of the settings. ureq has no third way.
-    agents: Vec<Agent>,
+    /// The authorities of the settings.
+    configured: Vec<Certificate<'static>>,
+    proxy: ProxyRules,
+    /// Whether a name must resolve here, to public addresses, before a proxy gets it.
+    pub(super) checks_proxied_names: bool,
     allow_loopback: bool,
     pub(super) timeout: Duration,
 }
@@ -46,12 +58,10 @@ impl Client {
     /// # Errors
     /// [`FetchError::Authorities`].
     pub fn new(config: &FetchConfig) -> Result<Self, FetchError> {
-        let mut agents = vec![agent(config, RootCerts::WebPki)];
-        if config.ca.is_some() {
-            agents.push(agent(config, RootCerts::new_with_certs(&authorities(config)?)));
-        }
+        let configured = if config.ca.is_some() { authorities(config)? } else { Vec::new() };
+        let (proxy, allow_loopback) = (ProxyRules::of_environment(), config.allow_loopback);
         let timeout = Duration::from_millis(config.timeout_ms.min(FETCH_TIMEOUT_MS));
-        Ok(Client { agents, allow_loopback: config.allow_loopback, timeout })
+        Ok(Client { configured, proxy, checks_proxied_names: true, allow_loopback, timeout })
     }
 
     /// What `url` gives, or what it redirects to.
@@ -70,7 +80,7 @@ impl Client {
     }
 
     fn request(&self, url: &Uri, kind: Kind, end: Instant) -> Result<Response<Body>, FetchError> {
-        let called = self.trying(|agent| {
+        let called = self.trying(url, |agent| {
             let left = end.saturating_duration_since(Instant::now());
             let request = agent.get(url).header(header::ACCEPT, kind.accept());
             request.config().timeout_global(Some(left)).build().call()
@@ -78,19 +88,34 @@ impl Client {
         called.map_err(|e| self.failure(url, e))
     }
 
-    /// What the first agent says that knows the authority of the server, or the last.
+    /// Makes a call with the built-in authorities and with the local ones, until the server's is known. ureq cannot
+    /// trust both at once.
     pub(super) fn trying(
         &self,
+        url: &Uri,
         call: impl Fn(&Agent) -> Result<Response<Body>, ureq::Error>,
     ) -> Result<Response<Body>, ureq::Error> {
-        let mut result = Err(ureq::Error::ConnectionFailed);
-        for agent in &self.agents {
-            result = call(agent);
-            if !result.as_ref().is_err_and(is_of_unknown_authority) {
-                break;
-            }
+        let proxy = self.proxy.for_url(url).map_err(|error| ureq::Error::Other(Box::new(error)))?;
+        if proxy.is_some() {
+            check_proxied(url, self.checks_proxied_names, self.timeout)?;
         }
-        result
+        let with = |is_local| {
+            let roots = if is_local { self.local_roots() } else { RootCerts::WebPki };
+            call(&agent(roots, proxy, self.allow_loopback))
+        };
+        let first = PREFERS_LOCAL.load(Ordering::Relaxed);
+        match with(first) {
+            Err(error) if is_of_unknown_authority(&error) => {
+                with(!first).inspect(|_| PREFERS_LOCAL.store(!first, Ordering::Relaxed))
+            }
+            result => result,
+        }
+    }
+
+    /// The authorities of the settings and of the system.
+    fn local_roots(&self) -> RootCerts {
+        let system = system_authorities().iter().map(|der| Certificate::from_der(der));
+        RootCerts::Specific(Arc::new(self.configured.iter().cloned().chain(system).collect()))
     }
 
     fn redirected(&self, at: &Uri, response: &Response<Body>) -> Result<Uri, FetchError> {
@@ -142,7 +167,9 @@ impl Client {
                 Err(e) => FetchError::Unreachable { url, reason: shown(&e.to_string()) },
             },
             ureq::Error::Io(e) => FetchError::Unreachable { url, reason: shown(&e.to_string()) },
-            ureq::Error::HostNotFound | ureq::Error::ConnectionFailed => {
+            ureq::Error::HostNotFound
+            | ureq::Error::ConnectionFailed
+            | ureq::Error::ConnectProxyFailed(_) => {
                 FetchError::Unreachable { url, reason: shown(&error.to_string()) }
             }
             error => FetchError::Answer { url, reason: shown(&error.to_string()) },
@@ -150,16 +177,15 @@ impl Client {
     }
 }
 
-/// Keeps no connection, no cookie, and goes through no proxy, which would resolve names in our stead. ureq is built
-/// without decompression.
-fn agent(config: &FetchConfig, roots: RootCerts) -> Agent {
+/// Keeps no connection and no cookie. ureq is built without decompression.
+fn agent(roots: RootCerts, proxy: Option<&Proxy>, allow_loopback: bool) -> Agent {
     let tls = TlsConfig::builder()
         .root_certs(roots)
         .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .build();
     let settings = Agent::config_builder()
         .tls_config(tls)
-        .proxy(None)
+        .proxy(proxy.cloned())
         .max_redirects(0)
         .http_status_as_error(false)
         .max_idle_connections(0)
@@ -168,8 +194,13 @@ fn agent(config: &FetchConfig, roots: RootCerts) -> Agent {
         .user_agent(concat!("knackmesh/", env!("CARGO_PKG_VERSION")))
         .accept_encoding("identity")
         .build();
-    let connector = ureq::unversioned::transport::DefaultConnector::default();
-    Agent::with_parts(settings, connector, GuardedResolver::new(config.allow_loopback))
+    match proxy {
+        // It resolves only the proxy's name, which is the owner's choice and usually private.
+        Some(_) => Agent::new_with_config(settings),
+        None => {
+            Agent::with_parts(settings, DefaultConnector::default(), GuardedResolver::new(allow_loopback))
+        }
+    }
 }
 
 fn authorities(config: &FetchConfig) -> Result<Vec<Certificate<'static>>, FetchError> {

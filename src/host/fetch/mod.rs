@@ -5,16 +5,19 @@
 //!
 //! - https only, to addresses of the public internet only; this machine, and http to it, where the settings allow it
 //!   (`url`, `address`). The rule is applied to each redirect, and to the addresses that are connected to.
-//! - time, size, redirects and number are bounded, nothing is decompressed, no cookie is kept, no proxy used.
+//! - time, size, redirects and number are bounded, nothing is decompressed, no cookie is kept.
+//! - the proxy of `HTTPS_PROXY` resolves names itself, so it gets only those that resolve here, to public addresses alone.
 //! - what is kept on disk says when it was fetched. When nothing newer can be had, it is returned with that instant,
 //!   and never as if it were new ([`Fetched::outage`]).
 
 mod address;
+mod authorities;
 mod cache;
 mod client;
 mod error;
 mod ledgers;
 mod posting;
+mod proxy;
 mod resolver;
 mod rpc;
 #[cfg(test)]
@@ -40,17 +43,17 @@ use knackmesh_protocol::{
 use tokio::{sync::Semaphore, task::spawn_blocking};
 use ureq::http::Uri;
 
+pub use self::{authorities::system_authorities, error::FetchError, ledgers::LedgerSettings, posting::Reply};
 use self::{
     cache::{Cache, Entry},
     client::Client,
 };
-pub use self::{error::FetchError, ledgers::LedgerSettings};
 use crate::clock::now;
 
 /// How to fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FetchConfig {
-    /// A PEM file with certificates of authorities to trust besides the built-in ones.
+    /// A PEM file with certificates of authorities to trust besides the built-in ones and the system's.
     pub ca: Option<PathBuf>,
     /// Whether URLs may lead to this machine itself, with http as well.
     pub allow_loopback: bool,
@@ -194,14 +197,27 @@ impl Fetcher {
     /// # Errors
     /// [`FetchError::Authorities`] when the file with certificates cannot be used.
     pub fn new(config: &FetchConfig, cache_dir: Option<PathBuf>) -> Result<Self, FetchError> {
+        Ok(Fetcher::with_client(Client::new(config)?, config, cache_dir))
+    }
+
+    /// A fetcher for servers that the owner chose, which keeps nothing. A proxy gets their names also where this machine
+    /// cannot resolve them, as in many offices.
+    #[doc(hidden)]
+    pub fn for_chosen_servers(config: &FetchConfig) -> Result<Self, FetchError> {
+        let mut client = Client::new(config)?;
+        client.checks_proxied_names = false;
+        Ok(Fetcher::with_client(client, config, None))
+    }
+
+    fn with_client(client: Client, config: &FetchConfig, cache_dir: Option<PathBuf>) -> Self {
         let shared = Shared {
-            client: Client::new(config)?,
+            client,
             cache: cache_dir.map(Cache::new),
             allow_loopback: config.allow_loopback,
             offline: config.offline,
         };
         let at_once = Arc::new(Semaphore::new(FETCHES_AT_ONCE_MAX));
-        Ok(Fetcher { shared: Arc::new(shared), at_once, left: None, ledgers: Arc::default() })
+        Fetcher { shared: Arc::new(shared), at_once, left: None, ledgers: Arc::default() }
     }
 
     /// The same fetcher, with the servers that are asked about ledgers.

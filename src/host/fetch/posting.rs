@@ -7,9 +7,21 @@ use std::{
 };
 
 use knackmesh_protocol::limits::MESSAGE_BYTES_MAX;
-use ureq::{RequestBuilder, http::Uri};
+use ureq::{
+    RequestBuilder,
+    http::{Uri, header},
+};
 
 use super::{FetchError, Fetcher, blocking, client::Client, error, url};
+
+/// What a server answered to one request.
+#[derive(Debug)]
+pub struct Reply {
+    pub status: u16,
+    /// The value of its `Retry-After` header.
+    pub retry_after: Option<String>,
+    pub body: Vec<u8>,
+}
 
 impl Fetcher {
     /// Sends `body` to `url`; gives the status and the body that are answered.
@@ -33,6 +45,17 @@ impl Fetcher {
         headers: Vec<(&'static str, String)>,
         body: Option<Vec<u8>>,
     ) -> Result<(u16, Vec<u8>), FetchError> {
+        self.reply_to(url, headers, body).await.map(|reply| (reply.status, reply.body))
+    }
+
+    /// As [`Fetcher::exchange`], with the server's `Retry-After`.
+    #[doc(hidden)]
+    pub async fn reply_to(
+        &self,
+        url: &str,
+        headers: Vec<(&'static str, String)>,
+        body: Option<Vec<u8>>,
+    ) -> Result<Reply, FetchError> {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
         if self.shared.offline {
@@ -57,9 +80,9 @@ impl Client {
         url: &Uri,
         headers: &[(&'static str, String)],
         body: Option<&[u8]>,
-    ) -> Result<(u16, Vec<u8>), FetchError> {
+    ) -> Result<Reply, FetchError> {
         let end = Instant::now() + self.timeout;
-        let response = self.trying(|agent| {
+        let response = self.trying(url, |agent| {
             let left = end.saturating_duration_since(Instant::now());
             match body {
                 Some(body) => prepared(agent.post(url), headers, left).send(body),
@@ -68,13 +91,15 @@ impl Client {
         });
         let response = response.map_err(|e| self.failure(url, e))?;
         let status = response.status().as_u16();
+        let retry_after = response.headers().get(header::RETRY_AFTER).and_then(|value| value.to_str().ok());
+        let retry_after = retry_after.map(str::to_owned);
         let mut bytes = Vec::new();
         let mut answer = response.into_body().into_reader().take(MESSAGE_BYTES_MAX as u64 + 1);
         answer.read_to_end(&mut bytes).map_err(|e| self.failure(url, e.into()))?;
         if bytes.len() > MESSAGE_BYTES_MAX {
             return Err(FetchError::TooLarge { url: url.to_string(), max: MESSAGE_BYTES_MAX });
         }
-        Ok((status, bytes))
+        Ok(Reply { status, retry_after, body: bytes })
     }
 }
 

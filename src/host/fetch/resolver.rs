@@ -3,7 +3,10 @@
 //! ureq connects to the addresses that this returns and to no others, so a name that resolves to something else the next
 //! moment gains nothing.
 
-use std::net::IpAddr;
+use std::{
+    net::{IpAddr, SocketAddr},
+    time::Duration,
+};
 
 use ureq::{
     config::Config,
@@ -14,7 +17,7 @@ use ureq::{
     },
 };
 
-use super::address::Place;
+use super::{address::Place, url};
 
 /// The system's resolver, and the rule of [`Place`].
 #[derive(Debug)]
@@ -39,6 +42,26 @@ impl GuardedResolver {
     pub fn new(allow_loopback: bool) -> Self {
         GuardedResolver { allow_loopback, system: DefaultResolver::default() }
     }
+}
+
+/// Checks a host that a proxy is to connect to. The proxy may choose any of its addresses, so all must be public. Unless
+/// `resolves`, only a host that is an address is checked.
+pub(super) fn check_proxied(uri: &Uri, resolves: bool, time: Duration) -> Result<(), ureq::Error> {
+    let addresses = match uri.host().and_then(url::address_of) {
+        Some(address) => vec![address],
+        None if resolves => {
+            let timeout =
+                NextTimeout { after: time.into(), reason: ureq::Timeout::Resolve, ..NextTimeout::default() };
+            let found = DefaultResolver::default().resolve(uri, &Config::default(), timeout)?;
+            found.iter().map(SocketAddr::ip).collect()
+        }
+        None => Vec::new(),
+    };
+    let refused = |address| Some(Refused { address, kind: objection(address, false, false)? });
+    addresses
+        .into_iter()
+        .find_map(refused)
+        .map_or(Ok(()), |refused| Err(ureq::Error::Other(Box::new(refused))))
 }
 
 /// Why `address` is not connected to; `None` when it may be.
@@ -117,6 +140,15 @@ mod tests {
             // Some systems take these for addresses, and others for names that nobody has.
             let found = resolver.resolve(&url.parse().unwrap(), &Config::default(), NextTimeout::default());
             assert!(found.is_err(), "{url}");
+        }
+    }
+
+    #[test]
+    fn a_proxy_is_not_sent_to_an_address_that_is_not_public() {
+        for resolves in [true, false] {
+            let checked =
+                check_proxied(&"https://127.0.0.1/".parse().unwrap(), resolves, Duration::from_secs(60));
+            assert!(matches!(checked, Err(ureq::Error::Other(error)) if error.is::<Refused>()));
         }
     }
 
