@@ -241,6 +241,9 @@ impl Candidates {
         }
         screen.show(&page, || print_candidates(&page.candidates));
         screen.say(&format!("{} of {}", page.candidates.len(), counted(page.total, "candidate")));
+        if page.job.partial {
+            screen.say("people may be missing: the last search did not reach all of the network");
+        }
         if page.job.has_more {
             screen.say("more people match than a job keeps: these are the best");
         }

@@ -14,7 +14,8 @@ use crate::{
 ///
 /// Takes an invitation printed by `knack invite`, a hub's invitation for employers, or a domain that lists nodes at
 /// `/.well-known/knack` or in its `_dnsaddr` TXT records. It is saved in the settings, so that the node can rejoin the
-/// network. Exits with 6 if no node answers.
+/// network. A hub's domain is enough where only HTTPS is open, also through `HTTPS_PROXY`. Exits with 6 if no
+/// node answers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -39,9 +40,17 @@ impl Args {
         }
         let report = session.admin().join(&invitation).await;
         progress.finish_and_clear();
-        let report @ JoinReport { nodes, running, .. } = report?;
+        let report @ JoinReport { nodes, running, https_only, .. } = report?;
         screen.show(&report, || {
             data!("joined: {}", counted(nodes, "node"));
+            if https_only {
+                screen.say(
+                    "only the hub's HTTPS answers here: the hub searches for you and passes your messages on",
+                );
+            }
+            if report.hub.is_some() {
+                screen.say("the hub sees what you search for");
+            }
             if !running {
                 screen.say("next: `knack up` runs your node, so that others find you");
             }

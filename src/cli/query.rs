@@ -17,7 +17,8 @@ const _: () = assert!(Query::DEADLINE_MS == 5_000 && Within::KM_DEFAULT == 30);
 
 /// Search for people by job title, advert or skill
 ///
-/// Results come from your own index and from connected nodes. The best candidates are asked for presentations if
+/// Results come from your own index and from connected nodes, or from your hub, which then sees the query. The best
+/// candidates are asked for presentations if
 /// their consent allows it, and only verified claims count as proven. Status lists and did:web documents are taken
 /// from what candidates staple and from the cache; no server is contacted for them without --fetch. Exits with 6 if
 /// no other node was reached.

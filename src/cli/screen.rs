@@ -223,10 +223,12 @@ pub fn print_checks(row: &ChecksRow) {
 pub fn print_query(report: &SearchReport) {
     if report.results.is_empty() {
         let can_ask = report.withheld.iter().any(|row| row.rank.is_some());
-        data!(
-            "{}",
-            if can_ask { "nobody found with proof yet; ask these people for it" } else { "nobody found" }
-        );
+        let nobody = match (can_ask, report.partial) {
+            (true, _) => "nobody found with proof yet; ask these people for it",
+            (false, true) => "nobody found in the part of the network that was searched",
+            (false, false) => "nobody found",
+        };
+        data!("{nobody}");
     } else {
         if report.has_only_weak_matches() {
             data!(
@@ -288,6 +290,25 @@ pub fn print_query(report: &SearchReport) {
     }
     print_fetched(&report.fetched);
     print_coverage(&report.coverage, report.elapsed_ms);
+    report.hubs.iter().for_each(print_hub_search);
+    if report.partial {
+        data!("{STRONG}this answer may be partial{STRONG:#}: not all of the network was searched");
+    }
+}
+
+fn print_hub_search(hub: &crate::client::hub::HubSearch) {
+    use crate::client::hub::HubOutcome;
+    let outcome = match hub.outcome {
+        HubOutcome::Complete if hub.members_only => "searched its members for you",
+        HubOutcome::Complete => "searched the network for you",
+        HubOutcome::Partial => "searched for you, but did not reach all of the network",
+        HubOutcome::Truncated => "returned only its best matches; narrow the query",
+        HubOutcome::Outdated => "is too old to search the network for you; ask its operator to upgrade knack",
+        HubOutcome::Busy => "is busy, or your searches for today are used up; try again later",
+        HubOutcome::Refused => "does not admit you; ask its operator for an invitation",
+        _ => "did not answer in time",
+    };
+    data!("  hub {}, which sees your queries, {outcome}", knackmesh_protocol::text::shown(&hub.label));
 }
 
 fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {

@@ -20,9 +20,9 @@ pub mod hiring {
 /// Hubs: using one as a member, writing to its members, and running one.
 pub mod hub {
     pub use knackmesh_core::client::hub::{
-        CertificateSource, HostedPostingRow, HubChange, HubJoined, HubLeft, HubList, HubReceipt, HubRole,
-        HubRow, HubStatus, Hubs, Invitation, InvitationLink, JoinedHub, SetUp, SetUpReport, SignedAnew,
-        UseHub,
+        CertificateSource, HostedPostingRow, HubChange, HubJoined, HubLeft, HubList, HubOutcome, HubReceipt,
+        HubRole, HubRow, HubSearch, HubStatus, Hubs, Invitation, InvitationLink, JoinedHub, SetUp,
+        SetUpReport, SignedAnew, UseHub,
     };
 
     /// Setting a hub up with one call, and handing out its invitations.

@@ -9,5 +9,6 @@ mod member;
 mod members_only;
 mod ninety_days;
 mod postings;
+mod search;
 mod server;
 mod truth;

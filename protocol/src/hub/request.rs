@@ -12,8 +12,9 @@ use crate::{
     extension::Extension,
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::HUB_ORDER_BYTES_MAX,
-    message::Acknowledgement,
+    limits::{HUB_ORDER_BYTES_MAX, HUB_SEARCH_DEADLINE_MAX_MS, LEADS_MAX},
+    message::{Acknowledgement, Envelope},
+    query::Query,
     signed::{Signed, Statement},
     summary::Tombstone,
     terms::Region,
@@ -111,6 +112,17 @@ pub enum Action {
     Join {
         /// An invitation code for employers.
         code: String,
+    },
+    /// Signed by a member or by any node: has the hub search for candidates. Answered by [`Response::Found`].
+    Search(Search),
+    /// Signed by a member or by any node: has the hub pass a request on to another hub, answered by [`Response::Forwarded`].
+    /// One for this hub itself is answered as if it came from the signer's node.
+    Proxy {
+        /// The hub that the request is for.
+        hub: NodeId,
+        /// An encoded [`Request`].
+        #[serde(with = "wire::bytes")]
+        request: Vec<u8>,
     },
     /// Signed by the key of a conversation: leaves a message for a member. The answer is the same if there is no such mailbox.
     Put {
@@ -268,6 +280,56 @@ pub enum Action {
     Locate(NodeId),
 }
 
+impl Action {
+    /// Whether another hub may pass it on: it holds no code, e-mail address or query, and is no such request itself.
+    pub fn may_be_proxied(&self) -> bool {
+        use Action::{Confirm, Join, Notify, Open, Proxy, Search};
+        !matches!(self, Open { .. } | Join { .. } | Notify { .. } | Confirm { .. } | Search(_) | Proxy { .. })
+    }
+}
+
+/// A search that a hub runs for a client.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Search {
+    /// The query, names resolved.
+    pub query: Query,
+    /// How many results the client wants. The hub returns more leads than that, since the client ranks them itself.
+    pub top: u16,
+    /// How long the client waits. The hub gathers for at most three quarters of that.
+    pub deadline_ms: u64,
+}
+
+impl Search {
+    /// A search, with `top` and the deadline brought within their bounds.
+    pub fn new(query: Query, top: usize, deadline_ms: u64) -> Self {
+        let top = u16::try_from(top.clamp(1, LEADS_MAX)).unwrap_or(u16::MAX);
+        Search { query, top, deadline_ms: deadline_ms.clamp(1, HUB_SEARCH_DEADLINE_MAX_MS) }
+    }
+
+    /// Whether it is within its bounds.
+    pub fn is_legal(&self) -> bool {
+        (1..=LEADS_MAX).contains(&self.top.into())
+            && (1..=HUB_SEARCH_DEADLINE_MAX_MS).contains(&self.deadline_ms)
+    }
+}
+
+/// What a hub found for a client, and what it reached.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Found {
+    /// Signed summaries, best first by their stated claims.
+    pub summaries: Vec<Envelope>,
+    /// How many matched, returned or not.
+    pub matched: u32,
+    /// How many summaries the hub holds itself.
+    pub held: u32,
+    /// Whether it reached everything that the query needs.
+    pub complete: bool,
+}
+
 /// A hub's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
@@ -277,6 +339,8 @@ pub enum Response {
     Info(Info),
     /// The action is carried out and durable.
     Done,
+    /// The candidates of a search.
+    Found(Found),
     /// How the signer's mailbox stands.
     Mailbox(Mailbox),
     /// Messages, oldest first.

@@ -9,6 +9,7 @@ mod admission;
 mod clock;
 mod copies;
 mod deposits;
+mod gateway;
 mod hosting;
 mod listing;
 mod mail;
@@ -36,7 +37,7 @@ pub use self::{
 use self::{deposits::Announcing, marks::MARK_BYTES, messages::Incoming, tables::Table};
 use super::{
     HubAddress,
-    request::{Action, Challenge, Denial, Info, Order, Request, Response},
+    request::{Action, Challenge, Denial, Info, Order, Request, Response, Search},
     series::Tombstones,
     storage::{Storage, StorageError},
 };
@@ -122,11 +123,13 @@ pub struct Outcome {
     pub next: Next,
     /// What the node does before that.
     pub effects: Vec<Effect>,
+    /// A search whose result answers the request. A node that cannot search answers with `next`.
+    pub search: Option<Search>,
 }
 
 impl Outcome {
     fn new(response: Response, effects: Vec<Effect>) -> Self {
-        Outcome { next: Next::Respond(response), effects }
+        Outcome { next: Next::Respond(response), effects, search: None }
     }
 }
 
@@ -138,7 +141,7 @@ impl From<Response> for Outcome {
 
 impl From<Next> for Outcome {
     fn from(next: Next) -> Self {
-        Outcome { next, effects: Vec::new() }
+        Outcome { next, effects: Vec::new(), search: None }
     }
 }
 
@@ -297,6 +300,7 @@ pub struct Hub {
     secret: [u8; 32],
     settings: Settings,
     announcing: Announcing,
+    gateway: gateway::Gateway,
     /// Verified orders, by mailbox.
     members: Turns,
     /// Orders in a member's name that did not verify, by party.
@@ -316,6 +320,7 @@ impl Hub {
             node,
             settings,
             announcing: Announcing::Paused,
+            gateway: gateway::Gateway::default(),
             members: Turns::default(),
             forgers: Turns::default(),
             strangers: Turns::default(),
@@ -480,7 +485,7 @@ impl Hub {
     }
 
     fn carry_out(
-        &self,
+        &mut self,
         storage: &mut dyn Storage,
         now: Timestamp,
         from: &Contact,
@@ -509,6 +514,16 @@ impl Hub {
             Action::Join { code } => {
                 admission::join(storage, now, &NodeId::of(&signer), &code)?;
                 done(Vec::new())
+            }
+            Action::Search(search) => self.search(
+                storage,
+                now,
+                &gateway::Client::new(from, &signer, account.as_ref().ok()),
+                search,
+            )?,
+            Action::Proxy { hub, request } => {
+                let client = gateway::Client::new(from, &signer, account.as_ref().ok());
+                self.proxy(storage, now, &client, hub, &request)?
             }
             Action::Put { member, message } => {
                 let incoming = Incoming { member, conversation: signer, message, notifies: true };

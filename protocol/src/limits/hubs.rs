@@ -9,8 +9,22 @@ limits! {
     HUB_CHALLENGE_TTL_MS: u64 = 600_000;
     /// Hubs that one member uses: the first and a standby.
     HUBS_MAX: usize = 2;
-    /// Members-only hubs that one employer joins.
+    /// Hubs that one employer joins.
     JOINED_HUBS_MAX: usize = 16;
+    /// Searches that a hub runs for its clients at once.
+    HUB_SEARCHES_MAX: usize = 24;
+    /// The deadline of such a search.
+    HUB_SEARCH_DEADLINE_MAX_MS: u64 = 8000;
+    /// Searches that one mailbox, or the strangers of one party, may ask for at once; and as many proxied requests.
+    HUB_GATEWAY_BURST: u64 = 120;
+    /// The time until they may ask for one more.
+    HUB_GATEWAY_EVERY_MS: u64 = 500;
+    /// Messages that a hub passes on to other hubs for them in a day.
+    HUB_PROXIED_MESSAGES_PER_DAY: u64 = 100;
+    /// The longest `Retry-After` of a hub that a client honours.
+    HUB_RETRY_AFTER_MAX_MS: u64 = 600_000;
+    /// How long one request waits for a hub that answers so.
+    HUB_RETRY_WAIT_MAX_MS: u64 = 45_000;
     /// A hub's name or URL, an invitation code, or an e-mail address.
     HUB_TEXT_BYTES_MAX: usize = 320;
     /// Messages in one response to a fetch, and ids in one acknowledgement.

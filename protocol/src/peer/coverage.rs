@@ -34,6 +34,15 @@ pub struct Coverage {
     pub cells: Option<CellCoverage>,
 }
 
+impl Coverage {
+    /// Whether a full replica was searched, or every shard that the query needs.
+    pub fn is_complete(&self) -> bool {
+        let has_all_shards =
+            self.cells.as_ref().is_some_and(|cells| cells.unreached.is_empty() && cells.cut == 0);
+        self.replica == Replica::Full || self.full_replicas > 0 || has_all_shards
+    }
+}
+
 /// What a search reached of the cells that it needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CellCoverage {

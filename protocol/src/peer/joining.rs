@@ -32,6 +32,11 @@ impl Joining {
         self.waiting.is_empty()
     }
 
+    /// Whether the node had anybody to dial when it started.
+    pub fn expected_anybody(&self) -> bool {
+        self.until.is_some()
+    }
+
     /// The clock was set back.
     pub fn set_back(&mut self, by_ms: u64) {
         let waiting = self.waiting.values_mut().flat_map(|search| [&mut search.asked, &mut search.until]);
@@ -69,10 +74,12 @@ impl Peer {
             specification.undertaking.check().err().map(SearchError::Inquiry)
         };
         if let Some(error) = refuse {
+            self.delegation.refuse(id);
             self.outputs.push(Output::Reply(id, Reply::Found(Err(error))));
             return;
         }
-        let until = self.joining.until.filter(|until| self.connected.is_empty() && now < *until);
+        let is_alone = self.connected.is_empty() && !self.delegation.has_found(id);
+        let until = self.joining.until.filter(|until| is_alone && now < *until);
         let Some(until) = until else { return self.begin_search(now, now, id, specification, lent) };
         let until = until.min(now.plus_ms(specification.deadline_ms / 4));
         self.joining.waiting.insert(id, Waiting { asked: now, until, specification });

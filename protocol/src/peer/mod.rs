@@ -375,6 +375,7 @@ pub struct Peer {
     /// Boxed, as what is pending and sessions are: a map has room for eleven of a thing as soon as there is one.
     searches: BTreeMap<CommandId, Box<Search>>,
     joining: Joining,
+    delegation: search::Delegation,
     sessions: Sessions,
     keeping: Keeping,
     replica: Replica,
@@ -424,6 +425,7 @@ impl Peer {
             withdrawals: BTreeMap::new(),
             searches: BTreeMap::new(),
             joining: Joining::default(),
+            delegation: search::Delegation::default(),
             sessions: Sessions::default(),
             keeping: Keeping::default(),
             replica: Replica::default(),

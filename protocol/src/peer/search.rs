@@ -10,11 +10,13 @@
 //! What a verification lacks, of a presentation or of a published proof, is to be obtained ([`Output::Obtain`]), within bounds
 //! for the search and for each holder, since holders choose what their credentials make needed.
 
+mod delegation;
 mod gathering;
 mod judging;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub(super) use self::delegation::Delegation;
 use self::judging::{Asked, provable, verdict, why_withheld};
 use super::{CommandId, Coverage, Failure, Lent, Output, Peer, Pending, Reply, routing::Routing};
 use crate::{
@@ -167,6 +169,8 @@ pub(super) struct Search {
     silent_at: Option<Timestamp>,
     /// Joined hubs that have not answered. Nobody else knows their members, so their silence does not end the gathering early.
     hubs_awaited: BTreeSet<NodeId>,
+    /// The hubs that have searched for this node already.
+    delegates: BTreeSet<NodeId>,
     pub seed: [u8; 32],
     /// What is obtained for this search, each thing once.
     lacks: BTreeMap<Need, Lack>,
@@ -298,6 +302,7 @@ impl Peer {
             has_asked_connected: false,
             silent_at: None,
             hubs_awaited: BTreeSet::new(),
+            delegates: BTreeSet::new(),
             coverage: Coverage { held: self.summaries(), replica: self.replica, ..Coverage::default() },
             routing: Routing::default(),
             seed: [0; 32],
@@ -307,10 +312,18 @@ impl Peer {
         let own = lent.index.nominate(&search.specification.query, search.leads_wanted(), now);
         search.coverage.matched = own.matched;
         own.summaries.into_iter().filter(|s| s.body().is_current(now)).for_each(|s| search.offer(s));
-        self.ask_joined_hubs(id, &mut search);
-        self.begin_routing(now, id, &mut search, lent);
-        if search.routing.is_over() {
-            self.ask_connected(now, id, &mut search);
+        let asks_network = if self.delegation.is_for_client(id) {
+            !self.answers_clients_alone()
+        } else {
+            self.take_found(now, id, &mut search, lent);
+            self.ask_joined_hubs(id, &mut search);
+            search.delegates.is_empty() || !self.connected.is_subset(&search.delegates)
+        };
+        if asks_network {
+            self.begin_routing(now, id, &mut search, lent);
+            if search.routing.is_over() {
+                self.ask_connected(now, id, &mut search);
+            }
         }
         search.seed = self.random();
         self.searches.insert(id, Box::new(search));
@@ -347,7 +360,8 @@ impl Peer {
                 .searches
                 .get(&id)
                 .is_some_and(|s| matches!(s.phase, Phase::Proving) && (s.waiting == 0 || s.deadline <= now));
-            if proven && let Some(search) = self.searches.remove(&id) {
+            if proven && let Some(mut search) = self.searches.remove(&id) {
+                self.respond_to_client(now, id, &mut search, lent);
                 let outcome = self.conclude(now, *search, lent);
                 self.outputs.push(Output::Reply(id, Reply::Found(Ok(Box::new(outcome)))));
             }
@@ -379,6 +393,8 @@ impl Peer {
         drop(ranker);
         let best = search.specification.top.saturating_mul(2).clamp(8, SEARCH_INQUIRIES_MAX);
         let mut sends = Vec::new();
+        // Behind a firewall that lets only HTTPS through, each request would wait out the deadline.
+        let is_cut_off = !search.delegates.is_empty() && self.connected.is_empty();
         let foremost: Vec<PublicKey> = order.iter().take(best).map(|(_, _, view)| *view).collect();
         for (_, _, view) in order {
             let Some(lead) = search.leads.get_mut(&view) else { continue };
@@ -387,6 +403,8 @@ impl Peer {
                 Proof::NotAsked("no credential behind the claims asked for")
             } else if lead.summary.body().present() != Present::Anyone {
                 Proof::Awaited("the holder decides on each inquiry")
+            } else if is_cut_off && *lead.summary.body().reach().node() != self.identity.node_id {
+                Proof::Awaited("the holder's node could not be reached")
             } else if sends.len() >= best {
                 Proof::NotAsked("not among the best leads")
             } else {

@@ -154,6 +154,10 @@ pub(crate) fn print(hub: &HubRow) {
     let contact =
         hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
     let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.label);
+    let label = match hub.domain.as_ref().filter(|domain| *domain != label) {
+        Some(domain) => format!("{label} ({domain})"),
+        None => label.clone(),
+    };
     match hub.closes {
         Some(at) => data!("left       {label}; its mailbox is emptied until {}", instant(at)),
         None if hub.lost => {

@@ -90,6 +90,9 @@ pub struct SavedJob {
     pub filled: Option<Timestamp>,
     /// How many candidates are at each stage.
     pub counts: StageCounts,
+    /// Whether people who match may be missing, because its last search of the network did not reach all of it.
+    #[serde(default)]
+    pub partial: bool,
     /// Whether more people match than a job keeps.
     pub has_more: bool,
     /// How many people in the local index fit, but live farther away.

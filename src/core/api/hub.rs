@@ -6,5 +6,6 @@ pub mod membership;
 pub mod observed;
 pub mod operation;
 pub(crate) mod requests;
+pub mod search;
 pub mod series;
 pub mod site;

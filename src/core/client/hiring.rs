@@ -123,7 +123,8 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job, or its position is filled.
     pub async fn search(&self, number: u64) -> Result<SavedJob, Error> {
-        self.client.call(&SearchJob { number, is_local: false }).await
+        let hubs = self.client.hub().search(crate::api::hub::search::Subject::SavedJob(number)).await?;
+        self.client.call(&SearchJob { number, is_local: false, hubs }).await
     }
 
     /// One page of a job's candidates, as of its last search.

@@ -3,14 +3,17 @@
 mod diagnosis;
 pub(crate) mod employer;
 mod exchange;
+mod gateway;
 mod location;
 mod membership;
 mod notifications;
 mod observing;
 mod operation;
+mod pacing;
 mod postings;
 mod relocation;
 pub(crate) mod requests;
+mod search;
 mod series;
 pub mod set_up;
 mod transport;
@@ -20,6 +23,7 @@ pub use crate::api::hub::{
     employer::JoinedHub,
     membership::{HubChange, HubJoined, HubLeft, HubList, HubRole, HubRow, UseHub},
     operation::{HubStatus, Invitation},
+    search::{HubOutcome, HubSearch},
     series::{HubReceipt, SignedAnew},
     site::{CertificateSource, InvitationLink, SetUp, SetUpReport},
 };

@@ -21,6 +21,7 @@ pub use crate::api::search::{
 use crate::{
     api::{
         Error, QueryOrder, QueryReport, RecordReport, Reply, Request,
+        hub::search::Subject,
         search::{candidate::RunSearch, feedback::GiveFeedback},
     },
     compat,
@@ -131,16 +132,14 @@ impl Query {
 }
 
 impl Search<'_> {
-    /// Asks the own index and the network for people, and verifies what they present.
+    /// Asks the own index and the network for people, and verifies what they present. The home's hubs search for it where
+    /// its node cannot, and see the query.
     ///
     /// # Errors
     /// When the query cannot be read, or a setting is out of bounds. Reaching no other node is not an error: see the report's coverage.
     pub async fn search(&self, query: Query) -> Result<SearchReport, Error> {
         let (order, notes) = query.into_order();
-        let mut report = match self.client.call(&RunSearch { order: order.clone() }).await {
-            Err(error) if compat::lacks_method(&error) => self.run(order).await?.into(),
-            result => result?,
-        };
+        let mut report = self.report(order).await?;
         report.understood.extend(notes);
         Ok(report)
     }
@@ -159,7 +158,17 @@ impl Search<'_> {
     /// Runs a query with every setting given.
     #[doc(hidden)]
     pub async fn run(&self, order: QueryOrder) -> Result<QueryReport, Error> {
-        reply!(self, Request::Query(order), Reply::Found(report) => *report)
+        self.report(order).await.map(QueryReport::from)
+    }
+
+    async fn report(&self, order: QueryOrder) -> Result<SearchReport, Error> {
+        let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
+        match self.client.call(&RunSearch { order: order.clone(), hubs }).await {
+            Err(error) if compat::lacks_method(&error) => {
+                reply!(self, Request::Query(order), Reply::Found(report) => SearchReport::from(*report))
+            }
+            result => result,
+        }
     }
 
     /// Says how a query is read, and asks nobody.

@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     limits::SAVED_JOB_MATCHES_MAX,
     message::Item,
-    peer::{Change, Command, Index, Outcome, Reply, Specification},
+    peer::{Change, Index, Outcome, Reply, Specification},
     query::Query,
 };
 use tracing::warn;
@@ -16,6 +16,7 @@ use crate::{
             SavedJob,
             methods::{Activity, CountLeads, SearchJob, TendJobs},
         },
+        hub::search::HubSearch,
         method::encode,
     },
     clock::now,
@@ -29,24 +30,36 @@ const LEADS: usize = 2 * SAVED_JOB_MATCHES_MAX;
 
 impl Node {
     pub(super) fn search_job(&mut self, order: SearchJob, sender: Sender) -> Result<(), NodeError> {
-        let SearchJob { number, is_local } = order;
-        if is_local || self.network.is_none() {
-            respond(sender, self.update_matches(number, None));
+        let SearchJob { number, is_local, hubs } = order;
+        if is_local || (self.network.is_none() && hubs.is_none()) {
+            respond(sender, self.update_matches(number, None, &[]));
             return Ok(());
         }
-        match self.job_queries(number) {
-            Ok((anywhere, nearby)) => {
-                let specification = Specification::leads_only(nearby.unwrap_or(anywhere), LEADS, DEADLINE_MS);
-                self.command(Command::Search(specification), Wait::Matches { number, sender });
+        match self.job_specification(number) {
+            Ok(specification) => {
+                let answers = hubs.unwrap_or_default();
+                let wait = Wait::Matches { number, hubs: answers.hubs.clone(), sender };
+                self.search_after_hubs(specification, &answers, wait);
             }
             Err(error) => respond(sender, Err(error)),
         }
         Ok(())
     }
 
-    pub(super) fn finish_job_search(&mut self, number: u64, sender: Sender, reply: Reply) {
+    pub(super) fn job_specification(&self, number: u64) -> Result<Specification, Error> {
+        let (anywhere, nearby) = self.job_queries(number)?;
+        Ok(Specification::leads_only(nearby.unwrap_or(anywhere), LEADS, DEADLINE_MS))
+    }
+
+    pub(super) fn finish_job_search(
+        &mut self,
+        number: u64,
+        hubs: &[HubSearch],
+        sender: Sender,
+        reply: Reply,
+    ) {
         let result = match reply {
-            Reply::Found(Ok(outcome)) => self.update_matches(number, Some(*outcome)),
+            Reply::Found(Ok(outcome)) => self.update_matches(number, Some(*outcome), hubs),
             Reply::Found(Err(error)) => {
                 Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment"))
             }
@@ -64,7 +77,12 @@ impl Node {
         Ok((read(&text)?, nearby.transpose()?))
     }
 
-    fn update_matches(&mut self, number: u64, outcome: Option<Outcome>) -> Result<SavedJob, Error> {
+    fn update_matches(
+        &mut self,
+        number: u64,
+        outcome: Option<Outcome>,
+        hubs: &[HubSearch],
+    ) -> Result<SavedJob, Error> {
         let (anywhere, nearby) = self.job_queries(number)?;
         let mut leads = Vec::new();
         for query in nearby.iter().chain([&anywhere]) {
@@ -76,9 +94,10 @@ impl Node {
             let is_kept = !was_answered || self.peer.awaits_hub_of(&former);
             leads.extend(self.shelf.summary(&former.body().view()).or(is_kept.then_some(former)));
         }
+        let is_partial = outcome.as_ref().map(|outcome| self.is_partial(hubs, &outcome.coverage));
         leads.extend(outcome.into_iter().flat_map(|outcome| outcome.results).map(|found| found.summary));
         leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
-        let recorded = self.own.record_matches(number, &anywhere, leads);
+        let recorded = self.own.record_matches(number, &anywhere, leads, is_partial);
         if self.own.commit(recorded)? {
             self.tell_change();
         }
@@ -100,7 +119,7 @@ impl Node {
         if !store.is_read_only() && store.saved_jobs().forget_expired(now())? {
             store.flush_erased()?;
         }
-        let (admitted, is_connected) = (self.admitted, !self.peer.peers().is_empty());
+        let (admitted, is_connected) = (self.admitted, self.nodes_reached() > 0);
         Ok(Activity { open_jobs: store.saved_jobs().numbers(true)?, admitted, is_connected })
     }
 

@@ -11,6 +11,7 @@ mod operation;
 mod postings;
 mod reports;
 mod requests;
+mod searching;
 mod series;
 pub(super) mod server;
 mod validity;

@@ -525,6 +525,7 @@ impl Node {
             self.refuse_unstorable(&mut outputs);
             self.carry_out(outputs).await?;
         }
+        self.finish_client_searches().await;
         self.tell().await?;
         self.settle_notices().await?;
         // A tombstone must be judged against the summary that is held of its view.

@@ -19,6 +19,7 @@ use crate::{
     api::{
         ConsentOrder, Error, Exit, FetchedRow, IndexRow, LogOrder, PlacementRow, ProtocolsRow, QueryOrder,
         QueryReport, RecordReport, Refusal, Reply, Request, StatusReport,
+        hub::search::{HubAnswers, HubSearch},
         method::encode,
         search::candidate::{RunSearch, SearchReport},
     },
@@ -40,6 +41,7 @@ pub(super) enum Wait {
     /// The search of a saved job.
     Matches {
         number: u64,
+        hubs: Vec<HubSearch>,
         sender: super::methods::Sender,
     },
     Query {
@@ -54,6 +56,8 @@ pub(super) enum Wait {
         retention_days: u32,
         /// What was obtained, or could not be.
         fetched: Vec<FetchedRow>,
+        /// The hubs that were asked first, and how long that took.
+        hubs: (Vec<HubSearch>, u64),
     },
 }
 
@@ -160,7 +164,7 @@ impl Node {
                 return Ok(());
             }
             NodeRequest::Query(order) => {
-                self.begin_search(order, Searcher::Rows(sender));
+                self.begin_search(order, &HubAnswers::default(), Searcher::Rows(sender));
                 return Ok(());
             }
             NodeRequest::Shortlist(order) => self.shortlist(order),
@@ -200,16 +204,16 @@ impl Node {
 
     pub(super) fn run_search(
         &mut self,
-        RunSearch { order }: RunSearch,
+        RunSearch { order, hubs }: RunSearch,
         sender: super::methods::Sender,
     ) -> Result<(), NodeError> {
         self.note_clock();
         self.own.enforce_retention();
-        self.begin_search(order, Searcher::Candidates(sender));
+        self.begin_search(order, &hubs.unwrap_or_default(), Searcher::Candidates(sender));
         Ok(())
     }
 
-    fn begin_search(&mut self, order: QueryOrder, searcher: Searcher) {
+    fn begin_search(&mut self, order: QueryOrder, answers: &HubAnswers, searcher: Searcher) {
         let (specification, understood) = match self.specification(&order) {
             Ok(read) => read,
             Err(refusal) => return searcher.answer(Err(refusal)),
@@ -218,15 +222,16 @@ impl Node {
         self.searches += 1;
         let QueryOrder { query: text, fetch, retention_days, deadline_ms, .. } = order;
         let (until, fetched) = (now().plus_ms(deadline_ms), Vec::new());
-        let wait = Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched };
-        self.command(Command::Search(specification), wait);
+        let hubs = (answers.hubs.clone(), answers.waited_ms);
+        let wait = Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched, hubs };
+        self.search_after_hubs(specification, answers, wait);
     }
 
     /// Ends a request that waited for the peer.
     pub(super) fn finish(&mut self, wait: Wait, reply: PeerReply) -> Result<(), NodeError> {
         let (sender, answer) = match (wait, reply) {
-            (Wait::Matches { number, sender }, reply) => {
-                self.finish_job_search(number, sender, reply);
+            (Wait::Matches { number, hubs, sender }, reply) => {
+                self.finish_job_search(number, &hubs, sender, reply);
                 return Ok(());
             }
             (Wait::Publish { sender, linked, left_out }, PeerReply::Published(result)) => {
@@ -277,11 +282,20 @@ impl Node {
                 (sender, retired.map(|()| answer))
             }
             (
-                Wait::Query { searcher, text, understood, fetched, retention_days, .. },
+                Wait::Query {
+                    searcher,
+                    text,
+                    understood,
+                    fetched,
+                    retention_days,
+                    hubs: (hubs, waited_ms),
+                    ..
+                },
                 PeerReply::Found(result),
             ) => {
                 let answer = match result {
                     Ok(mut outcome) => {
+                        outcome.elapsed_ms = outcome.elapsed_ms.saturating_add(waited_ms);
                         // A member asks its hubs and no shards.
                         outcome.coverage.cells.take_if(|_| self.is_hub_member());
                         let report = QueryReport {
@@ -292,6 +306,7 @@ impl Node {
                         };
                         let report = SearchReport::new(report, &outcome, &self.own.vocabulary);
                         let mut report = self.own.knowledge.with_findings(report);
+                        (report.partial, report.hubs) = (self.is_partial(&hubs, &outcome.coverage), hubs);
                         self.own.erasures.filter(&mut report);
                         self.own.remember_found(&outcome);
                         self.own.remember_query(&report);
@@ -326,7 +341,7 @@ impl Node {
             view: self.peer.view().to_string(),
             peer_id: self.own.identity.node_id.to_string(),
             listen: snapshot.map(|s| s.listen).unwrap_or_default(),
-            peers: self.peer.peers().len(),
+            peers: self.nodes_reached(),
             index: IndexRow {
                 summaries: self.summaries_held()?,
                 replica: self.peer.replica(),
@@ -353,7 +368,7 @@ impl Node {
         })))
     }
 
-    fn specification(&self, order: &QueryOrder) -> Result<(Specification, Vec<String>), Error> {
+    pub(super) fn specification(&self, order: &QueryOrder) -> Result<(Specification, Vec<String>), Error> {
         let parsed = read_query(&order.query, &self.own.vocabulary)?;
         if !(1..=SEARCH_LEADS_MAX).contains(&order.top) {
             let message = format!("--top takes 1 to {SEARCH_LEADS_MAX}");

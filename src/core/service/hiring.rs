@@ -39,6 +39,8 @@ struct Record {
     postings: Vec<PublicKey>,
     searched: Option<Timestamp>,
     filled: Option<Timestamp>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_partial: bool,
     has_more: bool,
     farther_away: usize,
 }
@@ -63,6 +65,7 @@ impl OpenHome {
                     postings,
                     searched: None,
                     filled: None,
+                    is_partial: false,
                     has_more: false,
                     farther_away: 0,
                 };
@@ -190,6 +193,7 @@ impl OpenHome {
             searched: record.searched,
             filled: record.filled,
             counts,
+            partial: record.is_partial && record.filled.is_none(),
             has_more: record.has_more,
             farther_away: record.farther_away,
         }

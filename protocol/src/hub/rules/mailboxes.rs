@@ -25,7 +25,7 @@ use crate::{
 #[derive(Serialize, Deserialize)]
 pub(super) struct Account {
     pub view: PublicKey,
-    node: NodeId,
+    pub node: NodeId,
     /// The day of the last order, in days since 1970.
     day: u64,
     /// The first sequence of the latest series that was ever deposited.

@@ -21,9 +21,10 @@ use crate::{
 };
 
 impl Peer {
-    /// Asks every joined hub, connected or not.
+    /// Asks every joined hub that has not searched already, connected or not.
     pub(super) fn ask_joined_hubs(&mut self, id: CommandId, search: &mut Search) {
-        search.hubs_awaited = self.audience.begin_asking();
+        search.hubs_awaited = &self.audience.begin_asking() - &search.delegates;
+        search.delegates.iter().for_each(|hub| self.audience.note_answer(hub));
         let hubs = search.hubs_awaited.iter().cloned().collect();
         self.ask_for_leads(id, search, hubs);
     }
@@ -40,8 +41,12 @@ impl Peer {
     /// Asks the nodes that are connected, whatever they keep.
     pub(super) fn ask_connected(&mut self, now: Timestamp, id: CommandId, search: &mut Search) {
         search.has_asked_connected = true;
-        let mut asked: Vec<NodeId> =
-            self.connected.iter().filter(|node| !self.has_joined(node)).cloned().collect();
+        let mut asked: Vec<NodeId> = self
+            .connected
+            .difference(&search.delegates)
+            .filter(|node| !self.has_joined(node))
+            .cloned()
+            .collect();
         // Which of too many are asked is chance: an id that sorts first is no advantage.
         while asked.len() > SEARCH_PEERS_MAX {
             let at = self.rng.next_u32() as usize % asked.len();

@@ -73,6 +73,12 @@ pub struct JoinReport {
     pub nodes: usize,
     /// The bootstrap addresses, as they are kept in the settings.
     pub addresses: Vec<String>,
+    /// The hub that searches and passes messages on while the node is not connected to it, if a domain named one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hub: Option<crate::api::hub::employer::JoinedHub>,
+    /// Whether only that hub's HTTPS has answered.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub https_only: bool,
     /// Whether a node runs on.
     pub running: bool,
 }

@@ -36,7 +36,7 @@ methods! {
 
     ListCandidates "hiring_candidates" { number: u64, selection: Selection } -> CandidatePage;
     /// Updates the matches from the local index and, unless `is_local`, from the network.
-    SearchJob "hiring_search" { number: u64, is_local: bool } -> SavedJob;
+    SearchJob "hiring_search" { number: u64, is_local: bool, hubs: Option<crate::api::hub::search::HubAnswers> } -> SavedJob;
     /// Counts the people in the local index who match a query and, if given, fit a job.
     CountLeads "hiring_count" { query: String, advert: Option<Advert> } -> usize;
     /// Deletes expired matches, and reports what the upkeep decides by.

@@ -1,4 +1,4 @@
-//! The members-only hubs that an employer has joined.
+//! The hubs that an employer has joined.
 
 use knackmesh_protocol::{hub::HubAddress, id::NodeId, text::shown, time::Timestamp};
 use schemars::JsonSchema;
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{method::methods, rfc3339, schemas};
 
-/// A hub that has admitted this node as an employer's. Every search asks it.
+/// A hub that this home has joined as an employer, by an invitation or by its domain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct JoinedHub {
@@ -20,6 +20,9 @@ pub struct JoinedHub {
     #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
     pub joined: Timestamp,
+    /// Whether it was joined by its domain, without a code. Such a hub searches only while the node is not connected to it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guest: bool,
 }
 
 /// A joined hub as it is stored.
@@ -28,6 +31,8 @@ pub(crate) struct Admission {
     pub hub: HubAddress,
     pub name: String,
     pub joined: Timestamp,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_guest: bool,
 }
 
 impl Admission {
@@ -42,8 +47,14 @@ impl Admission {
 }
 
 impl From<Admission> for JoinedHub {
-    fn from(Admission { hub, name, joined }: Admission) -> Self {
-        JoinedHub { node: hub.node.to_string(), name: shown(&name), addresses: hub.addresses, joined }
+    fn from(Admission { hub, name, joined, is_guest }: Admission) -> Self {
+        JoinedHub {
+            node: hub.node.to_string(),
+            name: shown(&name),
+            addresses: hub.addresses,
+            joined,
+            guest: is_guest,
+        }
     }
 }
 

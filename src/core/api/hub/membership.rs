@@ -98,26 +98,32 @@ impl Membership {
         self.left.is_none()
     }
 
-    /// Its domain, else its name, else the end of its peer id.
+    /// Its name, else its domain, else the end of its peer id.
     pub fn label(&self) -> String {
-        match self.hub.url.as_deref().and_then(|url| url.split_once("://")) {
-            Some((_, host)) => host.to_owned(),
-            None if !self.name.is_empty() => self.name.clone(),
-            None => {
-                let id = self.hub.node.to_string();
-                format!("hub-{}", &id[id.len().saturating_sub(6)..])
-            }
-        }
+        label_of(&self.hub, &self.name)
     }
 
     /// Whether the owner may mean this hub by a text.
     pub fn is_named(&self, text: &str) -> bool {
         let id = self.hub.node.to_string();
         text.eq_ignore_ascii_case(&self.label())
-            || (!text.is_empty() && text == self.name)
+            || domain_of(&self.hub).is_some_and(|domain| text.eq_ignore_ascii_case(domain))
             || self.hub.url.as_deref() == Some(text.trim_end_matches('/'))
             || text.rsplit("/p2p/").next() == Some(id.as_str())
     }
+}
+
+/// What people call a hub.
+pub(crate) fn label_of(hub: &HubAddress, name: &str) -> String {
+    let id = hub.node.to_string();
+    match Some(name).filter(|name| !name.trim().is_empty()).or(domain_of(hub)) {
+        Some(label) => label.to_owned(),
+        None => format!("hub-{}", &id[id.len().saturating_sub(6)..]),
+    }
+}
+
+fn domain_of(hub: &HubAddress) -> Option<&str> {
+    Some(hub.url.as_deref()?.split_once("://")?.1)
 }
 
 methods! {
@@ -186,8 +192,11 @@ pub enum HubRole {
 pub struct HubRow {
     /// Its peer id.
     pub node: String,
-    /// Its domain, or else its name.
+    /// Its name, or else its domain.
     pub label: String,
+    /// The domain of its web site. Unlike the name, its operator cannot choose it freely.
+    #[serde(default)]
+    pub domain: Option<String>,
     /// What it is to this home.
     pub role: HubRole,
     /// Where its operator is reached; may be empty.
@@ -256,6 +265,7 @@ impl HubList {
         let row = |(at, one): (usize, &Membership)| HubRow {
             node: one.hub.node.to_string(),
             label: one.label(),
+            domain: domain_of(&one.hub).map(str::to_owned),
             role: match (one.left, at) {
                 (Some(_), _) => HubRole::Left,
                 (None, 0) => HubRole::First,

@@ -15,7 +15,10 @@ use serde::{Deserialize, Serialize};
 
 use super::{QueryOrder, confirmation};
 use crate::api::{
-    ClockRow, CoverageRow, FetchedRow, QueryReport, ResultRow, WithheldRow, method::methods, rfc3339, schemas,
+    ClockRow, CoverageRow, FetchedRow, QueryReport, ResultRow, WithheldRow,
+    hub::search::{HubAnswers, HubSearch},
+    method::methods,
+    rfc3339, schemas,
 };
 
 /// How like the job an occupation, a title, or the skills of somebody without an occupation must be, in per cent.
@@ -40,6 +43,12 @@ pub struct SearchReport {
     pub withheld: Vec<WithheldRow>,
     /// What was reached.
     pub coverage: CoverageRow,
+    /// Whether people who match may be missing, because a part of the network was not searched.
+    #[serde(default)]
+    pub partial: bool,
+    /// The hubs that were asked to search. They see the query.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hubs: Vec<HubSearch>,
     /// From command to end, in milliseconds.
     pub elapsed_ms: u64,
     /// For how many days the searcher keeps what was presented.
@@ -97,7 +106,7 @@ pub struct Distance {
 
 methods! {
     /// Runs a query, which becomes the last query.
-    RunSearch "search.run" { order: QueryOrder } -> SearchReport;
+    RunSearch "search.run" { order: QueryOrder, hubs: Option<HubAnswers> } -> SearchReport;
 }
 
 impl Deref for Candidate {
@@ -172,6 +181,8 @@ impl SearchReport {
             results,
             withheld,
             coverage,
+            partial: false,
+            hubs: Vec::new(),
             elapsed_ms,
             retention_days,
             fetched,
@@ -201,6 +212,7 @@ impl From<SearchReport> for QueryReport {
             retention_days,
             fetched,
             clock,
+            ..
         } = report;
         let results = results.into_iter().map(|candidate| candidate.row).collect();
         QueryReport {

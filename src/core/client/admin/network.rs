@@ -2,6 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use knackmesh_protocol::hub::HubAddress;
+
 use super::{Admin, InviteReport, JoinReport};
 use crate::{
     api::{Code, Error, Exit, PeerRow, Reply, Request},
@@ -21,6 +23,7 @@ const POLL: Duration = Duration::from_millis(200);
 impl Admin<'_> {
     /// Joins a network by an invitation: addresses of a node or a domain, with or without `knack join` before them. A domain
     /// stands for the addresses in its `/.well-known/knack`, or else in its DNS records. They are kept in the settings.
+    /// A hub's domain is enough where only HTTPS is open: the hub then searches and passes messages on for this home.
     /// Without a running node, one runs for as long as this call.
     ///
     /// # Errors
@@ -31,31 +34,40 @@ impl Admin<'_> {
         let invitation = invitation.trim();
         let invitation = invitation.strip_prefix(InviteReport::COMMAND).unwrap_or(invitation);
         self.check_no_hub().await?;
-        let addresses = Box::pin(self.entries(invitation)).await?;
+        let (addresses, site) = Box::pin(self.entries(invitation)).await?;
         settings::add_bootstrap(home, &addresses)?;
+        let (hub, refusal) = match site {
+            Some(site) => match Box::pin(self.client.hub().join_as_guest(site)).await {
+                Ok(hub) => (Some(hub), None),
+                Err(error) => (None, Some(error)),
+            },
+            None => (None, None),
+        };
+        let patience = if hub.is_some() { COMPANY } else { PATIENCE };
         let node = self.node()?;
         let may_start = matches!(self.client.connection, Connection::Home(_));
         let (nodes, running) = match node.request(Request::Join { addresses: addresses.clone() }).await {
-            Ok(_) => (node.admin().company(&addresses).await?, true),
+            Ok(_) => (node.admin().company(&addresses, patience).await?, true),
             Err(error) if error.code == Code::NODE_STOPPED && may_start => {
                 self.client.release().await;
                 let config = home.config()?;
                 let node = Node::open(home)?.start(&config).await?;
-                let nodes = Client::of_node(home, &node).admin().company(&addresses).await;
+                let nodes = Client::of_node(home, &node).admin().company(&addresses, patience).await;
                 node.stop().await?;
                 (nodes?, false)
             }
             Err(error) => return Err(error),
         };
-        if nodes == 0 {
+        if nodes == 0 && hub.is_none() {
+            let why = refusal.map(|error| format!(", and {}", error.message)).unwrap_or_default();
             return Err(Error::new(
                 Exit::Network,
-                format!("nobody answers at {invitation}"),
+                format!("nobody answers at {invitation}{why}"),
                 "check that their node runs and this machine is online; the address is kept, and a running node tries it again",
             )
             .with_code(Code::INVITATION_UNANSWERED));
         }
-        Ok(JoinReport { joined: true, nodes, addresses, running })
+        Ok(JoinReport { joined: true, nodes: nodes.max(1), addresses, hub, https_only: nodes == 0, running })
     }
 
     /// The invitation by which somebody else joins this node's network.
@@ -98,15 +110,15 @@ impl Admin<'_> {
             .with_code(Code::HUB_MEMBER))
     }
 
-    /// The addresses that an invitation stands for.
-    async fn entries(&self, invitation: &str) -> Result<Vec<String>, Error> {
+    /// The addresses that an invitation stands for, and the first hub whose web site it names.
+    async fn entries(&self, invitation: &str) -> Result<(Vec<String>, Option<HubAddress>), Error> {
         let invalid = |message: String, hint: &str| {
             Error::new(Exit::Usage, message, hint).with_code(Code::INVALID_INVITATION)
         };
         if invitation.contains('#') && Hubs::is_invitation(invitation) {
             return Err(invalid("this invites you to a hub".to_owned(), "use it with `knack hub use`"));
         }
-        let mut addresses = Vec::new();
+        let (mut addresses, mut site) = (Vec::new(), None);
         // An empty invitation is refused as its only entry.
         for entry in invitation.split_whitespace().chain(invitation.is_empty().then_some("")) {
             let checked = check_entry(entry);
@@ -115,6 +127,7 @@ impl Admin<'_> {
                 match self.client.hub().resolve(entry).await {
                     Ok((hub, _)) if hub.addresses.iter().any(|address| check_entry(address).is_ok()) => {
                         addresses.extend(hub.addresses.iter().flat_map(|address| check_entry(address)));
+                        site.get_or_insert(hub);
                         continue;
                     }
                     Err(error) if is_link => return Err(error),
@@ -124,13 +137,13 @@ impl Admin<'_> {
             let hint = "paste what `knack invite` printed for your friend, whole";
             addresses.push(checked.map_err(|e| invalid(e.to_string(), hint))?);
         }
-        Ok(addresses)
+        Ok((addresses, site))
     }
 
     /// Waits until one of the addresses answers, and a little longer for others that are met there.
-    async fn company(&self, addresses: &[String]) -> Result<usize, Error> {
+    async fn company(&self, addresses: &[String], patience: Duration) -> Result<usize, Error> {
         let began = Instant::now();
-        let mut until = began + PATIENCE;
+        let mut until = began + patience;
         let mut nodes = 0;
         while Instant::now() < until {
             let network = self.condition().await?.network.ok_or_else(mismatch)?;

@@ -61,9 +61,11 @@ impl Hiring<'_> {
             let Some(scope) = schedule.due(&activity, Instant::now()) else { continue };
             for number in activity.open_jobs {
                 let started = Instant::now();
-                if let Err(error) =
-                    self.client.call(&SearchJob { number, is_local: scope == Scope::Local }).await
-                {
+                let searched = match scope {
+                    Scope::Local => self.client.call(&SearchJob { number, is_local: true, hubs: None }).await,
+                    Scope::Network => self.search(number).await,
+                };
+                if let Err(error) = searched {
                     tracing::warn!(%error, number, "a saved job was not searched");
                 }
                 // Leaves the node free for its owner and its peers at least half of the time.

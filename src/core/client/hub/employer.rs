@@ -47,7 +47,7 @@ impl Hubs<'_> {
         if self.order(&hub, &key, Action::Join { code }).await? != Response::Done {
             return Err(unexpected());
         }
-        let admission = Admission { hub, name: info.name, joined: now() };
+        let admission = Admission { hub, name: info.name, joined: now(), is_guest: false };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())

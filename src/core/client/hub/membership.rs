@@ -325,6 +325,7 @@ impl Hubs<'_> {
         if all.iter().any(Membership::is_used) {
             self.client.call(&VisitCorrespondents {}).await?;
         }
+        self.check_on_gateways().await?;
         for one in &all {
             let tended = match one.left {
                 Some(left) => self.wind_up(one, now().since_ms(left)).await,

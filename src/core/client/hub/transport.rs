@@ -1,4 +1,5 @@
-//! The one way to ask a hub: over HTTPS where it has a URL, otherwise or as a fallback over libp2p.
+//! The one way to ask a hub: over HTTPS where it has a URL, otherwise or as a fallback over libp2p. A hub that is not the
+//! owner's is also reached through one that is.
 
 use std::{
     collections::BTreeMap,
@@ -19,7 +20,7 @@ use knackmesh_protocol::{
 };
 use tracing::debug;
 
-use super::Hubs;
+use super::{Hubs, gateway::OwnHub, pacing};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -52,6 +53,32 @@ struct Session {
 enum Route {
     Https,
     Libp2p,
+    Gateway,
+}
+
+/// A hub, and how it may be reached.
+struct Target {
+    hub: HubAddress,
+    /// The same hub, if it is members-only and has admitted the owner.
+    admitting: Option<OwnHub>,
+    /// The owner's hubs that may pass the request on.
+    gateways: Vec<OwnHub>,
+}
+
+impl Target {
+    /// Completes an address by what is stored. The owner's own hubs get no gateway, which could forge their responses.
+    fn new(hub: &HubAddress, membership: Option<&Membership>, mut own: Vec<OwnHub>, may_proxy: bool) -> Self {
+        let (mut hub, same) = (hub.clone(), own.iter().find(|own| own.hub.node == hub.node).cloned());
+        let stored = membership.map(|one| &one.hub).or(same.as_ref().map(|own| &own.hub));
+        if let Some(stored) = stored {
+            if hub.addresses.is_empty() {
+                hub.addresses.clone_from(&stored.addresses);
+            }
+            hub.url = hub.url.or_else(|| stored.url.clone());
+        }
+        own.retain(|own| may_proxy && stored.is_none() && hub.url.is_none() && own.hub.url.is_some());
+        Target { hub, admitting: same.filter(|own| own.members_only), gateways: own }
+    }
 }
 
 fn sessions() -> MutexGuard<'static, BTreeMap<NodeId, Session>> {
@@ -64,7 +91,7 @@ impl Hubs<'_> {
     /// What a hub says of itself.
     pub(crate) async fn info(&self, hub: &HubAddress) -> Result<Info, Error> {
         let own = self.membership_at(&hub.node).await?;
-        Ok(self.greet(&completed(hub, own.as_ref())).await?.0)
+        Ok(self.greet(&Target::new(hub, own.as_ref(), self.own_hubs().await?, false)).await?.0)
     }
 
     /// Has a hub carry out an action. A denial is an error.
@@ -75,13 +102,13 @@ impl Hubs<'_> {
         action: Action,
     ) -> Result<Response, Error> {
         let own = self.membership_at(&hub.node).await?;
-        let hub = completed(hub, own.as_ref());
+        let target = Target::new(hub, own.as_ref(), self.own_hubs().await?, action.may_be_proxied());
         let is_about_mailbox =
             matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
         let cached = sessions().get(&hub.node).copied();
-        let mut response = self.send_order(&hub, cached, key, action.clone()).await?;
+        let mut response = self.send_order(&target, cached, key, action.clone()).await?;
         if response == Response::Denied(Denial::Stale) {
-            response = self.send_order(&hub, None, key, action).await?;
+            response = self.send_order(&target, None, key, action).await?;
         }
         if let Some(own) = &own {
             let is_due =
@@ -165,29 +192,39 @@ impl Hubs<'_> {
 
     async fn send_order(
         &self,
-        hub: &HubAddress,
+        target: &Target,
         session: Option<Session>,
         key: &SecretKey,
         action: Action,
     ) -> Result<Response, Error> {
         let session = match session {
             Some(session) => session,
-            None => self.greet(hub).await?.1,
+            None => self.greet(target).await?.1,
         };
-        let order = Order::sign(key, hub.node.clone(), session.challenge, action).ok_or(Denial::TooLarge)?;
-        Ok(self.ask_hub(hub, session.route, &Request::Order(order)).await?.0)
+        let order =
+            Order::sign(key, target.hub.node.clone(), session.challenge, action).ok_or(Denial::TooLarge)?;
+        Ok(self.ask_hub(target, session.route, &Request::Order(order)).await?.0)
     }
 
-    async fn greet(&self, hub: &HubAddress) -> Result<(Info, Session), Error> {
-        match self.ask_hub(hub, Route::Https, &Request::Info).await? {
+    async fn greet(&self, target: &Target) -> Result<(Info, Session), Error> {
+        let node = &target.hub.node;
+        // Behind a firewall, a dial would only wait for its timeout.
+        let is_cut_off = !target.gateways.is_empty() && self.connected().await.is_empty();
+        match self
+            .ask_hub(target, if is_cut_off { Route::Gateway } else { Route::Https }, &Request::Info)
+            .await?
+        {
             (Response::Info(info), route) => {
                 let session = Session { challenge: info.challenge, route, since: Instant::now() };
-                sessions().insert(hub.node.clone(), session);
+                sessions().insert(node.clone(), session);
+                if route == Route::Https {
+                    self.note_https_contact(node, true).await;
+                }
                 let (members_only, mail) = (info.members_only, info.mail);
-                let own = self.membership_at(&hub.node).await?;
+                let own = self.membership_at(node).await?;
                 let differs =
                     own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
-                self.note_of_hub(&hub.node, differs.then_some(Change::Offers { members_only, mail })).await;
+                self.note_of_hub(node, differs.then_some(Change::Offers { members_only, mail })).await;
                 Ok((info, session))
             }
             (Response::Denied(denial), _) => Err(denial.into()),
@@ -195,23 +232,23 @@ impl Hubs<'_> {
         }
     }
 
-    /// Tries the preferred route, then the other. Every action may be repeated.
+    /// Tries the preferred route, then the others. Every action may be repeated.
     async fn ask_hub(
         &self,
-        hub: &HubAddress,
+        target: &Target,
         preferred: Route,
         request: &Request,
     ) -> Result<(Response, Route), Error> {
-        let routes = match preferred {
-            Route::Https => [Route::Https, Route::Libp2p],
-            Route::Libp2p => [Route::Libp2p, Route::Https],
-        };
+        let (hub, mut routes) = (&target.hub, [Route::Https, Route::Libp2p, Route::Gateway]);
+        routes.sort_by_key(|route| *route != preferred);
         let mut failure: Option<Error> = None;
         for route in routes {
             let answer = match (route, &hub.url) {
                 (Route::Https, None) => continue,
-                (Route::Https, Some(url)) => self.over_https(url, request).await,
+                (Route::Https, Some(url)) => self.over_https(target, url, request).await,
                 (Route::Libp2p, _) => self.over_libp2p(hub, request).await,
+                (Route::Gateway, _) if target.gateways.is_empty() => continue,
+                (Route::Gateway, _) => self.through_gateway(&target.gateways, &hub.node, request).await,
             };
             match answer.and_then(|response| checked(response, &hub.node)) {
                 Ok(response) => return Ok((response, route)),
@@ -219,21 +256,61 @@ impl Hubs<'_> {
                 Err(error) if failure.as_ref().is_none_or(|first| first.code == Code::NODE_STOPPED) => {
                     failure = Some(error);
                 }
-                Err(error) => debug!(%error, "a hub was not reached by its second route either"),
+                Err(error) => debug!(%error, "a hub was not reached by another route either"),
             }
         }
         sessions().remove(&hub.node);
         Err(failure.unwrap_or_else(unexpected))
     }
 
-    async fn over_https(&self, url: &str, request: &Request) -> Result<Response, Error> {
+    /// A members-only hub takes a conversation's order only from an admitted node, which HTTPS does not name. The owner
+    /// therefore countersigns it.
+    async fn over_https(&self, target: &Target, url: &str, request: &Request) -> Result<Response, Error> {
+        let node = &target.hub.node;
+        let (Request::Order(order), Some(own)) = (request, &target.admitting) else {
+            return self.post(node, url, request).await;
+        };
+        let keys = self.client.home()?.keys()?;
+        if [keys.view.public(), keys.node.public()].contains(&order.body().signer) {
+            return self.post(node, url, request).await;
+        }
+        let action = Action::Proxy { hub: node.clone(), request: wire::encode(request) };
+        let order = Order::sign(&own.key(keys), node.clone(), order.body().challenge, action);
+        match self.post(node, url, &Request::Order(order.ok_or(Denial::TooLarge)?)).await? {
+            // A hub of an earlier release, which admits the node over libp2p.
+            Response::Denied(Denial::Illegal) => Err(Denial::Illegal.into()),
+            response => Ok(response),
+        }
+    }
+
+    /// One request, repeated for as long as a busy hub's `Retry-After` is within the patience.
+    async fn post(&self, hub: &NodeId, url: &str, request: &Request) -> Result<Response, Error> {
         let url = format!("{}{REQUEST_PATH}", url.trim_end_matches('/'));
-        let headers = vec![("content-type", "application/cbor".to_owned())];
-        let answer = self.web()?.post(&url, headers, wire::encode(request)).await;
-        match answer.map_err(unreachable)? {
-            (200, body) => wire::decode(&body, MESSAGE_BYTES_MAX).map_err(|_| unexpected()),
-            (429, _) => Ok(Response::Denied(Denial::Busy)),
-            (status, _) => Err(unreachable(format!("{url} answers with status {status}"))),
+        let end = Instant::now() + pacing::PATIENCE;
+        // A withdrawal does not wait for what another request was told.
+        let is_urgent =
+            matches!(request, Request::Order(order) if matches!(order.body().action, Action::Withdraw(_)));
+        let mut until = pacing::paused_until(hub).filter(|_| !is_urgent);
+        loop {
+            match until {
+                Some(until) if until > end => return Ok(Response::Denied(Denial::Busy)),
+                Some(until) => tokio::time::sleep_until(until.into()).await,
+                None => {}
+            }
+            let headers = vec![("content-type", "application/cbor".to_owned())];
+            let reply = match self.web()?.reply_to(&url, headers, Some(wire::encode(request))).await {
+                Ok(reply) => reply,
+                Err(error) => {
+                    self.note_https_contact(hub, false).await;
+                    return Err(unreachable(error));
+                }
+            };
+            match (reply.status, reply.retry_after.and_then(|value| pacing::retry_after(&value, now()))) {
+                (200, _) => return wire::decode(&reply.body, MESSAGE_BYTES_MAX).map_err(|_| unexpected()),
+                (429 | 503, Some(time)) => until = Some(pacing::pause(hub, time)),
+                (429, None) => return Ok(Response::Denied(Denial::Busy)),
+                (status, _) => return Err(unreachable(format!("{url} answers with status {status}"))),
+            }
         }
     }
 
@@ -252,24 +329,12 @@ impl Hubs<'_> {
         })
     }
 
-    /// A fetcher with the home's settings, which keeps nothing.
+    /// A fetcher with the home's settings for the hubs that the owner chose. It keeps nothing.
     pub(super) fn web(&self) -> Result<Fetcher, Error> {
         let config = FetchConfig::from(&self.client.home()?.config()?.fetch);
-        Fetcher::new(&config, None)
+        Fetcher::for_chosen_servers(&config)
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "check `ca` under [fetch] in config.toml"))
     }
-}
-
-/// The address, with what is stored of an own hub where it says nothing.
-fn completed(hub: &HubAddress, own: Option<&Membership>) -> HubAddress {
-    let mut hub = hub.clone();
-    if let Some(own) = own {
-        if hub.addresses.is_empty() {
-            hub.addresses.clone_from(&own.hub.addresses);
-        }
-        hub.url = hub.url.or_else(|| own.hub.url.clone());
-    }
-    hub
 }
 
 /// Refuses the description of another hub, and one that is out of bounds.

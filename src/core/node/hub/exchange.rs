@@ -39,6 +39,9 @@ const FOLLOW_INTERVAL: Duration = Duration::from_secs(300);
 const LOOK_UP_INTERVAL: Duration = Duration::from_secs(3600);
 const LOOK_UPS_AT_ONCE: usize = 16;
 
+/// For how long a hub that has answered over HTTPS counts as connected. It is greeted twice in that time.
+const HTTPS_CONTACT: Duration = Duration::from_secs(11 * 60);
+
 /// What the node remembers for the exchange with hubs.
 #[derive(Default)]
 pub(in crate::node) struct Exchange {
@@ -54,6 +57,8 @@ pub(in crate::node) struct Exchange {
     found: BTreeMap<PublicKey, Signed<Summary>>,
     followed: Option<Instant>,
     looked_up: BTreeMap<PublicKey, Instant>,
+    /// When hubs last answered over HTTPS.
+    over_https: BTreeMap<NodeId, Instant>,
 }
 
 impl Exchange {
@@ -97,6 +102,20 @@ impl Exchange {
 }
 
 impl Node {
+    pub(in crate::node) fn note_https_contact(&mut self, hub: NodeId, is_reached: bool) -> Result<(), Error> {
+        let contacts = &mut self.post.exchange.over_https;
+        contacts.retain(|other, at| *other != hub && at.elapsed() < HTTPS_CONTACT);
+        contacts.extend(is_reached.then(|| (hub, Instant::now())));
+        Ok(())
+    }
+
+    /// The connected nodes, and the hubs that answer over HTTPS alone.
+    pub(in crate::node) fn nodes_reached(&self) -> usize {
+        let (peers, contacts) = (self.peer.peers(), self.post.exchange.over_https.iter());
+        peers.len()
+            + contacts.filter(|(hub, at)| at.elapsed() < HTTPS_CONTACT && !peers.contains(hub)).count()
+    }
+
     /// Notices a change that can send a conversation another way.
     pub(in crate::node) fn note_for_routes(&mut self, change: &Change) {
         match change {

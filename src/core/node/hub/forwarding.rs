@@ -71,6 +71,12 @@ impl Node {
         if self.is_hub_congested() {
             return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await;
         }
+        // A members-only hub that has admitted this node has not admitted its clients.
+        if self.peer.has_joined(&to)
+            && extension::Envelope::decode(&request).is_ok_and(|one| one.name() == "hub")
+        {
+            return self.respond_as_hub(requester, Response::Denied(Denial::NotMember)).await;
+        }
         self.send_as_hub(to, Vec::new(), request, Purpose::Forward(requester)).await;
     }
 

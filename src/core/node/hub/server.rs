@@ -3,7 +3,11 @@
 //! What a request changed is on disk before its response leaves. As at the holder's own node, a withdrawal is the exception: a full
 //! disk must not keep anybody listed.
 
-use std::{collections::BTreeSet, net::IpAddr, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::IpAddr,
+    time::Duration,
+};
 
 use knackmesh_protocol::{
     extension::{self, Envelope},
@@ -19,7 +23,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::{HUB_DISK_RESERVE_BYTES, MESSAGE_BYTES_MAX},
     message::{self, Refusal},
-    peer::{Contact, Group, Input},
+    peer::{CommandId, Contact, Group, Input},
     wire,
 };
 use tokio::time::Instant;
@@ -53,6 +57,8 @@ pub(in crate::node) struct Server {
     pub(super) mails: Mails,
     /// The postings that may have changed since the hub listed them.
     pub(super) unlisted: BTreeSet<PublicKey>,
+    /// The clients that wait for a search.
+    pub(super) searches: BTreeMap<CommandId, Requester>,
     /// When periodic work is due.
     pub(super) due_at: Instant,
     /// When the write-ahead log is emptied, if anything was written.
@@ -88,6 +94,7 @@ impl Server {
             outgoing: Outgoing::default(),
             mails: Mails::default(),
             unlisted: BTreeSet::new(),
+            searches: BTreeMap::new(),
             due_at: Instant::now(),
             // A killed process may have left some.
             scrub_at: Some(Instant::now() + SCRUB_AFTER),
@@ -176,7 +183,7 @@ impl Server {
         }
     }
 
-    fn handle(&mut self, store: &Store, from: &Contact, bytes: &[u8]) -> (Next, Vec<Effect>) {
+    fn handle(&mut self, store: &Store, from: &Contact, bytes: &[u8]) -> Outcome {
         let needs_no_disk = |outcome: &Outcome| {
             matches!(outcome.next, Next::Respond(Response::Messages { .. } | Response::Withdrawn(_)))
         };
@@ -185,7 +192,7 @@ impl Server {
             Err(_) => self.hub.withdrawal_without_storage(now(), bytes),
         };
         self.unsaved += u64::from(outcome.is_none());
-        outcome.map_or((Next::Respond(Response::Denied(Denial::Busy)), Vec::new()), |o| (o.next, o.effects))
+        outcome.unwrap_or_else(|| Response::Denied(Denial::Busy).into())
     }
 
     pub(in crate::node) fn status(&self, store: &Store, running: bool) -> Result<HubStatus, Error> {
@@ -245,7 +252,10 @@ impl Node {
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         let Some(server) = &mut self.hub_server else { return };
-        let (next, effects) = server.handle(&self.own.store, from, bytes);
+        let Outcome { next, effects, search, .. } = server.handle(&self.own.store, from, bytes);
+        if let Some(search) = search {
+            return self.begin_client_search(search, requester).await;
+        }
         let mut is_refused = false;
         for effect in effects {
             match effect {

@@ -36,11 +36,13 @@ impl OpenHome {
     }
 
     /// Replaces a job's matches by those of `leads` that fit it, scored by `query`. Returns whether any is new.
+    /// `is_partial` is given after a search of the network.
     pub(crate) fn record_matches(
         &self,
         number: u64,
         query: &Query,
         mut leads: Vec<Signed<Summary>>,
+        is_partial: Option<bool>,
     ) -> Result<bool, Error> {
         let (mut record, at) = (self.open_record(number)?, now());
         let pipeline = self.pipeline(number, &record, None)?;
@@ -78,6 +80,7 @@ impl OpenHome {
         }
         matches.sort_by_key(|(order, _)| *order);
         (record.searched, record.farther_away) = (Some(at), farther_away);
+        record.is_partial = is_partial.unwrap_or(record.is_partial);
         record.has_more = matches.len() > SAVED_JOB_MATCHES_MAX;
         self.put_record(number, &record)?;
         let best: Vec<Match> = matches.into_iter().take(SAVED_JOB_MATCHES_MAX).map(|(_, one)| one).collect();

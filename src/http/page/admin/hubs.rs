@@ -62,6 +62,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
     html! {
         li.panel.flow {
             div.row-head { h3 { (hub.label) } (tag(kind, &language.say(role))) }
+            @if let Some(domain) = hub.domain.as_ref().filter(|domain| **domain != hub.label) { p.soft { (domain) } }
             @if let Some(at) = hub.closes {
                 p { (language.with("hubs-left-why", [("day", dates::day(language, at).into())])) }
             } @else {

@@ -234,7 +234,7 @@ fn nobody(language: Language, job: &SavedJob, stage: Stage, is_connected: bool) 
                 }
                 button name="distance" value="any" { (language.say("hire-widen-any")) }
             }
-        } @else if is_connected && job.searched.is_some() {
+        } @else if is_connected && job.searched.is_some() && !job.partial {
             p { (language.say("hire-empty-nobody")) }
         }
     }
@@ -248,6 +248,7 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
                     Some(at) => { (language.with("hire-searched", [("when", dates::moment(language, at).into())])) }
                     None => { (language.say("hire-not-searched")) }
                 }
+                @if job.partial { " " (language.say("found-partial")) }
                 @if job.has_more { " " (language.with("hire-has-more", [("people", job.counts.matches.into())])) }
                 @if job.counts.matches > 0 && job.farther_away > 0 {
                     " " (language.with("hire-farther", [("people", job.farther_away.into())]))

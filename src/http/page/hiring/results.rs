@@ -87,6 +87,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if total > 0 && !search.find.words.is_empty() {
                 p.note { (language.with("find-as-text", [("words", search.find.words.join(", ").into())])) }
             }
+            @if report.partial { p.note { (language.say("found-partial")) " " a href="#complete" { (language.say("complete")) } } }
             @if report.has_only_weak_matches() { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", TOP.into())])) } }
             @if total == 0 { div.empty { (nobody(language, &search, &findings)) } } @else {
@@ -153,7 +154,7 @@ fn nobody(language: Language, search: &Search, findings: &Findings) -> Markup {
         @if is_alone { (cards::not_connected(language)) }
         @if !search.unknown.is_empty() {
             p { (language.with("find-unknown", [("words", search.find.words.join(", ").into())])) }
-        } @else if findings.without.is_empty() && !is_alone {
+        } @else if findings.without.is_empty() && !is_alone && !findings.report.partial {
             p { (language.say("found-none-why")) }
         }
         @for (filter, people) in &findings.without {
@@ -231,6 +232,10 @@ fn coverage(language: Language, report: &SearchReport) -> Markup {
                     asked => { (language.with("complete-asked", [("asked", (*asked).into()), ("answered", (*answered).into())])) }
                 }
                 @if let Some(missing) = missing { " " (language.with("complete-missing", [("people", missing.into())])) }
+            }
+            @for hub in &report.hubs {
+                @let say = |message: &str| language.with(message, [("hub", hub.label.as_str().into())]);
+                p { (say(&format!("complete-hub-{}", hub.outcome.as_str()))) " " (language.say("complete-hub-sees")) }
             }
             @if !report.withheld.is_empty() { p { (language.with("complete-withheld", [("people", report.withheld.len().into())])) } }
             p.soft { (language.say("complete-fair")) }

@@ -204,6 +204,7 @@ found = { $people ->
 }
 found-none = Keine Treffer
 found-none-why = Kein veröffentlichtes Profil passt. Versuchen Sie es mit weniger Kenntnissen, oder speichern Sie die Suche als Stelle, dann sucht Knack weiter.
+found-partial = Es wurde nicht das ganze Netzwerk durchsucht, deshalb können Personen fehlen.
 found-weak = Niemand passt gut. Diese Personen arbeiten in anderen Berufen und haben nur einige passende Kenntnisse.
 found-unproven = Nachweis auf Anfrage
 found-unproven-why = Diese Personen passen nach eigener Angabe und zeigen ihre Nachweise erst mit ihrer Antwort.
@@ -225,6 +226,14 @@ complete-withheld = { $people ->
     [one] 1 Person fehlt, weil sich ein Nachweis nicht bestätigen ließ.
    *[other] { $people } Personen fehlen, weil sich ein Nachweis nicht bestätigen ließ.
 }
+complete-hub-complete = { $hub } hat für Sie gesucht.
+complete-hub-partial = { $hub } hat für Sie gesucht, aber nicht das ganze Netzwerk erreicht.
+complete-hub-truncated = { $hub } hat nur die besten Treffer geliefert. Grenzen Sie die Suche ein, um weitere zu sehen.
+complete-hub-outdated = { $hub } nutzt eine Version von Knack, die das Netzwerk nicht für Sie durchsuchen kann.
+complete-hub-busy = { $hub } ist ausgelastet, oder Ihre Suchen für heute sind aufgebraucht. Versuchen Sie es später erneut.
+complete-hub-refused = { $hub } lässt Sie nicht zu. Bitten Sie den Betreiber um eine Einladung.
+complete-hub-unreachable = { $hub } hat nicht rechtzeitig geantwortet.
+complete-hub-sees = Dieser Hub sieht, wonach Sie suchen.
 complete-fair = Die Reihenfolge hängt nur von Beruf, Kenntnissen und Nachweisen ab. Nach Alter, Geschlecht oder Herkunft kann niemand suchen.
 why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
 why-skills = Die Kenntnisse passen zu { $percent } % zur Stelle

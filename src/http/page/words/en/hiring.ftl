@@ -204,6 +204,7 @@ found = { $people ->
 }
 found-none = No matches
 found-none-why = No published profile fits. Try fewer skills, or save this search as a job and Knack keeps looking.
+found-partial = Not all of the network was searched, so people may be missing.
 found-weak = Nobody is a good match. These people do other work, and share only some skills with the job.
 found-unproven = Certificate on request
 found-unproven-why = These people say that they match, and show their certificates only when they reply.
@@ -225,6 +226,14 @@ complete-withheld = { $people ->
     [one] 1 person is left out because a certificate could not be confirmed.
    *[other] { $people } people are left out because a certificate could not be confirmed.
 }
+complete-hub-complete = { $hub } searched for you.
+complete-hub-partial = { $hub } searched for you, but did not reach all of the network.
+complete-hub-truncated = { $hub } returned only its best matches. Narrow your search to see others.
+complete-hub-outdated = { $hub } runs a version of Knack that cannot search the network for you.
+complete-hub-busy = { $hub } is busy, or your searches for today are used up. Try again later.
+complete-hub-refused = { $hub } does not admit you. Ask its operator for an invitation.
+complete-hub-unreachable = { $hub } did not answer in time.
+complete-hub-sees = This hub sees what you search for.
 complete-fair = The order depends on occupation, skills and certificates only. Nobody can search by age, gender or origin.
 why-occupation = their occupation, { $percent } % like the job
 why-skills = Their skills are { $percent } % like the job

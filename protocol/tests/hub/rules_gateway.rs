@@ -1,0 +1,128 @@
+//! A hub searches for its clients, and passes their requests on to other hubs.
+
+use knackmesh_protocol::{
+    extension,
+    hub::{
+        request::{Action, Denial, Order, Request, Response, Search},
+        rules::{Invited, Next},
+    },
+    limits::{HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_PROXIED_MESSAGES_PER_DAY},
+    query,
+    vocabulary::Vocabulary,
+    wire,
+};
+
+use super::rules_fixture::*;
+
+fn search() -> Search {
+    Search::new(query::parse("rust", &Vocabulary::sample(), start()).unwrap().query, 10, 4000)
+}
+
+/// The search that the hub's node is to run, or the denial.
+fn ask(bench: &mut Bench, from: u16, signer: u8, search: Search) -> Result<Search, Next> {
+    let bytes = bench.signed(&key(signer), Action::Search(search));
+    let outcome = bench.outcome(&party(from), &bytes);
+    outcome.search.ok_or(outcome.next)
+}
+
+fn refused(denial: Denial) -> Result<Search, Next> {
+    Err(Next::Respond(denied(denial)))
+}
+
+/// An order of conversation 5 for another hub, and the action that has it passed on.
+fn for_other_hub(bench: &Bench, action: Action) -> (Request, Action) {
+    let challenge = bench.hub.info(bench.now).challenge;
+    let request = Request::Order(Order::sign(&key(5), node(&key(4)), challenge, action).unwrap());
+    (request.clone(), Action::Proxy { hub: node(&key(4)), request: wire::encode(&request) })
+}
+
+/// A members-only hub with member 1 and employer 2.
+fn members_only() -> Bench {
+    let mut bench = Bench::with_member(&key(1));
+    bench.hub.settings_mut().members_only = true;
+    let expires = bench.now.plus_ms(DAY_MS);
+    let code = bench.hub.invite(&mut bench.storage, [0; 16], Invited::Employers, 1, expires).unwrap();
+    assert_eq!(bench.order(&key(2), Action::Join { code }), DONE);
+    bench
+}
+
+#[test]
+fn searches_are_bounded_and_rate_limited_by_mailbox_or_party() {
+    let mut bench = Bench::with_member(&key(1));
+    for (top, deadline_ms) in [(0, 1), (201, 1), (1, 0), (1, 8001)] {
+        let mut illegal = search();
+        (illegal.top, illegal.deadline_ms) = (top, deadline_ms);
+        assert_eq!(ask(&mut bench, 0, 1, illegal), refused(Denial::Illegal));
+    }
+    let legal = search();
+    for _ in 0..HUB_GATEWAY_BURST {
+        assert_eq!(ask(&mut bench, 0, 8, legal.clone()), Ok(legal.clone()));
+    }
+    assert_eq!(ask(&mut bench, 0, 9, search()), refused(Denial::Busy), "a new key gains nothing");
+    assert!(ask(&mut bench, 0, 1, search()).is_ok() && ask(&mut bench, 1, 9, search()).is_ok());
+    bench.wait(HUB_GATEWAY_EVERY_MS);
+    assert!(ask(&mut bench, 0, 9, search()).is_ok());
+}
+
+#[test]
+fn a_members_only_hub_searches_for_the_admitted_within_their_daily_budgets() {
+    let mut bench = members_only();
+    bench.hub.settings_mut().finds_per_day = 1;
+    assert_eq!(ask(&mut bench, 0, 9, search()), refused(Denial::NotMember));
+    for admitted in [1, 2] {
+        assert!(ask(&mut bench, 0, admitted, search()).is_ok());
+        assert_eq!(ask(&mut bench, 0, admitted, search()), refused(Denial::Busy));
+    }
+    let over_libp2p = bench.hub.charge_find(&mut bench.storage, bench.now, &node(&key(2)));
+    assert_eq!(over_libp2p.unwrap(), Err(Denial::Busy));
+}
+
+#[test]
+fn an_admitted_node_countersigns_a_message_to_a_members_only_hub() {
+    let mut bench = members_only();
+    let put = Action::Put { member: key(1).public(), message: message(1) };
+    assert_eq!(bench.order(&key(5), put.clone()), denied(Denial::NotMember));
+    let countersigned = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(5), put) };
+    assert_eq!(bench.order(&key(9), countersigned.clone()), denied(Denial::NotMember));
+    assert_eq!(bench.order(&key(2), countersigned.clone()), DONE);
+    assert!(
+        matches!(bench.order(&key(1), Action::Status), Response::Mailbox(mailbox) if mailbox.waiting == 1)
+    );
+
+    let nested = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(2), countersigned) };
+    assert_eq!(bench.order(&key(2), nested), denied(Denial::Illegal));
+    let (_, elsewhere) = for_other_hub(&bench, Action::Fetch { member: key(1).public() });
+    assert_eq!(bench.order(&key(9), elsewhere), denied(Denial::NotMember));
+}
+
+#[test]
+fn only_requests_to_hubs_without_secrets_are_passed_on() {
+    let mut bench = Bench::new();
+    let (request, proxy) = for_other_hub(&bench, Action::Fetch { member: key(1).public() });
+    let forwarded = Next::Forward { to: node(&key(4)), request: extension::request(&request) };
+    assert_eq!(bench.next(&key(9), proxy.clone()), forwarded);
+    for action in [opening(&key(5), ""), Action::Join { code: "c".into() }, Action::Search(search()), proxy] {
+        let (_, proxy) = for_other_hub(&bench, action);
+        assert_eq!(bench.order(&key(9), proxy), denied(Denial::Illegal));
+    }
+    for request in [b"no request".to_vec(), bench.signed(&key(5), Action::Status)] {
+        assert_eq!(
+            bench.order(&key(9), Action::Proxy { hub: node(&key(4)), request }),
+            denied(Denial::Illegal)
+        );
+    }
+}
+
+#[test]
+fn a_party_has_a_daily_budget_of_proxied_messages_which_repeats_do_not_spend() {
+    let mut bench = Bench::new();
+    let mut is_passed_on = |number: u64| {
+        bench.wait(HUB_GATEWAY_EVERY_MS);
+        let put = Action::Put { member: key(1).public(), message: message(number as u32) };
+        let (_, proxy) = for_other_hub(&bench, put);
+        matches!(bench.next(&key(9), proxy), Next::Forward { .. })
+    };
+    assert!((0..HUB_PROXIED_MESSAGES_PER_DAY).all(&mut is_passed_on));
+    assert!(!is_passed_on(HUB_PROXIED_MESSAGES_PER_DAY));
+    assert!(is_passed_on(0));
+}

@@ -1,0 +1,147 @@
+//! The owner's own hubs as the way into the network, where nothing but HTTPS leaves the machine.
+
+use futures::future::BoxFuture;
+use knackmesh_protocol::{
+    hub::{
+        HubAddress,
+        request::{Action, Request, Response},
+    },
+    id::NodeId,
+    key::SecretKey,
+    text::shown,
+    wire,
+};
+use tracing::debug;
+
+use super::{
+    Hubs,
+    transport::{unexpected, unreachable},
+};
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hub::{
+            employer::{AddJoinedHub, Admission, JoinedHub, ListJoinedHubs},
+            membership::{Membership, label_of},
+            search::NoteHttpsContact,
+        },
+    },
+    client::{Client, read_extension},
+    clock::now,
+    home::Keys,
+};
+
+/// A hub that the owner uses or has joined. Only such a hub's URL is ever requested.
+#[derive(Clone)]
+pub(super) struct OwnHub {
+    pub hub: HubAddress,
+    pub label: String,
+    pub is_member: bool,
+    pub members_only: bool,
+}
+
+impl OwnHub {
+    /// The key by which the hub knows the owner.
+    pub fn key(&self, keys: Keys) -> SecretKey {
+        if self.is_member { keys.view } else { keys.node }
+    }
+}
+
+impl Hubs<'_> {
+    /// The hubs that the home uses, then those that it has joined.
+    pub(super) async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
+        let used = self.memberships().await?.into_iter().filter(Membership::is_used);
+        let mut hubs: Vec<OwnHub> = used
+            .map(|one| OwnHub {
+                label: one.label(),
+                is_member: true,
+                members_only: one.members_only,
+                hub: one.hub,
+            })
+            .collect();
+        for Admission { hub, name, is_guest, .. } in self.client.call_if_known(&ListJoinedHubs {}).await? {
+            if hubs.iter().all(|own| own.hub.node != hub.node) {
+                let label = shown(&label_of(&hub, &name));
+                hubs.push(OwnHub { hub, label, is_member: false, members_only: !is_guest });
+            }
+        }
+        Ok(hubs)
+    }
+
+    /// The peer ids to which a running node has a libp2p connection.
+    pub(super) async fn connected(&self) -> Vec<String> {
+        let Ok(home) = self.client.home() else { return Vec::new() };
+        let peers = Client::of_socket(home).admin().peers().await.unwrap_or_default();
+        peers.into_iter().map(|peer| peer.peer_id).collect()
+    }
+
+    /// Has the first gateway that can pass a request on to another hub. Boxed, since it is an order itself.
+    pub(super) fn through_gateway<'a>(
+        &'a self,
+        gateways: &'a [OwnHub],
+        to: &'a NodeId,
+        request: &'a Request,
+    ) -> BoxFuture<'a, Result<Response, Error>> {
+        Box::pin(async move {
+            let mut failure = unexpected();
+            for own in gateways {
+                let action = Action::Proxy { hub: to.clone(), request: wire::encode(request) };
+                match self.order(&own.hub, &own.key(self.client.home()?.keys()?), action).await {
+                    Ok(Response::Forwarded(bytes)) => return read_extension::<Request>(&bytes),
+                    Ok(_) => {}
+                    Err(error) => failure = unreachable(format!("through {}: {}", own.label, error.message)),
+                }
+            }
+            Err(failure)
+        })
+    }
+
+    /// Remembers a hub that is open to everybody, so that it can search and pass messages on whenever no node is reached.
+    pub(crate) async fn join_as_guest(&self, hub: HubAddress) -> Result<JoinedHub, Error> {
+        let joined = self.client.call(&ListJoinedHubs {}).await?;
+        let info = self.info(&hub).await?;
+        let is_guest = joined.iter().all(|known| known.hub.node != hub.node || known.is_guest);
+        if info.members_only && is_guest {
+            let error = Error::new(
+                Exit::Refused,
+                "that hub is for members only",
+                "ask its operator for an invitation",
+            );
+            return Err(error.with_code(Code::HUB_NOT_MEMBER));
+        }
+        // A hub of an earlier release denies this.
+        let probe = Action::Proxy { hub: hub.node.clone(), request: wire::encode(&Request::Info) };
+        self.order(&hub, &self.client.home()?.keys()?.node, probe).await.map_err(|error| {
+            if error.code != Code::HUB_ILLEGAL {
+                return error;
+            }
+            Error::new(
+                Exit::Network,
+                "that hub cannot search over HTTPS",
+                "ask its operator to upgrade knack",
+            )
+            .with_code(Code::HUB_UNSUPPORTED)
+        })?;
+        let admission = Admission { hub, name: info.name, joined: now(), is_guest };
+        self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
+        Ok(admission.into())
+    }
+
+    /// Greets the joined hubs over HTTPS while no node is connected, so that the status says whether searches work.
+    pub(super) async fn check_on_gateways(&self) -> Result<(), Error> {
+        if self.connected().await.is_empty() {
+            for own in self.own_hubs().await?.iter().filter(|own| !own.is_member && own.hub.url.is_some()) {
+                if let Err(error) = self.info(&own.hub).await {
+                    debug!(%error, "a joined hub did not answer");
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) async fn note_https_contact(&self, hub: &NodeId, is_reached: bool) {
+        let Ok(home) = self.client.home() else { return };
+        // Without a running node nobody needs to know.
+        let _ = Client::of_socket(home).call(&NoteHttpsContact { hub: hub.clone(), is_reached }).await;
+    }
+}

@@ -1,0 +1,78 @@
+//! Waiting for as long as a busy hub asks in `Retry-After`.
+
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, MutexGuard, PoisonError},
+    time::{Duration, Instant},
+};
+
+use knackmesh_protocol::{
+    id::NodeId,
+    limits::{HUB_RETRY_AFTER_MAX_MS, HUB_RETRY_WAIT_MAX_MS},
+    time::Timestamp,
+};
+
+/// How long one request waits in all.
+pub(super) const PATIENCE: Duration = Duration::from_millis(HUB_RETRY_WAIT_MAX_MS);
+
+/// Until when each hub wants to be left alone.
+static PAUSES: Mutex<BTreeMap<NodeId, Instant>> = Mutex::new(BTreeMap::new());
+
+fn pauses() -> MutexGuard<'static, BTreeMap<NodeId, Instant>> {
+    let mut pauses = PAUSES.lock().unwrap_or_else(PoisonError::into_inner);
+    pauses.retain(|_, until| *until > Instant::now());
+    pauses
+}
+
+/// When a hub may be asked again, if not now.
+pub(super) fn paused_until(hub: &NodeId) -> Option<Instant> {
+    pauses().get(hub).copied()
+}
+
+/// Leaves a hub alone for that long, and for up to a quarter more, so that its clients do not all return at once.
+pub(super) fn pause(hub: &NodeId, time: Duration) -> Instant {
+    let until = Instant::now() + time + time * (getrandom::u32().unwrap_or(0) % 256) / 1024;
+    pauses().insert(hub.clone(), until);
+    until
+}
+
+/// The time that a `Retry-After` names, in seconds or as a date: at least a second, and within its bound.
+pub(super) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
+    let value = value.trim();
+    let ms = if !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_digit()) {
+        value.parse().unwrap_or(u64::MAX).saturating_mul(1000)
+    } else {
+        let at = jiff::fmt::rfc2822::parse(value).ok()?.timestamp().as_millisecond();
+        u64::try_from(at).unwrap_or(0).saturating_sub(now.unix_ms())
+    };
+    Some(Duration::from_millis(ms.clamp(1000, HUB_RETRY_AFTER_MAX_MS)))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    #[test]
+    fn seconds_and_dates_are_read() {
+        let now: Timestamp = "2026-11-23T17:00:00Z".parse().unwrap();
+        let seconds = |value| retry_after(value, now).map(|time| time.as_secs());
+        assert_eq!(["30", " 0", "99999999999999999999999"].map(seconds), [Some(30), Some(1), Some(600)]);
+        assert_eq!(seconds("Mon, 23 Nov 2026 17:02:00 GMT"), Some(120));
+        assert_eq!(seconds("Sun, 22 Nov 2026 17:02:00 GMT"), Some(1));
+        assert_eq!(["", "-1", "soon"].map(seconds), [None; 3]);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn no_value_pauses_beyond_the_bound(value in "[0-9]{0,30}|Mon, 23 Nov [0-9]{4} [0-9:]{8} GMT|.{0,20}") {
+            let time = retry_after(&value, Timestamp::EPOCH).unwrap_or_default();
+            prop_assert!(time <= Duration::from_millis(HUB_RETRY_AFTER_MAX_MS));
+        }
+    }
+}

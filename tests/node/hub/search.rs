@@ -1,0 +1,72 @@
+//! A hub searches for its clients, and an answer that may be partial says so. All people are sample data.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use serde_json::json;
+
+use super::fixture;
+use crate::harness::{
+    Knack,
+    https::{Answer, Server},
+    text, until,
+};
+
+fn home(name: &str, replica: &str) -> Knack {
+    let home = Knack::new(name);
+    home.run(&["config", "set", "network.upnp", "false"]).ok();
+    home.run(&["config", "set", "keeping.replica", replica]).ok();
+    home
+}
+
+#[test]
+fn a_member_finds_people_in_shards_that_her_hub_does_not_hold() {
+    let (mut hub, mut ada, mut member) = (home("hub", "none"), home("ada", "cells"), home("member", "cells"));
+    std::fs::write(hub.home().join("hub.toml"), "name = \"Sample guild\"\n").expect("written");
+    fixture::start_hub(&mut hub);
+    ada.json(&["profile", "--claim", "rust=4"]);
+    fixture::start_employer(&mut ada, &hub);
+    ada.json(&["publish", "--for", "24h"]);
+    fixture::start_member(&mut member);
+    assert_eq!(member.json(&["hub", "use", &fixture::address(&hub)])["hub"]["label"], "Sample guild");
+
+    let report =
+        until("the member finds Ada", || Some(member.query("rust")).filter(|r| r["partial"] == false));
+    assert_eq!(report["results"][0]["view"], ada.view(), "{report:#}");
+    assert_eq!(
+        json!([report["hubs"][0]["label"], report["hubs"][0]["outcome"]]),
+        json!(["Sample guild", "complete"])
+    );
+    assert_eq!(hub.status()["index"]["summaries"], 0);
+    // The hub gathers by stated claims; the member's own node demands the proof.
+    assert_eq!(member.query("rust tier:issuer")["results"], json!([]));
+
+    // No shard has everybody for a query without a skill.
+    let said = member.run(&["query", "zzyzx", "--deadline", "20s"]).ok().stdout;
+    for words in
+        ["nobody found in the part", "which sees your queries", "did not reach all", "may be partial"]
+    {
+        assert!(said.contains(words), "{words}: {said}");
+    }
+
+    hub.stop();
+    let report = member.query("rust");
+    assert_eq!(json!([report["partial"], report["hubs"][0]["outcome"]]), json!([true, "unreachable"]));
+}
+
+#[test]
+fn a_client_waits_as_long_as_a_busy_hub_asks_and_gives_up_when_that_is_too_long() {
+    let member = home("member", "none");
+    member.run(&["config", "set", "fetch.allow_loopback", "true"]).ok();
+    let description =
+        json!({ "peer_id": text(&member.status()["peer_id"]), "addresses": [], "name": "", "contact": "" });
+    let asked = AtomicUsize::new(0);
+    let hub = Server::plain(move |path| match path {
+        "/hub/1" if asked.fetch_add(1, Ordering::Relaxed) == 0 => {
+            Answer::status(503).with("retry-after", "1")
+        }
+        "/hub/1" => Answer::status(429).with("retry-after", "3600"),
+        _ => Answer::json(description.to_string()),
+    });
+    assert_eq!(member.run(&["--json", "hub", "use", &hub.url("")]).json()["error"]["code"], "hub_busy");
+    assert_eq!(hub.requests().iter().filter(|got| got.target == "/hub/1").count(), 2);
+}
