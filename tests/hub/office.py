@@ -120,6 +120,7 @@ class Office(Case):
         self.search(employer, 2)
         employer.up()
         until("it counts as connected", lambda: employer.json("status")["peers"] == 1)
+        self.assertIn("over HTTPS", employer.run("doctor").stdout)
         report = self.search(employer, 2)
         self.assertEqual((report["partial"], report["hubs"][0]["outcome"]), (False, "complete"))
         self.converse(employer, ada, report, 1)

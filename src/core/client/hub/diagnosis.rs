@@ -44,6 +44,7 @@ impl Hubs<'_> {
                 // The check `store` says why a home does not answer.
                 let counts = self.client.call(&GetTurnedAway {}).await.unwrap_or_default().0;
                 checks.extend((!counts.is_empty()).then(|| refusals(&BTreeMap::new(), &counts)));
+                self.allow_https_alone(checks).await;
                 return Ok(());
             }
             Ok(Some(settings)) => self.status().await.map(|status| (settings, status)),
@@ -82,6 +83,22 @@ impl Hubs<'_> {
         }
         checks.extend([self.mail_check(&settings, &status).await, turned_away(&status)]);
         Ok(())
+    }
+
+    /// A node without peers is in order while its hub answers over HTTPS.
+    async fn allow_https_alone(&self, checks: &mut [CheckRow]) {
+        let is_failed = |row: &CheckRow, name: &str| row.check == name && row.state == State::Wrong;
+        if !checks.iter().any(|row| is_failed(row, "peers"))
+            || !self.client.admin().status().await.is_ok_and(|status| status.peers > 0)
+        {
+            return;
+        }
+        for row in checks.iter_mut().filter(|row| is_failed(row, "peers") || is_failed(row, "bootstrap")) {
+            *row = good(
+                &row.check,
+                "only your hub answers, over HTTPS: it searches and passes messages on for you",
+            );
+        }
     }
 
     async fn mail_check(&self, settings: &HubSettings, status: &HubStatus) -> CheckRow {

@@ -33,14 +33,14 @@ use crate::{
 
 /// A hub that the owner uses or has joined. Only such a hub's URL is ever requested.
 #[derive(Clone)]
-pub(super) struct OwnHub {
+pub(super) struct Gateway {
     pub hub: HubAddress,
     pub label: String,
     pub is_member: bool,
     pub members_only: bool,
 }
 
-impl OwnHub {
+impl Gateway {
     /// The key by which the hub knows the owner.
     pub fn key(&self, keys: Keys) -> SecretKey {
         if self.is_member { keys.view } else { keys.node }
@@ -49,10 +49,10 @@ impl OwnHub {
 
 impl Hubs<'_> {
     /// The hubs that the home uses, then those that it has joined.
-    pub(super) async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
+    pub(super) async fn gateways(&self) -> Result<Vec<Gateway>, Error> {
         let used = self.memberships().await?.into_iter().filter(Membership::is_used);
-        let mut hubs: Vec<OwnHub> = used
-            .map(|one| OwnHub {
+        let mut hubs: Vec<Gateway> = used
+            .map(|one| Gateway {
                 label: one.label(),
                 is_member: true,
                 members_only: one.members_only,
@@ -62,7 +62,7 @@ impl Hubs<'_> {
         for Admission { hub, name, is_guest, .. } in self.client.call_if_known(&ListJoinedHubs {}).await? {
             if hubs.iter().all(|own| own.hub.node != hub.node) {
                 let label = shown(&label_of(&hub, &name));
-                hubs.push(OwnHub { hub, label, is_member: false, members_only: !is_guest });
+                hubs.push(Gateway { hub, label, is_member: false, members_only: !is_guest });
             }
         }
         Ok(hubs)
@@ -78,7 +78,7 @@ impl Hubs<'_> {
     /// Has the first gateway that can pass a request on to another hub. Boxed, since it is an order itself.
     pub(super) fn through_gateway<'a>(
         &'a self,
-        gateways: &'a [OwnHub],
+        gateways: &'a [Gateway],
         to: &'a NodeId,
         request: &'a Request,
     ) -> BoxFuture<'a, Result<Response, Error>> {
@@ -130,7 +130,7 @@ impl Hubs<'_> {
     /// Greets the joined hubs over HTTPS while no node is connected, so that the status says whether searches work.
     pub(super) async fn check_on_gateways(&self) -> Result<(), Error> {
         if self.connected().await.is_empty() {
-            for own in self.own_hubs().await?.iter().filter(|own| !own.is_member && own.hub.url.is_some()) {
+            for own in self.gateways().await?.iter().filter(|own| !own.is_member && own.hub.url.is_some()) {
                 if let Err(error) = self.info(&own.hub).await {
                     debug!(%error, "a joined hub did not answer");
                 }

@@ -7,7 +7,7 @@ use knackmesh_protocol::hub::request::{Action, Found, Response, Search};
 use tokio::time::timeout;
 use tracing::debug;
 
-use super::{Hubs, gateway::OwnHub};
+use super::{Hubs, gateway::Gateway};
 use crate::{
     api::{
         Code, Error,
@@ -23,7 +23,7 @@ impl<'a> Hubs<'a> {
     /// Asks a member's hubs, and the joined hubs to which the node has no connection. `None` where there are none.
     pub(crate) fn search(self, subject: Subject) -> BoxFuture<'a, Result<Option<HubAnswers>, Error>> {
         Box::pin(async move {
-            let mut hubs = self.own_hubs().await?;
+            let mut hubs = self.gateways().await?;
             if hubs.iter().any(|own| !own.is_member) {
                 let connected = self.connected().await;
                 hubs.retain(|own| own.is_member || !connected.contains(&own.hub.node.to_string()));
@@ -42,7 +42,7 @@ impl<'a> Hubs<'a> {
             let (began, mut answers) = (Instant::now(), HubAnswers::default());
             let results = join_all(hubs.iter().map(|own| self.search_at(own, &search))).await;
             answers.waited_ms = u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX);
-            for (OwnHub { hub, label, members_only, .. }, result) in hubs.into_iter().zip(results) {
+            for (Gateway { hub, label, members_only, .. }, result) in hubs.into_iter().zip(results) {
                 let matched = result.as_ref().map_or(0, |found| found.matched as usize);
                 let outcome =
                     result.as_ref().map_or_else(|outcome| *outcome, |found| outcome_of(found, wanted));
@@ -59,7 +59,7 @@ impl<'a> Hubs<'a> {
         })
     }
 
-    async fn search_at(&self, own: &OwnHub, search: &Search) -> Result<Found, HubOutcome> {
+    async fn search_at(&self, own: &Gateway, search: &Search) -> Result<Found, HubOutcome> {
         let ask = async {
             let key = own.key(self.client.home()?.keys()?);
             self.order(&own.hub, &key, Action::Search(search.clone())).await

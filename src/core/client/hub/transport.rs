@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 };
 use tracing::debug;
 
-use super::{Hubs, gateway::OwnHub, pacing};
+use super::{Hubs, gateway::Gateway, pacing};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -60,14 +60,19 @@ enum Route {
 struct Target {
     hub: HubAddress,
     /// The same hub, if it is members-only and has admitted the owner.
-    admitting: Option<OwnHub>,
+    admitting: Option<Gateway>,
     /// The owner's hubs that may pass the request on.
-    gateways: Vec<OwnHub>,
+    gateways: Vec<Gateway>,
 }
 
 impl Target {
     /// Completes an address by what is stored. The owner's own hubs get no gateway, which could forge their responses.
-    fn new(hub: &HubAddress, membership: Option<&Membership>, mut own: Vec<OwnHub>, may_proxy: bool) -> Self {
+    fn new(
+        hub: &HubAddress,
+        membership: Option<&Membership>,
+        mut own: Vec<Gateway>,
+        may_proxy: bool,
+    ) -> Self {
         let (mut hub, same) = (hub.clone(), own.iter().find(|own| own.hub.node == hub.node).cloned());
         let stored = membership.map(|one| &one.hub).or(same.as_ref().map(|own| &own.hub));
         if let Some(stored) = stored {
@@ -91,7 +96,7 @@ impl Hubs<'_> {
     /// What a hub says of itself.
     pub(crate) async fn info(&self, hub: &HubAddress) -> Result<Info, Error> {
         let own = self.membership_at(&hub.node).await?;
-        Ok(self.greet(&Target::new(hub, own.as_ref(), self.own_hubs().await?, false)).await?.0)
+        Ok(self.greet(&Target::new(hub, own.as_ref(), self.gateways().await?, false)).await?.0)
     }
 
     /// Has a hub carry out an action. A denial is an error.
@@ -102,7 +107,7 @@ impl Hubs<'_> {
         action: Action,
     ) -> Result<Response, Error> {
         let own = self.membership_at(&hub.node).await?;
-        let target = Target::new(hub, own.as_ref(), self.own_hubs().await?, action.may_be_proxied());
+        let target = Target::new(hub, own.as_ref(), self.gateways().await?, action.may_be_proxied());
         let is_about_mailbox =
             matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
         let cached = sessions().get(&hub.node).copied();
