@@ -18,7 +18,7 @@ pub struct Args {
     /// The invitation
     #[arg(value_name = "LINK|ADDRESS#CODE")]
     invitation: Vec<String>,
-    /// Stop asking this hub: its peer id or name
+    /// Stop asking this hub: its peer id, name or domain
     #[arg(long, value_name = "HUB", conflicts_with = "invitation")]
     leave: Option<String>,
 }

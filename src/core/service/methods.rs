@@ -128,6 +128,7 @@ impl OpenHome {
             pickup::SetCollection => self.set_collection(params),
             pickup::SetStatusUrl => self.set_status_url(params.url),
             pickup::SignClaim => self.sign_pickup_claim(&params.code),
+            crate::api::hub::employer::ListAllJoinedHubs => self.all_joined_hubs(),
             crate::api::hub::employer::ListJoinedHubs => self.joined_hubs(),
             membership::AddMembership => self.add_membership(params.membership),
             membership::ChangeMembership => self.change_membership(&params.hub, params.change),

@@ -36,13 +36,13 @@ pub(crate) struct Admission {
 }
 
 impl Admission {
-    /// Its domain, else its name, else its peer id.
+    pub fn is_at(&self, domain: &str) -> bool {
+        super::membership::domain_of(&self.hub).is_some_and(|own| own.eq_ignore_ascii_case(domain))
+    }
+
+    /// Its name, else its domain, else the end of its peer id.
     pub fn label(&self) -> String {
-        match self.hub.url.as_deref().and_then(|url| url.split_once("://")) {
-            Some((_, host)) => host.to_owned(),
-            None if self.name.is_empty() => self.hub.node.to_string(),
-            None => shown(&self.name),
-        }
+        shown(&super::membership::label_of(&self.hub, &self.name))
     }
 }
 
@@ -60,6 +60,8 @@ impl From<Admission> for JoinedHub {
 
 methods! {
     /// The joined hubs, oldest first.
+    ListAllJoinedHubs "list_all_joined_hubs" {} -> Vec<Admission>;
+    /// Those of them that have admitted this node by a code.
     ListJoinedHubs "list_joined_hubs" {} -> Vec<Admission>;
     /// Remembers a hub that has admitted this node, and connects to it.
     AddJoinedHub "add_joined_hub" { admission: Admission } -> ();

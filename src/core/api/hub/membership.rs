@@ -114,7 +114,7 @@ impl Membership {
 }
 
 /// What people call a hub.
-pub(crate) fn label_of(hub: &HubAddress, name: &str) -> String {
+pub(super) fn label_of(hub: &HubAddress, name: &str) -> String {
     let id = hub.node.to_string();
     match Some(name).filter(|name| !name.trim().is_empty()).or(domain_of(hub)) {
         Some(label) => label.to_owned(),
@@ -122,7 +122,7 @@ pub(crate) fn label_of(hub: &HubAddress, name: &str) -> String {
     }
 }
 
-fn domain_of(hub: &HubAddress) -> Option<&str> {
+pub(super) fn domain_of(hub: &HubAddress) -> Option<&str> {
     Some(hub.url.as_deref()?.split_once("://")?.1)
 }
 

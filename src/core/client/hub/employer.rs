@@ -10,7 +10,9 @@ use super::{Hubs, transport::unexpected};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::employer::{AddJoinedHub, Admission, JoinedHub, ListJoinedHubs, RemoveJoinedHub},
+        hub::employer::{
+            AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, ListJoinedHubs, RemoveJoinedHub,
+        },
     },
     clock::now,
 };
@@ -58,16 +60,26 @@ impl Hubs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn joined(&self) -> Result<Vec<JoinedHub>, Error> {
-        Ok(self.client.call(&ListJoinedHubs {}).await?.into_iter().map(JoinedHub::from).collect())
+        Ok(self.admissions().await?.into_iter().map(JoinedHub::from).collect())
     }
 
-    /// Forgets a joined hub, by its peer id or name. The hub is not told, and a connection to it lasts until the node stops.
+    pub(super) async fn admissions(&self) -> Result<Vec<Admission>, Error> {
+        match self.client.call(&ListAllJoinedHubs {}).await {
+            Err(error) if crate::compat::lacks_method(&error) => {
+                self.client.call_if_known(&ListJoinedHubs {}).await
+            }
+            all => all,
+        }
+    }
+
+    /// Forgets a joined hub, by its peer id, name or domain. The hub is not told, and a connection to it lasts until the node stops.
     ///
     /// # Errors
     /// When no joined hub has this id or name.
     pub async fn leave_joined(&self, hub: &str) -> Result<JoinedHub, Error> {
-        let is_meant = |known: &Admission| known.hub.node.to_string() == hub || known.name == hub;
-        let admission = self.client.call(&ListJoinedHubs {}).await?.into_iter().find(is_meant);
+        let is_meant =
+            |known: &Admission| known.hub.node.to_string() == hub || known.name == hub || known.is_at(hub);
+        let admission = self.admissions().await?.into_iter().find(is_meant);
         let admission = admission.ok_or_else(|| {
             Error::new(Exit::Refused, format!("no joined hub is called {hub}"), "`knack hub join` lists them")
         })?;

@@ -8,7 +8,6 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     key::SecretKey,
-    text::shown,
     wire,
 };
 use tracing::debug;
@@ -21,8 +20,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            employer::{AddJoinedHub, Admission, JoinedHub, ListJoinedHubs},
-            membership::{Membership, label_of},
+            employer::{AddJoinedHub, Admission, JoinedHub},
+            membership::Membership,
             search::NoteHttpsContact,
         },
     },
@@ -59,9 +58,9 @@ impl Hubs<'_> {
                 hub: one.hub,
             })
             .collect();
-        for Admission { hub, name, is_guest, .. } in self.client.call_if_known(&ListJoinedHubs {}).await? {
+        for joined in self.admissions().await? {
+            let (label, Admission { hub, is_guest, .. }) = (joined.label(), joined);
             if hubs.iter().all(|own| own.hub.node != hub.node) {
-                let label = shown(&label_of(&hub, &name));
                 hubs.push(Gateway { hub, label, is_member: false, members_only: !is_guest });
             }
         }
@@ -98,7 +97,7 @@ impl Hubs<'_> {
 
     /// Remembers a hub that is open to everybody, so that it can search and pass messages on whenever no node is reached.
     pub(crate) async fn join_as_guest(&self, hub: HubAddress) -> Result<JoinedHub, Error> {
-        let joined = self.client.call(&ListJoinedHubs {}).await?;
+        let joined = self.admissions().await?;
         let info = self.info(&hub).await?;
         let is_guest = joined.iter().all(|known| known.hub.node != hub.node || known.is_guest);
         if info.members_only && is_guest {

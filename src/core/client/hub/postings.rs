@@ -148,7 +148,7 @@ impl Hubs<'_> {
 
     /// An advert from one of the home's hubs.
     pub(crate) async fn advert_at_own_hubs(&self, request: GetAdvert) -> Option<String> {
-        for hub in self.own_hubs().await.ok()?.iter().filter(|hub| !hub.is_left) {
+        for hub in self.reading_hubs().await.ok()? {
             if let Some(text) = self.advert_at(&hub.address, &hub.key, request).await {
                 return Some(text);
             }
@@ -197,12 +197,20 @@ impl Hubs<'_> {
         Ok(hubs)
     }
 
+    /// The hubs that the home uses or has joined, also as a guest.
+    async fn reading_hubs(&self) -> Result<Vec<OwnHub>, Error> {
+        let mut hubs = Vec::new();
+        for own in self.gateways().await? {
+            hubs.push(OwnHub { key: own.key(self.client.home()?.keys()?), address: own.hub, is_left: false });
+        }
+        Ok(hubs)
+    }
+
     /// The hubs whose list the home needs: those with HTTPS, while it has no peer.
     async fn listing_hubs(&self) -> Result<Vec<OwnHub>, Error> {
-        let mut hubs = self.own_hubs().await?;
-        hubs.retain(|hub| !hub.is_left && hub.address.url.is_some());
-        if !hubs.is_empty() && self.client.admin().node_status().await?.is_some_and(|status| status.peers > 0)
-        {
+        let mut hubs = self.reading_hubs().await?;
+        hubs.retain(|hub| hub.address.url.is_some());
+        if !hubs.is_empty() && !self.connected().await.is_empty() {
             hubs.clear();
         }
         Ok(hubs)

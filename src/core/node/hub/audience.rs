@@ -42,12 +42,10 @@ impl Node {
 
     /// Has every search ask the joined hubs, and the network dial them as it dials bootstrap nodes.
     pub(in crate::node) async fn connect_joined_hubs(&mut self) {
-        let mut hubs = match self.own.joined_hubs() {
+        let hubs = match self.own.joined_hubs() {
             Ok(hubs) => hubs,
             Err(error) => return warn!(%error, "the joined hubs cannot be read, so searches do not ask them"),
         };
-        // A hub that is open to everybody is a bootstrap node like any other.
-        hubs.retain(|joined| !joined.is_guest);
         self.peer.set_joined_hubs(hubs.iter().map(|joined| joined.hub.node.clone()));
         let addresses: Vec<String> = hubs.into_iter().flat_map(|joined| joined.hub.addresses).collect();
         if !addresses.is_empty()

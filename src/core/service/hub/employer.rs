@@ -10,13 +10,19 @@ use crate::{
 const SETTING: &str = "joined_hubs";
 
 impl OpenHome {
+    /// The hubs that have admitted this node by a code.
     pub(crate) fn joined_hubs(&self) -> Result<Vec<Admission>, Error> {
+        Ok(self.all_joined_hubs()?.into_iter().filter(|joined| !joined.is_guest).collect())
+    }
+
+    /// Those, and the hubs that it has joined as a guest.
+    pub(crate) fn all_joined_hubs(&self) -> Result<Vec<Admission>, Error> {
         Ok(self.store.setting(SETTING)?.unwrap_or_default())
     }
 
     /// Adds a hub, or updates its name and addresses.
     pub(crate) fn add_joined_hub(&self, admission: Admission) -> Result<(), Error> {
-        let mut hubs = self.joined_hubs()?;
+        let mut hubs = self.all_joined_hubs()?;
         match hubs.iter_mut().find(|known| known.hub.node == admission.hub.node) {
             Some(known) => *known = Admission { joined: known.joined, ..admission },
             None => hubs.push(admission),
@@ -29,7 +35,7 @@ impl OpenHome {
     }
 
     pub(crate) fn remove_joined_hub(&self, node: &NodeId) -> Result<(), Error> {
-        let mut hubs = self.joined_hubs()?;
+        let mut hubs = self.all_joined_hubs()?;
         hubs.retain(|known| known.hub.node != *node);
         Ok(self.store.set(SETTING, &hubs)?)
     }
