@@ -77,10 +77,13 @@ fn a_later_request_replaces_one_about_its_topic_and_can_be_retracted() {
 }
 
 #[test]
-fn a_hub_carries_requests_only_from_or_to_those_who_use_it() {
+fn a_hub_with_invitations_carries_requests_only_from_or_to_those_who_use_it() {
     let (member, stranger, employer) = (key(1), key(4), key(5));
     let mut bench = Bench::with_member(&member);
+    assert_eq!(bench.order(&stranger, send(&employer, 1, 1)), DONE);
+    bench.hub.settings_mut().invited_only = true;
     assert_eq!(bench.order(&stranger, send(&employer, 1, 1)), denied(Denial::NotMember));
+    assert_eq!(bench.order(&stranger, send(&member, 1, 1)), DONE);
     assert_eq!(bench.order(&member, send(&hub_key(), 1, 1)), denied(Denial::Illegal));
     for number in 0..NODE_REQUESTS_OUTWARD_PER_DAY {
         assert_eq!(bench.order(&member, send(&employer, 1, number)), DONE);

@@ -105,7 +105,8 @@ impl Hub {
         require(*to != self.id && to.key().is_some(), Denial::Illegal)?;
         let is_own = self.has_mailbox(storage, signer)? || self.is_admitted(storage, &NodeId::of(signer))?;
         let is_outward = !self.is_admitted(storage, to)?;
-        require(is_own || !is_outward, Denial::NotMember)?;
+        // Where anybody can open a mailbox, demanding one would only shut out an office that joined without a code.
+        require(is_own || !is_outward || !self.settings.needs_code(), Denial::NotMember)?;
 
         let party = if is_own { Party::view(signer) } else { Party::of(from) }.number().to_be_bytes();
         let mut head = Head::new(now, message.as_bytes(), Room::Stranger, self.slot(signer, to, *topic));

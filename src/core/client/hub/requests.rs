@@ -59,7 +59,7 @@ pub(crate) struct NodeRequest {
 }
 
 /// A hub of this home, and the key by which it knows the home.
-struct OwnHub {
+struct Carrier {
     hub: HubAddress,
     signer: SecretKey,
     member: Option<PublicKey>,
@@ -106,7 +106,7 @@ impl Hubs<'_> {
 
     /// Whether a hub could carry a request to a node with these hubs.
     pub(crate) async fn can_carry(&self, hubs: &[HubAddress]) -> Result<bool, Error> {
-        Ok(!hubs.is_empty() || self.own_hubs().await?.iter().any(|own| own.is_used))
+        Ok(!hubs.is_empty() || self.carriers().await?.iter().any(|own| own.is_used))
     }
 
     /// Leaves a request at a hub, unless it is there, and returns the answer; `None` while it waits there. An answer that is not
@@ -157,7 +157,7 @@ impl Hubs<'_> {
     pub(super) async fn carry_once(&self, outdated: &mut BTreeMap<NodeId, Instant>) -> (bool, Vec<Error>) {
         let (mut is_active, mut errors) = (false, Vec::new());
         outdated.retain(|_, since| since.elapsed() < OUTDATED);
-        for own in self.own_hubs().await.unwrap_or_default() {
+        for own in self.carriers().await.unwrap_or_default() {
             if outdated.contains_key(&own.hub.node) {
                 continue;
             }
@@ -189,7 +189,7 @@ impl Hubs<'_> {
         (is_active, errors)
     }
 
-    async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
+    async fn carriers(&self) -> Result<Vec<Carrier>, Error> {
         let (memberships, joined) =
             (self.memberships().await?, self.client.call_if_known(&ListJoinedHubs {}).await?);
         if memberships.is_empty() && joined.is_empty() {
@@ -197,13 +197,13 @@ impl Hubs<'_> {
         }
         let keys = self.client.home()?.keys()?;
         let member = Some(keys.view.public());
-        let memberships = memberships.into_iter().map(|one| OwnHub {
+        let memberships = memberships.into_iter().map(|one| Carrier {
             is_used: one.is_used(),
             hub: one.hub,
             signer: keys.view.clone(),
             member,
         });
-        let joined = joined.into_iter().map(|one| OwnHub {
+        let joined = joined.into_iter().map(|one| Carrier {
             hub: one.hub,
             signer: keys.node.clone(),
             member: None,
@@ -213,7 +213,7 @@ impl Hubs<'_> {
     }
 
     /// Returns whether any request was answered.
-    async fn answer_waiting(&self, own: &OwnHub) -> Result<bool, Error> {
+    async fn answer_waiting(&self, own: &Carrier) -> Result<bool, Error> {
         let key = self.client.home()?.keys()?.node;
         for round in 0..FETCHES_IN_A_ROW {
             let receive = Action::Receive { member: own.member };
@@ -275,7 +275,7 @@ impl Hubs<'_> {
 
     /// Where a request can wait: at the receiver's hubs, then at this home's.
     async fn slots(&self, request: &NodeRequest) -> Result<Vec<Slot>, Error> {
-        let (mut own, node) = (self.own_hubs().await?, self.client.home()?.keys()?.node);
+        let (mut own, node) = (self.carriers().await?, self.client.home()?.keys()?.node);
         own.retain(|own| own.is_used);
         let is_named = request.from.public() == node.public();
         let named: Vec<_> =
