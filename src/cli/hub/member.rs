@@ -107,7 +107,7 @@ pub(crate) async fn list(home: &Home, screen: &Screen) -> Outcome {
                 data!("  operator {}", hub.contact);
             }
             if let Some(address) = &hub.mail_ended {
-                data!("  e-mail   {address} was refused or unsubscribed; name one: `knack hub use HUB --mail ADDRESS`");
+                data!("  e-mail   {address} was refused or unsubscribed, or the hub was restored; name one: `knack hub use HUB --mail ADDRESS`");
             }
             if !hub.mail.is_empty() {
                 let state = if hub.mail_confirmed { "" } else { ", not confirmed: `knack hub confirm CODE`" };
