@@ -257,6 +257,7 @@ impl Args {
                 () = company(network, !config.bootstrap.is_empty(), screen) => {}
                 () = tell(news, self.notify.as_deref(), screen) => {}
                 () = super::lease::announce(home, screen) => {}
+                () = super::hub::operator::warn(home, screen) => {}
                 () = fitting::tell(home, screen) => {}
                 () = site.maintain(|line| screen.say(line)) => {}
             }

@@ -71,7 +71,9 @@ fn a_clock_that_jumps_a_year_deletes_nothing_and_all_goes_on_when_it_returns() {
     let member = key(1);
     let (mut bench, _) = settled(&member);
     bench.now = start().plus_ms(YEAR_MS);
-    assert_eq!(held(&mut bench), [1, 1, 1], "before the jump is recorded");
+    // Nothing is deleted before the jump is recorded either.
+    bench.wait(0);
+    assert_eq!(bench.announcements(), []);
     // What neighbours said before the jump does not count.
     assert_eq!(watch(&mut bench, Some(0)).map(|jump| jump.ahead_ms), Some(YEAR_MS));
     assert_eq!(held(&mut bench), [1, 1, 1]);

@@ -105,12 +105,24 @@ impl Status {
                 .iter()
                 .for_each(|(reason, count)| line("not mailed", &format!("{count} {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
-            status
-                .clock_jump
-                .iter()
-                .for_each(|jump| line("clock", &crate::client::hub::HubStatus::clock_notice(jump)));
+            status.notices().iter().for_each(|notice| line("warning", notice));
         });
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Prints each warning of the hub that the home runs once. Never ends.
+pub(crate) async fn warn(home: &Home, screen: &Screen) {
+    let mut said = Vec::new();
+    loop {
+        if HubSettings::path(home).exists()
+            && let Ok(status) = client(home).hub().status().await
+        {
+            let notices = status.notices();
+            notices.iter().filter(|notice| !said.contains(*notice)).for_each(|notice| screen.say(notice));
+            said = notices;
+        }
+        tokio::time::sleep(std::time::Duration::from_secs(30)).await;
     }
 }
 

@@ -34,7 +34,7 @@ fn check(node: &Knack, name: &str) -> Value {
 }
 
 fn converse(employer: &Knack, member: &Knack) {
-    employer.json(&INQUIRE);
+    employer.json(&[&INQUIRE[..], &["--retention", "90"]].concat());
     sees(member, &["inbox"], "/0/state", "waiting");
     member.json(&["accept", "1", "--contact", CONTACT]);
     sees(employer, &["inquiries", "1"], "/state", "accepted");

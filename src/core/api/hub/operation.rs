@@ -53,12 +53,27 @@ pub struct HubStatus {
     /// A step of the clock that the hub does not trust yet. Meanwhile nothing expires because of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_jump: Option<ClockJump>,
+    /// Whether it has none of the ports of its last run, and no web site that could tell members the new ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_moved: bool,
 }
 
 impl HubStatus {
-    /// What the operator is told of a jump of the clock.
+    /// What the operator must know.
     #[doc(hidden)]
-    pub fn clock_notice(jump: &ClockJump) -> String {
+    pub fn notices(&self) -> Vec<String> {
+        let moved = self.has_moved.then(|| {
+            format!(
+                "the hub's port has changed and it has no domain: start it on its earlier port, or members without a \
+                 standby must run `knack hub use '{}'`",
+                self.addresses.join(" ")
+            )
+        });
+        self.clock_jump.iter().map(HubStatus::clock_notice).chain(moved).collect()
+    }
+
+    /// What the operator is told of a jump of the clock.
+    pub(crate) fn clock_notice(jump: &ClockJump) -> String {
         format!(
             "the clock jumped {} days ahead, or the hub was off for that long; nothing is deleted because of it until \
              a neighbour confirms the time, or until {}",

@@ -158,24 +158,18 @@ impl Node {
         }
     }
 
-    /// Warns the operator when none of the earlier ports is left, and no web site can tell members the new ones.
-    fn note_hub_ports(&self) -> Result<(), Error> {
-        let Some(address) = self.hub_server.as_ref().map(|server| &server.hub.settings().address) else {
-            return Ok(());
-        };
+    /// Notices when none of the earlier ports is left, and no web site can tell members the new ones.
+    fn note_hub_ports(&mut self) -> Result<(), Error> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        let address = &server.hub.settings().address;
         let port = |address: &String| address.split('/').nth(4)?.parse::<u16>().ok();
         let ports: BTreeSet<u16> = address.addresses.iter().filter_map(port).collect();
         let before: BTreeSet<u16> = self.own.store.setting(PORTS)?.unwrap_or_default();
         if ports.is_empty() || ports == before {
             return Ok(());
         }
-        if !before.is_empty() && before.is_disjoint(&ports) && address.url.is_none() {
-            warn!(
-                "the hub's port has changed and it has no domain: start it on its earlier port, or members without a standby \
-                 must run `knack hub use '{}'`",
-                address.addresses.join(" ")
-            );
-        }
+        let has_moved = !before.is_empty() && before.is_disjoint(&ports) && address.url.is_none();
+        server.has_moved |= has_moved;
         Ok(self.own.store.set(PORTS, &ports)?)
     }
 }

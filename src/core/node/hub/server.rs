@@ -67,6 +67,8 @@ pub(in crate::node) struct Server {
     pub(super) addresses_at: Instant,
     /// The jump of the clock that the operator was last told of.
     pub(super) clock_jump: Option<ClockJump>,
+    /// Whether members may not know any of its ports.
+    pub(super) has_moved: bool,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -100,6 +102,7 @@ impl Server {
             scrub_at: Some(Instant::now() + SCRUB_AFTER),
             addresses_at: Instant::now(),
             clock_jump: None,
+            has_moved: false,
             disk_error: None,
             unsaved: 0,
         };
@@ -215,6 +218,7 @@ impl Server {
             mail_failures: self.mails.failures.clone(),
             disk_error: self.disk_error.clone(),
             clock_jump: clock_jump(&store.mailboxes(), now())?,
+            has_moved: self.has_moved,
         };
         if self.unsaved > 0 {
             *status.denials.entry("busy".to_owned()).or_default() += self.unsaved;
