@@ -11,4 +11,5 @@ mod ninety_days;
 mod postings;
 mod search;
 mod server;
+mod table;
 mod truth;

@@ -1,0 +1,540 @@
+//! The delivery table: every operation between two parties, in every arrangement of hubs, asserted at its receiver.
+//!
+//! An organisation and a person, both sample data, take turns; their nodes never run together. Each row must arrive in the turn
+//! that the manual promises. All nodes run in this process.
+
+use std::{
+    collections::BTreeSet,
+    fs,
+    net::{Ipv4Addr, TcpListener},
+    time::{Duration, Instant},
+};
+
+use axum::{
+    Router,
+    body::Bytes,
+    routing::{get, post},
+};
+use knackmesh::{
+    Client,
+    api::{Code, Error, InquiryState, InviteOrder, ProfileOrder},
+    client::{
+        hub::UseHub,
+        inquiry::{Acceptance, Attachment, OrganisationProfile},
+        issuer::{Certificate, CollectionState, PickupState},
+        jobs::{Advert, ApplicationState, GainLine, Input, OfferFile, OfferLine},
+        publication::Publish,
+        search::Query,
+    },
+    hub_settings::HubSettings,
+    node::Running,
+};
+use knackmesh_protocol::{
+    hub::request::{Action, Order, Request, Response},
+    limits::MESSAGE_BYTES_MAX,
+    role::Cost,
+    team::State,
+    vocabulary::Vocabulary,
+    wire,
+};
+use tempfile::TempDir;
+
+const ROWS: [&str; 26] = [
+    "job posting",
+    "course posting",
+    "advert",
+    "withdrawn posting",
+    "profile",
+    "withdrawn profile",
+    "inquiry",
+    "acceptance with CV",
+    "decline",
+    "employer's message",
+    "holder's message",
+    "last message",
+    "erasure request",
+    "signed deletion",
+    "application",
+    "claim of a certificate",
+    "certificate",
+    "contract",
+    "application for a seat",
+    "assignment",
+    "end of the work",
+    "agreement",
+    "outcome badge",
+    "survey consent",
+    "end of a survey consent",
+    "answer to an application",
+];
+
+const ANY_PORT: &str = "/ip4/127.0.0.1/tcp/0";
+const PHRASE: &str = "nine slow boats sail east";
+const ADVERT: &str = "We need somebody who writes Rust.";
+
+/// Waits until an expression has a value. An error in it counts as not yet.
+macro_rules! until {
+    ($what:expr, $value:expr) => {{
+        let end = Instant::now() + Duration::from_secs(120);
+        loop {
+            match async { Ok::<_, Error>($value) }.await {
+                Ok(Some(value)) => break value,
+                other => assert!(Instant::now() < end, "waited in vain for: {}; {:?}", $what, other.err()),
+            }
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    }};
+}
+
+/// Waits until a row has arrived.
+macro_rules! arrives {
+    ($story:expr, $row:expr, $has_arrived:expr) => {{
+        until!($row, $has_arrived.then_some(()));
+        $story.seen.insert($row);
+    }};
+}
+
+struct Party {
+    dir: TempDir,
+    node: Option<Running>,
+    /// The multiaddress that a hub listens on, or by which somebody without a hub joins the network.
+    address: Option<String>,
+}
+
+impl Party {
+    fn new() -> Party {
+        let dir = TempDir::new().expect("a folder");
+        Client::init(dir.path().join("home")).expect("a home");
+        let party = Party { dir, node: None, address: None };
+        let path = party.dir.path().join("home/config.toml");
+        let settings =
+            format!("listen = [\"{ANY_PORT}\"]\n[network]\nupnp = false\n[fetch]\nallow_loopback = true\n");
+        fs::write(path, settings).expect("written");
+        party
+    }
+
+    /// It opens the home only for as long as it lives.
+    fn client(&self) -> Client {
+        Client::open(self.dir.path().join("home")).expect("a home")
+    }
+
+    async fn start(&mut self, listen: &str, bootstrap: Option<String>) {
+        let client = self.client();
+        let mut config = client.home().expect("a home").config().expect("settings");
+        (config.listen, config.bootstrap) = (vec![listen.to_owned()], Vec::from_iter(bootstrap));
+        self.node = Some(Box::pin(client.run(&config)).await.expect("a node"));
+    }
+
+    async fn stop(&mut self) {
+        self.node.take().expect("running").stop().await.expect("stopped");
+    }
+
+    async fn hub(bootstrap: Option<String>) -> Party {
+        let mut hub = Party::new();
+        hub.client().hub().serve(&HubSettings::default()).await.expect("a hub");
+        hub.start(ANY_PORT, bootstrap).await;
+        hub.address = hub.node.as_ref().map(|node| node.listen[0].clone());
+        hub
+    }
+
+    async fn join(&self, hub: &str) {
+        let joined = Box::pin(self.client().hub().use_hub(&UseHub::new(hub))).await.expect("joined");
+        assert!(joined.problems.is_empty(), "{:?}", joined.problems);
+    }
+
+    /// Whether no request waits at this hub for a party's node.
+    async fn has_nothing_for(&self, party: &Client) -> Result<bool, Error> {
+        let hub = self.client();
+        let ask = async |request: Request| {
+            let bytes = hub.hub().answer(&wire::encode(&request), Ipv4Addr::LOCALHOST.into()).await?;
+            Ok::<Response, Error>(wire::decode(&bytes, MESSAGE_BYTES_MAX).expect("a response"))
+        };
+        let Response::Info(info) = ask(Request::Info).await? else { panic!("no description") };
+        let (key, action) = (party.home()?.keys()?.node, Action::Receive { member: None });
+        let order = Order::sign(&key, info.address.node, info.challenge, action).expect("an order");
+        Ok(
+            matches!(ask(Request::Order(order)).await?, Response::Messages { messages, .. } if messages.is_empty()),
+        )
+    }
+
+    /// A URL of this hub whose description names a port that never answers, as behind an office's firewall.
+    async fn url_alone(&self) -> String {
+        let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let peer_id = self.client().hub().status().await.expect("a status").peer_id;
+        let address =
+            format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer_id}", silent.local_addr().expect("bound").port());
+        let description =
+            serde_json::json!({ "peer_id": peer_id, "addresses": [address], "name": "", "contact": "" });
+        let hub = std::sync::Arc::new(self.client());
+        let answer = move |body: Bytes| async move {
+            hub.hub().answer(&body, Ipv4Addr::LOCALHOST.into()).await.unwrap_or_default()
+        };
+        let describe = move || async move { description.to_string() };
+        let site = Router::new().route("/hub/1", post(answer)).route("/.well-known/knack", get(describe));
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let url = format!("http://{}", listener.local_addr().expect("bound"));
+        tokio::spawn(async move {
+            let _silent = silent;
+            axum::serve(listener, site).await
+        });
+        url
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Column {
+    /// Only the person is a member.
+    OrganisationWithoutHub,
+    /// Only the organisation is.
+    PersonWithoutHub,
+    BothMembers,
+    TwoHubs,
+    HttpsOnly,
+    /// After every turn the hub is restored from a backup that has nothing but the two mailboxes.
+    Restored,
+}
+
+const ORGANISATION: usize = 0;
+const PERSON: usize = 1;
+
+struct Story {
+    column: Column,
+    hubs: Vec<Party>,
+    parties: [Party; 2],
+    seen: BTreeSet<&'static str>,
+}
+
+impl Story {
+    async fn new(column: Column) -> Story {
+        let mut hubs = vec![Party::hub(None).await];
+        let address = hubs[0].address.clone().expect("an address");
+        let mut parties = [Party::new(), Party::new()];
+        let first = if column == Column::HttpsOnly { hubs[0].url_alone().await } else { address.clone() };
+        for (who, party) in parties.iter_mut().enumerate() {
+            match (column, who) {
+                (Column::OrganisationWithoutHub, ORGANISATION) | (Column::PersonWithoutHub, PERSON) => {
+                    party.address = Some(address.clone());
+                }
+                (Column::TwoHubs, PERSON) => {
+                    hubs.push(Party::hub(Some(address.clone())).await);
+                    party.join(hubs[1].address.as_deref().expect("an address")).await;
+                }
+                _ => party.join(&first).await,
+            }
+        }
+        if column == Column::Restored {
+            let backup = hubs[0].dir.path().join("hub.age");
+            hubs[0].client().admin().backup(backup, PHRASE).await.expect("a backup");
+        }
+        Story { column, hubs, parties, seen: BTreeSet::new() }
+    }
+
+    async fn begin(&mut self, who: usize) -> Client {
+        assert!(self.parties.iter().all(|party| party.node.is_none()), "they are never online together");
+        let party = &mut self.parties[who];
+        party.start(ANY_PORT, party.address.clone()).await;
+        let client = party.client();
+        if party.address.is_some() {
+            until!("a connection", (client.admin().status().await?.peers > 0).then_some(()));
+        }
+        client
+    }
+
+    /// Ends a turn once the hubs have all that the party wrote, and the party all that they kept.
+    async fn end(&mut self, who: usize, client: Client) {
+        until!("the end of a turn", self.is_settled(who, &client).await?.then_some(()));
+        drop(client);
+        self.parties[who].stop().await;
+        self.catch_up(who).await;
+        if self.column == Column::Restored {
+            let hub = &mut self.hubs[0];
+            hub.stop().await;
+            let (home, address) = (hub.dir.path().join("home"), hub.address.clone().expect("an address"));
+            fs::remove_dir_all(&home).expect("removed");
+            let empty = Client::lazy(&knackmesh::home::Home::find(Some(home)).expect("a path"), |_| {});
+            empty.admin().restore(hub.dir.path().join("hub.age"), PHRASE).await.expect("restored");
+            drop(empty);
+            let client = hub.client();
+            let mut config = client.home().expect("a home").config().expect("settings");
+            config.listen = vec![address.split("/p2p/").next().expect("an address").to_owned()];
+            hub.node = Some(Box::pin(client.run(&config)).await.expect("a node"));
+            // The other one repeats what was not answered, and this one what it has written and answered.
+            self.catch_up(1 - who).await;
+            self.catch_up(who).await;
+        }
+    }
+
+    async fn catch_up(&self, who: usize) {
+        let client = self.parties[who].client();
+        until!("catching up", Box::pin(client.hub().catch_up()).await?.is_empty().then_some(()));
+    }
+
+    async fn is_settled(&self, who: usize, client: &Client) -> Result<bool, Error> {
+        let is_carried = Box::pin(client.hub().carry_now()).await.is_empty();
+        // It gives up silently after two seconds.
+        let is_fetched =
+            tokio::time::timeout(Duration::from_millis(1500), client.hub().fetch_soon()).await.is_ok();
+        let rows = [client.inquiry().list(false).await?, client.inquiry().list(true).await?].concat();
+        let tracked = client.inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+        let is_queued = serde_json::to_string(&tracked).expect("JSON").contains("\"queued\"");
+        let is_served = self.parties[who].address.is_none() || self.hubs[0].has_nothing_for(client).await?;
+        Ok(is_carried && is_fetched && !is_queued && is_served)
+    }
+}
+
+fn reply(cv: &[u8]) -> Acceptance {
+    let mut reply = Acceptance::default();
+    (reply.name, reply.contact) = ("Sample Person".to_owned(), "person@example.org".to_owned());
+    (reply.cv, reply.bare) = (Some(Attachment::new("cv.txt", cv)), true);
+    reply
+}
+
+/// The number of the conversation about a role.
+async fn about(client: &Client, is_sent: bool, role: &str) -> Result<Option<u64>, Error> {
+    Ok(client.inquiry().list(is_sent).await?.into_iter().find(|row| row.role == role).map(|row| row.number))
+}
+
+async fn has_letter(client: &Client, number: u64, text: &str) -> Result<bool, Error> {
+    Ok(client
+        .inquiry()
+        .show(number, true)
+        .await?
+        .letters
+        .iter()
+        .any(|letter| !letter.own && letter.text == text))
+}
+
+async fn everything_arrives(column: Column) -> Result<(), Error> {
+    let (mut story, vocabulary) = (Box::pin(Story::new(column)).await, Vocabulary::standard());
+    // Of three parts.
+    let cv = "Sample CV. ".repeat(30_000).into_bytes();
+    let level = 3.try_into().expect("a level");
+
+    let organisation = story.begin(ORGANISATION).await;
+    let did = organisation.admin().status().await?.did;
+    let mut profile = OrganisationProfile::default();
+    (profile.name, profile.contact) = ("Sample Works".to_owned(), "jobs@example.org".to_owned());
+    organisation.inquiry().set_organisation(profile).await?;
+    let mut advert = Advert::default();
+    (advert.title, advert.text) = ("Developer".to_owned(), ADVERT.to_owned());
+    advert.required = vec![Advert::need("urn:knackmesh:onet:43232402:rust".parse().expect("a skill"))];
+    let job = organisation.jobs().post_advert(&advert, None).await?.key;
+    let course = OfferLine {
+        title: "Sample course".to_owned(),
+        provider: None,
+        gains: vec![GainLine { skill: "rust".to_owned(), label: None, level, guessed: false }],
+        needs: Vec::new(),
+        cost: Cost { amount: 100, currency: "EUR".parse().expect("a currency") },
+        days: 1,
+        terms: Default::default(),
+        register: None,
+    };
+    organisation
+        .jobs()
+        .post_courses_until(OfferFile { offers: vec![course] }, None, None, &vocabulary)
+        .await?;
+    let mut certificate = Certificate::new("Sample Person", "person@example.org", "Rust basics");
+    (certificate.skills, certificate.level) = (vec!["rust".to_owned()], Some(level));
+    let pickup = organisation.issuer().create_pickup(certificate).await?;
+    let contract = format!(
+        "title = 'Sample project'\nends = '30days'\nissuers = ['{did}']\n\
+         [[seats]]\nname = 'lead'\nneeds = ['rust=3']\ngains = ['kubernetes=4']"
+    );
+    let contract = Input::new("project.toml", contract.as_bytes())?;
+    let invitation = organisation.team().propose_from(&contract, &vocabulary, |_| {}).await?.invitation;
+    let staff = || did.parse().expect("a DID");
+    let survey = organisation.workforce().survey(staff(), None).await?.invitation;
+    if column == Column::OrganisationWithoutHub {
+        let files = ["own.db", "own.db-wal"].map(|name| story.hubs[0].dir.path().join("home").join(name));
+        let has_it = |bytes: Vec<u8>| bytes.windows(ADVERT.len()).any(|window| window == ADVERT.as_bytes());
+        until!("the hub's copy", files.iter().any(|file| fs::read(file).is_ok_and(has_it)).then_some(()));
+        until!(
+            "the hub's postings",
+            (story.hubs[0].client().jobs().postings(0, 9).await?.len() == 2).then_some(())
+        );
+    }
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    person
+        .wallet()
+        .profile(ProfileOrder { terms: None, claim: vec![("rust".to_owned(), level)], drop: Vec::new() })
+        .await?;
+    person.publication().publish(Publish::default()).await?;
+    arrives!(
+        story,
+        "job posting",
+        person.jobs().list(None, &vocabulary).await?.iter().any(|row| row.key == job)
+    );
+    arrives!(
+        story,
+        "course posting",
+        format!("{:?}", person.jobs().postings(0, 9).await?).contains("Sample course")
+    );
+    arrives!(story, "advert", person.jobs().posted_advert(job).await?.text == ADVERT);
+    person.jobs().send_application(job, reply(&cv), None, &vocabulary).await?;
+    until!("the application at the hub", person.jobs().applications().await?[0].at_hub.then_some(()));
+    assert!(person.wallet().collect(&pickup.code.expect("a code")).await?.at_hub);
+    for text in [&invitation, &survey] {
+        person.hub().note_invitation(text).await?;
+    }
+    person.team().follow(invitation.parse().expect("an invitation")).await?;
+    person.workforce().join(survey.parse().expect("an invitation"), 86_400_000, Vec::new()).await?;
+    if column == Column::PersonWithoutHub {
+        until!(
+            "the hub's summary",
+            (*story.hubs[0].node.as_ref().expect("running").summaries.borrow() > 0).then_some(())
+        );
+    }
+    story.end(PERSON, person).await;
+
+    let organisation = story.begin(ORGANISATION).await;
+    arrives!(story, "profile", organisation.search().search(Query::new("rust")).await?.results.len() == 1);
+    for role in ["Engineer", "Tester"] {
+        organisation
+            .inquiry()
+            .send(InviteOrder { ranks: vec![1], ..InviteOrder::new(role, "jobs@example.org") })
+            .await?;
+    }
+    let state =
+        async |client: &Client| client.issuer().pickup_row(pickup.row.number).await.map(|row| row.state);
+    arrives!(story, "claim of a certificate", state(&organisation).await? == PickupState::Collected);
+    arrives!(story, "survey consent", organisation.workforce().survey(staff(), None).await?.people == 1);
+    until!("the answer to the application", about(&organisation, true, "Developer").await?);
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    arrives!(
+        story,
+        "certificate",
+        person.wallet().collections().await?[0].state == CollectionState::Collected
+    );
+    arrives!(
+        story,
+        "answer to an application",
+        person.jobs().applications().await?[0].state == ApplicationState::Sent
+    );
+    arrives!(story, "contract", person.team().status("").await?.row.title == "Sample project");
+    let received = until!("inquiry", about(&person, false, "Engineer").await?);
+    let unwanted = until!("inquiry", about(&person, false, "Tester").await?);
+    story.seen.insert("inquiry");
+    person.inquiry().reply(received, reply(&cv)).await?;
+    person.inquiry().decline(unwanted, Some("No, thanks")).await?;
+    person.team().join("", "lead").await?;
+    person.workforce().leave(None).await?;
+    story.end(PERSON, person).await;
+
+    let organisation = story.begin(ORGANISATION).await;
+    let sent = until!("a sent inquiry", about(&organisation, true, "Engineer").await?);
+    let declined = until!("a sent inquiry", about(&organisation, true, "Tester").await?);
+    arrives!(story, "acceptance with CV", organisation.inquiry().cv(sent).await?.bytes == cv);
+    arrives!(
+        story,
+        "decline",
+        organisation.inquiry().show(declined, true).await?.row.state == InquiryState::Declined
+    );
+    let applied = until!("application", organisation.jobs().applicants(Some(job)).await?.pop()).inquiry;
+    arrives!(story, "application", organisation.inquiry().cv(applied).await?.bytes == cv);
+    arrives!(
+        story,
+        "end of a survey consent",
+        organisation.workforce().survey(staff(), None).await?.people == 0
+    );
+    arrives!(
+        story,
+        "application for a seat",
+        organisation.team().status("").await?.places[0].applicants.len() == 1
+    );
+    organisation.team().assign("", Vec::new()).await?;
+    organisation.team().finish("").await?;
+    organisation.inquiry().write(sent, "Tuesday?").await?;
+    organisation.inquiry().end_with(applied, Some("The job is taken")).await?;
+    organisation.jobs().withdraw_posting(job).await?;
+    if column == Column::OrganisationWithoutHub {
+        until!(
+            "the hub's postings",
+            (story.hubs[0].client().jobs().postings(0, 9).await?.len() == 1).then_some(())
+        );
+    }
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    let application = until!("the application", about(&person, false, "Developer").await?);
+    arrives!(story, "employer's message", has_letter(&person, received, "Tuesday?").await?);
+    arrives!(story, "last message", has_letter(&person, application, "The job is taken").await?);
+    arrives!(story, "assignment", person.team().status("").await?.places[0].member.is_some());
+    arrives!(story, "end of the work", person.team().status("").await?.finished);
+    let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
+    arrives!(story, "withdrawn posting", person.jobs().posted_advert(job).await.is_err_and(is_closed));
+    person.team().agree("").await?;
+    person.inquiry().write(received, "Friday").await?;
+    story.end(PERSON, person).await;
+
+    let organisation = story.begin(ORGANISATION).await;
+    arrives!(story, "holder's message", has_letter(&organisation, sent, "Friday").await?);
+    arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    arrives!(story, "outcome badge", person.team().status("").await?.awarded.len() == 1);
+    person.publication().withdraw().await?;
+    person.publication().request_erasure(Some(did.clone())).await?;
+    story.end(PERSON, person).await;
+
+    let organisation = story.begin(ORGANISATION).await;
+    arrives!(story, "erasure request", organisation.inquiry().standings(&[sent]).await?[0].erased);
+    assert!(organisation.inquiry().cv(sent).await.is_err());
+    arrives!(
+        story,
+        "withdrawn profile",
+        organisation.search().search(Query::new("rust")).await?.results.is_empty()
+    );
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    let is_theirs = |to: &Option<String>| to.as_ref() == Some(&did);
+    arrives!(
+        story,
+        "signed deletion",
+        person.publication().deletions().await?.confirmed.iter().any(|row| is_theirs(&row.to))
+    );
+    drop(person);
+    story.parties[PERSON].stop().await;
+
+    assert_eq!(story.seen, BTreeSet::from(ROWS));
+    for hub in &mut story.hubs {
+        hub.stop().await;
+        let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");
+        for secret in ["Sample CV.", "Sample Person", "Sample project", "Rust basics", "Tuesday?"] {
+            assert!(
+                !stored.windows(secret.len()).any(|window| window == secret.as_bytes()),
+                "the hub has {secret}"
+            );
+        }
+    }
+    Ok(())
+}
+
+macro_rules! columns {
+    ($($name:ident: $column:ident,)*) => {$(
+        #[test]
+        fn $name() {
+            let story = || {
+                let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+                runtime.expect("a runtime").block_on(Box::pin(everything_arrives(Column::$column)))
+            };
+            // The whole story is one future.
+            let thread = std::thread::Builder::new().stack_size(64 << 20).spawn(story).expect("a thread");
+            thread.join().expect("no panic").expect("no error");
+        }
+    )*};
+}
+
+columns! {
+    never_online_together_and_the_organisation_has_no_hub: OrganisationWithoutHub,
+    never_online_together_and_the_person_has_no_hub: PersonWithoutHub,
+    both_are_members: BothMembers,
+    both_are_members_of_different_hubs: TwoHubs,
+    https_only: HttpsOnly,
+    the_hub_is_restored_after_every_turn: Restored,
+}
