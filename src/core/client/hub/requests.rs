@@ -26,7 +26,6 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            employer::ListJoinedHubs,
             exchange::{Encoded, Signals},
             requests::{
                 AnswerRequests, Bytes, GetNodeHubs, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse,
@@ -190,8 +189,7 @@ impl Hubs<'_> {
     }
 
     async fn carriers(&self) -> Result<Vec<Carrier>, Error> {
-        let (memberships, joined) =
-            (self.memberships().await?, self.client.call_if_known(&ListJoinedHubs {}).await?);
+        let (memberships, joined) = (self.memberships().await?, self.admissions().await?);
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }

@@ -54,7 +54,7 @@ impl Node {
     pub(in crate::node) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
         let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
         let (is_member, has_joined) =
-            (!self.own.used_hubs()?.is_empty(), !self.own.joined_hubs()?.is_empty());
+            (!self.own.used_hubs()?.is_empty(), !self.own.all_joined_hubs()?.is_empty());
         let mut all = Vec::new();
         if known.is_empty() && !is_member && !has_joined {
             return Ok(all);
