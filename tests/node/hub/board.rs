@@ -188,7 +188,7 @@ fn the_web_ui_posts_to_the_board_and_says_when_the_hub_lacks_a_job() {
     fixture::start_member(&mut reader);
     let list = Visitor::of(&reader);
     until("the reader lists the job", || list.get("/jobs").contains(JOB).then_some(()));
-    assert_eq!(reader.status()["peers"], 0);
+    assert_eq!(reader.json(&["node", "peers"]), json!([]), "not over libp2p");
 
     site.hub.kill();
     browser.post("/hire/1/withdraw", "");
