@@ -9,9 +9,8 @@ use super::fixture::{self, Cast};
 use crate::{
     harness::{
         Knack,
-        https::{Answer, Server},
         site::{self, Site, now},
-        text, until,
+        until,
         visitor::Visitor,
     },
     pair::{CONTACT, INQUIRE, back_up, sees, shifted_clock},
@@ -272,24 +271,12 @@ fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
 }
 
 #[test]
-fn a_hubs_new_port_is_learnt_from_its_site_or_from_the_standby() {
+fn a_hubs_new_port_is_learnt_from_the_standby() {
     let (mut hub, mut standby) = (fixture::hub("hub"), Knack::new("standby"));
     fixture::start_hub_with(&mut standby, &["--bootstrap", &fixture::address(&hub)]);
     let mut member = fixture::member("member", &hub);
     member.json(&["hub", "use", &fixture::address(&standby)]);
     member.stop();
-    let (id, file) = (text(&hub.status()["peer_id"]), hub.file("address"));
-    let site = Server::plain(move |path| match (path, fs::read_to_string(&file)) {
-        ("/.well-known/knack", Ok(address)) => Answer::json(
-            json!({ "peer_id": id, "addresses": [address], "name": "", "contact": "" }).to_string(),
-        ),
-        _ => Answer::status(404),
-    });
-    let mut employer = Knack::new("employer");
-    employer.run(&["config", "set", "fetch.allow_loopback", "true"]).ok();
-    employer.up(&[]);
-    employer.json(&["join", &site.url("")]);
-    employer.stop();
 
     hub.stop();
     fs::remove_file(hub.file("address")).expect("removed");
@@ -301,11 +288,4 @@ fn a_hubs_new_port_is_learnt_from_its_site_or_from_the_standby() {
         let hubs = member.json(&["publish"])["hubs"].take();
         (hubs[0]["confirmed"] == true).then_some(())
     });
-    standby.stop();
-    employer.up(&[]);
-    until("the employer has the new address", || {
-        let settings = fs::read_to_string(employer.home().join("config.toml")).ok()?;
-        settings.contains(&fixture::address(&hub)).then_some(())
-    });
-    finds(&employer, "rust", 1);
 }

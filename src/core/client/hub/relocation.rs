@@ -17,7 +17,7 @@ use crate::{
     api::{
         Error, Request,
         hub::{
-            employer::{AddJoinedHub, Admission, ListJoinedHubs},
+            employer::{AddJoinedHub, Admission},
             membership::Membership,
         },
     },
@@ -90,7 +90,7 @@ impl Hubs<'_> {
         if self.is_member().await? {
             bootstrap.clear();
         }
-        let joined = self.client.call(&ListJoinedHubs {}).await?;
+        let joined = self.admissions().await?;
         let named =
             bootstrap.iter().filter_map(|entry| Some((node_at(entry)?, domain_in(entry)?.to_owned())));
         let mut sites: BTreeMap<NodeId, String> = named.rev().collect();

@@ -35,7 +35,7 @@ impl OpenHome {
         if !hubs.is_empty() {
             self.store.set(ASKED, &now())?;
         }
-        hubs.extend(self.joined_hubs()?.into_iter().map(|one| one.hub.node));
+        hubs.extend(self.all_joined_hubs()?.into_iter().map(|one| one.hub.node));
         for node in connected.difference(&hubs) {
             let Some(seeker) = node.key() else { continue };
             self.request_erasure(&Recipient { seeker, node: node.clone() }, true, now())?;
