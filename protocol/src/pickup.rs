@@ -3,13 +3,11 @@
 //! Specification: `spec/pickup.md`.
 
 mod address;
-mod attempts;
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::attempts::Attempts;
 use crate::{
     base58,
     extension::Extension,

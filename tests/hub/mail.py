@@ -170,6 +170,7 @@ class Notifications(Case):
 
     def test_a_refused_address_is_reported_and_not_tried_again_and_one_click_unsubscribes(self) -> None:
         relay = self.scripted_relay()
+        self.hub.trust(self.ca)
         self.hub.up()
         site = Site(self.port, self.ca)
         gone, tired = self.notified_member(relay, "gone"), self.notified_member(relay, "tired")

@@ -11,8 +11,7 @@ use knackmesh_protocol::{
         PICKUP_FAILURES_EVERY_MS, WALLET_REQUESTS_BURST, WALLET_REQUESTS_EVERY_MS, WALLET_TICKET_TTL_MS,
         WALLET_TICKETS_MAX,
     },
-    peer::RateLimit,
-    pickup::Attempts,
+    peer::{PickupAttempts, RateLimit},
 };
 
 use super::rules_fixture::*;
@@ -75,7 +74,7 @@ fn a_flood_of_openings_leaves_mailboxes_for_others() {
 #[test]
 fn a_class_collects_by_code_after_a_mistake_each_and_a_flood_of_wrong_codes_is_stopped() {
     let (class, flood) = (party(1), party(2));
-    let (mut attempts, mut now, mut flood_admitted) = (Attempts::default(), start(), 0);
+    let (mut attempts, mut now, mut flood_admitted) = (PickupAttempts::default(), start(), 0);
     for _ in 0..STUDENTS {
         for _ in 0..FLOOD {
             if attempts.admits(&flood, now) {

@@ -7,8 +7,8 @@ use knackmesh_protocol::{
     application::Apply,
     extension::Envelope,
     message::{Refusal, Response},
-    peer::Contact,
-    pickup::{Attempts, Collect},
+    peer::{Contact, PickupAttempts},
+    pickup::Collect,
     wire,
 };
 
@@ -27,7 +27,7 @@ const EXTENSION: u64 = 1 << 60;
 pub(super) struct Extensions {
     waiting: BTreeMap<u64, Sender>,
     next_token: u64,
-    pub pickup_attempts: Attempts,
+    pub pickup_attempts: PickupAttempts,
     /// Attempts that were over that limit.
     pub pickups_refused: u64,
 }
