@@ -12,10 +12,11 @@ use std::{
 use knackmesh_protocol::limits::MAIL_DATA_TIMEOUT_MS;
 use lettre::Address;
 use mail_builder::{MessageBuilder, headers::raw::Raw};
+use rustls::pki_types::CertificateDer;
 use serde::{Deserialize, Serialize};
 
 use self::relay::{Caller, Relay, ascii_host};
-use crate::certificates;
+use crate::{certificates, fetch::system_authorities};
 
 /// Between two looks at whether a command has ended.
 const COMMAND_POLL: Duration = Duration::from_millis(20);
@@ -120,11 +121,12 @@ impl MailSettings {
     /// A hub without a domain goes by that of its sender.
     fn caller(&self, domain: Option<&str>) -> Result<Caller, MailError> {
         let name = domain.unwrap_or(self.sender()?.domain()).to_owned();
-        let authorities = self.private_authorities()?;
+        let mut authorities = self.private_authorities()?;
+        authorities.extend(system_authorities().iter().map(|der| CertificateDer::from_slice(der)));
         Ok(Caller { name, authorities })
     }
 
-    fn private_authorities(&self) -> Result<Vec<rustls::pki_types::CertificateDer<'static>>, MailError> {
+    fn private_authorities(&self) -> Result<Vec<CertificateDer<'static>>, MailError> {
         let Some(file) = &self.ca else { return Ok(Vec::new()) };
         let read = certificates::read_authorities(file).and_then(|_| certificates::read_chain(file));
         read.map_err(|e| MailError::Settings(format!("`ca`: {e}")))

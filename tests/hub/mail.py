@@ -3,6 +3,7 @@
 import asyncio
 import email
 import email.policy
+import os
 import re
 import socket
 import ssl
@@ -12,6 +13,7 @@ import unittest
 from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from aiosmtpd.controller import Controller
 from harness import Case, Home, Process, free_port, until
@@ -140,6 +142,8 @@ class Notifications(Case):
         set_up = ["hub", "set-up", f"localhost:{self.port}", "--smtp", url, "--mail-from", SENDER]
         self.hub.run(*set_up)
         self.assertIn("certificate", self.hub.run("hub", "test-mail", MEMBER, code=6).stderr)
+        with mock.patch.dict(os.environ, SSL_CERT_FILE=str(self.ca)):
+            self.hub.run("hub", "test-mail", MEMBER)
         self.hub.run(*set_up, "--smtp-ca", str(self.folder / "own.key"), code=2)
         self.hub.run(*set_up, "--smtp-ca", str(self.ca))
         self.hub.run("hub", "test-mail", "anna@müller.example")

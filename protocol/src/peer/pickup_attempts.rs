@@ -1,6 +1,9 @@
 //! The rate limit of collecting, which a class behind one address does not use up.
 
-use super::{contact::Contact, party::{Party, Rate, Turns}};
+use super::{
+    contact::Contact,
+    party::{Party, Rate, Turns},
+};
 use crate::{
     limits::{BUDGETS_MAX, PICKUP_FAILURES_BURST, PICKUP_FAILURES_EVERY_MS},
     time::Timestamp,

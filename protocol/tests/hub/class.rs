@@ -5,6 +5,7 @@ use knackmesh_protocol::{
         request::{Action, Denial, Response},
         rules::Invited,
     },
+    id::Id,
     key::SecretKey,
     limits::{
         HUB_OPENINGS_PER_PARTY, HUB_ORDERS_BURST, HUB_ORDERS_EVERY_MS, PICKUP_FAILURES_BURST,
@@ -56,6 +57,46 @@ fn a_class_joins_with_a_code_or_without_and_gives_ten_orders_each() {
         assert_eq!((statistics.mailboxes, statistics.denials["busy"]), (STUDENTS.into(), flood_refused));
         let flood_admitted = FLOOD * u64::from(STUDENTS) - flood_refused;
         assert!(flood_admitted <= HUB_ORDERS_BURST + MINUTE_MS / HUB_ORDERS_EVERY_MS);
+    }
+}
+
+#[test]
+fn a_class_collects_through_the_hub_of_its_school_all_at_once() {
+    let (school, class, flood) = (key(1), party(1), party(2));
+    let mut bench = Bench::with_member(&school);
+    let topic = |number: u32| Id::of(&number.to_be_bytes());
+    let send = |number| Action::Send {
+        to: node(&school),
+        topic: topic(number),
+        message: message(number),
+        notifies: true,
+    };
+    let poll = |number| Action::Poll { to: node(&school), topic: topic(number), id: message(number).id() };
+    for number in STUDENTS..3 * STUDENTS {
+        bench.order_from(&flood, &key(9), send(number));
+    }
+    for number in 0..STUDENTS {
+        let student = numbered(1, number);
+        assert_eq!(bench.order_from(&class, &student, send(number)), DONE);
+        for _ in 0..8 {
+            assert_eq!(bench.order_from(&class, &student, poll(number)), DONE);
+        }
+    }
+    // The school is behind the same address, and gets as many of the class's claims as of the flood's.
+    let mut answered = 0;
+    while answered < 2 * STUDENTS as usize {
+        let received = bench.order_from(&class, &school, Action::Receive { member: None });
+        let Response::Messages { messages, .. } = received else { panic!("{received:?}") };
+        assert!(!messages.is_empty());
+        answered += messages.len();
+        for stored in messages {
+            let respond = Action::Respond { id: stored.message.id(), response: b"issued".to_vec() };
+            assert_eq!(bench.order_from(&class, &school, respond), DONE);
+        }
+    }
+    for number in 0..STUDENTS {
+        let answer = bench.order_from(&class, &numbered(1, number), poll(number));
+        assert_eq!(answer, Response::Forwarded(b"issued".to_vec()), "student {number}");
     }
 }
 

@@ -9,7 +9,7 @@ mod membership;
 mod notifications;
 mod observing;
 mod operation;
-mod pacing;
+pub(super) mod pacing;
 mod postings;
 mod relocation;
 pub(crate) mod requests;

@@ -1,4 +1,4 @@
-//! Waiting for as long as a busy hub asks in `Retry-After`.
+//! Waiting for as long as a busy server asks in `Retry-After`.
 
 use std::{
     collections::BTreeMap,
@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 
 /// How long one request waits in all.
-pub(super) const PATIENCE: Duration = Duration::from_millis(HUB_RETRY_WAIT_MAX_MS);
+pub(crate) const PATIENCE: Duration = Duration::from_millis(HUB_RETRY_WAIT_MAX_MS);
 
 /// Until when each hub wants to be left alone.
 static PAUSES: Mutex<BTreeMap<NodeId, Instant>> = Mutex::new(BTreeMap::new());
@@ -29,15 +29,20 @@ pub(super) fn paused_until(hub: &NodeId) -> Option<Instant> {
     pauses().get(hub).copied()
 }
 
-/// Leaves a hub alone for that long, and for up to a quarter more, so that its clients do not all return at once.
+/// Up to a quarter more, so that a server's clients do not all return at once.
+pub(crate) fn jittered(time: Duration) -> Duration {
+    time + time * (getrandom::u32().unwrap_or(0) % 256) / 1024
+}
+
+/// Leaves a hub alone for at least that long.
 pub(super) fn pause(hub: &NodeId, time: Duration) -> Instant {
-    let until = Instant::now() + time + time * (getrandom::u32().unwrap_or(0) % 256) / 1024;
+    let until = Instant::now() + jittered(time);
     pauses().insert(hub.clone(), until);
     until
 }
 
 /// The time that a `Retry-After` names, in seconds or as a date: at least a second, and within its bound.
-pub(super) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
+pub(crate) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
     let value = value.trim();
     let ms = if !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_digit()) {
         value.parse().unwrap_or(u64::MAX).saturating_mul(1000)

@@ -23,7 +23,12 @@ use crate::{
             SignClaim, refusal_of,
         },
     },
-    client::{Client, Connection, hub::requests::NodeRequest, mismatch, wallet::Wallet},
+    client::{
+        Client, Connection,
+        hub::{pacing, requests::NodeRequest},
+        mismatch,
+        wallet::Wallet,
+    },
     clock::now,
     network::check_entry,
     service::issuer::collections::find_code,
@@ -33,6 +38,8 @@ use crate::{
 /// The pause between attempts is a tenth of the code's age, within these bounds.
 const RETRY_MIN: Duration = Duration::from_secs(10);
 const RETRY_MAX: Duration = Duration::from_secs(10 * 60);
+/// The pauses before an issuer that is over a rate limit is asked again within one attempt. libp2p has no `Retry-After`.
+const BUSY_PAUSES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(3), Duration::from_secs(9)];
 /// How long the issuer is tried directly where a hub can carry the claim.
 const DIRECT_WAIT: Duration = Duration::from_secs(4);
 
@@ -202,7 +209,16 @@ impl Wallet<'_> {
         let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
         let claim: Collect =
             wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
-        let text = match Box::pin(self.ask_issuer(code, &claim)).await? {
+        let mut pauses = BUSY_PAUSES.into_iter();
+        let handover = loop {
+            match (Box::pin(self.ask_issuer(code, &claim)).await, pauses.next()) {
+                (Err(error), Some(pause)) if error.code == Code::PEER_BUSY => {
+                    tokio::time::sleep(pacing::jittered(pause)).await;
+                }
+                (answer, _) => break answer?,
+            }
+        };
+        let text = match handover {
             None => return Ok(None),
             Some(Handover::Issued(text)) => text,
             Some(refused) => return Err(refusal_of(&refused)),

@@ -1,6 +1,6 @@
 //! This home as a wallet of other ecosystems: collecting by OpenID4VCI, and presenting by OpenID4VP.
 
-use std::fs;
+use std::{fs, time::Instant};
 
 use knackmesh_protocol::{
     credential::{Need, TrustList, Verifier},
@@ -18,7 +18,7 @@ use crate::{
         openid4vci::{KeyProof, SignKeyProof},
         openid4vp::{Share, ShareOrder, Shared},
     },
-    client::{random, writing::write_whole},
+    client::{hub::pacing, random, writing::write_whole},
     clock::now,
     fetch::Fetcher,
     home::private_dir,
@@ -294,6 +294,7 @@ impl Web {
         self.send(url, accept, headers, body).await?.text()
     }
 
+    /// One request, repeated for as long as a busy server's `Retry-After` is within the patience.
     async fn send(
         &self,
         url: &str,
@@ -303,8 +304,18 @@ impl Web {
     ) -> Result<Response, Error> {
         let mut headers = [headers, &[("accept", accept.to_owned())]].concat();
         headers.extend(body.as_ref().map(|(kind, _)| ("content-type", (*kind).to_owned())));
-        let answer = self.0.exchange(url, headers, body.map(|(_, text)| text.into_bytes())).await;
-        let (status, bytes) = answer.map_err(|e| source::not_fetched(&e))?;
+        let (body, end) = (body.map(|(_, text)| text.into_bytes()), Instant::now() + pacing::PATIENCE);
+        let (status, bytes) = loop {
+            let reply = self.0.reply_to(url, headers.clone(), body.clone()).await;
+            let reply = reply.map_err(|e| source::not_fetched(&e))?;
+            let asked = reply.retry_after.filter(|_| matches!(reply.status, 429 | 503));
+            match asked.and_then(|value| pacing::retry_after(&value, now())) {
+                Some(pause) if Instant::now() + pause < end => {
+                    tokio::time::sleep(pacing::jittered(pause)).await
+                }
+                _ => break (reply.status, reply.body),
+            }
+        };
         let host = link::host(url).unwrap_or_default().to_string();
         Ok(Response { host, status, body: String::from_utf8_lossy(&bytes).into_owned() })
     }

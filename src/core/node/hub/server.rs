@@ -357,7 +357,9 @@ impl Node {
         let store = &self.own.store;
         gate(&mut self.peer, input, |node| {
             let charged = server.decide(store, |hub, table| hub.charge_find(table, now(), node));
-            charged.is_ok_and(|decision| decision.value.is_ok())
+            let charged = charged.map_or(Err(Denial::Busy), |decision| decision.value);
+            server.unsaved += u64::from(charged == Err(Denial::Busy));
+            charged.is_ok()
         });
     }
 
