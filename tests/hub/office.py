@@ -109,10 +109,11 @@ class Office(Case):
         employer.run("inquiry", "message", str(number), "Come on Monday")
         until("the reply arrives", lambda: "Come on Monday" in member.run("inquiry", "show", "1").stdout)
 
-    def test_an_employer_joins_by_the_domain_and_reaches_members_of_two_hubs(self) -> None:
-        _, address = self.start_site()
+    def test_an_employer_joins_by_the_domain_and_reaches_people_with_and_without_hubs(self) -> None:
+        hub, address = self.start_site('members = "invited"\n')
         _, other = self.start_hub("Union", "", "--bootstrap", address)
-        ada, ben = self.member("ada", address), self.member("ben", other)
+        ada = self.member("ada", f"{address}#{hub.json('hub', 'invite')['code']}")
+        ben = self.member("ben", other)
         self.assertEqual(ada.json("hub", "status")["hubs"][0]["label"], "Guild")
 
         employer = Home(self, "employer").init()
@@ -132,6 +133,12 @@ class Office(Case):
         self.assertEqual((job["counts"]["matches"] + job["counts"]["contacted"], job["partial"]), (2, False))
         ben.run("withdraw")
         self.search(employer, 1)
+
+        cleo = Home(self, "cleo").init()
+        cleo.run("profile", *CLAIMS)
+        cleo.up("--bootstrap", address)
+        cleo.run("publish", "--for", "24h")
+        self.converse(employer, cleo, self.search(employer, 2), 3)
         self.assertEqual(json.loads(employer.run("--json", "node", "peers").stdout), [])
 
     def test_an_invited_employer_reaches_a_member_of_a_members_only_hub(self) -> None:

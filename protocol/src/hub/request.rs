@@ -113,6 +113,8 @@ pub enum Action {
         /// An invitation code for employers.
         code: String,
     },
+    /// Signed by any node: makes it a guest, whose sealed requests to and from any node the hub carries. It admits to nothing.
+    Guest,
     /// Signed by a member or by any node: has the hub search for candidates. Answered by [`Response::Found`].
     Search(Search),
     /// Signed by a member or by any node: has the hub pass a request on to another hub, answered by [`Response::Forwarded`].
@@ -281,10 +283,13 @@ pub enum Action {
 }
 
 impl Action {
-    /// Whether another hub may pass it on: it holds no code, e-mail address or query, and is no such request itself.
+    /// Whether another hub may pass it on: it holds no code, e-mail address or query, opens nothing, and is no such request.
     pub fn may_be_proxied(&self) -> bool {
-        use Action::{Confirm, Join, Notify, Open, Proxy, Search};
-        !matches!(self, Open { .. } | Join { .. } | Notify { .. } | Confirm { .. } | Search(_) | Proxy { .. })
+        use Action::{Confirm, Guest, Join, Notify, Open, Proxy, Search};
+        !matches!(
+            self,
+            Open { .. } | Join { .. } | Guest | Notify { .. } | Confirm { .. } | Search(_) | Proxy { .. }
+        )
     }
 }
 

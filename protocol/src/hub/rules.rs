@@ -515,6 +515,10 @@ impl Hub {
                 admission::join(storage, now, &NodeId::of(&signer), &code)?;
                 done(Vec::new())
             }
+            Action::Guest => {
+                self.receive_guest(storage, now, from, &NodeId::of(&signer))?;
+                done(Vec::new())
+            }
             Action::Search(search) => self.search(
                 storage,
                 now,

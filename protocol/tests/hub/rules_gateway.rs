@@ -126,3 +126,28 @@ fn a_party_has_a_daily_budget_of_proxied_messages_which_repeats_do_not_spend() {
     assert!(!is_passed_on(HUB_PROXIED_MESSAGES_PER_DAY));
     assert!(is_passed_on(0));
 }
+
+#[test]
+fn a_guest_exchanges_sealed_requests_with_any_node_and_is_not_admitted() {
+    let mut bench = Bench::new();
+    bench.hub.settings_mut().invited_only = true;
+    let send = |to: u8, number: u32| Action::Send {
+        to: node(&key(to)),
+        topic: message(number).id(),
+        message: message(number),
+        notifies: false,
+    };
+    assert_eq!(bench.order(&key(7), send(8, 1)), denied(Denial::NotMember));
+    assert_eq!(bench.order(&key(7), Action::Guest), DONE);
+    assert_eq!([bench.order(&key(7), send(8, 1)), bench.order(&key(8), send(7, 2))], [DONE, DONE]);
+    assert_eq!(bench.order(&key(8), send(9, 3)), denied(Denial::NotMember));
+
+    bench.hub.settings_mut().bytes_max = 2 * bench.hub.statistics(&bench.storage).unwrap().bytes;
+    assert_eq!(bench.order(&key(7), send(8, 4)), denied(Denial::Full), "the other half is for members");
+    assert_eq!(bench.order(&key(9), Action::Guest), denied(Denial::Full));
+
+    bench.hub.settings_mut().members_only = true;
+    for action in [Action::Guest, Action::Search(search()), send(8, 4)] {
+        assert_eq!(bench.order(&key(7), action), denied(Denial::NotMember));
+    }
+}

@@ -10,8 +10,8 @@ use crate::{
     id::NodeId,
     key::PublicKey,
     limits::{
-        BUDGETS_MAX, HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_PROXIED_MESSAGES_PER_DAY,
-        MAILBOX_MESSAGE_TTL_MS, MESSAGE_BYTES_MAX,
+        BUDGETS_MAX, HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_OPENINGS_PER_PARTY,
+        HUB_PROXIED_MESSAGES_PER_DAY, MAILBOX_MESSAGE_TTL_MS, MESSAGE_BYTES_MAX,
     },
     peer::{
         Contact,
@@ -91,6 +91,37 @@ impl Hub {
         Ok(Next::Forward { to: hub, request: extension::request(&request) }.into())
     }
 
+    /// A guest stays one for as long as it renews this.
+    pub(super) fn receive_guest(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+        node: &NodeId,
+    ) -> Result<(), Failure> {
+        require(!self.settings.members_only, Denial::NotMember)?;
+        if !storage.contains(&self.guest(node))? {
+            let party = Party::of(from).number().to_be_bytes();
+            require(self.has_room_for_guests(storage)?, Denial::Full)?;
+            let allowance = self.allowance(now, "guests", &[&party], HUB_OPENINGS_PER_PARTY.into());
+            require(storage.spend(&[allowance])?, Denial::Busy)?;
+        }
+        Ok(storage.remember(&self.guest(node), now.plus_ms(MAILBOX_MESSAGE_TTL_MS))?)
+    }
+
+    pub(super) fn is_guest(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {
+        Ok(!self.settings.members_only && storage.contains(&self.guest(node))?)
+    }
+
+    /// Half of the quota is out of the reach of guests, who need no invitation.
+    pub(super) fn has_room_for_guests(&self, storage: &dyn Storage) -> Result<bool> {
+        Ok(!self.settings.is_disk_low && super::used_bytes(storage)? < self.settings.bytes_max / 2)
+    }
+
+    fn guest(&self, node: &NodeId) -> Vec<u8> {
+        self.mark("guest", &[&super::node_key(node)])
+    }
+
     /// HTTPS names no node, so this is how an admitted one writes to the members of a members-only hub.
     fn carry_out_for(
         &mut self,
@@ -113,10 +144,14 @@ impl Hub {
         client: &Client,
         action: &Action,
     ) -> Result<(), Failure> {
-        let (Action::Put { member, message } | Action::Receipt { member, message }) = action else {
-            return Ok(());
+        let (to, message) = match action {
+            Action::Put { member, message } | Action::Receipt { member, message } => {
+                (*member.as_bytes(), message)
+            }
+            Action::Send { to, message, .. } => (super::node_key(to), message),
+            _ => return Ok(()),
         };
-        let charged = self.mark("proxied", &[member.as_bytes(), &message.id().0]);
+        let charged = self.mark("proxied", &[&to, &message.id().0]);
         if !storage.contains(&charged)? {
             let party = client.party.number().to_be_bytes();
             let allowance = self.allowance(now, "proxied messages", &[&party], HUB_PROXIED_MESSAGES_PER_DAY);

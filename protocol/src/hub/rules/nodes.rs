@@ -91,7 +91,8 @@ impl Hub {
 
     /// Whether a node fetches its requests here, so that the hub need not look for it.
     pub(super) fn is_receiver(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {
-        Ok(storage.contains(&self.receiver(node))? && self.is_admitted(storage, node)?)
+        Ok((storage.contains(&self.receiver(node))? && self.is_admitted(storage, node)?)
+            || self.is_guest(storage, node)?)
     }
 
     pub(super) fn keep_request(
@@ -106,7 +107,11 @@ impl Hub {
         let is_own = self.has_mailbox(storage, signer)? || self.is_admitted(storage, &NodeId::of(signer))?;
         let is_outward = !self.is_admitted(storage, to)?;
         // Where anybody can open a mailbox, demanding one would only shut out an office that joined without a code.
-        require(is_own || !is_outward || !self.settings.needs_code(), Denial::NotMember)?;
+        if !is_own && is_outward && self.settings.needs_code() {
+            let is_for_guest = self.is_guest(storage, &NodeId::of(signer))? || self.is_guest(storage, to)?;
+            require(is_for_guest, Denial::NotMember)?;
+            require(self.has_room_for_guests(storage)?, Denial::Full)?;
+        }
 
         let party = if is_own { Party::view(signer) } else { Party::of(from) }.number().to_be_bytes();
         let mut head = Head::new(now, message.as_bytes(), Room::Stranger, self.slot(signer, to, *topic));

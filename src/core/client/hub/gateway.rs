@@ -108,29 +108,35 @@ impl Hubs<'_> {
             );
             return Err(error.with_code(Code::HUB_NOT_MEMBER));
         }
-        // A hub of an earlier release denies this.
-        let probe = Action::Proxy { hub: hub.node.clone(), request: wire::encode(&Request::Info) };
-        self.order(&hub, &self.client.home()?.keys()?.node, probe).await.map_err(|error| {
-            if error.code != Code::HUB_ILLEGAL {
-                return error;
+        match self.greet_as_guest(&hub).await {
+            Err(error) if error.code == Code::HUB_ILLEGAL => {
+                let (message, hint) =
+                    ("that hub cannot search over HTTPS", "ask its operator to upgrade knack");
+                return Err(Error::new(Exit::Network, message, hint).with_code(Code::HUB_UNSUPPORTED));
             }
-            Error::new(
-                Exit::Network,
-                "that hub cannot search over HTTPS",
-                "ask its operator to upgrade knack",
-            )
-            .with_code(Code::HUB_UNSUPPORTED)
-        })?;
+            // A hub that has no room for a guest still searches, and one that has admitted this node needs none.
+            Err(error) if is_guest && error.code != Code::HUB_FULL => return Err(error),
+            _ => {}
+        }
         let admission = Admission { hub, name: info.name, joined: now(), is_guest };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         Ok(admission.into())
     }
 
-    /// Greets the joined hubs over HTTPS while no node is connected, so that the status says whether searches work.
+    async fn greet_as_guest(&self, hub: &HubAddress) -> Result<(), Error> {
+        self.order(hub, &self.client.home()?.keys()?.node, Action::Guest).await.map(drop)
+    }
+
+    /// Greets the joined hubs over HTTPS while no node is connected: the status then says whether searches work, and a guest
+    /// stays one.
     pub(super) async fn check_on_gateways(&self) -> Result<(), Error> {
         if self.connected().await.is_empty() {
             for own in self.gateways().await?.iter().filter(|own| !own.is_member && own.hub.url.is_some()) {
-                if let Err(error) = self.info(&own.hub).await {
+                let mut greeted = self.info(&own.hub).await.map(drop);
+                if greeted.is_ok() && !own.members_only {
+                    greeted = self.greet_as_guest(&own.hub).await;
+                }
+                if let Err(error) = greeted {
                     debug!(%error, "a joined hub did not answer");
                 }
             }

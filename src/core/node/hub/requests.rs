@@ -50,11 +50,14 @@ fn group_of(stored: &Stored) -> Group {
 }
 
 impl Node {
-    /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly.
+    /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly,
+    /// and everything while no node is connected.
     pub(in crate::node) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
         let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
         let (is_member, has_joined) =
             (!self.own.used_hubs()?.is_empty(), !self.own.all_joined_hubs()?.is_empty());
+        // Behind a firewall, a direct attempt would only wait for its timeout.
+        let is_cut_off = self.peer.peers().is_empty();
         let mut all = Vec::new();
         if known.is_empty() && !is_member && !has_joined {
             return Ok(all);
@@ -62,7 +65,7 @@ impl Node {
         self.begin_rounds()?;
         let mut add = |to: NodeId, subject, steps, has_failed| {
             let hubs = known.get(&to).cloned().unwrap_or_default();
-            if !hubs.is_empty() || is_member || (has_joined && has_failed) {
+            if !hubs.is_empty() || is_member || (has_joined && (has_failed || is_cut_off)) {
                 all.push(Unanswered { to, hubs, subject, steps });
             }
         };
