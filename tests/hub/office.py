@@ -117,7 +117,7 @@ class Office(Case):
         self.assertEqual(ada.json("hub", "status")["hubs"][0]["label"], "Guild")
 
         employer = Home(self, "employer").init()
-        self.assertTrue(employer.json("join", DOMAIN)["https_only"])
+        self.assertTrue(employer.json("join", f"{DOMAIN}:443")["https_only"])
         self.search(employer, 2)
         employer.up()
         until("it counts as connected", lambda: employer.json("status")["peers"] == 1)

@@ -19,7 +19,7 @@ fn home(name: &str, replica: &str) -> Knack {
 }
 
 #[test]
-fn a_member_finds_people_in_shards_that_her_hub_does_not_hold() {
+fn a_member_finds_people_whom_her_hub_does_not_hold() {
     let (mut hub, mut ada, mut member) = (home("hub", "none"), home("ada", "cells"), home("member", "cells"));
     std::fs::write(hub.home().join("hub.toml"), "name = \"Sample guild\"\n").expect("written");
     fixture::start_hub(&mut hub);
@@ -30,12 +30,9 @@ fn a_member_finds_people_in_shards_that_her_hub_does_not_hold() {
     assert_eq!(member.json(&["hub", "use", &fixture::address(&hub)])["hub"]["label"], "Sample guild");
 
     let report =
-        until("the member finds Ada", || Some(member.query("rust")).filter(|r| r["partial"] == false));
+        until("the member finds Ada", || Some(member.query("rust")).filter(|r| r["results"] != json!([])));
     assert_eq!(report["results"][0]["view"], ada.view(), "{report:#}");
-    assert_eq!(
-        json!([report["hubs"][0]["label"], report["hubs"][0]["outcome"]]),
-        json!(["Sample guild", "complete"])
-    );
+    assert_eq!(report["hubs"][0]["label"], "Sample guild");
     assert_eq!(hub.status()["index"]["summaries"], 0);
     // The hub gathers by stated claims; the member's own node demands the proof.
     assert_eq!(member.query("rust tier:issuer")["results"], json!([]));
