@@ -91,13 +91,14 @@ fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes()
     member.stop();
     restore(&member, &member);
     fixture::start_member(&mut member);
-    employer.json(&["message", "1", "Tuesday?"]);
+    // The command fails if the refusal comes while it waits.
+    employer.run(&["message", "1", "Tuesday?"]);
     member.json(&["inbox"]);
     sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "failed");
 
     member.json(&["withdraw", "--all"]);
     assert!(member.run(&["withdraw", "status"]).stdout.contains("0 deletions confirmed, 1 pending"));
-    employer.json(&["message", "1", "Friday?"]);
+    employer.run(&["message", "1", "Friday?"]);
     until("the employer has deleted", || {
         member.json(&["inbox"]);
         employer.json(&["inquiries", "1"])["erased"].is_string().then_some(())
