@@ -5,7 +5,7 @@
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 pub use knackmesh_files as files;
-pub use knackmesh_host::{clock, descriptors, fetch, system};
+pub use knackmesh_host::{backup, certificates, clock, descriptors, fetch, home, mail, settings, system};
 pub use knackmesh_index as index;
 pub use knackmesh_network as network;
 
@@ -13,15 +13,10 @@ pub use knackmesh_network as network;
 pub mod panics;
 mod update;
 
-pub mod backup;
-pub mod home;
 pub mod qr;
 
-pub mod certificates;
 pub mod taxonomies;
 
-pub mod mail;
-pub mod settings;
 pub mod store;
 
 pub mod hub_settings;

@@ -1,4 +1,4 @@
-//! The machine that the program runs on: its platform, its clock and its access to the web.
+//! The machine that the program runs on: its platform and clock, the folder of a home, and its access to the web and to mail.
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
@@ -8,5 +8,13 @@
 pub mod clock;
 pub mod system;
 
+pub mod backup;
 pub mod descriptors;
 pub mod fetch;
+
+pub mod home;
+
+pub mod certificates;
+pub mod settings;
+
+pub mod mail;

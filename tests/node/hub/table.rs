@@ -77,7 +77,8 @@ macro_rules! until {
     ($what:expr, $value:expr) => {{
         let end = Instant::now() + Duration::from_secs(120);
         loop {
-            match async { Ok::<_, Error>($value) }.await {
+            let result = async { Ok::<_, Error>($value) }.await;
+            match result {
                 Ok(Some(value)) => break value,
                 other => assert!(Instant::now() < end, "waited in vain for: {}; {:?}", $what, other.err()),
             }
@@ -266,7 +267,11 @@ impl Story {
 
     async fn catch_up(&self, who: usize) {
         let client = self.parties[who].client();
-        until!("catching up", Box::pin(client.hub().catch_up()).await?.is_empty().then_some(()));
+        let mut troubles = Vec::new();
+        until!(format!("catching up: {troubles:?}"), {
+            troubles = Box::pin(client.hub().catch_up()).await?;
+            troubles.is_empty().then_some(())
+        });
     }
 
     async fn is_settled(&self, who: usize, client: &Client) -> Result<bool, Error> {

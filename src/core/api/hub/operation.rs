@@ -147,7 +147,8 @@ methods! {
     /// A request that came over HTTP. The output is the response, in hexadecimal too.
     AnswerRequest "hub.answer_request" { request_hex: String, from: IpAddr } -> String;
     ListDueMails "hub.list_due_mails" {} -> Vec<DueMail>;
-    SettleMail "hub.settle_mail" { number: u64, outcome: MailOutcome } -> ();
+    /// Earlier releases send `is_sent` alone.
+    SettleMail "hub.settle_mail" { number: u64, is_sent: bool, outcome: Option<MailOutcome> } -> ();
     CheckHideToken "hub.check_hide_token" { token: String } -> HideState;
     /// False for an unknown token.
     Unsubscribe "hub.unsubscribe" { token: String } -> bool;

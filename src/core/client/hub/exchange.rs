@@ -60,7 +60,10 @@ impl Hubs<'_> {
             return Ok(Vec::new());
         };
         let client = Client::of_node(self.client.home()?, &node);
-        let troubles = Box::pin(client.hub().exchange_once()).await;
+        let troubles = tokio::select! {
+            troubles = Box::pin(client.hub().exchange_once()) => troubles,
+            () = Box::pin(client.hub().keep_locating()) => Ok(Vec::new()),
+        };
         node.stop().await?;
         troubles
     }
@@ -68,6 +71,7 @@ impl Hubs<'_> {
     async fn exchange_once(self) -> Result<Vec<String>, Error> {
         let mut troubles = self.deliver_series().await?.troubles();
         self.observe_all().await?;
+        self.deliver_postings().await?;
         troubles.extend(self.carry_now().await.into_iter().map(|error| error.to_string()));
         self.client.call(&ListChannels {}).await?;
         tokio::select! {

@@ -309,15 +309,17 @@ impl Hubs<'_> {
                 tokio::time::sleep(TEND_EVERY).await;
             }
         };
-        let locating = async {
-            loop {
-                match self.client.call(&AwaitSought {}).await {
-                    Ok(nodes) => drop(join_all(nodes.into_iter().map(|node| self.locate_node(node))).await),
-                    Err(_) => tokio::time::sleep(RECONNECTING).await,
-                }
+        tokio::join!(Box::pin(rounds), Box::pin(self.keep_locating()));
+    }
+
+    /// Finds the nodes that a member's network cannot look up itself, for as long as it is polled.
+    pub(super) async fn keep_locating(self) {
+        loop {
+            match self.client.call(&AwaitSought {}).await {
+                Ok(nodes) => drop(join_all(nodes.into_iter().map(|node| self.locate_node(node))).await),
+                Err(_) => tokio::time::sleep(RECONNECTING).await,
             }
-        };
-        tokio::join!(Box::pin(rounds), Box::pin(locating));
+        }
     }
 
     async fn tend_hubs(&self) -> Result<(), Error> {

@@ -93,7 +93,8 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn settle_mail(&self, number: u64, outcome: MailOutcome) -> Result<(), Error> {
-        self.client.call(&SettleMail { number, outcome }).await
+        let is_sent = matches!(outcome, MailOutcome::Sent);
+        self.client.call(&SettleMail { number, is_sent, outcome: Some(outcome) }).await
     }
 
     /// Deletes the address of the member whose e-mail had this token. False for an unknown token.

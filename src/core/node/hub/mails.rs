@@ -144,7 +144,8 @@ impl Node {
 
     pub(in crate::node) async fn settle_mail(&mut self, params: SettleMail) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
-        let SettleMail { number, outcome } = params;
+        let SettleMail { number, is_sent, outcome } = params;
+        let outcome = outcome.unwrap_or(if is_sent { MailOutcome::Sent } else { MailOutcome::Deferred });
         server.mails.note(outcome);
         if let Some(mail) = server.mails.notifications.remove(&number) {
             server.transact(store, |hub, table| match outcome {

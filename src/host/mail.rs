@@ -44,7 +44,7 @@ pub struct MailSettings {
 
 /// Why an e-mail was not sent. What a relay said may name the recipient, so it belongs in no log.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum MailError {
+pub enum MailError {
     #[error("the mail settings: {0}")]
     Settings(String),
     #[error("the recipient is not an e-mail address")]
@@ -61,7 +61,7 @@ pub(crate) enum MailError {
 }
 
 /// A message in plain text.
-pub(crate) struct Mail {
+pub struct Mail {
     pub to: String,
     pub subject: String,
     pub text: String,
@@ -76,20 +76,23 @@ impl MailSettings {
     }
 
     /// Whether the settings are complete. Nothing is contacted.
-    pub(crate) fn validate(&self) -> Result<(), MailError> {
+    #[doc(hidden)]
+    pub fn validate(&self) -> Result<(), MailError> {
         self.sender()?;
         self.private_authorities()?;
         self.relay().map(drop)
     }
 
     /// Connects to the relay as the hub at `domain` and logs in, without sending. Blocks.
-    pub(crate) fn probe(&self, domain: Option<&str>) -> Result<(), MailError> {
+    #[doc(hidden)]
+    pub fn probe(&self, domain: Option<&str>) -> Result<(), MailError> {
         let caller = self.caller(domain)?;
         self.relay()?.map_or(Ok(()), |relay| relay.probe(&caller))
     }
 
     /// Hands a message over, as the hub at `domain`. Blocks, for minutes if the relay is slow.
-    pub(crate) fn send(&self, domain: Option<&str>, mail: &Mail) -> Result<(), MailError> {
+    #[doc(hidden)]
+    pub fn send(&self, domain: Option<&str>, mail: &Mail) -> Result<(), MailError> {
         let (from, to) = (self.sender()?, address(&mail.to).ok_or(MailError::Recipient)?);
         let unique = getrandom::u64().map_err(|e| MailError::Unreachable(e.to_string()))?;
         let mut message = MessageBuilder::new()

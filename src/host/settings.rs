@@ -42,11 +42,7 @@ pub fn add_bootstrap(home: &Home, addresses: &[String]) -> Result<(), SettingErr
 }
 
 /// The same, in the place of `outdated` ones.
-pub(crate) fn replace_bootstrap(
-    home: &Home,
-    outdated: &[String],
-    addresses: &[String],
-) -> Result<(), SettingError> {
+pub fn replace_bootstrap(home: &Home, outdated: &[String], addresses: &[String]) -> Result<(), SettingError> {
     SettingsFile::config(home).change(|settings| {
         let list = settings.entry("bootstrap").or_insert_with(|| Item::Value(Array::new().into()));
         let list = list.as_array_mut().ok_or("`bootstrap` is no list")?;

@@ -84,7 +84,7 @@ fn read_pem(file: &Path) -> Result<Vec<u8>, CertificateError> {
     Ok(pem)
 }
 
-pub(crate) fn read_chain(file: &Path) -> Result<Vec<CertificateDer<'static>>, CertificateError> {
+pub fn read_chain(file: &Path) -> Result<Vec<CertificateDer<'static>>, CertificateError> {
     let pem = read_pem(file)?;
     let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&pem).collect();
     chain.map_err(|e| CertificateError::new(file, e))

@@ -36,11 +36,11 @@ const KEYS: [&str; 3] = ["root", "view", "node"];
 /// The key of the log of what the home issues, if it keeps one.
 const LOG_KEY: &str = "log/key";
 /// The key of the ACME account of a public server.
-pub(crate) const ACME_ACCOUNT: &str = "acme/account.der";
+pub const ACME_ACCOUNT: &str = "acme/account.der";
 /// The certificate that was ordered with it, and its key.
-pub(crate) const ACME_CERTIFICATE: &str = "acme/certificate.pem";
+pub const ACME_CERTIFICATE: &str = "acme/certificate.pem";
 /// The settings of the wallet server.
-pub(crate) const WALLET_SETTINGS: &str = "wallets.toml";
+pub const WALLET_SETTINGS: &str = "wallets.toml";
 /// What a backup holds besides the keys, where a home has it.
 const OPTIONAL_FILES: [&str; 6] =
     [CONFIG, LOG_KEY, "hub.toml", WALLET_SETTINGS, ACME_ACCOUNT, ACME_CERTIFICATE];
@@ -429,7 +429,7 @@ fn dids(keys: &Keys) -> String {
 }
 
 /// Makes a folder that only its owner can open.
-pub(crate) fn private_dir(dir: &Path) -> Result<(), HomeError> {
+pub fn private_dir(dir: &Path) -> Result<(), HomeError> {
     system::create_private_dir(dir).map_err(|e| HomeError::Io(dir.to_owned(), e))
 }
 

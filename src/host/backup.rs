@@ -90,7 +90,7 @@ pub fn open(sealed: &Path, plain: &mut File, passphrase: String) -> Result<(), B
 }
 
 /// Whether a file begins as one in the age format does, binary or armored.
-pub(crate) fn is_age(file: &Path) -> io::Result<bool> {
+pub fn is_age(file: &Path) -> io::Result<bool> {
     let mut head = Vec::new();
     File::open(file)?.take(64).read_to_end(&mut head)?;
     Ok(head.starts_with(b"age-encryption.org/") || head.starts_with(b"-----BEGIN AGE ENCRYPTED FILE-----"))
@@ -122,7 +122,7 @@ fn check_cost(work_factor: u8) -> Result<(), BackupError> {
 }
 
 /// A passphrase without what editors, forms and keyboards add or vary.
-pub(crate) fn normalised(passphrase: &str) -> String {
+pub fn normalised(passphrase: &str) -> String {
     passphrase.trim_start_matches(BYTE_ORDER_MARK).trim().nfc().collect()
 }
 
