@@ -12,10 +12,10 @@ import time
 import unittest
 from email.message import EmailMessage
 from pathlib import Path
-from typing import Any
 from unittest import mock
 
 from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import Envelope, Session
 from harness import Case, Home, Process, free_port, until
 from https import Site, checks, openssl
 
@@ -43,7 +43,7 @@ class Script:
         # The name in EHLO, whether TLS was used, and the message.
         self.received: dict[str, tuple[str, bool, EmailMessage]] = {}
 
-    async def handle_RCPT(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
+    async def handle_RCPT(self, _server: object, _session: Session, envelope: Envelope, address: str, _options: object) -> str:
         self.asked.append(address)
         while address in self.slow and not self.released.is_set():
             await asyncio.sleep(0.1)
@@ -52,7 +52,7 @@ class Script:
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server: Any, session: Any, envelope: Any) -> str:
+    async def handle_DATA(self, _server: object, session: Session, envelope: Envelope) -> str:
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         assert isinstance(mail, EmailMessage)
         self.received[envelope.rcpt_tos[0]] = (session.host_name, session.ssl is not None, mail)
