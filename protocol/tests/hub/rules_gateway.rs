@@ -19,12 +19,14 @@ fn search() -> Search {
 }
 
 /// The search that the hub's node is to run, or the denial.
+#[allow(clippy::result_large_err, reason = "the outcome is compared as it is")]
 fn ask(bench: &mut Bench, from: u16, signer: u8, search: Search) -> Result<Search, Next> {
     let bytes = bench.signed(&key(signer), Action::Search(search));
     let outcome = bench.outcome(&party(from), &bytes);
     outcome.search.ok_or(outcome.next)
 }
 
+#[allow(clippy::result_large_err, reason = "the outcome is compared as it is")]
 fn refused(denial: Denial) -> Result<Search, Next> {
     Err(Next::Respond(denied(denial)))
 }
