@@ -215,6 +215,7 @@ class Notifications(Case):
 
         employer = Home(self, "employer").init()
         employer.up("--bootstrap", site.description()["addresses"][-1])
+        until("the employer is connected", lambda: employer.json("status")["peers"])
         until("the employer finds her", lambda: employer.json("query", '"wound care"')["results"])
         employer.run("inquiry", "send", "1", "--role", "Night nurse", "--contact", "jobs@hospital.example")
         notification = self.next_mail()
