@@ -368,6 +368,9 @@ pub enum Response {
     Hosted {
         /// By ascending key.
         postings: Vec<Hosted>,
+        /// The signer's postings whose tombstones the hub was given, until those expire.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        withdrawn: Vec<PublicKey>,
         /// The origin of the site with its job board, if it has one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         board: Option<String>,

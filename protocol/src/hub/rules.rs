@@ -568,7 +568,7 @@ impl Hub {
             Action::Unhost { posting, tombstone } => {
                 self.unhost(storage, now, &signer, &posting, tombstone)?.into()
             }
-            Action::Hosted => self.hosted_for(storage, &signer)?.into(),
+            Action::Hosted => self.hosted_for(storage, now, &signer)?.into(),
             Action::Postings { region, after } => listing::page(storage, region.as_ref(), after)?.into(),
             Action::Advert(digest) => Response::Advert(self.advert(storage, digest)?).into(),
             Action::Notify { address, language } => {

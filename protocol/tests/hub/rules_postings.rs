@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     key::{PublicKey, SecretKey},
-    limits::{HUB_POSTINGS_PAGE_MAX, LEASE_MAX_MS, MESSAGE_BYTES_MAX, SERIES_LENGTH_MAX},
+    limits::{HUB_POSTINGS_PAGE_MAX, LEASE_MAX_MS, MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice, NoticeItem},
     posting::{Details, NO_PAGE, end_of},
     role::{Role, RoleDraft},
@@ -232,8 +232,38 @@ fn an_edit_or_a_withdrawal_ends_the_renewals_however_it_arrives() {
         );
         bench.wait(4 * DAY_MS);
         assert_eq!(bench.due_postings(), []);
-        assert_eq!(bench.order(&owner, Action::Hosted), Response::Hosted { postings: vec![], board: None });
+        let withdrawn = Vec::from_iter((way == 2).then_some(posting));
+        assert_eq!(
+            bench.order(&owner, Action::Hosted),
+            Response::Hosted { postings: vec![], withdrawn, board: None }
+        );
     }
+}
+
+#[test]
+fn an_owner_withdraws_a_bounded_number_of_postings_that_the_hub_has_lost() {
+    let owner = key(1);
+    let mut bench = Bench::with_member(&owner);
+    let withdraw = |bench: &mut Bench, signer: &SecretKey, number: u16| {
+        let (posting, tombstone) = (job(number).key.public(), Some(job(number).tombstone(bench.now)));
+        bench.order(signer, Action::Unhost { posting, tombstone })
+    };
+    assert_eq!(withdraw(&mut bench, &key(2), 0), denied(Denial::NotMember));
+    assert_eq!(withdraw(&mut bench, &owner, 0), DONE);
+    let tombstone = [NoticeItem::Tombstone(job(0).tombstone(start()))];
+    assert_eq!(bench.page("", 0).items, tombstone);
+    assert_eq!(bench.due_postings(), tombstone);
+
+    let most = OWN_NOTICES_MAX as u16;
+    for number in 0..most {
+        assert_eq!(withdraw(&mut bench, &owner, number), DONE);
+    }
+    assert_eq!(withdraw(&mut bench, &owner, most), denied(Denial::Full));
+    assert_eq!(bench.host(&owner, &job(most), true), DONE);
+    assert_eq!(withdraw(&mut bench, &owner, most), DONE, "what is hosted can always be withdrawn");
+    assert_eq!(bench.board(), []);
+    bench.wait(2 * LEASE_MAX_MS);
+    assert_eq!(withdraw(&mut bench, &owner, most + 1), DONE);
 }
 
 #[test]

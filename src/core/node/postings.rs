@@ -23,7 +23,7 @@ use crate::{
     api::{
         Code, Error, Exit, NoticeRow, Reply,
         jobs::{
-            hosting::{TakeListed, UnconfirmedWithdrawal},
+            hosting::{TakeListed, WithdrawnPosting},
             postings::{Listing, Post},
         },
     },
@@ -232,7 +232,14 @@ impl Node {
         let ended: Vec<OwnNotice> = own.notices.extract_if(.., |own| is_meant(own)).collect();
         own.withdrawn.extend(ended.iter().filter_map(|own| {
             let (hub, title) = (own.details().hub_node?, shown(own.notice.body().content().title()));
-            Some(UnconfirmedWithdrawal { hub, posting: own.key(), title, ends: own.ends() })
+            Some(WithdrawnPosting {
+                hub,
+                posting: own.key(),
+                title,
+                ends: own.ends(),
+                last: own.ceiling(),
+                is_confirmed: false,
+            })
         }));
         if !ended.is_empty() {
             self.keep_notices(&own)?;

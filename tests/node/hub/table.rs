@@ -68,10 +68,6 @@ const ROWS: [&str; 26] = [
     "answer to an application",
 ];
 
-/// The cells that do not hold yet. A withdrawal that a hub has confirmed is not repeated after that hub's restore, so a reader
-/// who holds the posting can keep it until its lease ends.
-const GAPS: [(Column, &str); 1] = [(Column::Restored, "withdrawn posting")];
-
 const ANY_PORT: &str = "/ip4/127.0.0.1/tcp/0";
 const PHRASE: &str = "nine slow boats sail east";
 const ADVERT: &str = "We need somebody who writes Rust.";
@@ -473,10 +469,8 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(story, "last message", has_letter(&person, application, "The job is taken").await?);
     arrives!(story, "assignment", person.team().status("").await?.places[0].member.is_some());
     arrives!(story, "end of the work", person.team().status("").await?.finished);
-    if !GAPS.contains(&(column, "withdrawn posting")) {
-        let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
-        arrives!(story, "withdrawn posting", person.jobs().posted_advert(job).await.is_err_and(is_closed));
-    }
+    let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
+    arrives!(story, "withdrawn posting", person.jobs().posted_advert(job).await.is_err_and(is_closed));
     person.team().agree("").await?;
     person.inquiry().write(received, "Friday").await?;
     story.end(PERSON, person).await;
@@ -512,7 +506,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     drop(person);
     story.parties[PERSON].stop().await;
 
-    assert_eq!(story.seen, ROWS.into_iter().filter(|row| !GAPS.contains(&(column, *row))).collect());
+    assert_eq!(story.seen, BTreeSet::from(ROWS));
     for hub in &mut story.hubs {
         hub.stop().await;
         let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");

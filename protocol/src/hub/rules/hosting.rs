@@ -150,11 +150,34 @@ impl Hub {
         Ok(require(is_known, Denial::NotMember)?)
     }
 
-    pub(super) fn hosted_for(&self, storage: &dyn Storage, owner: &PublicKey) -> Result<Response, Failure> {
+    pub(super) fn hosted_for(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        owner: &PublicKey,
+    ) -> Result<Response, Failure> {
         self.require_owner(storage, owner)?;
         let postings = owned(storage, &NodeId::of(owner))?.into_iter().map(|(hosted, _)| hosted).collect();
+        let withdrawn =
+            self.withdrawals(storage, now, owner)?.into_iter().map(|(posting, _)| posting).collect();
         let board = self.settings.address.url.clone().filter(|_| !self.settings.members_only);
-        Ok(Response::Hosted { postings, board })
+        Ok(Response::Hosted { postings, withdrawn, board })
+    }
+
+    fn withdrawals_key(&self, owner: &PublicKey) -> Vec<u8> {
+        self.mark("withdrawn postings", &[owner.as_bytes()])
+    }
+
+    /// The postings that an owner has withdrawn here, each with the expiry of its tombstone.
+    fn withdrawals(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        owner: &PublicKey,
+    ) -> Result<Vec<(PublicKey, Timestamp)>> {
+        let kept: Vec<(PublicKey, Timestamp)> =
+            storage.read(&self.withdrawals_key(owner))?.unwrap_or_default();
+        Ok(kept.into_iter().filter(|(_, expires)| now < *expires).collect())
     }
 
     pub(super) fn host(
@@ -228,18 +251,29 @@ impl Hub {
         tombstone: Option<Signed<Tombstone>>,
     ) -> Result<Response, Failure> {
         require(tombstone.as_ref().is_none_or(|signed| signed.body().view() == *posting), Denial::Illegal)?;
-        if load(storage, posting)?.is_some_and(|record| record.owner == *owner) {
+        let is_hosted = load(storage, posting)?.is_some_and(|record| record.owner == *owner);
+        if is_hosted {
             end(storage, posting)?;
             listing::forget(storage, posting)?;
-            if let Some(item) = tombstone.map(NoticeItem::Tombstone) {
-                self.saw_posting(storage, now, &item)?;
-                storage.write(
-                    &Table::PostingTombstone.key(&[posting.as_bytes()]),
-                    &(owner, item),
-                    Some(now),
-                )?;
-            }
         }
+        let Some(item) = tombstone.map(NoticeItem::Tombstone).filter(|item| item.is_current(now)) else {
+            return Ok(Response::Done);
+        };
+        let mut withdrawals = self.withdrawals(storage, now, owner)?;
+        withdrawals.retain(|(other, _)| other != posting);
+        if withdrawals.len() < OWN_NOTICES_MAX {
+            // After a restore the hub does not know the posting, but its readers still hold it.
+            if !is_hosted {
+                self.require_owner(storage, owner)?;
+            }
+            withdrawals.push((*posting, item.expires()));
+            let last = withdrawals.iter().map(|(_, expires)| *expires).max();
+            storage.write(&self.withdrawals_key(owner), &withdrawals, last)?;
+        } else {
+            require(is_hosted, Denial::Full)?;
+        }
+        self.saw_posting(storage, now, &item)?;
+        storage.write(&Table::PostingTombstone.key(&[posting.as_bytes()]), &(owner, item), Some(now))?;
         Ok(Response::Done)
     }
 

@@ -181,16 +181,22 @@ pub(crate) struct HostingDuties {
     /// Whether the home has ever posted anything.
     pub has_posted: bool,
     pub open: Vec<HostingDuty>,
-    pub withdrawn: Vec<UnconfirmedWithdrawal>,
+    pub withdrawn: Vec<WithdrawnPosting>,
 }
 
-/// A posting that is withdrawn, and that its hub may still renew.
+/// A posting that is withdrawn, and that its hub may still renew or its readers still hold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct UnconfirmedWithdrawal {
+pub(crate) struct WithdrawnPosting {
     pub hub: NodeId,
     pub posting: PublicKey,
     pub title: String,
     pub ends: Timestamp,
+    /// The greatest sequence that was signed for it.
+    #[serde(default)]
+    pub last: u64,
+    /// Whether its hub has stopped hosting it.
+    #[serde(default)]
+    pub is_confirmed: bool,
 }
 
 /// What a hub answered about a version of a posting.

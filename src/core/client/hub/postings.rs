@@ -274,23 +274,29 @@ impl Hubs<'_> {
     async fn deliver_postings_to(&self, hub: &OwnHub) -> Result<(), Error> {
         // The duties are read afterwards, so that a posting that another process has just had hosted is among them.
         let answer = match Box::pin(self.order(&hub.address, &hub.key, Action::Hosted)).await {
-            Ok(Response::Hosted { postings, board }) if postings.len() <= OWN_NOTICES_MAX => {
-                Ok((postings.iter().map(Version::from).collect::<Vec<_>>(), board))
+            Ok(Response::Hosted { postings, withdrawn, board }) if postings.len() <= OWN_NOTICES_MAX => {
+                Ok((postings.iter().map(Version::from).collect::<Vec<_>>(), withdrawn, board))
             }
             Ok(_) => Err(unexpected()),
             Err(error) => Err(error),
         };
-        let (duties, node) = (self.client.call(&ListHostingDuties {}).await?, &hub.address.node);
+        let (mut duties, node) = (self.client.call(&ListHostingDuties {}).await?, &hub.address.node);
         let open: Vec<HostingDuty> = duties.open.into_iter().filter(|duty| duty.hub == *node).collect();
-        let mut withdrawn: Vec<PublicKey> =
-            duties.withdrawn.iter().filter(|one| one.hub == *node).map(|one| one.posting).collect();
+        duties.withdrawn.retain(|one| one.hub == *node);
+        let mut withdrawn: Vec<PublicKey> = duties.withdrawn.iter().map(|one| one.posting).collect();
         let receipts = match answer {
-            Ok((hosted, board)) => {
-                for version in
-                    hosted.iter().filter(|one| open.iter().all(|duty| duty.version.posting != one.posting))
-                {
-                    if let Err(error) = self.unhost(hub, *version).await {
-                        debug!(%error, "a hub still hosts a posting");
+            Ok((hosted, known, board)) => {
+                let surplus =
+                    hosted.iter().filter(|one| open.iter().all(|duty| duty.version.posting != one.posting));
+                let is_lost =
+                    |posting| !known.contains(posting) && hosted.iter().all(|one| one.posting != *posting);
+                let lost = duties.withdrawn.iter().filter(|one| is_lost(&one.posting));
+                let lost = lost.take(OWN_NOTICES_MAX.saturating_sub(known.len() + surplus.clone().count()));
+                let lost = lost.map(|one| Version { posting: one.posting, last: one.last, board: false });
+                let ended: Vec<Version> = surplus.copied().chain(lost).collect();
+                for version in ended {
+                    if let Err(error) = self.unhost(hub, version).await {
+                        debug!(%error, "a hub did not take a withdrawal");
                         withdrawn.retain(|posting| *posting != version.posting);
                     }
                 }

@@ -142,7 +142,7 @@ impl Jobs<'_> {
     /// When the home cannot be read.
     pub async fn unconfirmed_withdrawals(&self) -> Result<Vec<String>, Error> {
         let duties = self.client.call_if_known(&ListHostingDuties {}).await?;
-        Ok(duties.withdrawn.into_iter().map(|one| one.title).collect())
+        Ok(duties.withdrawn.into_iter().filter(|one| !one.is_confirmed).map(|one| one.title).collect())
     }
 
     /// Tells the hubs of a change that succeeded. It is saved, so upkeep makes up for a failure.

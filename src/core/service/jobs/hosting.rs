@@ -137,9 +137,14 @@ impl OpenHome {
 
     pub(crate) fn note_hosting(&self, NoteHosting { receipts, withdrawn }: NoteHosting) -> Result<(), Error> {
         let (mut own, at) = (self.own_notices()?, now());
-        let mut has_changed =
-            own.withdrawn.iter().any(|one| withdrawn.contains(&one.posting) || one.ends <= at);
-        own.withdrawn.retain(|one| !withdrawn.contains(&one.posting) && at < one.ends);
+        let mut has_changed = own.withdrawn.extract_if(.., |one| one.ends <= at).count() > 0;
+        for one in
+            own.withdrawn.iter_mut().filter(|one| !one.is_confirmed && withdrawn.contains(&one.posting))
+        {
+            // It is kept for a hub that is restored while readers hold the last lease.
+            (one.is_confirmed, one.ends) = (true, one.ends.min(at.plus_ms(LEASE_MAX_MS)));
+            has_changed = true;
+        }
         for receipt in receipts {
             let posting = own.notices.iter_mut().find(|own| own.key() == receipt.version.posting);
             let Some(posting) = posting.filter(|own| own.version() == receipt.version) else { continue };

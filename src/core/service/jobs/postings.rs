@@ -22,7 +22,7 @@ use crate::{
         inquiry::details::OrganisationProfile,
         jobs::{
             PostingOptions,
-            hosting::{HostingReceipt, UnconfirmedWithdrawal},
+            hosting::{HostingReceipt, WithdrawnPosting},
         },
     },
     clock::now,
@@ -38,7 +38,7 @@ pub(crate) struct Own {
     /// What is announced now.
     pub notices: Vec<OwnNotice>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub withdrawn: Vec<UnconfirmedWithdrawal>,
+    pub withdrawn: Vec<WithdrawnPosting>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
