@@ -15,7 +15,7 @@ pub(super) fn code_in(arguments: &[PathBuf]) -> Option<String> {
 
 /// Exits with 6 while the issuer is not reached.
 pub(super) async fn run(code: &str, home: &Home, screen: &Screen) -> Outcome {
-    super::hub::member::warn_of_direct(home, screen, "the issuer").await;
+    super::hub::member::warn_of_direct(home, screen, "the issuer (unless a hub carries your claim)").await;
     let progress = screen.progress("collecting");
     let collection = client(home).wallet().collect(code).await;
     progress.finish_and_clear();

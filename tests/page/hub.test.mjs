@@ -1,62 +1,28 @@
 // From a hub's pasted link to an employer's search, while the member's computer is off.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer, request } from "node:http";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { Home } from "./home.mjs";
+import { Hub } from "./hub.mjs";
 import { accessible, browser, enter, shot, until } from "./visit.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const [guild, nurse, clinic] = [new Home(), new Home(), new Home()];
-const mails = join(guild.folder, "mails");
+const [guild, nurse, clinic] = [new Hub(), new Home(), new Home()];
 /** @type {import("playwright-core").Browser} */
 let chromium;
-let origin = "";
-let port = 0;
-
-/** The operator's reverse proxy. */
-const proxy = createServer(
-  (/** @type {import("node:http").IncomingMessage} */ asked, /** @type {import("node:http").ServerResponse} */ reply) => {
-    const headers = { ...asked.headers, "x-forwarded-for": "127.0.0.1" };
-    const passed = request({ host: "127.0.0.1", port, method: asked.method, path: asked.url, headers });
-    passed.on("response", (/** @type {import("node:http").IncomingMessage} */ answer) => {
-      answer.pipe(reply.writeHead(answer.statusCode ?? 502, answer.headers));
-    });
-    asked.pipe(passed.on("error", () => reply.destroy()));
-  },
-);
-
-/** @param {import("node:http").Server} server */
-async function listen(server) {
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return /** @type {import("node:net").AddressInfo} */ (server.address()).port;
-}
 
 before(async () => {
-  origin = `http://127.0.0.1:${await listen(proxy)}`;
-  const placeholder = createServer();
-  port = await listen(placeholder);
-  await once(placeholder.close(), "close");
-  const settings = [
-    `url = "${origin}"\nmembers = "invited"\ncontact = "office@guild.example"`,
-    `[https]\nlisten = "127.0.0.1:${port}"\nbehind_proxy = true`,
-    `[mail]\nfrom = "hub@guild.example"\ncommand = ["tee", "-a", ${JSON.stringify(mails)}]\n`,
-  ];
-  writeFileSync(join(guild.folder, "hub.toml"), settings.join("\n"));
   nurse.run("node", "config", "set", "fetch.allow_loopback", "true");
   nurse.run("profile", "--claim", "carry out wound care=4");
-  [chromium] = await Promise.all([browser(), guild.up(), nurse.up()]);
+  [chromium] = await Promise.all([browser(), guild.serve(), nurse.up()]);
   await clinic.up(guild.listen[0]);
 });
 
 after(async () => {
   await chromium?.close();
   await Promise.all([guild, nurse, clinic].map((home) => home.end()));
-  proxy.close();
 });
 
 /**
@@ -78,7 +44,7 @@ async function look(page, name) {
 /** The confirmation code in the hub's e-mail. */
 async function mailedCode() {
   for (const end = Date.now() + 30_000; Date.now() < end; await setTimeout(100)) {
-    const code = existsSync(mails) && readFileSync(mails, "utf8").match(/in Knack:\s+(\S+)\s/)?.[1];
+    const code = existsSync(guild.mails) && readFileSync(guild.mails, "utf8").match(/in Knack:\s+(\S+)\s/)?.[1];
     if (code) return code;
   }
   return assert.fail("no e-mail");
@@ -87,11 +53,11 @@ async function mailedCode() {
 test("a pasted link makes a member, who is found while her computer is off", async () => {
   const page = await enter(chromium, nurse, { viewport: { width: 360, height: 740 } });
   await visit(page, "/start");
-  await page.getByRole("textbox", { name: "Invitation" }).fill(`${origin}/join#wrong`);
+  await page.getByRole("textbox", { name: "Invitation" }).fill(`${guild.origin}/join#wrong`);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   assert.match(await page.locator("#invitation-fault").innerText(), /used up or expired/);
   await look(page, "start");
-  await page.getByRole("textbox", { name: "Invitation" }).fill(`${origin}/join#${guild.run("hub", "invite").code}`);
+  await page.getByRole("textbox", { name: "Invitation" }).fill(guild.invite());
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.getByRole("heading", { name: "Upload your CV" }).waitFor();
 

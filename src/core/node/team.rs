@@ -55,6 +55,8 @@ struct Due {
     given: BTreeSet<Id>,
     /// The change that the other node has not answered for, neither directly nor through a hub.
     unshared: Option<u64>,
+    /// The latest change that a hub is known to keep for it.
+    at_hub: Option<u64>,
 }
 
 impl Rounds {
@@ -83,6 +85,16 @@ impl Rounds {
         })
     }
 
+    pub fn is_at_hub(&self, contract: Id, node: &NodeId) -> bool {
+        self.due.get(&(contract, node.clone())).is_some_and(|due| due.at_hub == due.unshared)
+    }
+
+    pub fn note_at_hub(&mut self, contract: Id, node: &NodeId, change: u64) {
+        if let Some(due) = self.due.get_mut(&(contract, node.clone())) {
+            due.at_hub = due.at_hub.max(Some(change));
+        }
+    }
+
     fn begin(&mut self, contract: Id, node: NodeId) {
         let new = || Due {
             at: Instant::now(),
@@ -92,6 +104,7 @@ impl Rounds {
             gives: Vec::new(),
             given: BTreeSet::new(),
             unshared: None,
+            at_hub: None,
         };
         self.changes += 1;
         let due = self.due.entry((contract, node)).or_insert_with(new);

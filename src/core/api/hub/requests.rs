@@ -28,6 +28,8 @@ pub(crate) struct Unanswered {
     pub subject: Subject,
     /// How many requests it takes. Only the last one's response counts.
     pub steps: usize,
+    /// Whether a hub has taken it. Stated only for a contract.
+    pub is_at_hub: bool,
 }
 
 /// A request or a response.

@@ -95,6 +95,16 @@ impl Hubs<'_> {
         }
     }
 
+    /// Whether hubs keep the present state of a contract for all who have not got it. `None` when nothing of it is for a hub,
+    /// or no node runs.
+    #[doc(hidden)]
+    pub async fn is_contract_at_hub(&self, contract: Id) -> Option<bool> {
+        let unanswered = self.client.call_if_known(&ListUnanswered {}).await.ok()?;
+        let own =
+            unanswered.iter().filter(|one| matches!(one.subject, Subject::Team(id, _) if id == contract));
+        own.map(|one| one.is_at_hub).reduce(|all, one| all && one)
+    }
+
     pub(crate) async fn note_hub_of(&self, node: NodeId, hub: HubAddress) -> Result<(), Error> {
         self.client.call(&NoteNodeHub { node, hub }).await
     }
@@ -178,12 +188,10 @@ impl Hubs<'_> {
                 Ok(has_moved) => is_active |= has_moved,
                 Err(error) => {
                     stalled.insert(one.to);
-                    errors.push(error);
+                    errors.push(if error.code == Code::HUB_ILLEGAL { outdated_hub() } else { error });
                 }
             }
         }
-        // A hub or a node of an earlier release is reached directly.
-        errors.retain(|error| ![Code::HUB_ILLEGAL, Code::PEER_OUTDATED].contains(&error.code));
         errors.iter().for_each(|error| debug!(%error, "a hub is tried again later"));
         (is_active, errors)
     }
@@ -237,8 +245,10 @@ impl Hubs<'_> {
     async fn advance(&self, one: &Unanswered) -> Result<bool, Error> {
         let Some(request) = self.step_of(one, one.steps.saturating_sub(1)).await? else { return Ok(false) };
         let response = match self.find_slot(&request, Some(one)).await?.1 {
-            Polled::Waiting => return Ok(false),
-            Polled::Absent => None,
+            Polled::Waiting if one.is_at_hub || matches!(one.subject, Subject::Parcel(_)) => {
+                return Ok(false);
+            }
+            Polled::Waiting | Polled::Absent => None,
             Polled::Answered(bytes) => Some(Bytes::of(&bytes)),
         };
         self.client.call(&NoteResponse { to: one.to.clone(), subject: one.subject, response }).await?;
@@ -374,6 +384,11 @@ fn open(request: &NodeRequest, bytes: &[u8]) -> Result<Vec<u8>, Error> {
         }
         _ => Err(unexpected()),
     }
+}
+
+fn outdated_hub() -> Error {
+    let message = "a hub of an earlier release does not carry this, so both sides must be online at once";
+    Error::new(Exit::Network, message, "ask its operator to upgrade knack").with_code(Code::HUB_UNSUPPORTED)
 }
 
 fn outdated() -> Error {

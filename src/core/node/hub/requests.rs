@@ -66,7 +66,9 @@ impl Node {
         let mut add = |to: NodeId, subject, steps, has_failed| {
             let hubs = known.get(&to).cloned().unwrap_or_default();
             if !hubs.is_empty() || is_member || (has_joined && (has_failed || is_cut_off)) {
-                all.push(Unanswered { to, hubs, subject, steps });
+                let is_at_hub =
+                    matches!(subject, Subject::Team(contract, _) if self.rounds.is_at_hub(contract, &to));
+                all.push(Unanswered { to, hubs, subject, steps, is_at_hub });
             }
         };
         for (number, parcel) in self.own.store.inquiries.outbox()? {
@@ -108,7 +110,10 @@ impl Node {
                 self.shared(contract, &params.to, change, &bytes);
                 true
             }
-            (Subject::Team(..), None) => true,
+            (Subject::Team(contract, change), None) => {
+                self.rounds.note_at_hub(contract, &params.to, change);
+                true
+            }
         };
         is_saved
             .then_some(())

@@ -40,10 +40,17 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
     screen(site, language, key, Some(form)).await
 }
 
-pub(super) async fn cancel(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn cancel(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
-    site.client().jobs().cancel_application(key).await?;
-    Ok(Answer::Go(PLACE.to_owned()))
+    if !site.client().jobs().cancel_application(key).await?.at_hub {
+        return Ok(Answer::Go(PLACE.to_owned()));
+    }
+    let title = language.say("apply-cancelled");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("apply-cancelled-at-hub")) } }
+        p { a.button href=(PLACE) { (language.say("job-all")) } }
+    };
+    Screen::of(title, PLACE, body)
 }
 
 fn address(row: &ApplicationRow) -> String {

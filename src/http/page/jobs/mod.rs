@@ -33,7 +33,7 @@ screens! { v:
     post "/job/advert" => job::fetch_advert(&v.site, v.language, v.sent).await,
     get "/job/apply" => applying::show(&v.site, v.language, &v.sent).await,
     post "/job/apply" => applying::send(&v.site, v.language, v.sent).await,
-    post "/job/cancel" => applying::cancel(&v.site, &v.sent).await,
+    post "/job/cancel" => applying::cancel(&v.site, v.language, &v.sent).await,
     get "/jobs" => list::show(&v.site, v.language, v.sent).await,
     get "/trends" => trends::show(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/trends/forget" => trends::forget(&v.site).await,

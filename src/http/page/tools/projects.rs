@@ -4,7 +4,7 @@ pub(super) mod drafting;
 pub(crate) mod invitations;
 mod positions;
 
-use knackmesh_protocol::team::State;
+use knackmesh_protocol::{id::Id, team::State};
 use maud::{Markup, html};
 
 use self::positions::Positions;
@@ -113,6 +113,7 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
         let body = html! {
             div.flow #project data-live="progress" {
                 div.head { h1 { (title) } p { (language.say("project-awaited-why")) } }
+                @if let Ok(contract) = id.parse() { (delivery(site, language, contract).await) }
                 p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
             }
         };
@@ -154,11 +155,23 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                     @if let Some((what, name)) = step { button.main-action name="what" value=(what) { (language.say(name)) } }
                 }
             }
+            (delivery(site, language, row.id).await)
             (positions)
             (options(language, &report))
         }
     };
     Screen::with_form(row.title.clone(), shared_place(site, PLACE), form, body)
+}
+
+/// Whether the owner can quit without holding the others up.
+async fn delivery(site: &Site, language: Language, contract: Id) -> Markup {
+    match site.client().hub().is_contract_at_hub(contract).await {
+        None => html! { p #delivery hidden {} },
+        Some(true) => html! { p.hint #delivery { (language.say("project-at-hub")) } },
+        Some(false) => {
+            html! { p.hint #delivery data-live="progress" { (language.say("project-not-at-hub")) } }
+        }
+    }
 }
 
 fn options(language: Language, report: &ContractReport) -> Markup {
