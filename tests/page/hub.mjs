@@ -1,0 +1,56 @@
+// A hub on loopback, behind its operator's reverse proxy.
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer, request } from "node:http";
+import { join } from "node:path";
+import { Home } from "./home.mjs";
+
+/** @param {import("node:http").Server} server */
+async function listen(server) {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return /** @type {import("node:net").AddressInfo} */ (server.address()).port;
+}
+
+/** A hub for invited members. */
+export class Hub extends Home {
+  /** The address of its web site, while it runs. */
+  origin = "";
+  /** The file that its e-mails are appended to. */
+  mails = join(this.folder, "mails");
+  #port = 0;
+  #proxy = createServer(
+    (/** @type {import("node:http").IncomingMessage} */ asked, /** @type {import("node:http").ServerResponse} */ reply) => {
+      const headers = { ...asked.headers, "x-forwarded-for": "127.0.0.1" };
+      const passed = request({ host: "127.0.0.1", port: this.#port, method: asked.method, path: asked.url, headers });
+      passed.on("response", (/** @type {import("node:http").IncomingMessage} */ answer) => {
+        answer.pipe(reply.writeHead(answer.statusCode ?? 502, answer.headers));
+      });
+      asked.pipe(passed.on("error", () => reply.destroy()));
+    },
+  );
+
+  /** Sets the hub up, and starts its proxy and its node. */
+  async serve() {
+    this.origin = `http://127.0.0.1:${await listen(this.#proxy)}`;
+    const placeholder = createServer();
+    this.#port = await listen(placeholder);
+    await once(placeholder.close(), "close");
+    const settings = [
+      `url = "${this.origin}"\nmembers = "invited"\ncontact = "office@guild.example"`,
+      `[https]\nlisten = "127.0.0.1:${this.#port}"\nbehind_proxy = true`,
+      `[mail]\nfrom = "hub@guild.example"\ncommand = ["tee", "-a", ${JSON.stringify(this.mails)}]\n`,
+    ];
+    writeFileSync(join(this.folder, "hub.toml"), settings.join("\n"));
+    return this.up();
+  }
+
+  /** A new invitation link. */
+  invite() {
+    return `${this.origin}/join#${this.run("hub", "invite").code}`;
+  }
+
+  async end() {
+    await super.end();
+    this.#proxy.close();
+  }
+}

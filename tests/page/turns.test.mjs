@@ -1,0 +1,169 @@
+// An organisation and a person, both sample data, take turns in a real browser: their nodes never run together.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { Home } from "./home.mjs";
+import { Hub } from "./hub.mjs";
+import { tool } from "./tools.mjs";
+import { accessible, browser, enter, shot, until } from "./visit.mjs";
+
+const CASES = join(import.meta.dirname, "cases");
+const CV = join(CASES, "cv-nurse.txt");
+
+const [guild, hospital, nurse] = [new Hub(), new Home(), new Home()];
+let chromium;
+
+const go = (page, name) => page.goto(new URL(name, page.url()).href);
+const press = (page, name) => page.getByRole("button", { name }).click();
+const open = (page, name) => page.getByRole("link", { name }).first().click();
+const sees = (page, text) => until(page, page.getByText(text));
+
+/** Starts Knack, does something in its web UI, and quits. */
+async function turn(home, act) {
+  await home.up();
+  const page = await enter(chromium, home);
+  try {
+    return await act(page);
+  } finally {
+    await page.context().close();
+    await home.down();
+  }
+}
+
+before(async () => {
+  [chromium] = await Promise.all([browser(), guild.serve()]);
+  for (const home of [hospital, nurse]) {
+    home.run("node", "config", "set", "fetch.allow_loopback", "true");
+    await turn(home, async (page) => {
+      await go(page, "/settings");
+      await page.locator("#join").getByLabel("Invitation").fill(guild.invite());
+      await page.locator("#join").getByRole("button", { name: "Connect" }).click();
+      await page.getByRole("link", { name: /^Leave / }).waitFor();
+    });
+  }
+});
+
+after(async () => {
+  await chromium?.close();
+  await Promise.all([guild, hospital, nurse].map((home) => home.end()));
+});
+
+test("a job is posted, read, applied to with a CV, and answered", async () => {
+  await turn(hospital, async (page) => {
+    await go(page, "/announce");
+    await open(page, "Add your organisation");
+    await page.getByLabel("Organisation name").fill("Sample Hospital");
+    await page.getByLabel("Contact e-mail or phone").fill("jobs@hospital.example");
+    await press(page, "Save");
+    await page.getByText("Post a job").click();
+    await page.getByLabel("Or upload the advert").setInputFiles(join(CASES, "job-nurse.txt"));
+    await press(page, "Review the job");
+    const advert = page.getByRole("textbox", { name: "Job advert" });
+    await advert.fill(`${await advert.inputValue()}\nFree <b>parking</b>.`);
+    await press(page, "Post this job");
+    await page.getByText("keeps it posted while your computer is off").waitFor();
+    await shot(page, "turns-posted");
+  });
+
+  nurse.run("profile", "--claim", "infection control=3", "--claim", "nurse responsible for general care=4");
+  await turn(nurse, async (page) => {
+    await go(page, "/jobs");
+    await until(page, page.getByRole("link", { name: "Registered Nurse" }));
+    await open(page, "Registered Nurse");
+    await press(page, "Read the advert");
+    await page.getByText("Free <b>parking</b>.").waitFor();
+    await open(page, "I'm interested");
+    await page.getByLabel("Your name").fill("Maren Okafor");
+    await page.getByLabel("E-mail or phone").fill("maren.okafor@example.org");
+    await page.getByLabel("CV", { exact: true }).setInputFiles(CV);
+    await press(page, "Send my application");
+    await sees(page, "Applied: name and CV still to come");
+    await accessible(page);
+    await shot(page, "turns-applied");
+  });
+
+  // The employer's node accepts the application, and only then do name and CV leave.
+  await turn(hospital, async (page) => {
+    await go(page, "/inbox");
+    await sees(page, "At the hub");
+    await shot(page, "turns-applicant");
+  });
+  await turn(nurse, async (page) => {
+    await go(page, "/inbox");
+    await sees(page, "At the hub");
+  });
+
+  await turn(hospital, async (page) => {
+    await go(page, "/inbox");
+    await sees(page, "Maren Okafor");
+    await open(page, "Registered Nurse");
+    await until(page, page.getByRole("link", { name: "Download CV" }));
+    const [download] = await Promise.all([page.waitForEvent("download"), open(page, "Download CV")]);
+    assert.deepEqual(readFileSync(await download.path()), readFileSync(CV));
+    await page.getByLabel("Your message").fill("Tuesday at ten?");
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+    await sees(page, "At the hub");
+    await shot(page, "turns-answered");
+  });
+
+  await turn(nurse, async (page) => {
+    await go(page, "/inbox");
+    await open(page, "Registered Nurse");
+    await sees(page, "Tuesday at ten?");
+  });
+});
+
+test("a project goes from its invitation to the outcome badge", async () => {
+  const [badge, contract] = [join(nurse.folder, "badge.json"), join(hospital.folder, "contract.toml")];
+  hospital.run("issue", "--to", nurse.run("status").did, "--skill", "first aid", "--level", "4", "--out", badge);
+  nurse.run("import", badge);
+  const seat = `[[seats]]\nname = "lead"\nneeds = ["first aid=3"]\ngains = ["manage staff=4"]`;
+  writeFileSync(contract, `title = "New ward"\nends = "30days"\nissuers = ["${hospital.run("status").did}"]\n${seat}`);
+  hospital.run("contract", "new", contract);
+
+  /** A turn on the project's page, which ends when the page says that Knack can be closed. */
+  const step = (home, act) =>
+    turn(home, async (page) => {
+      await tool(page, "Projects");
+      await until(page, page.getByRole("link", { name: "New ward" }));
+      await open(page, "New ward");
+      await act(page);
+      await sees(page, "You can close Knack");
+    });
+  const choose = async (page, name) => {
+    await until(page, page.getByRole("button", { name }));
+    await press(page, name);
+    await page.getByRole("button", { name }).waitFor({ state: "detached" });
+  };
+
+  const invitation = await turn(hospital, async (page) => {
+    await tool(page, "Projects");
+    await open(page, "New ward");
+    await page.getByText("Invite others").click();
+    return page.locator("#invite").evaluate((field) => field.value ?? field.textContent);
+  });
+  await turn(nurse, async (page) => {
+    await tool(page, "Projects");
+    await page.getByLabel("Project invitation").fill(invitation);
+    await press(page, "Open project");
+    await page.getByRole("heading", { name: "The project is on its way" }).waitFor();
+    await page.getByText("You can close Knack").waitFor();
+    await accessible(page);
+  });
+  await step(hospital, async () => {});
+  await step(nurse, (page) => choose(page, "Apply for this position"));
+  await step(hospital, async (page) => {
+    await choose(page, "Assign position");
+    await choose(page, "Mark as completed");
+    await shot(page, "turns-project");
+  });
+  await step(nurse, (page) => choose(page, "Confirm completion"));
+  await step(hospital, (page) => sees(page, "The members get their certificates from you"));
+  await turn(nurse, async (page) => {
+    await tool(page, "Projects");
+    await open(page, "New ward");
+    await sees(page, "You earned a certificate");
+  });
+  assert.match(JSON.stringify(nurse.run("credentials")), /New ward/);
+});
