@@ -8,23 +8,37 @@ import { Hub } from "./hub.mjs";
 import { tool } from "./tools.mjs";
 import { accessible, browser, enter, shot, until } from "./visit.mjs";
 
+/** @typedef {import("playwright-core").Page} Page */
+
 const CASES = join(import.meta.dirname, "cases");
 const CV = join(CASES, "cv-nurse.txt");
 
 const [guild, hospital, nurse] = [new Hub(), new Home(), new Home()];
+/** @type {import("playwright-core").Browser} */
 let chromium;
 
+/** @type {(page: Page, name: string) => Promise<unknown>} */
 const go = (page, name) => page.goto(new URL(name, page.url()).href);
+/** @type {(page: Page, name: string) => Promise<unknown>} */
 const press = (page, name) => page.getByRole("button", { name }).click();
+/** @type {(page: Page, name: string) => Promise<unknown>} */
 const open = (page, name) => page.getByRole("link", { name }).first().click();
+/** @type {(page: Page, text: string) => Promise<unknown>} */
 const sees = (page, text) => until(page, page.getByText(text));
 
-/** Starts Knack, does something in its web UI, and quits. */
+/**
+ * Starts Knack, does something in its web UI, and quits.
+ * @template T
+ * @param {Home} home
+ * @param {(page: Page) => Promise<T>} act
+ */
 async function turn(home, act) {
   await home.up();
   const page = await enter(chromium, home);
   try {
     return await act(page);
+  } catch (error) {
+    throw new Error(`${page.url()} shows:\n${await page.locator("main").innerText()}`, { cause: error });
   } finally {
     await page.context().close();
     await home.down();
@@ -36,6 +50,7 @@ before(async () => {
   for (const home of [hospital, nurse]) {
     home.run("node", "config", "set", "fetch.allow_loopback", "true");
     await turn(home, async (page) => {
+      await press(page, home === hospital ? "Hire people" : "Find work");
       await go(page, "/settings");
       await page.locator("#join").getByLabel("Invitation").fill(guild.invite());
       await page.locator("#join").getByRole("button", { name: "Connect" }).click();
@@ -81,11 +96,18 @@ test("a job is posted, read, applied to with a CV, and answered", async () => {
     await sees(page, "Applied: name and CV still to come");
     await accessible(page);
     await shot(page, "turns-applied");
+    for (const screen of ["/", "/seen-by"]) {
+      await go(page, screen);
+      await page.getByText("Applied: name and CV still to come").waitFor();
+    }
   });
 
   // The employer's node accepts the application, and only then do name and CV leave.
   await turn(hospital, async (page) => {
     await go(page, "/inbox");
+    await sees(page, "Applied: name and CV to follow");
+    await open(page, "Registered Nurse");
+    await sees(page, "This person has applied.");
     await sees(page, "At the hub");
     await shot(page, "turns-applicant");
   });
@@ -107,6 +129,9 @@ test("a job is posted, read, applied to with a CV, and answered", async () => {
     await shot(page, "turns-answered");
   });
 
+  const [listed] = hospital.run("shortlist", "add", "--inquiry", "1");
+  assert.deepEqual([listed.consent, listed.consent_until], [true, listed.kept_until]);
+
   await turn(nurse, async (page) => {
     await go(page, "/inbox");
     await open(page, "Registered Nurse");
@@ -122,7 +147,10 @@ test("a project goes from its invitation to the outcome badge", async () => {
   writeFileSync(contract, `title = "New ward"\nends = "30days"\nissuers = ["${hospital.run("status").did}"]\n${seat}`);
   hospital.run("contract", "new", contract);
 
-  /** A turn on the project's page, which ends when the page says that Knack can be closed. */
+  /**
+   * A turn on the project's page, which ends when the page says that Knack can be closed.
+   * @type {(home: Home, act: (page: Page) => Promise<unknown>) => Promise<unknown>}
+   */
   const step = (home, act) =>
     turn(home, async (page) => {
       await tool(page, "Projects");
@@ -131,6 +159,7 @@ test("a project goes from its invitation to the outcome badge", async () => {
       await act(page);
       await sees(page, "You can close Knack");
     });
+  /** @type {(page: Page, name: string) => Promise<void>} */
   const choose = async (page, name) => {
     await until(page, page.getByRole("button", { name }));
     await press(page, name);
@@ -141,7 +170,7 @@ test("a project goes from its invitation to the outcome badge", async () => {
     await tool(page, "Projects");
     await open(page, "New ward");
     await page.getByText("Invite others").click();
-    return page.locator("#invite").evaluate((field) => field.value ?? field.textContent);
+    return page.locator("#invite").evaluate((/** @type {HTMLInputElement} */ field) => field.value ?? field.textContent);
   });
   await turn(nurse, async (page) => {
     await tool(page, "Projects");

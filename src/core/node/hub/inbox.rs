@@ -114,6 +114,9 @@ impl Node {
             let route = MemberRoute { hub: hub.clone(), conversation, came_unsealed, ..route };
             self.own.store.inquiries.put_member_route(&route)?;
         }
+        if !is_known && conversation.is_some() {
+            self.own.settle_application_by(&inquiry)?;
+        }
         // No response leaves: a member sends no read receipts.
         self.handle_carried(carried, stored.party).map(drop)
     }

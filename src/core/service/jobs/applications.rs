@@ -3,8 +3,10 @@
 use knackmesh_protocol::{
     application::{Applied, Apply, member_summary, private_summary},
     id::{Id, NodeId},
+    inquiry::Inquiry,
     key::PublicKey,
     limits::{APPLICATION_DELIVERY_MS, APPLICATIONS_WAITING_MAX},
+    signed::Signed,
     summary::{Content, Opening},
     text::shown,
     wire,
@@ -193,6 +195,21 @@ impl OpenHome {
             None => ApplicationState::Undeliverable,
         };
         Ok(self.store.settle_application(&order.posting, &row)?)
+    }
+
+    /// Settles the waiting application that an inquiry answers. The mailbox can bring it before the employer's response is
+    /// polled, and only that copy has the conversation key.
+    pub(crate) fn settle_application_by(&mut self, inquiry: &Signed<Inquiry>) -> Result<(), Error> {
+        for ApplicationRow { posting, by, .. } in self.applications(true)? {
+            let Some((_, Unsent { node, apply, .. })) = self.unsent(&posting)? else { continue };
+            if apply.is_answered_by(inquiry.body(), &by, &node) && now() < inquiry.body().reply_by() {
+                // An inquiry that is not accepted undoes what is not saved.
+                self.store.flush()?;
+                let answer = Some(Applied::Inquiry(Box::new(inquiry.clone())));
+                self.settle_application(SettleApplication { posting, summary: apply.summary.id(), answer })?;
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn cancel_application(&self, posting: &PublicKey) -> Result<ApplicationRow, Error> {
