@@ -182,7 +182,11 @@ pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Scree
         let Some(hub) = own.hub.filter(|_| own.row.content.is_role() == are_roles) else { continue };
         let board =
             hub.board_url.as_ref().map(|url| format!(", and on its job board: {url}")).unwrap_or_default();
-        screen.say(&format!("{}: {}{board}", shown(own.row.content.title()), hosting_text(&hub)));
+        screen.say(&format!(
+            "{}, as of the last contact: {}{board}",
+            shown(own.row.content.title()),
+            hosting_text(&hub)
+        ));
     }
     for title in knack.jobs().unconfirmed_withdrawals().await.unwrap_or_default() {
         screen.say(&format!("{title}: withdrawn, but your hub has not confirmed it"));
@@ -215,6 +219,11 @@ fn print(rows: &[NoticeRow]) {
         ]);
     }
     data!("{lines}");
+    if rows.iter().any(|row| row.own) {
+        data!(
+            "{WEAK}a posting with a later closing date is renewed until then, by its hub or your running node{WEAK:#}"
+        );
+    }
     if rows.iter().any(|row| !row.vouched) {
         data!("{WEAK}? it is not certain that these are theirs{WEAK:#}");
     }

@@ -212,6 +212,7 @@ impl Saved {
             Some(Action::Withdraw(Number { job })) => {
                 client.hiring().withdraw_posting(job).await?;
                 super::announced::confirm_withdrawals(&client).await?;
+                screen.say(&format!("job {job} is not posted now; it stays saved"));
             }
             Some(Action::Delete(Number { job })) => {
                 client.hiring().delete(job).await?;

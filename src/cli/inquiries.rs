@@ -126,6 +126,11 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
         };
         let delivery = tracked.of(row.number).latest.as_ref().map(|delivery| format!("; {delivery}"));
         let unsealed = if tracked.of(row.number).details.unsealed { "; the hub could read this" } else { "" };
+        let applied = if tracked.of(row.number).details.awaits_applicant {
+            " for an applicant's name and CV"
+        } else {
+            ""
+        };
         lines.add_row([
             row.number.to_string(),
             name(row, tracked.of(row.number)).unwrap_or_else(|| short(&row.with)),
@@ -137,7 +142,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
                 _ => row.skills.join(", "),
             },
             instant(row.reply_by),
-            format!("{}{news}{}{unsealed}", row.state, delivery.unwrap_or_default()),
+            format!("{}{applied}{news}{}{unsealed}", row.state, delivery.unwrap_or_default()),
         ]);
     }
     data!("{lines}");
@@ -165,6 +170,11 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
     tracking.details.website_check.iter().for_each(|check| data!("website    {check}"));
     if tracking.details.unsealed {
         data!("unsealed   the hub could read this: the sender's version cannot seal messages");
+    }
+    if tracking.details.awaits_applicant {
+        data!(
+            "applied    this person has applied; name, contact details and CV follow when they next run knack"
+        );
     }
     data!("role       {}", row.role);
     data!("purpose    {}", row.purpose);

@@ -269,6 +269,7 @@ pub(super) async fn advise(client: &Client, pickups: &[Pickup], screen: &Screen)
             Audience::Relayed | Audience::Internet if is_member => {
                 "your hub keeps people's claims for 30 days; each gets the certificate after your node has run"
             }
+            Audience::Machine if is_member => "codes work only on this machine: your hub listens on loopback",
             Audience::Machine => "codes work only on this machine: the node listens on loopback",
             Audience::LocalNetwork => "codes work only within your local network; `knack doctor` says more",
             Audience::Relayed | Audience::Internet => "keep your node running while people collect",

@@ -55,12 +55,12 @@ impl Use {
             data!("{} is your {}", hub.label, if hub.role == HubRole::Standby { "standby" } else { "hub" });
             screen.say("it sees your IP address, when you connect, who writes to your pseudonym, and your searches");
             screen.say("it cannot read sealed messages or act as you; it can delay or drop them, and ignore a withdrawal");
-            screen.say("your published profile names it, so others can tell that you are a member");
+            screen.say("a profile or posting that you publish names it, so others can tell that you are a member");
             if !hub.mail.is_empty() && !hub.mail_confirmed {
                 screen.say("the e-mail address tells its operator who your pseudonym is");
                 screen.say(&format!("next: a code is sent to {}; enter it with `knack hub confirm CODE`", hub.mail));
             } else if joined.published_until.is_none() {
-                screen.say("next: `knack publish`");
+                screen.say("next: `knack publish` to be found, or `knack job save FILE` to hire");
             }
         });
         Ok(conclude(&joined, screen))

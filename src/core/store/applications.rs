@@ -96,6 +96,11 @@ impl Store {
         Ok(found.map(natural))
     }
 
+    pub(crate) fn is_answer_to_application(&self, inquiry: u64) -> Result<bool, StoreError> {
+        let sql = "select exists (select 1 from applicants where inquiry = ?1)";
+        self.database.read(|c| c.prepare_cached(sql)?.query_row([integer(inquiry)], |row| row.get(0)))
+    }
+
     /// The inquiries that answered applications to a posting, or to any, oldest first.
     pub(crate) fn answers(&self, posting: Option<&PublicKey>) -> Result<Vec<(u64, PublicKey)>, StoreError> {
         let sql = "select inquiry, posting from applicants join inquiries on number = inquiry

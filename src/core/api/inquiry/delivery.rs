@@ -111,6 +111,9 @@ pub struct Details {
     /// The sender's version cannot seal messages, so the hub could read this inquiry, and can read the answers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unsealed: bool,
+    /// The candidate has applied. Name, contact details and CV follow when the candidate's node next runs.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub awaits_applicant: bool,
 }
 
 /// A CV that was sent or received.
@@ -184,7 +187,14 @@ impl Tracked {
             latest: None,
             letters: Vec::new(),
             erased: None,
-            details: Details { name: None, job: None, website_check: None, cv: None, unsealed: false },
+            details: Details {
+                name: None,
+                job: None,
+                website_check: None,
+                cv: None,
+                unsealed: false,
+                awaits_applicant: false,
+            },
         };
         self.0.get(&number).unwrap_or(&NOTHING)
     }

@@ -107,7 +107,7 @@ impl PostingAtHub {
 
 pub(crate) fn incomplete() -> Error {
     let message = "a job board needs a job with its advert, your organisation's name, and a town or region";
-    Error::new(Exit::Usage, message, "add what is missing, and post it again")
+    Error::new(Exit::Usage, message, "add what is missing, and post it again: `knack job save FILE --town TOWN --replace N`, `knack inquiry organisation`")
         .with_code(Code::BOARD_INCOMPLETE)
 }
 

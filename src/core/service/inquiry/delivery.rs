@@ -105,6 +105,9 @@ impl OpenHome {
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
             unsealed: self.is_unsealed(thread)?,
+            awaits_applicant: matches!(thread.state, Progress::Underway | Progress::Delivered)
+                && now() < asked.reply_by()
+                && self.store.is_answer_to_application(number)?,
         };
         Ok(Tracking { latest, letters, erased: journal.erased, details })
     }

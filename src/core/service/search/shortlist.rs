@@ -1,7 +1,7 @@
 //! The shortlist: people who were verified or accepted an inquiry, until the end of what was undertaken towards them.
 
 use knackmesh_protocol::{
-    message::Envelope, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire,
+    application, message::Envelope, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire,
 };
 
 use crate::{
@@ -164,7 +164,10 @@ impl OpenHome {
         found: &FoundRow,
     ) -> Result<(), Error> {
         let found = serde_json::to_string(found).unwrap_or_default();
-        let (view, published_until) = (summary.body().view(), summary.body().expires());
+        // An application's summary has no lease: its consent lasts for the retention period.
+        let is_application = application::is_private(summary.body());
+        let (view, published_until) =
+            (summary.body().view(), if is_application { until } else { summary.body().expires() });
         let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());
         let mut listed =
             Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };

@@ -144,7 +144,7 @@ pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
     }
 }
 
-/// Tells a member that what this screen does bypasses the hub.
+/// Tells a member that what this screen does can bypass the hub.
 pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here: &str) -> Markup {
     let contacts = here.starts_with("/hire/") && here.contains("/contact");
     let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);

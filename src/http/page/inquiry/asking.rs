@@ -211,7 +211,10 @@ pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Re
     Ok(html! {
         div.flow #answer data-live="news" {
             div.row-head { div.head { h1 { (other) } p { (language.with("answer-job", [("job", row.role.as_str().into())])) } } (inbox::state(language, row, tracking)) }
-            @if is_waiting {
+            @if tracking.details.awaits_applicant {
+                p.note { (language.say("answer-awaits-applicant")) }
+                (inbox::delivery(language, tracking.latest.as_ref()))
+            } @else if is_waiting {
                 (inbox::delivery(language, tracking.latest.as_ref()))
                 div.note {
                     strong { (language.with("asked-until", [("until", dates::moment(language, row.reply_by).into())])) }

@@ -161,6 +161,8 @@ impl Conversation<'_> {
                 }
                 (Delivery::Delivered { .. }, false) => {}
                 (Delivery::Queued | Delivery::AtHub { .. }, true) => { p.hint data-queued { (language.say("letter-cv-arriving")) } }
+                // The answer's own state is shown below it.
+                (Delivery::AtHub { .. }, false) if matches!(self.tracking.letter(0), Some(Delivery::AtHub { .. })) => {}
                 (Delivery::Queued | Delivery::AtHub { .. }, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
                 (Delivery::Failed { reason }, is_employer) => {
                     p { (tag("bad", &language.say("letter-cv-failed"))) }

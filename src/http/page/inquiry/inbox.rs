@@ -137,6 +137,7 @@ pub(super) fn who(language: Language, row: &InquiryRow, names: &Names, stated: O
 pub(super) fn state(language: Language, row: &InquiryRow, tracking: &Tracking) -> Markup {
     let (kind, name) = match (row.state, row.sent) {
         _ if tracking.erased.is_some() => ("none", "state-erased"),
+        _ if tracking.details.awaits_applicant => ("good", "state-applied"),
         (InquiryState::Waiting, false) => {
             let until = dates::day(language, row.reply_by);
             return html! { span.small.soft { (language.with("inbox-due", [("until", until.into())])) } };

@@ -97,6 +97,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 h3 { (language.say("apply-profile")) }
                 (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))
                 p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
+                p.hint { (language.say("apply-offline")) }
                 div.actions {
                     button.main-action { (language.say("apply-send")) }
                     a href={ "/job?key=" (key) } { (language.say("apply-back")) }

@@ -13,7 +13,11 @@ use super::{
 };
 use crate::{
     api::{ConsentRow, ConsentState, DeletionsReport},
-    page::inquiry::{inbox::delivery, names::shared},
+    clock::now,
+    page::{
+        inquiry::{inbox::delivery, names::shared},
+        jobs::applying,
+    },
 };
 
 /// Entries on one screen.
@@ -29,8 +33,13 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let rows: Vec<&ConsentRow> = all.iter().skip(skip).take(AT_ONCE).collect();
     let published_until = site.status().await?.published_until;
     let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
-    let (given, past): (Vec<_>, Vec<_>) =
-        rows.iter().copied().partition(|row| row.state == ConsentState::Given);
+    let is_held = |row: &&ConsentRow| match row.state {
+        ConsentState::Given => true,
+        ConsentState::Ended => row.deleted.is_none() && row.until.is_some_and(|until| until > now()),
+        ConsentState::Over => false,
+    };
+    let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(is_held);
+    let applications = applying::pending(site, language).await?;
     let at_hub = site.client().inquiry().erasures_at_hub().await?;
     let gap = publication.unrecorded_since().await?;
     let title = language.say("seen-title");
@@ -55,7 +64,8 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
                 p { (language.say("seen-tell-why")) " " (row.contact) }
             }
         }
-        @if rows.is_empty() {
+        (applications)
+        @if rows.is_empty() && applications.0.is_empty() {
             div.empty { h2 { (language.say("seen-none")) } p { (language.say("seen-none-why")) } }
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {

@@ -18,7 +18,12 @@ use crate::{
     },
     client::publication::WithdrawReport,
     clock::now,
-    page::{admin::hubs, issuer::collecting, jobs::cards::job_cards, tools::projects},
+    page::{
+        admin::hubs,
+        issuer::collecting,
+        jobs::{applying, cards::job_cards},
+        tools::projects,
+    },
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -197,6 +202,8 @@ fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool, has_hub
                 @match hiding {
                     None => { p { (language.say("home-hidden-why")) } }
                     Some(_) if is_unconfirmed => { p role="status" { (language.say("error-withdrawal-unconfirmed")) } }
+                    // The Privacy screen lists no hub among the recipients.
+                    Some(hiding) if has_hub => { p role="status" { (confirmed(language, hiding)) } }
                     Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("home-hidden-who")) } } }
                 }
             }
@@ -276,11 +283,12 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = site.client().inquiry().list(false).await?;
     rows.retain(|row| row.news || row.state == InquiryState::Waiting);
     rows.sort_by_key(|row| Reverse(row.at));
-    let names = Names::read(site).await?;
+    let (names, applications) = (Names::read(site).await?, applying::pending(site, language).await?);
     Ok(html! {
         section #waiting data-live="news" {
             h2 { (language.say("home-waiting")) }
-            @if rows.is_empty() { p.soft { (language.say("home-waiting-none")) } } @else {
+            (applications)
+            @if rows.is_empty() { @if applications.0.is_empty() { p.soft { (language.say("home-waiting-none")) } } } @else {
                 ul.panel.ruled-list {
                     @for row in rows.iter().take(LISTED) {
                         li {
