@@ -176,6 +176,9 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
             "applied    this person has applied; name, contact details and CV follow when they next run knack"
         );
     }
+    if tracking.details.erasure_requested {
+        data!("erasure    you asked them to delete your data, so they keep no further message");
+    }
     data!("role       {}", row.role);
     data!("purpose    {}", row.purpose);
     data!("skills     {}", row.skills.join(", "));

@@ -114,7 +114,8 @@ class Office(Case):
         _, other = self.start_hub("Union", "", "--bootstrap", address)
         ada = self.member("ada", f"{address}#{hub.json('hub', 'invite')['code']}")
         ben = self.member("ben", other)
-        self.assertEqual(ada.json("hub", "status")["hubs"][0]["label"], "Guild")
+        row = ada.json("hub", "status")["hubs"][0]
+        self.assertEqual((row["name"], row["label"].split(":")[0]), ("Guild", DOMAIN))
 
         employer = Home(self, "employer").init()
         self.assertTrue(employer.json("join", f"{DOMAIN}:443")["https_only"])

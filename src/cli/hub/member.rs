@@ -52,7 +52,7 @@ impl Use {
         let joined = joined?;
         screen.show(&joined, || {
             let hub = &joined.hub;
-            data!("{} is your {}", hub.label, if hub.role == HubRole::Standby { "standby" } else { "hub" });
+            data!("{} is your {}", hub.name, if hub.role == HubRole::Standby { "standby" } else { "hub" });
             screen.say("it sees your IP address, when you connect, who writes to your pseudonym, and your searches");
             screen.say("it cannot read sealed messages or act as you; it can delay or drop them, and ignore a withdrawal");
             screen.say("a profile or posting that you publish names it, so others can tell that you are a member");
@@ -78,7 +78,7 @@ pub struct Confirm {
 impl Confirm {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let hub = client(home).hub().confirm_mail(&self.code).await?;
-        screen.show(&hub, || data!("{} notifies {}", hub.label, hub.mail));
+        screen.show(&hub, || data!("{} notifies {}", hub.name, hub.mail));
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -153,8 +153,8 @@ impl Leave {
 pub(crate) fn print(hub: &HubRow) {
     let contact =
         hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
-    let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.label);
-    let label = match hub.domain.as_ref().filter(|domain| *domain != label) {
+    let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.name);
+    let label = match Some(&hub.label).filter(|domain| *domain != label) {
         Some(domain) => format!("{label} ({domain})"),
         None => label.clone(),
     };

@@ -37,7 +37,7 @@ pub use crate::api::jobs::hosting::HostedPostingRow;
 /// use knackmesh::client::hub::UseHub;
 ///
 /// let joined = client.hub().use_hub(&UseHub::new("https://guild.example/join#CODE")).await?;
-/// println!("{} keeps your messages", joined.hub.label);
+/// println!("{} keeps your messages", joined.hub.name);
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]

@@ -483,11 +483,9 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     arrives!(story, "outcome badge", person.team().status("").await?.awarded.len() == 1);
     person.publication().withdraw().await?;
-    let open =
-        person.inquiry().list(false).await?.into_iter().find(|row| row.state == InquiryState::Accepted);
+    assert!(!person.inquiry().track(vec![received]).await?.of(received).details.erasure_requested);
     person.publication().request_erasure(Some(did.clone())).await?;
-    let refused = person.inquiry().write(open.expect("a conversation").number, "Too late").await.err();
-    assert_eq!(refused.map(|error| error.code), Some(Code::CONVERSATION_CLOSED));
+    assert!(person.inquiry().track(vec![received]).await?.of(received).details.erasure_requested);
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;

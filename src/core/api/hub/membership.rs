@@ -103,6 +103,10 @@ impl Membership {
         label_of(&self.hub, &self.name)
     }
 
+    pub(crate) fn domain_or_name(&self) -> String {
+        domain_of(&self.hub).map_or_else(|| self.label(), str::to_owned)
+    }
+
     /// Whether the owner may mean this hub by a text.
     pub fn is_named(&self, text: &str) -> bool {
         let id = self.hub.node.to_string();
@@ -192,11 +196,11 @@ pub enum HubRole {
 pub struct HubRow {
     /// Its peer id.
     pub node: String,
-    /// Its name, or else its domain.
+    /// Its domain, or else its name. Unlike the name, its operator cannot choose the domain freely.
     pub label: String,
-    /// The domain of its web site. Unlike the name, its operator cannot choose it freely.
+    /// Its name, or else its domain.
     #[serde(default)]
-    pub domain: Option<String>,
+    pub name: String,
     /// What it is to this home.
     pub role: HubRole,
     /// Where its operator is reached; may be empty.
@@ -239,14 +243,14 @@ impl HubRow {
 
     #[doc(hidden)]
     pub fn clock_notice(&self) -> Option<String> {
-        Some(format!("{} that of hub {}", self.clock?.offset(), self.label))
+        Some(format!("{} that of hub {}", self.clock?.offset(), self.name))
     }
 
     #[doc(hidden)]
     pub fn other_computer_notice(&self) -> Option<String> {
         Some(format!(
             "another computer used your mailbox at {} on {}: each message reaches only the computer that fetches it first",
-            self.label,
+            self.name,
             self.other_computer?.to_rfc3339_seconds()
         ))
     }
@@ -264,8 +268,8 @@ impl HubList {
     pub(crate) fn of(memberships: &[Membership], now: Timestamp) -> HubList {
         let row = |(at, one): (usize, &Membership)| HubRow {
             node: one.hub.node.to_string(),
-            label: one.label(),
-            domain: domain_of(&one.hub).map(str::to_owned),
+            label: one.domain_or_name(),
+            name: one.label(),
             role: match (one.left, at) {
                 (Some(_), _) => HubRole::Left,
                 (None, 0) => HubRole::First,

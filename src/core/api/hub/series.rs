@@ -131,7 +131,7 @@ impl HubReceipt {
         let node = &hub.hub.node;
         HubReceipt {
             node: node.to_string(),
-            label: hub.label(),
+            label: hub.domain_or_name(),
             confirmed: confirmed.contains(node),
             trouble: None,
         }

@@ -114,6 +114,9 @@ pub struct Details {
     /// The candidate has applied. Name, contact details and CV follow when the candidate's node next runs.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub awaits_applicant: bool,
+    /// The owner has asked the employer for erasure since she accepted, so the employer keeps no further message.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub erasure_requested: bool,
 }
 
 /// A CV that was sent or received.
@@ -194,6 +197,7 @@ impl Tracked {
                 cv: None,
                 unsealed: false,
                 awaits_applicant: false,
+                erasure_requested: false,
             },
         };
         self.0.get(&number).unwrap_or(&NOTHING)

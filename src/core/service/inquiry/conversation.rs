@@ -233,18 +233,6 @@ impl OpenHome {
         Ok(thread)
     }
 
-    /// Whether the owner has asked the sender of an inquiry for erasure since she accepted it.
-    fn has_requested_erasure(&self, thread: &Thread) -> Result<bool, StoreError> {
-        let is_acceptance = |letter: &&Letter| matches!(letter.tidings(), Tidings::Accepted { .. });
-        let accepted = thread.letters.iter().map(Signed::body).rfind(is_acceptance).filter(|_| !thread.sent);
-        let Some(accepted) = accepted.map(Letter::written) else { return Ok(false) };
-        let seeker = Some(thread.inquiry.body().seeker());
-        let requests = self.store.consents.deletions()?;
-        Ok(requests
-            .iter()
-            .any(|(_, asked)| asked.seeker == seeker && (accepted..=now()).contains(&asked.since)))
-    }
-
     fn write(&mut self, number: u64, tidings: Tidings) -> Result<InquiryReply, Error> {
         let mut thread = self.thread(number)?;
         let is_ending = tidings == Tidings::Ended;
@@ -269,11 +257,6 @@ impl OpenHome {
         if !is_ending && self.store.inquiries.journal(number)?.erased.is_some() {
             let message = format!("the conversation of inquiry {number} was deleted");
             return Err(Error::new(Exit::Refused, message, "send a new inquiry"));
-        }
-        if !is_ending && self.has_requested_erasure(&thread)? {
-            let message = format!("you asked the employer of inquiry {number} to delete this conversation");
-            let hint = "write to them at the contact that the inquiry names";
-            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::CONVERSATION_CLOSED));
         }
         if is_ending {
             thread.state = Progress::Ended;

@@ -3,8 +3,13 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    follow_up::safe_name, id::Id, key::PublicKey, letter::Letter, limits::MAILBOX_MESSAGE_TTL_MS,
-    signed::Signed, time::Timestamp,
+    follow_up::safe_name,
+    id::Id,
+    key::PublicKey,
+    letter::{Letter, Tidings},
+    limits::MAILBOX_MESSAGE_TTL_MS,
+    signed::Signed,
+    time::Timestamp,
 };
 use serde_json::{Value, json};
 
@@ -21,8 +26,8 @@ use crate::{
     store::{Erasure, Progress, StoreError, Thread, attachment_item},
 };
 
-/// The deadline of each item in the outbox.
-pub(crate) struct Queued(BTreeMap<Id, Timestamp>);
+/// The deadline of each item in the outbox, and when each employer was last asked for erasure.
+pub(crate) struct Queued(BTreeMap<Id, Timestamp>, BTreeMap<PublicKey, Timestamp>);
 
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 
@@ -41,7 +46,12 @@ impl OpenHome {
 
     pub(crate) fn queued(&self) -> Result<Queued, StoreError> {
         let outbox = self.store.inquiries.outbox()?;
-        Ok(Queued(outbox.iter().map(|(_, parcel)| (parcel.item(), parcel.until)).collect()))
+        let mut erasures = self.store.consents.deletions()?;
+        erasures.sort_by_key(|(_, asked)| asked.since);
+        Ok(Queued(
+            outbox.iter().map(|(_, parcel)| (parcel.item(), parcel.until)).collect(),
+            erasures.into_iter().filter_map(|(_, asked)| Some((asked.seeker?, asked.since))).collect(),
+        ))
     }
 
     pub(crate) fn tracking(
@@ -99,7 +109,12 @@ impl OpenHome {
             },
         });
         let job = asked.invitation().map(|invitation| JobDetails::read(&invitation.text).0);
+        let is_acceptance = |letter: &&Letter| matches!(letter.tidings(), Tidings::Accepted { .. });
+        let accepted = thread.letters.iter().map(Signed::body).rfind(is_acceptance).filter(|_| !thread.sent);
+        let erasure = accepted.zip(queued.1.get(&asked.seeker()));
         let details = Details {
+            erasure_requested: erasure
+                .is_some_and(|(accepted, since)| (accepted.written()..=now()).contains(since)),
             name: thread.stated_name().filter(|_| is_retained),
             job: job.filter(|job| *job != JobDetails::default()),
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,

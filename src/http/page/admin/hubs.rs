@@ -61,15 +61,15 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
     };
     html! {
         li.panel.flow {
-            div.row-head { h3 { (hub.label) } (tag(kind, &language.say(role))) }
-            @if let Some(domain) = hub.domain.as_ref().filter(|domain| **domain != hub.label) { p.soft { (domain) } }
+            div.row-head { h3 { (hub.name) } (tag(kind, &language.say(role))) }
+            @if hub.label != hub.name { p.soft { (hub.label) } }
             @if let Some(at) = hub.closes {
                 p { (language.with("hubs-left-why", [("day", dates::day(language, at).into())])) }
             } @else {
                 (state(language, hub))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
                 (mail(form, hub))
-                p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.label.as_str().into())])) } }
+                p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
             }
         }
     }
@@ -78,7 +78,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
 /// The last contact, as a warning if it is long ago.
 fn state(language: Language, hub: &HubRow) -> Markup {
     let at = hub.last_contact.map(|at| dates::moment(language, at)).unwrap_or_default();
-    let say = |name| language.with(name, [("hub", hub.label.as_str().into()), ("at", at.as_str().into())]);
+    let say = |name| language.with(name, [("hub", hub.name.as_str().into()), ("at", at.as_str().into())]);
     html! {
         @if hub.lost || hub.silent {
             div.note.care {
@@ -90,7 +90,7 @@ fn state(language: Language, hub: &HubRow) -> Markup {
         }
         @if let Some(clock) = hub.clock {
             @let minutes = clock.ahead_ms.unsigned_abs() / 60_000;
-            p.note.care { (language.with("hubs-clock", [("hub", hub.label.as_str().into()), ("n", minutes.into())])) }
+            p.note.care { (language.with("hubs-clock", [("hub", hub.name.as_str().into()), ("n", minutes.into())])) }
         }
         @if let Some(at) = hub.other_computer {
             div.note.care {
@@ -210,7 +210,7 @@ pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
 pub(super) async fn ask_to_leave(site: &Site, form: Form) -> Outcome {
     let (language, list) = (form.language, site.client().hub().list().await?);
     let Some(hub) = list.used().find(|hub| hub.node == form.sent.get("hub")) else { return done() };
-    let title = language.with("hubs-leave", [("hub", hub.label.as_str().into())]);
+    let title = language.with("hubs-leave", [("hub", hub.name.as_str().into())]);
     let body = html! {
         div.head { h1 { (title) } }
         form.flow.narrow method="post" action="/settings/hubs/leave" {

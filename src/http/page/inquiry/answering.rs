@@ -52,6 +52,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                 @if row.state == InquiryState::Waiting { (choices(form, row.number, tracking.details.unsealed)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
                 (conversation.messages())
+                @if tracking.details.erasure_requested { p.note { (language.say("answer-erasure-requested")) } }
                 (conversation.ending())
             }
             div.flow {

@@ -93,7 +93,9 @@ impl Conversation<'_> {
     }
 
     fn is_open(&self) -> bool {
-        self.report.row.state == InquiryState::Accepted && self.tracking.erased.is_none()
+        self.report.row.state == InquiryState::Accepted
+            && self.tracking.erased.is_none()
+            && !self.tracking.details.erasure_requested
     }
 
     /// What both wrote, and the box for the next message. Both appear without a reload.

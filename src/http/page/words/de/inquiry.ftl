@@ -133,6 +133,7 @@ ask-keep = Speicherdauer
 ask-acting = Nachweis, der Ihre Organisation nennt
 ask-acting-nobody = Keiner
 answer-awaits-applicant = Diese Person hat sich beworben. Name, Kontaktdaten und Lebenslauf werden gesendet, sobald sie Knack wieder öffnet. Bis dahin müssen Sie nichts tun.
+answer-erasure-requested = Sie haben diesen Arbeitgeber gebeten, Ihre Daten zu löschen. Damit ist das Gespräch beendet. Unter Datenschutz sehen Sie, ob er es bestätigt hat.
 ask-silence = Man kann ablehnen, ohne Sie zu benachrichtigen. Ein Nein kann daher aussehen wie keine Antwort.
 asked-until = Antwort möglich bis { $until }
 asked-text = Angaben zur Stelle

@@ -133,6 +133,7 @@ ask-keep = Data is kept for
 ask-acting = Certificate that names your organisation
 ask-acting-nobody = None
 answer-awaits-applicant = This person has applied. Their name, contact details and CV are sent when they next open Knack. You need do nothing until then.
+answer-erasure-requested = You asked this employer to delete your data. That closes the conversation. Privacy shows whether they have confirmed it.
 ask-silence = People can decline without telling you, so a no may look like no reply.
 asked-until = They can reply until { $until }
 asked-text = Job details
