@@ -172,9 +172,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
         data!("unsealed   the hub could read this: the sender's version cannot seal messages");
     }
     if tracking.details.awaits_applicant {
-        data!(
-            "applied    this person has applied; name, contact details and CV follow when they next run knack"
-        );
+        data!("applied    name, contact details and CV follow when they next run knack, unless they cancel");
     }
     if tracking.details.erasure_requested {
         data!("erasure    you asked them to delete your data, so they keep no further message");

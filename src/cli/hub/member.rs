@@ -153,11 +153,9 @@ impl Leave {
 pub(crate) fn print(hub: &HubRow) {
     let contact =
         hub.last_contact.map_or("no contact yet".to_owned(), |at| format!("last contact {}", instant(at)));
-    let (role, label) = (if hub.role == HubRole::Standby { "standby" } else { "hub    " }, &hub.name);
-    let label = match Some(&hub.label).filter(|domain| *domain != label) {
-        Some(domain) => format!("{label} ({domain})"),
-        None => label.clone(),
-    };
+    let role = if hub.role == HubRole::Standby { "standby" } else { "hub    " };
+    let label =
+        if hub.label == hub.name { hub.name.clone() } else { format!("{} ({})", hub.name, hub.label) };
     match hub.closes {
         Some(at) => data!("left       {label}; its mailbox is emptied until {}", instant(at)),
         None if hub.lost => {

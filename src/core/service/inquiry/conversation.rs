@@ -84,7 +84,7 @@ impl OpenHome {
 
     /// Whether each seeker replied to acceptances within the time that it allowed the owner. That time runs from delivery.
     fn promises(&self, received: &[(u64, Thread)]) -> Result<BTreeMap<PublicKey, Promises>, StoreError> {
-        let (queued, mut all) = (self.queued()?, BTreeMap::<_, Promises>::new());
+        let (outgoing, mut all) = (self.outgoing()?, BTreeMap::<_, Promises>::new());
         for (number, thread) in received {
             let asked = thread.inquiry.body();
             let promises = all.entry(asked.seeker()).or_default();
@@ -94,7 +94,7 @@ impl OpenHome {
             else {
                 continue;
             };
-            let tracking = self.tracking(*number, thread, &queued)?;
+            let tracking = self.tracking(*number, thread, &outgoing)?;
             let Some(Delivery::Delivered { at }) = tracking.letter(index) else { continue };
             let due = at.unwrap_or(accepted.written()).plus_ms(asked.reply_by().since_ms(asked.issued()));
             match letters.find(|(_, letter)| letter.from() == asked.seeker()) {

@@ -26,8 +26,13 @@ use crate::{
     store::{Erasure, Progress, StoreError, Thread, attachment_item},
 };
 
-/// The deadline of each item in the outbox, and when each employer was last asked for erasure.
-pub(crate) struct Queued(BTreeMap<Id, Timestamp>, BTreeMap<PublicKey, Timestamp>);
+/// What is read once for the tracking of any number of conversations.
+pub(crate) struct Outgoing {
+    /// Of each item in the outbox.
+    deadlines: BTreeMap<Id, Timestamp>,
+    /// When each employer was last asked for erasure.
+    erasures: BTreeMap<PublicKey, Timestamp>,
+}
 
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 
@@ -35,30 +40,33 @@ const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetc
 
 impl OpenHome {
     pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, StoreError> {
-        let (queued, mut tracked) = (self.queued()?, BTreeMap::new());
+        let (outgoing, mut tracked) = (self.outgoing()?, BTreeMap::new());
         for number in numbers {
             if let Some(thread) = self.store.inquiries.get(number)? {
-                tracked.insert(number, self.tracking(number, &thread, &queued)?);
+                tracked.insert(number, self.tracking(number, &thread, &outgoing)?);
             }
         }
         Ok(Tracked(tracked))
     }
 
-    pub(crate) fn queued(&self) -> Result<Queued, StoreError> {
+    pub(crate) fn outgoing(&self) -> Result<Outgoing, StoreError> {
         let outbox = self.store.inquiries.outbox()?;
         let mut erasures = self.store.consents.deletions()?;
         erasures.sort_by_key(|(_, asked)| asked.since);
-        Ok(Queued(
-            outbox.iter().map(|(_, parcel)| (parcel.item(), parcel.until)).collect(),
-            erasures.into_iter().filter_map(|(_, asked)| Some((asked.seeker?, asked.since))).collect(),
-        ))
+        Ok(Outgoing {
+            deadlines: outbox.iter().map(|(_, parcel)| (parcel.item(), parcel.until)).collect(),
+            erasures: erasures
+                .into_iter()
+                .filter_map(|(_, asked)| Some((asked.seeker?, asked.since)))
+                .collect(),
+        })
     }
 
     pub(crate) fn tracking(
         &self,
         number: u64,
         thread: &Thread,
-        queued: &Queued,
+        outgoing: &Outgoing,
     ) -> Result<Tracking, StoreError> {
         let (journal, asked) = (self.store.inquiries.journal(number)?, thread.inquiry.body());
         // Earlier releases recorded one failure for the whole inquiry.
@@ -72,12 +80,12 @@ impl OpenHome {
             let can_time_out = !thread.sent || at_hub.is_none();
             let is_unanswered = |left: &Timestamp| journal.heard.is_none_or(|heard| heard < *left);
             let has_expired = thread.sent
-                && queued.0.get(&id).is_none_or(|until| *until <= now())
+                && outgoing.deadlines.get(&id).is_none_or(|until| *until <= now())
                 && journal
                     .at_hub
                     .get(&id)
                     .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
-            match (queued.0.get(&id), journal.failed.get(&id).or(unattributed)) {
+            match (outgoing.deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
                 _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
                     Delivery::Delivered { at }
                 }
@@ -111,7 +119,7 @@ impl OpenHome {
         let job = asked.invitation().map(|invitation| JobDetails::read(&invitation.text).0);
         let is_acceptance = |letter: &&Letter| matches!(letter.tidings(), Tidings::Accepted { .. });
         let accepted = thread.letters.iter().map(Signed::body).rfind(is_acceptance).filter(|_| !thread.sent);
-        let erasure = accepted.zip(queued.1.get(&asked.seeker()));
+        let erasure = accepted.zip(outgoing.erasures.get(&asked.seeker()));
         let details = Details {
             erasure_requested: erasure
                 .is_some_and(|(accepted, since)| (accepted.written()..=now()).contains(since)),

@@ -45,7 +45,8 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let page = asked.parsed::<usize>("page")?.unwrap_or(1).clamp(1, pages);
     let rows = rows.chunks(PAGE).nth(page - 1).unwrap_or_default();
     let tracked = inquiries.track(rows.iter().map(|row| row.number).collect()).await?;
-    let (names, applications) = (Names::read(site).await?, applying::pending(site, language).await?);
+    let names = Names::read(site).await?;
+    let applications = applying::pending(site, language, &names).await?;
     let is_hiring = Preferences::read(site.home()).role == Some(Role::Hire);
     let title = language.say("inbox-title");
     let body = html! {

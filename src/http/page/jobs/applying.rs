@@ -141,9 +141,9 @@ pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
 }
 
 /// The applications that are waiting or were refused, for a screen that has not read them.
-pub(crate) async fn pending(site: &Site, language: Language) -> Result<Markup, Error> {
+pub(crate) async fn pending(site: &Site, language: Language, names: &Names) -> Result<Markup, Error> {
     let rows = site.client().jobs().applications().await?;
-    Ok(unsent(language, &rows, &Names::read(site).await?))
+    Ok(unsent(language, &rows, names))
 }
 
 pub(super) fn unsent(language: Language, rows: &[ApplicationRow], names: &Names) -> Markup {

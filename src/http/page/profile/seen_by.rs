@@ -39,7 +39,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         ConsentState::Over => false,
     };
     let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(is_held);
-    let applications = applying::pending(site, language).await?;
+    let applications = applying::pending(site, language, &names).await?;
     let at_hub = site.client().inquiry().erasures_at_hub().await?;
     let gap = publication.unrecorded_since().await?;
     let title = language.say("seen-title");

@@ -283,7 +283,8 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = site.client().inquiry().list(false).await?;
     rows.retain(|row| row.news || row.state == InquiryState::Waiting);
     rows.sort_by_key(|row| Reverse(row.at));
-    let (names, applications) = (Names::read(site).await?, applying::pending(site, language).await?);
+    let names = Names::read(site).await?;
+    let applications = applying::pending(site, language, &names).await?;
     Ok(html! {
         section #waiting data-live="news" {
             h2 { (language.say("home-waiting")) }
