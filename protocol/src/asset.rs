@@ -1,6 +1,50 @@
-//! Files that come with the program, compressed.
+//! Large files that come with the program: embedded, or in a browser loaded whole at their first use.
+
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, OnceLock, PoisonError},
+};
 
 use flate2::{Decompress, FlushDecompress};
+
+/// The bytes of a file, by its path below `protocol/`. A file of another package also names the static that embeds it.
+macro_rules! asset {
+    ($path:literal) => {
+        asset!($path, include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $path)))
+    };
+    ($path:expr, $embedded:expr) => {
+        if cfg!(target_os = "wasi") { $crate::asset::loaded($path) } else { &$embedded[..] }
+    };
+}
+
+/// The same for a text.
+macro_rules! text_asset {
+    ($path:literal, $embedded:expr) => {
+        if cfg!(target_os = "wasi") {
+            str::from_utf8($crate::asset::loaded($path)).unwrap_or_default()
+        } else {
+            $embedded
+        }
+    };
+}
+
+static LOADER: OnceLock<fn(&str) -> Vec<u8>> = OnceLock::new();
+
+/// Says how a browser gets a file. The loader does not return without it.
+pub fn set_loader(loader: fn(&str) -> Vec<u8>) {
+    LOADER.get_or_init(|| loader);
+}
+
+pub(crate) fn loaded(path: &str) -> &'static [u8] {
+    static LOADED: Mutex<BTreeMap<String, &[u8]>> = Mutex::new(BTreeMap::new());
+    let mut loaded = LOADED.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(bytes) = loaded.get(path) {
+        return bytes;
+    }
+    let bytes = &*LOADER.get().map(|load| load(path)).unwrap_or_default().leak();
+    loaded.insert(path.to_owned(), bytes);
+    bytes
+}
 
 /// What the shortest gzip header takes: the assets' headers hold neither name nor time.
 const HEADER_BYTES: usize = 10;

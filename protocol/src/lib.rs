@@ -10,7 +10,9 @@ pub mod limits;
 pub mod time;
 pub mod wire;
 
-mod asset;
+#[doc(hidden)]
+#[macro_use]
+pub mod asset;
 mod encryption;
 pub mod json;
 mod stems;
@@ -72,6 +74,7 @@ pub mod notice;
 pub mod pickup;
 pub mod retrieval;
 pub mod share;
+pub mod vault;
 
 pub mod hub;
 pub mod peer;

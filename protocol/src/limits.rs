@@ -33,6 +33,7 @@ mod tables;
 mod teams;
 mod titles;
 mod trends;
+mod vaults;
 
 pub use applications::*;
 pub use backups::*;
@@ -54,6 +55,7 @@ pub use tables::*;
 pub use teams::*;
 pub use titles::*;
 pub use trends::*;
+pub use vaults::*;
 
 limits! {
     /// A message on the request protocol, request or response.

@@ -597,7 +597,7 @@ enum Place {
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[expect(clippy::large_enum_variant, reason = "nearly every item is a summary")]
+#[allow(clippy::large_enum_variant, reason = "nearly every item is a summary")]
 enum StatedItem {
     Summary(Stated<Summary>),
     Tombstone(Stated<Tombstone>),

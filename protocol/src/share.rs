@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::{encryption, id::Id, key::SecretKey, wire};
 
 /// Crockford's base32, which survives being read aloud and typed.
-const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+pub(crate) const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// 100 bits.
 const DIGITS: usize = 20;
 const INFO: &[u8] = b"knackmesh/1 share";
@@ -25,6 +25,15 @@ pub const CHECK_PATH: &str = "/c";
 pub const CONTROL_PATH: &str = "/my";
 /// The path below which a hub serves the status lists of its members.
 pub const STATUS_PATH: &str = "/status";
+
+/// The digit of [`ALPHABET`] that somebody means by typing this.
+pub(crate) fn digit(typed: u8) -> Option<u8> {
+    match typed.to_ascii_uppercase() {
+        b'O' => Some(b'0'),
+        b'I' | b'L' => Some(b'1'),
+        other => ALPHABET.contains(&other).then_some(other),
+    }
+}
 
 /// The text is no key of a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -98,12 +107,11 @@ impl FromStr for ShareKey {
 
     /// Case and dashes do not matter, and letters that look like digits are read as those.
     fn from_str(text: &str) -> Result<Self, KeyError> {
-        let digit = |byte: u8| match byte.to_ascii_uppercase() {
-            b'O' => Ok(b'0'),
-            b'I' | b'L' => Ok(b'1'),
-            other => ALPHABET.contains(&other).then_some(other).ok_or(KeyError),
-        };
-        let digits = text.bytes().filter(|byte| *byte != b'-').take(DIGITS + 1).map(digit);
+        let digits = text
+            .bytes()
+            .filter(|byte| *byte != b'-')
+            .take(DIGITS + 1)
+            .map(|byte| digit(byte).ok_or(KeyError));
         digits.collect::<Result<Vec<u8>, _>>()?.try_into().map(ShareKey).map_err(|_| KeyError)
     }
 }

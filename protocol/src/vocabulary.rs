@@ -28,7 +28,7 @@ mod table;
 mod tsv;
 pub mod usual;
 
-pub(crate) use self::standard::NAMES as ESCO_NAMES;
+pub(crate) use self::standard::names_file;
 use self::{
     import::{Entry, Taxonomy},
     names::{NameIndex, fold, unqualified},

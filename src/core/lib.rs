@@ -6,18 +6,21 @@
 
 pub use knackmesh_files as files;
 pub use knackmesh_host::{
-    backup, certificates, clock, descriptors, fetch, home, mail, panics, settings, system,
+    app_files, backup, certificates, clock, descriptors, fetch, home, mail, panics, settings, system, vault,
 };
+#[cfg(not(target_os = "wasi"))]
 pub use knackmesh_index as index;
 pub use knackmesh_network as network;
 pub use knackmesh_store as store;
+pub use knackmesh_taxonomies as taxonomies;
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+#[cfg(target_os = "wasi")]
+#[path = "no_index.rs"]
+pub mod index;
 mod update;
 
 pub mod qr;
-
-pub mod taxonomies;
 
 pub mod hub_settings;
 

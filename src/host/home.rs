@@ -13,6 +13,7 @@
 mod config;
 mod erasure;
 mod profiles;
+mod snapshot;
 
 use std::{
     collections::BTreeMap,

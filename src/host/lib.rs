@@ -15,7 +15,9 @@ pub mod fetch;
 
 pub mod home;
 
+pub mod app_files;
 pub mod certificates;
 pub mod settings;
+pub mod vault;
 
 pub mod mail;

@@ -1,5 +1,6 @@
 //! Sending e-mail through the operator's SMTP relay or a command: the only place that knows lettre.
 
+#[cfg_attr(target_os = "wasi", path = "mail/no_relay.rs")]
 mod relay;
 
 use std::{
@@ -14,9 +15,10 @@ use lettre::Address;
 use mail_builder::{MessageBuilder, headers::raw::Raw};
 use rustls::pki_types::CertificateDer;
 use serde::{Deserialize, Serialize};
+use url::Host;
 
+use self::relay::Relay;
 pub use self::relay::Transaction;
-use self::relay::{Caller, Relay, ascii_host};
 use crate::{certificates, fetch::system_authorities};
 
 /// Between two looks at whether a command has ended.
@@ -71,6 +73,13 @@ pub struct Mail {
     pub text: String,
     /// Where a POST ends these e-mails.
     pub unsubscribe: Option<String>,
+}
+
+/// How the hub presents itself to a relay, and whom it trusts besides the built-in authorities.
+#[cfg_attr(target_os = "wasi", allow(dead_code))]
+struct Caller {
+    name: String,
+    authorities: Vec<CertificateDer<'static>>,
 }
 
 impl MailSettings {
@@ -206,6 +215,14 @@ impl MailSettings {
             _ => Err(MailError::Deferred(format!("{program}: {status}"))),
         }
     }
+}
+
+/// A domain in punycode, or an IP address without brackets.
+fn ascii_host(text: &str) -> Option<String> {
+    Some(match Host::parse(text).ok()? {
+        Host::Ipv6(address) => address.to_string(),
+        host => host.to_string(),
+    })
 }
 
 /// An address with its domain in punycode, which needs no SMTPUTF8.

@@ -22,6 +22,7 @@ use knackmesh_protocol::{
 };
 use tokio::sync::Semaphore;
 
+pub use self::pages::portfolio_page;
 use super::public::{ClientAddress, frame::Language};
 use crate::{
     api::{Code, Error},
@@ -56,16 +57,6 @@ pub(crate) fn router(client: Client, origin: &str, serves_own_lists: bool) -> Ro
         routes = routes.route(&format!("{STATUS_PATH}/{{name}}"), get(own_list));
     }
     routes.route_layer(from_fn_with_state(state.clone(), guard)).with_state(state)
-}
-
-/// One of the home's portfolios, verified now, as a self-contained page to print.
-pub async fn portfolio_page(client: &Client, id: &str, is_german: bool) -> Result<String, Error> {
-    let shares = client.shares();
-    let report = shares.check(&shares.portfolio_text(id).await?, None).await?;
-    let link =
-        shares.portfolios().await?.into_iter().find(|one| one.id.starts_with(id)).and_then(|one| one.link);
-    let language = if is_german { Language::German } else { Language::English };
-    Ok(pages::printable(language, &report, link.as_ref().map(|link| link.url.as_str())))
 }
 
 async fn guard(

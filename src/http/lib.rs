@@ -5,26 +5,52 @@
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![cfg_attr(
+    target_os = "wasi",
+    allow(dead_code, unused_imports, reason = "a browser has only the holder's screens")
+)]
 
 #[macro_use(update)]
 extern crate knackmesh_core;
 
-pub mod check;
-pub mod cosigner;
-mod guard;
-pub mod hub;
 mod keeper;
-mod listener;
-pub mod metrics;
 pub mod page;
+
+#[cfg(not(target_os = "wasi"))]
+pub mod check;
+#[cfg(not(target_os = "wasi"))]
+pub mod cosigner;
+#[cfg(not(target_os = "wasi"))]
+mod guard;
+#[cfg(not(target_os = "wasi"))]
+pub mod hub;
+#[cfg(not(target_os = "wasi"))]
+mod listener;
+#[cfg(not(target_os = "wasi"))]
+pub mod metrics;
+#[cfg(not(target_os = "wasi"))]
 mod public;
+#[cfg(not(target_os = "wasi"))]
 pub mod vc_api;
+#[cfg(not(target_os = "wasi"))]
 pub mod wallets;
 
+// A browser serves nothing, and prints a portfolio.
+#[cfg(target_os = "wasi")]
+mod check {
+    mod pages;
+    pub use self::pages::portfolio_page;
+}
+#[cfg(target_os = "wasi")]
+mod public {
+    pub mod frame;
+}
+
 use knackmesh_core::{
-    api, batch, certificates, client, clock, compat, fetch, files, home, hub_settings, mail, network, node,
-    openid, qr, socket, taxonomies, verify, wallet_settings,
+    api, app_files, batch, certificates, client, clock, compat, fetch, files, home, hub_settings, mail,
+    network, node, openid, qr, socket, system, taxonomies, verify, wallet_settings,
 };
+#[cfg(not(target_os = "wasi"))]
 use knackmesh_lab::{demo, sim};
 
 pub use self::keeper::Keeper;

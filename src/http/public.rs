@@ -166,7 +166,9 @@ fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
 async fn finish(mut response: Response) -> Response {
     let headers = response.headers_mut();
     guard::seal(headers);
-    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(CONTENT_SECURITY_POLICY));
+    headers
+        .entry(header::CONTENT_SECURITY_POLICY)
+        .or_insert(HeaderValue::from_static(CONTENT_SECURITY_POLICY));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
     response
 }

@@ -6,7 +6,7 @@ use std::{
 };
 
 use knackmesh_protocol::{id::NodeId, limits};
-use libp2p::{Multiaddr, PeerId, multiaddr::Protocol};
+use multiaddr::{Multiaddr, PeerId, Protocol};
 
 use crate::NetworkError;
 

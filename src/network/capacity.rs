@@ -9,10 +9,7 @@ use libp2p::{
     swarm::ListenError,
 };
 
-use crate::{
-    Network, NetworkError,
-    swarm::{Driver, Order},
-};
+use crate::swarm::Driver;
 
 // One address group fills neither the established connections nor the handshakes.
 const _: () = assert!(
@@ -108,14 +105,6 @@ impl Driver {
         let is_full =
             matches!(error, ListenError::Denied { cause } if cause.downcast_ref::<Exceeded>().is_some());
         self.found_full += u64::from(is_full && !peer.is_some_and(|peer| self.peers.contains(&peer)));
-    }
-}
-
-impl Network {
-    /// Gives the node a server's limits on inbound connections, until it stops or changes its role.
-    #[doc(hidden)]
-    pub async fn become_server(&self) -> Result<(), NetworkError> {
-        self.orders.send(Order::BecomeServer).await.map_err(|_| NetworkError::Stopped)
     }
 }
 

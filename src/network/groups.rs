@@ -20,24 +20,7 @@ use libp2p::{
     },
 };
 
-use crate::capacity::Capacity;
-
-/// How connections are counted by address group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Crowding {
-    /// Inbound connections from one group, at most [`limits::CONNECTIONS_PER_GROUP_MAX`] unless the node is a server.
-    pub per_group: usize,
-    /// Whether this machine itself is a group: it is none, unless that is to be tested.
-    pub loopback: bool,
-    /// Whether private networks are groups.
-    pub private: bool,
-}
-
-impl Default for Crowding {
-    fn default() -> Self {
-        Crowding { per_group: limits::CONNECTIONS_PER_GROUP_MAX, loopback: false, private: true }
-    }
-}
+use crate::{Crowding, capacity::Capacity};
 
 /// Where a connection comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

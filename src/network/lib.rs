@@ -14,33 +14,60 @@
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![cfg_attr(target_os = "wasi", allow(dead_code, reason = "a browser dials nobody"))]
 
 mod address;
+#[cfg(not(target_os = "wasi"))]
 mod agreed;
+#[cfg(not(target_os = "wasi"))]
 mod behaviour;
+#[cfg(not(target_os = "wasi"))]
 mod capacity;
+#[cfg(not(target_os = "wasi"))]
 mod client_mode;
+#[cfg(not(target_os = "wasi"))]
 mod codec;
+#[cfg(not(target_os = "wasi"))]
+mod delay;
+#[cfg(not(target_os = "wasi"))]
 mod dialling;
+#[cfg(not(target_os = "wasi"))]
 mod except;
+#[cfg(not(target_os = "wasi"))]
 mod gossip;
+#[cfg(not(target_os = "wasi"))]
 mod groups;
+#[cfg(not(target_os = "wasi"))]
 mod guarded;
+#[cfg(not(target_os = "wasi"))]
 mod listening;
+#[cfg(not(target_os = "wasi"))]
 mod moving;
+#[cfg(not(target_os = "wasi"))]
 mod names;
+#[cfg(not(target_os = "wasi"))]
 mod near;
+#[cfg(not(target_os = "wasi"))]
 mod notices;
+#[cfg(not(target_os = "wasi"))]
 mod peers;
+#[cfg(not(target_os = "wasi"))]
 mod reachability;
+#[cfg(not(target_os = "wasi"))]
 mod records;
+#[cfg(not(target_os = "wasi"))]
 mod requests;
+mod role;
+#[cfg_attr(target_os = "wasi", path = "unconnected.rs")]
 mod swarm;
+#[cfg(not(target_os = "wasi"))]
 mod tcp;
 #[cfg(test)]
 mod tests;
 mod trial;
+#[cfg(not(target_os = "wasi"))]
 mod whereabouts;
+#[cfg(not(target_os = "wasi"))]
 mod wrapping;
 
 use std::{io, time::Duration};
@@ -48,13 +75,12 @@ use std::{io, time::Duration};
 use knackmesh_protocol::{id::NodeId, limits, peer, time::Timestamp};
 use tokio::sync::{mpsc, oneshot};
 
-pub use self::client_mode::{Role, node_at};
 pub use self::{
     address::{Audience, audience},
-    groups::Crowding,
+    role::{Role, node_at},
     trial::{Lag, Trial},
 };
-use crate::swarm::{Driver, Order};
+use crate::{role::RoleOrder, swarm::Driver};
 
 /// What a node needs to join a network.
 #[derive(Clone, Debug)]
@@ -121,6 +147,23 @@ impl NetworkConfig {
             address::parse(text).is_ok_and(|a| address::scope(&a) == Some(address::Scope::Machine))
         };
         self.listen.iter().all(loopback) && self.announce.is_empty()
+    }
+}
+
+/// How connections are counted by address group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Crowding {
+    /// Inbound connections from one group, at most [`limits::CONNECTIONS_PER_GROUP_MAX`] unless the node is a server.
+    pub per_group: usize,
+    /// Whether this machine itself is a group: it is none, unless that is to be tested.
+    pub loopback: bool,
+    /// Whether private networks are groups.
+    pub private: bool,
+}
+
+impl Default for Crowding {
+    fn default() -> Self {
+        Crowding { per_group: limits::CONNECTIONS_PER_GROUP_MAX, loopback: false, private: true }
     }
 }
 
@@ -384,15 +427,18 @@ pub enum Verdict {
 /// Names a message received by gossip, until its verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GossipId {
+    #[cfg(not(target_os = "wasi"))]
     id: libp2p::gossipsub::MessageId,
-    forwarder: libp2p::PeerId,
+    forwarder: multiaddr::PeerId,
 }
 
 /// Where the answer to one request goes. Dropping it refuses the request. Until then the request counts towards
 /// [`limits::REQUESTS_BYTES_MAX`].
 #[derive(Debug)]
 pub struct ReplyTo {
+    #[cfg(not(target_os = "wasi"))]
     channel: libp2p::request_response::ResponseChannel<Vec<u8>>,
+    #[cfg(not(target_os = "wasi"))]
     _held: codec::Held,
 }
 
@@ -566,6 +612,16 @@ pub fn check_entry(text: &str) -> Result<String, NetworkError> {
     address::parse_entry(&entry).map(|address| address.to_string())
 }
 
+/// What handles send to the task.
+#[derive(Debug)]
+enum Order {
+    Command(Command),
+    Snapshot(oneshot::Sender<Snapshot>),
+    Role(RoleOrder),
+    BecomeServer,
+    Shutdown(oneshot::Sender<()>),
+}
+
 /// A handle to the running network; clones drive the same. The network stops when the last is dropped.
 #[derive(Clone, Debug)]
 pub struct Network {
@@ -625,6 +681,12 @@ impl Network {
         let (reply, snapshot) = oneshot::channel();
         self.orders.send(Order::Snapshot(reply)).await.map_err(|_| NetworkError::Stopped)?;
         snapshot.await.map_err(|_| NetworkError::Stopped)
+    }
+
+    /// Gives the node a server's limits on inbound connections, until it stops or changes its role.
+    #[doc(hidden)]
+    pub async fn become_server(&self) -> Result<(), NetworkError> {
+        self.orders.send(Order::BecomeServer).await.map_err(|_| NetworkError::Stopped)
     }
 
     /// Closes every connection and stops; returns when the ports are free again. A second call returns at once.

@@ -412,7 +412,7 @@ impl Driver {
 /// Whether a bucket of the routing table takes one more peer: not where those of one group of public addresses are many already, so
 /// that whoever owns a subnet is not all that look-ups begin with. What is near each other in a private network is one's own.
 fn has_room(bucket: &[(PeerId, Vec<Multiaddr>)], fresh: &[Multiaddr]) -> bool {
-    let groups = groups::Behaviour::new(groups::Crowding::default());
+    let groups = groups::Behaviour::new(crate::Crowding::default());
     let public = |addresses: &[Multiaddr]| {
         let first = addresses.iter().find(|one| address::scope(one) == Some(address::Scope::World))?;
         Some(groups.party(first))

@@ -18,16 +18,16 @@ use libp2p::{
 };
 use prometheus_client::{encoding::text::encode, registry::Registry};
 use tokio::{
-    sync::{mpsc, oneshot},
+    sync::mpsc,
     time::{MissedTickBehavior, interval, timeout},
 };
 
 use crate::{
-    Command, Contact, Event, NetworkConfig, NetworkError, PeerInfo, Protocols, Reach, ReplyTo, Snapshot,
-    address,
+    Command, Contact, Event, NetworkConfig, NetworkError, Order, PeerInfo, Protocols, Reach, ReplyTo,
+    Snapshot, address,
     behaviour::{self, Behaviour, BehaviourEvent},
     capacity::{self, Capacity},
-    client_mode::{self, ClientState, Role, RoleOrder},
+    client_mode::{self, ClientState},
     gossip::Unsent,
     moving::Moves,
     near::Near,
@@ -36,6 +36,7 @@ use crate::{
     reachability::Reached,
     records::Records,
     requests::Requests,
+    role::Role,
 };
 
 /// Time between two rounds of housekeeping.
@@ -53,16 +54,6 @@ const WHEREABOUTS_EVERY: Duration = Duration::from_secs(30 * 60);
 
 /// What the name that identify tells begins with, of every version.
 const FAMILY: &str = "/knack/";
-
-/// What handles send to the task.
-#[derive(Debug)]
-pub(super) enum Order {
-    Command(Command),
-    Snapshot(oneshot::Sender<Snapshot>),
-    Role(RoleOrder),
-    BecomeServer,
-    Shutdown(oneshot::Sender<()>),
-}
 
 /// The swarm and what is remembered about it.
 pub(super) struct Driver {

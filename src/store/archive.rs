@@ -24,6 +24,9 @@ const KEYS_SINCE: u32 = 256;
 /// The setting with the tokens by which a member tells its own check-ins at a hub from another computer's.
 pub const CHECK_INS: &str = "check_ins";
 
+/// The setting of an archive that is a move.
+const MOVING: &str = "moving";
+
 /// From when a restored home is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Restored {
@@ -46,16 +49,7 @@ impl Store {
     ) -> Result<(), StoreError> {
         self.flush()?;
         self.database.copy(to)?;
-        let archive = Database::open(to, &FORM)?;
-        archive.write(|c| {
-            c.execute_batch("create table files (name text primary key, bytes blob not null) strict")?;
-            let mut insert = c.prepare("insert into files (name, bytes) values (?1, ?2)")?;
-            files.iter().try_for_each(|(name, bytes)| insert.execute(params![name, bytes]).map(drop))
-        })?;
-        let archive = Store::over(archive);
-        archive.set("archived", &now)?;
-        archive.flush()?;
-        archive.database.checkpoint()
+        pack(to, files, now, false)
     }
 
     /// When the last backup was made.
@@ -73,6 +67,26 @@ impl Store {
     pub fn restored(&self) -> Result<Option<Restored>, StoreError> {
         self.setting("restored")
     }
+}
+
+/// Makes the copy of an `own.db` at `path` into an archive with `files`. One that `is_move` is the only copy in use, and is not out of
+/// date when it is unpacked.
+pub fn pack(
+    path: &Path,
+    files: &BTreeMap<String, Vec<u8>>,
+    now: Timestamp,
+    is_move: bool,
+) -> Result<(), StoreError> {
+    let archive = Database::open(path, &FORM)?;
+    archive.write(|c| {
+        c.execute_batch("create table files (name text primary key, bytes blob not null) strict")?;
+        let mut insert = c.prepare("insert into files (name, bytes) values (?1, ?2)")?;
+        files.iter().try_for_each(|(name, bytes)| insert.execute(params![name, bytes]).map(drop))
+    })?;
+    let archive = Store::over(archive);
+    archive.set(if is_move { MOVING } else { "archived" }, &now)?;
+    archive.flush()?;
+    archive.database.checkpoint()
 }
 
 /// Adds a file to the archive at `path`.
@@ -99,6 +113,18 @@ pub fn unpack(path: &Path, now: Timestamp, series: u64) -> Result<BTreeMap<Strin
     })?;
     archive.write(|c| c.execute_batch("drop table files"))?;
     let store = Store::over(archive);
+    if store.setting::<Timestamp>(MOVING)?.is_some() {
+        store.remove(MOVING)?;
+    } else {
+        mark_restored(&store, now, series)?;
+    }
+    store.flush()?;
+    store.database.checkpoint()?;
+    Ok(files.into_iter().collect())
+}
+
+/// Tells a store that it is an old copy. The caller flushes it.
+pub fn mark_restored(store: &Store, now: Timestamp, series: u64) -> Result<(), StoreError> {
     let made = store.setting("archived")?.unwrap_or(Timestamp::EPOCH);
     let published = store.published()?;
     store.note_lapse()?;
@@ -131,8 +157,5 @@ pub fn unpack(path: &Path, now: Timestamp, series: u64) -> Result<BTreeMap<Strin
     store.pickups().restored()?;
     store.mails().restored()?;
     store.set("restored", &Restored { at: now, made })?;
-    store.set("backed_up", &made)?;
-    store.flush()?;
-    store.database.checkpoint()?;
-    Ok(files.into_iter().collect())
+    store.set("backed_up", &made)
 }

@@ -22,6 +22,15 @@ const SETTINGS: &str = "
     pragma secure_delete = on; pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = full;
     pragma fullfsync = on; pragma trusted_schema = off; pragma journal_size_limit = 4194304; pragma cache_size = -16384;";
 
+/// In a browser the file itself has every commit, since it is what the vault holds.
+const BROWSER_SETTINGS: &str = "
+    pragma secure_delete = on;
+    pragma locking_mode = exclusive;
+    pragma journal_mode = memory;
+    pragma temp_store = memory;
+    pragma cache_spill = off;
+    pragma trusted_schema = off;";
+
 /// What a file is for.
 pub(super) struct Form {
     /// The first format of its kind, in `user_version`.
@@ -87,10 +96,12 @@ impl Database {
         let connection = Connection::open_with_flags(path, flags).map_err(refused)?;
         // Whoever waits for another process asks its node meanwhile.
         connection.busy_timeout(Duration::ZERO).map_err(refused)?;
-        connection.execute_batch(SETTINGS).map_err(|e| match refused(e) {
-            StoreError::Locked(path) if !has_locks(&path) => StoreError::NoLocks(path),
-            refused => refused,
-        })?;
+        connection.execute_batch(if system::IS_BROWSER { BROWSER_SETTINGS } else { SETTINGS }).map_err(
+            |e| match refused(e) {
+                StoreError::Locked(path) if !has_locks(&path) => StoreError::NoLocks(path),
+                refused => refused,
+            },
+        )?;
         let database = Self::over(connection, path, false);
         let version = database.version()?;
         let lacking = form.lacks(version).ok_or(StoreError::Version(version))?;

@@ -33,10 +33,12 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
+#[cfg(target_os = "wasi")]
+use super::sled;
 use super::{
     Published, StoreError, decode,
     item_table::{self, ItemTable},
-    sled_items, trees,
+    trees,
 };
 use crate::{home::Home, system};
 
@@ -124,14 +126,11 @@ impl Trees {
 
     /// Opens the folder of a home whose store is open. One of an earlier version is migrated first.
     pub fn of(dir: &Path) -> Result<Self, StoreError> {
-        sled_items::resume(dir)?;
+        #[cfg(not(target_os = "wasi"))]
+        let db = super::sled_items::open_migrated(dir)?;
+        #[cfg(target_os = "wasi")]
         let db = trees::open_mended(dir)?;
-        if !sled_items::is_in(&db) {
-            return Self::over(db, dir);
-        }
-        drop(db);
-        sled_items::migrate(dir)?;
-        Self::over(trees::open_mended(dir)?, dir)
+        Self::over(db, dir)
     }
 
     /// The same in memory, with what can be read of the folder.

@@ -26,6 +26,7 @@ mod items;
 mod journal;
 mod log;
 pub mod mails;
+#[cfg(not(target_os = "wasi"))]
 mod migration;
 mod names;
 pub mod pickups;
@@ -36,6 +37,10 @@ mod saved_jobs;
 mod settings;
 pub mod shares;
 mod shortlist;
+#[cfg(target_os = "wasi")]
+#[path = "memory_trees.rs"]
+mod sled;
+#[cfg(not(target_os = "wasi"))]
 mod sled_items;
 mod teams;
 mod trees;
@@ -72,7 +77,7 @@ pub use self::postings::KeptPosting;
 pub use self::saved_jobs::Match;
 pub use self::trends::Origin;
 pub use self::{
-    archive::{Restored, add_to_archive, unpack},
+    archive::{Restored, add_to_archive, mark_restored, pack, unpack},
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
     credentials::{KeptBadge, KeptCopy, KeptCredential, address_of},
     disclosures::{Disclosed, Disclosures},
@@ -240,10 +245,11 @@ impl Store {
     /// # Errors
     /// When another process has it open, the disk refuses, or it is of another version.
     pub fn open(home: &Home) -> Result<Self, StoreError> {
-        Ok(Self::over(match migration::bring(home)? {
-            Some(elsewhere) => Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM)?,
-            None => Database::open(&home.own(), &FORM)?,
-        }))
+        #[cfg(not(target_os = "wasi"))]
+        if let Some(elsewhere) = migration::bring(home)? {
+            return Ok(Self::over(Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM)?));
+        }
+        Ok(Self::over(Database::open(&home.own(), &FORM)?))
     }
 
     fn over(database: Database) -> Self {

@@ -2,6 +2,8 @@
 
 use knackmesh_protocol::key::PublicKey;
 
+#[cfg(target_os = "wasi")]
+use super::sled;
 use super::{Items, StoreError, items::Trees, trees};
 use crate::home::Home;
 

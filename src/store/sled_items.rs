@@ -23,6 +23,18 @@ pub(super) const TREE: &str = "items";
 /// Items after which sled is opened again, which is the only way to empty its cache.
 const BATCH: usize = if cfg!(test) { 4 } else { 8192 };
 
+/// Opens the folder, which is migrated first if an earlier version wrote it.
+pub(super) fn open_migrated(dir: &Path) -> Result<sled::Db, StoreError> {
+    resume(dir)?;
+    let db = trees::open_mended(dir)?;
+    if !is_in(&db) {
+        return Ok(db);
+    }
+    drop(db);
+    migrate(dir)?;
+    trees::open_mended(dir)
+}
+
 pub(super) fn is_in(db: &sled::Db) -> bool {
     db.tree_names().iter().any(|name| name == TREE.as_bytes())
 }

@@ -7,6 +7,8 @@ use std::{
 };
 
 use super::StoreError;
+#[cfg(target_os = "wasi")]
+use super::sled;
 use crate::{
     home::{HomeError, private_dir},
     panics,
@@ -48,9 +50,13 @@ fn mend(dir: &Path) -> Result<sled::Db, StoreError> {
 /// When another process has it open, the disk refuses, or it is damaged.
 pub(super) fn open(dir: &Path) -> Result<sled::Db, StoreError> {
     private(dir)?;
-    let config = sled::Config::new().path(dir).cache_capacity(32 * 1024 * 1024).flush_every_ms(Some(500));
+    #[cfg(target_os = "wasi")]
+    let open = || sled::Result::Ok(sled::Db);
+    #[cfg(not(target_os = "wasi"))]
+    let open =
+        || sled::Config::new().path(dir).cache_capacity(32 * 1024 * 1024).flush_every_ms(Some(500)).open();
     // sled has assertions where it reads a damaged file.
-    let opened = panics::catch(|| config.open()).ok_or_else(|| StoreError::Damaged(dir.to_owned()))?;
+    let opened = panics::catch(open).ok_or_else(|| StoreError::Damaged(dir.to_owned()))?;
     opened.map_err(|e| refusal(dir, e))
 }
 
@@ -99,6 +105,9 @@ pub(super) fn remove_folder(dir: &Path) -> io::Result<()> {
 
 /// What sled says of the folder at `path`.
 pub(super) fn refusal(path: &Path, e: sled::Error) -> StoreError {
+    #[cfg(target_os = "wasi")]
+    match (path, e) {}
+    #[cfg(not(target_os = "wasi"))]
     match e {
         // It tells a lock held by another process only by the words of the error.
         sled::Error::Io(e)

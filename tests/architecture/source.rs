@@ -33,6 +33,8 @@ pub fn parse(files: impl IntoIterator<Item = (String, String)>) -> Vec<Source> {
     let mut for_tests: BTreeSet<Vec<String>> = BTreeSet::new();
     for (file, text) in files {
         let module = module_of(&file);
+        // Any crate may leave out what a browser lacks.
+        let text = text.replace("target_os = \"wasi\"", "browser");
         let (tokens, test_modules) = without_tests(tokens(&text));
         for name in test_modules {
             for_tests.insert(module.iter().cloned().chain([name]).collect());

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { Home } from "./home.mjs";
 
 /** @param {import("node:http").Server} server */
@@ -18,14 +19,31 @@ export class Hub extends Home {
   /** The file that its e-mails are appended to. */
   mails = join(this.folder, "mails");
   #port = 0;
+  /** Each request with its head and body. @type {Buffer[]} */
+  requests = [];
+  /** The bytes of all responses, as they travel. */
+  sent = 0;
+  /**
+   * Whether the connection of a request breaks, before the hub has it or after it has answered.
+   * @type {(path: string, body: Buffer) => "before" | "after" | undefined}
+   */
+  breaks = () => undefined;
   #proxy = createServer(
-    (/** @type {import("node:http").IncomingMessage} */ asked, /** @type {import("node:http").ServerResponse} */ reply) => {
+    async (/** @type {import("node:http").IncomingMessage} */ asked, /** @type {import("node:http").ServerResponse} */ reply) => {
+      const body = await buffer(asked).catch(() => undefined);
+      const broken = body && this.breaks(asked.url ?? "", body);
+      if (!body || broken === "before") return reply.destroy();
+      this.requests.push(Buffer.concat([Buffer.from(`${asked.url} ${asked.rawHeaders}`), body]));
       const headers = { ...asked.headers, "x-forwarded-for": "127.0.0.1" };
       const passed = request({ host: "127.0.0.1", port: this.#port, method: asked.method, path: asked.url, headers });
       passed.on("response", (/** @type {import("node:http").IncomingMessage} */ answer) => {
+        if (broken) return reply.destroy();
+        answer.on("data", (/** @type {Buffer} */ part) => {
+          this.sent += part.length;
+        });
         answer.pipe(reply.writeHead(answer.statusCode ?? 502, answer.headers));
       });
-      asked.pipe(passed.on("error", () => reply.destroy()));
+      passed.on("error", () => reply.destroy()).end(body);
     },
   );
 

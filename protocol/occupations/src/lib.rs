@@ -15,6 +15,9 @@ pub static CENTRED: &[u8] = include_bytes!("../centred.i8");
 /// 40 ln(number of English titles) for each occupation: one with many titles is meant more often.
 pub static PRIORS: &[u8] = include_bytes!("../priors.u8");
 
+/// The language tags of [`TITLES`], without their files.
+pub const LANGUAGES: [&str; 9] = ["en", "de", "es", "fr", "it", "nl", "pl", "pt", "ro"];
+
 /// Language tags with their job titles, gzip-compressed. English is first.
 pub static TITLES: [(&str, &[u8]); 9] = [
     ("en", include_bytes!("../titles/en.tsv.gz")),

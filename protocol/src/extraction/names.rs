@@ -40,7 +40,8 @@ const UNMISTAKABLE: &str = "python java linux unix sql html php android ios rust
 /// Names that CVs and adverts use for employers, profiles or something else far more often than for a skill.
 const MISLEADING: &str = "linkedin facebook twitter instagram youtube google skype webinar source ts ml plan energy history database migration consultation logic logging assembly dies hair literature";
 
-static COMMON_WORDS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| knackmesh_words::PIECES.lines().collect());
+static COMMON_WORDS: LazyLock<BTreeSet<&str>> =
+    LazyLock::new(|| text_asset!("words/vocab.txt", knackmesh_words::PIECES).lines().collect());
 
 /// The longest name at each position.
 pub(super) fn find(clause: &Clause<'_>, vocabulary: &Vocabulary, is_english: bool) -> Vec<Mention> {

@@ -12,7 +12,7 @@ use crate::{
     extension::Extension,
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::{HUB_ORDER_BYTES_MAX, HUB_SEARCH_DEADLINE_MAX_MS, LEADS_MAX},
+    limits::{HUB_DOCUMENT_BYTES_MAX, HUB_ORDER_BYTES_MAX, HUB_SEARCH_DEADLINE_MAX_MS, LEADS_MAX},
     message::{Acknowledgement, Envelope},
     query::Query,
     share::{FolderKey, Upload, Uploaded},
@@ -20,7 +20,7 @@ use crate::{
     summary::Tombstone,
     terms::Region,
     time::Timestamp,
-    wire,
+    vault, wire,
 };
 
 /// A request to a hub.
@@ -305,13 +305,93 @@ pub enum Action {
     Locate(NodeId),
     /// Asks for a single-use code that opens another mailbox. Answered by [`Response::Invitation`].
     Invite,
+    /// Reads or changes a vault. It is answered by [`Response::Absent`] if there is none.
+    Vault {
+        /// The vault.
+        token: vault::Token,
+        /// What is asked.
+        operation: vault::Operation,
+    },
+    /// Has the hub fetch a document that a browser cannot. Answered by [`Response::Forwarded`], or `Absent` if it is gone.
+    Document {
+        /// Where it is.
+        url: String,
+        /// What it must be.
+        kind: DocumentKind,
+    },
+    /// Has the hub connect to the node in a collection code, which a browser cannot dial.
+    Dial(HubAddress),
+}
+
+/// What a hub fetches for a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum DocumentKind {
+    /// A status list, as a credential or a token.
+    StatusList,
+    /// A DID document.
+    DidDocument,
+    /// A domain's DID configuration.
+    DidConfiguration,
+    /// Public keys, or an issuer's profile with them.
+    Keys,
+    /// A part of a hosted Open Badge.
+    Badge,
+}
+
+impl DocumentKind {
+    /// Whether a server's answer has the form of this kind, so that a hub is no proxy for anything else. Nothing is verified.
+    pub fn admits(self, bytes: &[u8]) -> bool {
+        let Ok(text) = std::str::from_utf8(bytes) else { return false };
+        let text = text.trim_start_matches('\u{feff}').trim();
+        let payload = || crate::jose::decode(text.split('.').nth(1)?);
+        let object =
+            |bytes: &[u8]| serde_json::from_slice::<serde_json::Map<String, serde_json::Value>>(bytes).ok();
+        let Some(object) = object(text.as_bytes()).or_else(|| object(&payload()?)) else { return false };
+        let members: &[&str] = match self {
+            DocumentKind::StatusList => &["credentialSubject", "vc", "status_list"],
+            DocumentKind::DidDocument => &["verificationMethod", "assertionMethod", "publicKey"],
+            DocumentKind::DidConfiguration => &["linked_dids"],
+            DocumentKind::Keys => &["keys", "kty", "jwks", "jwks_uri", "@context", "verificationMethod"],
+            DocumentKind::Badge => &["@context", "revoked", "revokedAssertions"],
+        };
+        bytes.len() <= HUB_DOCUMENT_BYTES_MAX && members.iter().any(|name| object.contains_key(*name))
+    }
 }
 
 impl Action {
+    /// Whether it changes nothing that its sender has to remember.
+    pub fn only_reads(&self) -> bool {
+        use Action::{
+            Advert, Dial, Document, Fetch, Folder, Hosted, Locate, Poll, Postings, Receive, Search, Status,
+            StatusList,
+        };
+        matches!(
+            self,
+            Status
+                | Search(_)
+                | Fetch { .. }
+                | Hosted
+                | Postings { .. }
+                | Advert(_)
+                | Folder { .. }
+                | StatusList { .. }
+                | Poll { .. }
+                | Receive { .. }
+                | Locate(_)
+                | Document { .. }
+                | Dial(_)
+        )
+    }
+
     /// Whether another hub may pass it on: it holds no code, key, e-mail address or query, opens nothing, and is no such request.
     pub fn may_be_proxied(&self) -> bool {
-        use Action::{Confirm, Folder, Guest, Invite, Join, Notify, Open, Proxy, Search, StatusList, Upload};
-        let has_key = matches!(self, Upload { .. } | Folder { .. } | StatusList { .. } | Invite);
+        use Action::{
+            Confirm, Folder, Guest, Invite, Join, Notify, Open, Proxy, Search, StatusList, Upload, Vault,
+        };
+        let has_key =
+            matches!(self, Upload { .. } | Folder { .. } | StatusList { .. } | Invite | Vault { .. });
         !has_key
             && !matches!(
                 self,
@@ -420,6 +500,8 @@ pub enum Response {
     Denied(Denial),
     /// An invitation code.
     Invitation(String),
+    /// How a vault stands.
+    Vault(vault::State),
 }
 
 /// What a hub says of itself.

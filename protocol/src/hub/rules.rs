@@ -20,6 +20,7 @@ mod messages;
 mod nodes;
 mod relays;
 mod tables;
+mod vaults;
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,7 @@ pub use self::{
 use self::{deposits::Announcing, marks::MARK_BYTES, messages::Incoming, tables::Table};
 use super::{
     HubAddress,
-    request::{Action, Challenge, Denial, Info, Order, Request, Response, Search},
+    request::{Action, Challenge, Denial, DocumentKind, Info, Order, Request, Response, Search},
     series::Tombstones,
     storage::{Storage, StorageError},
 };
@@ -83,7 +84,7 @@ pub struct Settings {
     pub mail: bool,
     /// The quota of mailboxes.
     pub mailboxes_max: usize,
-    /// The quota of bytes: messages, leases, folders and remembered ids.
+    /// The quota of bytes: messages, leases, folders, vaults and remembered ids.
     pub bytes_max: u64,
     /// Searches of one admitted node in a day, at a members-only hub.
     pub finds_per_day: u32,
@@ -126,11 +127,23 @@ pub struct Outcome {
     pub effects: Vec<Effect>,
     /// A search whose result answers the request. A node that cannot search answers with `next`.
     pub search: Option<Search>,
+    /// What the node does for a browser, likewise.
+    pub errand: Option<Errand>,
+}
+
+/// What a browser cannot do itself. The node applies its own rules for addresses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Errand {
+    /// Fetch a document, and answer with it.
+    Fetch(String, DocumentKind),
+    /// Connect to a node, and answer [`Response::Done`] at once.
+    Dial(HubAddress),
 }
 
 impl Outcome {
     fn new(response: Response, effects: Vec<Effect>) -> Self {
-        Outcome { next: Next::Respond(response), effects, search: None }
+        Outcome { next: Next::Respond(response), effects, search: None, errand: None }
     }
 }
 
@@ -142,7 +155,7 @@ impl From<Response> for Outcome {
 
 impl From<Next> for Outcome {
     fn from(next: Next) -> Self {
-        Outcome { next, effects: Vec::new(), search: None }
+        Outcome { next, effects: Vec::new(), search: None, errand: None }
     }
 }
 
@@ -392,6 +405,8 @@ impl Hub {
                 messages::delete(storage, &key)?;
             } else if Table::File.has(&key) {
                 folders::delete(storage, &key)?;
+            } else if Table::Vault.has(&key) {
+                vaults::expire(storage, now, &key)?;
             } else if Table::Mailbox.has(&key) {
                 self.close_idle(storage, &key)?;
             } else {
@@ -618,6 +633,9 @@ impl Hub {
                 account?;
                 Next::Locate(node).into()
             }
+            Action::Vault { token, operation } => self.vault(storage, now, &signer, token, operation)?.into(),
+            Action::Document { url, kind } => self.errand(now, &account?.view, Errand::Fetch(url, kind))?,
+            Action::Dial(node) => self.errand(now, &account?.view, Errand::Dial(node))?,
             Action::Invite => Response::Invitation(self.invite_for(storage, now, &account?.view)?).into(),
         })
     }
@@ -648,6 +666,7 @@ impl Hub {
 
 fn used_bytes(storage: &dyn Storage) -> Result<u64> {
     let leases = storage.total(Table::Lease)? + storage.total(Table::PostingLease)?;
-    let bodies = storage.total(Table::Body)? + storage.total(Table::File)?;
+    let bodies =
+        storage.total(Table::Body)? + storage.total(Table::File)? + storage.total(Table::VaultPart)?;
     Ok(bodies + leases + storage.total(Table::Mark)? * MARK_BYTES)
 }

@@ -23,6 +23,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     super::trends::DECLARED,
     super::shares::DECLARED,
     super::profiles::DECLARED,
+    super::vaults::DECLARED,
 ];
 
 const fn count(topics: &[&[(&str, u64)]]) -> usize {

@@ -18,7 +18,8 @@ use crate::{
 };
 
 /// The UUID of each occupation, by its number.
-static OCCUPATIONS: LazyLock<Vec<&str>> = LazyLock::new(|| knackmesh_occupations::IDS.lines().collect());
+static OCCUPATIONS: LazyLock<Vec<&str>> =
+    LazyLock::new(|| text_asset!("occupations/ids.txt", knackmesh_occupations::IDS).lines().collect());
 
 /// The row of each ESCO skill.
 static SKILLS: LazyLock<BTreeMap<&str, usize>> =
@@ -61,10 +62,10 @@ impl Embedding {
     /// The embedding of an occupation or an ESCO skill. Anything else in the vocabulary has that of its label.
     pub fn of_concept(id: &SkillId, vocabulary: &Vocabulary) -> Embedding {
         if let Some(number) = occupation_number(id) {
-            return Embedding::of_row(knackmesh_occupations::CENTRED, number);
+            return Embedding::of_row(&super::CENTRED, number);
         }
         match SKILLS.get(id.as_str()) {
-            Some(row) => Embedding::of_row(SKILL_ROWS, *row),
+            Some(row) => Embedding::of_row(&SKILL_ROWS, *row),
             None => Embedding::of_text(vocabulary.get(id).map_or("", |skill| &skill.label)),
         }
     }

@@ -31,7 +31,7 @@ use crate::{
     limits::LINKING_WORDS_MAX,
     skill::SkillId,
     stems::{self, normalised},
-    vocabulary::ESCO_NAMES,
+    vocabulary::names_file,
 };
 
 /// A skill that a text speaks of.
@@ -97,14 +97,19 @@ struct Constants {
     levels: Vec<(String, f64)>,
 }
 
-static SKILL_ROWS: &[u8] = include_bytes!("../../assets/linker/skill.i8");
-static STEMS: &[u8] = include_bytes!("../../assets/linker/stems.tsv.gz");
+static SKILL_ROWS: LazyLock<&[u8]> = LazyLock::new(|| asset!("assets/linker/skill.i8"));
+pub(crate) static CENTRED: LazyLock<&[u8]> =
+    LazyLock::new(|| asset!("occupations/centred.i8", knackmesh_occupations::CENTRED));
 
 // Apart from the model, since embeddings need nothing else of it.
 static WORDS: LazyLock<WordVectors> = LazyLock::new(|| {
-    WordVectors::read(knackmesh_words::PIECES, knackmesh_words::ROWS, knackmesh_words::SCALES)
+    WordVectors::read(
+        text_asset!("words/vocab.txt", knackmesh_words::PIECES),
+        asset!("words/tok.i8", knackmesh_words::ROWS),
+        asset!("words/tok.u16", knackmesh_words::SCALES),
+    )
 });
-static NAMES: LazyLock<String> = LazyLock::new(|| asset::text(ESCO_NAMES));
+static NAMES: LazyLock<String> = LazyLock::new(|| asset::text(names_file()));
 
 impl Model {
     /// The embedded model, read once in a process.
@@ -116,10 +121,10 @@ impl Model {
         MODEL.get_or_init(|| Model {
             constants: serde_json::from_str(include_str!("../../assets/linker/meta.json"))
                 .unwrap_or_else(|e| panic!("the embedded model: {e}")),
-            skills: SkillVectors::read(SKILL_ROWS),
+            skills: SkillVectors::read(&SKILL_ROWS),
             words: &WORDS,
             names: &NAMES,
-            stems: asset::text(STEMS),
+            stems: asset::text(asset!("assets/linker/stems.tsv.gz")),
         })
     }
 

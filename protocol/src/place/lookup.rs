@@ -27,12 +27,11 @@ const CITY: u32 = 100_000;
 /// Letters and digits of the longest postcodes.
 const POSTCODE_LENGTH_MAX: usize = 10;
 
-static TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(include_bytes!("../../assets/places/spellings.tsv.gz")));
+static TEXT: LazyLock<String> = LazyLock::new(|| asset::text(asset!("assets/places/spellings.tsv.gz")));
 /// Sorted: a key, the line of its town, and `~` for a nickname or a name in a further language.
 static SPELLINGS: LazyLock<Vec<&str>> = LazyLock::new(|| TEXT.lines().collect());
 static RARE_TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(include_bytes!("../../assets/places/rare-spellings.tsv.gz")));
+    LazyLock::new(|| asset::text(asset!("assets/places/rare-spellings.tsv.gz")));
 /// Likewise for villages and small towns. The lines of villages are counted on from those of towns.
 static RARE_SPELLINGS: LazyLock<Vec<&str>> = LazyLock::new(|| RARE_TEXT.lines().collect());
 

@@ -11,10 +11,8 @@ use crate::{
     terms::{Language, Region},
 };
 
-static REGIONS: LazyLock<Table> =
-    LazyLock::new(|| Table::read(include_bytes!("../../assets/places/regions.tsv.gz")));
-static LANGUAGES: LazyLock<Table> =
-    LazyLock::new(|| Table::read(include_bytes!("../../assets/places/languages.tsv.gz")));
+static REGIONS: LazyLock<Table> = LazyLock::new(|| Table::read(asset!("assets/places/regions.tsv.gz")));
+static LANGUAGES: LazyLock<Table> = LazyLock::new(|| Table::read(asset!("assets/places/languages.tsv.gz")));
 
 /// Sorted by code.
 struct Table(Vec<Entry>);

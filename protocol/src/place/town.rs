@@ -10,14 +10,13 @@ use super::{
 };
 use crate::{asset, terms::Region};
 
-static TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(include_bytes!("../../assets/places/towns.tsv.gz")));
+static TEXT: LazyLock<String> = LazyLock::new(|| asset::text(asset!("assets/places/towns.tsv.gz")));
 
 /// Sorted by the key of the English name.
 pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&TEXT));
 
 static VILLAGE_TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(include_bytes!("../../assets/places/villages.tsv.gz")));
+    LazyLock::new(|| asset::text(asset!("assets/places/villages.tsv.gz")));
 
 /// Places of fewer than 5,000 people, in the same order.
 pub(super) static VILLAGE_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&VILLAGE_TEXT));

@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use knackmesh_occupations::{GENDERS, TITLES};
+use knackmesh_occupations::{GENDERS, LANGUAGES};
 
 use super::{ENGLISH, Title, is_among, language};
 use crate::{asset, stems::normalised};
@@ -59,7 +59,7 @@ const PREPOSITIONS: &str =
 /// A compound is read by its last part, if that has so many letters.
 const PART_LETTERS: usize = 4;
 
-static TEXT: LazyLock<String> = LazyLock::new(|| asset::text(GENDERS));
+static TEXT: LazyLock<String> = LazyLock::new(|| asset::text(asset!("occupations/genders.tsv.gz", GENDERS)));
 /// Sorted: a language and a normalised word, and its masculine form.
 static FORMS: LazyLock<Vec<((&str, &str), &str)>> = LazyLock::new(|| {
     let read = |line: &'static str| {
@@ -165,7 +165,7 @@ pub fn without_gender_marks(title: &str) -> String {
 
 /// The masculine form of a word for a person in another language, in lower case.
 fn foreign(word: &str, language: usize) -> Option<String> {
-    let (tag, word) = (TITLES[language].0, word.to_lowercase());
+    let (tag, word) = (LANGUAGES[language], word.to_lowercase());
     let starts =
         if matches!(tag, "de" | "nl") { word.chars().count().saturating_sub(PART_LETTERS) } else { 0 };
     word.char_indices().take(if language == ENGLISH { 0 } else { starts + 1 }).find_map(|(at, _)| {

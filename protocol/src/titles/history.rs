@@ -5,7 +5,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use knackmesh_occupations::TITLES as TITLE_TABLES;
+use knackmesh_occupations::LANGUAGES;
 
 use super::{
     BROAD, CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, PRIORS, Period, SAME_FIELD, TOPIC_ROWS, Title,
@@ -92,7 +92,7 @@ struct Entry {
 /// The occupations in the lines of a CV, the main one first. `gist` is that of an English CV.
 pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let language = if gist.is_some() { ENGLISH } else { language::of_document(lines.iter().copied()) };
-    History::of(lines, gist, TITLE_TABLES[language].0).held
+    History::of(lines, gist, LANGUAGES[language]).held
 }
 
 impl History {
@@ -139,7 +139,7 @@ fn entries<'l>(
 }
 
 fn numbered(language: &str) -> usize {
-    TITLE_TABLES.iter().position(|(tag, _)| *tag == language).unwrap_or(ENGLISH)
+    LANGUAGES.iter().position(|tag| *tag == language).unwrap_or(ENGLISH)
 }
 
 /// Whether a line says that it states a job: `Designation: Sales Manager`.

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use knackmesh_occupations::{PRIORS, TITLES};
+use knackmesh_occupations::{LANGUAGES, PRIORS, TITLES};
 
 use super::language::{self, ENGLISH, hash, words};
 use crate::{asset, keywords::lexicon::log_ratio, stems};
@@ -50,7 +50,8 @@ impl TitleIndex {
     }
 
     fn build(language: usize) -> TitleIndex {
-        let (tag, file) = TITLES[language];
+        let tag = LANGUAGES[language];
+        let file = asset!(&format!("occupations/titles/{tag}.tsv.gz"), TITLES[language].1);
         let compounds = matches!(tag, "de" | "nl");
         let (mut titles, mut postings) = (Vec::new(), Vec::new());
         // Each use of a word: its hash, and in the lowest bit whether it heads the title.

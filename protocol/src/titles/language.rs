@@ -1,10 +1,10 @@
 //! Language identification: of a document by its common words, of a job title by its character 4-grams.
 
-use knackmesh_occupations::{LANGUAGE_COSTS, TITLES};
+use knackmesh_occupations::{LANGUAGE_COSTS, LANGUAGES};
 
 use crate::stems::normalised;
 
-/// Languages are numbered as in [`TITLES`].
+/// Languages are numbered as in [`LANGUAGES`].
 pub(super) const ENGLISH: usize = 0;
 
 /// Function words, and words of most CVs and adverts, normalised.
@@ -25,7 +25,7 @@ const SAMPLE_WORDS: usize = 2000;
 
 /// The language of a document: `en`, `de`, `es`, `fr`, `it`, `nl`, `pl`, `pt` or `ro`. English where nothing tells.
 pub fn language(text: &str) -> &'static str {
-    TITLES[of_document([text])].0
+    LANGUAGES[of_document([text])]
 }
 
 pub(super) fn of_document<'a>(lines: impl IntoIterator<Item = &'a str>) -> usize {
@@ -40,20 +40,21 @@ pub(super) fn of_document<'a>(lines: impl IntoIterator<Item = &'a str>) -> usize
         let weight = |word: &str| count(word) * if word.len() > 4 { 3 } else { 1 };
         COMMON_WORDS[language].split(' ').map(weight).sum::<usize>() + 2 * usize::from(language == ENGLISH)
     };
-    (0..TITLES.len()).rev().max_by_key(|language| hits(*language)).unwrap_or(ENGLISH)
+    (0..LANGUAGES.len()).rev().max_by_key(|language| hits(*language)).unwrap_or(ENGLISH)
 }
 
 /// The languages that a normalised title may be in, the likeliest first (naive Bayes).
 pub(super) fn of_title(title: &str) -> Vec<usize> {
     /// How much dearer than the likeliest a language may be for each 4-gram, in eighths of a nat.
     const MARGIN: u32 = 8;
-    let buckets = LANGUAGE_COSTS.len() / TITLES.len();
-    let mut costs: Vec<(u32, usize)> = (0..TITLES.len()).map(|language| (0, language)).collect();
+    let table = asset!("occupations/languages.u8", LANGUAGE_COSTS);
+    let buckets = table.len() / LANGUAGES.len();
+    let mut costs: Vec<(u32, usize)> = (0..LANGUAGES.len()).map(|language| (0, language)).collect();
     let mut grams = 0;
     for_each_gram(title, |gram| {
         grams += 1;
         for (cost, language) in &mut costs {
-            *cost += u32::from(LANGUAGE_COSTS[*language * buckets + gram as usize % buckets]);
+            *cost += u32::from(table[*language * buckets + gram as usize % buckets]);
         }
     });
     costs.sort_unstable();

@@ -16,7 +16,7 @@ mod period;
 
 use std::{cmp::Reverse, sync::LazyLock};
 
-use knackmesh_occupations::{CENTRED, PRIORS, TITLES, TOPICS};
+use knackmesh_occupations::{LANGUAGES, PRIORS, TOPICS};
 
 pub(crate) use self::{
     gender::{in_english, is_gendered, replacing},
@@ -123,8 +123,10 @@ const NO_HEADS: &str = "professional master member student graduate major expert
 const MORE_HEADS: &str =
     "head vp svp avp ceo cfo cto coo cio ciso cmo founder lead nurse intern trainee apprentice chief realtor";
 
-static TOPIC_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(TOPICS));
-static CENTRED_ROWS: LazyLock<Vec<Embedding>> = LazyLock::new(|| Embedding::of_rows(CENTRED));
+static TOPIC_ROWS: LazyLock<Vec<Embedding>> =
+    LazyLock::new(|| Embedding::of_rows(asset!("occupations/topics.i8", TOPICS)));
+static CENTRED_ROWS: LazyLock<Vec<Embedding>> =
+    LazyLock::new(|| Embedding::of_rows(&crate::linking::CENTRED));
 
 /// What a job title means.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -174,7 +176,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
     Reading {
         occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
         overlap: title.overlaps.best,
-        language: TITLES[title.language].0,
+        language: LANGUAGES[title.language],
     }
 }
 

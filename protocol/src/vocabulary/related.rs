@@ -7,8 +7,6 @@ use std::sync::{Arc, OnceLock};
 use super::{Vocabulary, standard, supplement, table::Table};
 use crate::{asset, skill::SkillId};
 
-static RELATED: &[u8] = include_bytes!("../../assets/related.tsv.gz");
-
 /// The asset's columns, strongest first.
 const RELATIONS: [Relation; 6] = [
     Relation { factor: 900, reason: "the same in other words" },
@@ -100,7 +98,7 @@ struct Edge {
 impl Graph {
     fn get() -> &'static Graph {
         static GRAPH: OnceLock<Graph> = OnceLock::new();
-        GRAPH.get_or_init(|| Graph::read(&asset::text(RELATED), standard::table()))
+        GRAPH.get_or_init(|| Graph::read(&asset::text(asset!("assets/related.tsv.gz")), standard::table()))
     }
 
     fn read(text: &str, table: Arc<Table>) -> Graph {

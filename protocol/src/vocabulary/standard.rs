@@ -8,19 +8,23 @@ use std::sync::{Arc, OnceLock};
 use super::{Framework, Kind, Names, Occupation, Skill, table::Table};
 use crate::{asset, id::Id, skill::SkillId};
 
-pub(crate) static NAMES: &[u8] = include_bytes!("../../assets/names.tsv.gz");
-static TAXONOMY: &[u8] = include_bytes!("../../assets/taxonomy.tsv.gz");
+pub(crate) fn names_file() -> &'static [u8] {
+    asset!("assets/names.tsv.gz")
+}
 
-/// The hash of both files.
+fn taxonomy_file() -> &'static [u8] {
+    asset!("assets/taxonomy.tsv.gz")
+}
+
+/// The hash of both files. It is stated, since a browser gets them in another compression.
 pub(super) fn digest() -> Id {
-    static DIGEST: OnceLock<Id> = OnceLock::new();
-    *DIGEST.get_or_init(|| Id::of(&[NAMES, TAXONOMY].concat()))
+    "78ebffe2a4cd25e9a2120551e9eeda90961cc061c12b533e5b3af2e2a4304f10".parse().unwrap_or(Id([0; 32]))
 }
 
 /// The table, read once and shared by all that ask.
 pub(super) fn table() -> Arc<Table> {
     static TABLE: OnceLock<Arc<Table>> = OnceLock::new();
-    TABLE.get_or_init(|| Arc::new(read(&asset::text(NAMES), &asset::text(TAXONOMY)))).clone()
+    TABLE.get_or_init(|| Arc::new(read(&asset::text(names_file()), &asset::text(taxonomy_file())))).clone()
 }
 
 fn read(names: &str, taxonomy: &str) -> Table {
@@ -140,4 +144,14 @@ pub(super) fn numbers(cell: &str) -> Vec<u32> {
         last
     };
     cell.split(' ').filter(|part| !part.is_empty()).map(next).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_digest_is_that_of_the_files() {
+        assert_eq!(digest(), Id::of(&[names_file(), taxonomy_file()].concat()));
+    }
 }

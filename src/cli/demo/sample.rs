@@ -20,6 +20,9 @@ struct Report<'a> {
     /// For `knack --home`.
     homes: Homes<'a>,
     ready: bool,
+    /// The invitation to the phone app, if that is built.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    phone: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -65,11 +68,18 @@ const fn doing(step: Step) -> &'static str {
 
 fn announce(entrances: &Entrances, print: bool, screen: &Screen) -> Result<(), Error> {
     let [nurse, recruiter, school] = [Role::Work, Role::Hire, Role::Issue].map(|role| entrances.folder(role));
-    let report =
-        Report { url: entrances.link(Role::Hire)?, homes: Homes { nurse, recruiter, school }, ready: true };
+    let report = Report {
+        url: entrances.link(Role::Hire)?,
+        homes: Homes { nurse, recruiter, school },
+        ready: true,
+        phone: entrances.phone.as_deref(),
+    };
     screen
         .say("the sample network runs on this machine only; everybody in it is invented; Ctrl-C deletes it");
     screen.say(&format!("this link works once; `knack --home {} open` makes another", recruiter.display()));
+    if let Some(link) = report.phone {
+        screen.say(&format!("to be found with only a browser, as on a phone: {link}"));
+    }
     screen.show(&report, || data!("{}", report.url));
     if !print && !screen.json && !browse(&report.url) {
         screen.say("no browser could be started: open the address above in one");

@@ -9,3 +9,4 @@ pub(crate) mod requests;
 pub mod search;
 pub mod series;
 pub mod site;
+mod vault;

@@ -4,6 +4,7 @@ mod autostart;
 mod backup;
 pub mod diagnosis;
 mod network;
+mod vault;
 
 use std::{
     path::PathBuf,
@@ -199,7 +200,7 @@ impl Admin<'_> {
         work: impl FnOnce(&Home) -> Result<T, Error> + Send + 'static,
     ) -> Result<T, Error> {
         let home = self.client.home()?.clone();
-        let done = tokio::task::spawn_blocking(move || work(&home)).await;
+        let done = crate::system::spawn_blocking(move || work(&home)).await;
         done.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
     }
 }

@@ -224,7 +224,7 @@ impl Asks<'_> {
             presentations.extend(is_new.then_some(received));
         }
         let (home, asked) = (self.client.home()?.clone(), ask.clone());
-        let judged = tokio::task::spawn_blocking(move || {
+        let judged = crate::system::spawn_blocking(move || {
             let vocabulary = taxonomies::vocabulary(&home);
             [false, true].map(|only_recognised| {
                 let counted = counted.iter().filter(|(_, _, recognised)| *recognised || !only_recognised);

@@ -9,12 +9,19 @@ use knackmesh_protocol::{
 use tracing::{debug, info, warn};
 
 use super::{Calls, Extensions, Node, Post, Rounds, Spreading, hub::forwarding::Outgoing};
-use crate::network;
+use crate::{network, system::IS_BROWSER};
 
 impl Node {
     /// What the network tells, as an input.
     pub(super) async fn event(&mut self, event: network::Event) {
         let input = match event {
+            network::Event::Request { .. }
+            | network::Event::Gossip { .. }
+            | network::Event::Connected { .. }
+                if IS_BROWSER =>
+            {
+                return;
+            }
             network::Event::Listening { address } => {
                 info!(%address, "listening");
                 return;
@@ -74,7 +81,7 @@ impl Node {
             network::Event::Response { token, result } if Spreading::is_own(token) => {
                 return self.spreading.answered(&self.shelf.items, token, result);
             }
-            network::Event::Response { token, result } if Outgoing::is_own(token) => {
+            network::Event::Response { token, result } if !IS_BROWSER && Outgoing::is_own(token) => {
                 return self.hub_request_ended(token, result).await;
             }
             network::Event::Response { token, result } if Calls::is_call(token) => {

@@ -2,6 +2,7 @@
 
 pub(super) mod audience;
 pub(super) mod client_mode;
+mod errands;
 pub(super) mod exchange;
 pub(super) mod forwarding;
 mod inbox;

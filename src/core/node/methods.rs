@@ -22,11 +22,18 @@ use crate::api::{
 /// Takes a method's output, encoded.
 pub(super) type Sender = oneshot::Sender<Result<Value, Error>>;
 
+/// The guard of a method that is not in the phone app.
+macro_rules! is_on {
+    (computer) => {
+        const { !crate::system::IS_BROWSER }
+    };
+}
+
 /// A handler under `now` returns its method's output. One under `later` keeps the sender, and its error ends the node.
 macro_rules! dispatch {
     ($node:ident, $params:ident, $sender:ident:
-        now { $($now:ty => $answer:expr,)* }
-        later { $($later:ty => $begin:expr,)* }
+        now { $($now:ty $([$now_only:ident])? => $answer:expr,)* }
+        later { $($later:ty $([$later_only:ident])? => $begin:expr,)* }
     ) => {
         /// Whether an open home cannot answer a call by itself.
         pub(super) fn needs_node(call: &Call) -> bool {
@@ -36,7 +43,7 @@ macro_rules! dispatch {
         pub(super) async fn invoke($node: &mut Node, call: Call, $sender: Sender) -> Result<(), NodeError> {
             let affects_capacity = capacity::depends_on(&call);
             let result = match call.method.as_str() {
-                $(<$now>::NAME => match decode::<$now>(call.params) {
+                $(<$now>::NAME $(if is_on!($now_only))? => match decode::<$now>(call.params) {
                     #[allow(unused_variables, reason = "some methods have no parameters")]
                     Ok($params) => {
                         let output: Result<<$now as Method>::Output, Error> = $answer;
@@ -44,7 +51,7 @@ macro_rules! dispatch {
                     }
                     Err(error) => Err(error),
                 },)*
-                $(<$later>::NAME => match decode::<$later>(call.params) {
+                $(<$later>::NAME $(if is_on!($later_only))? => match decode::<$later>(call.params) {
                     #[allow(unused_variables, reason = "some methods have no parameters")]
                     Ok($params) => return $begin,
                     Err(error) => Err(error),
@@ -73,22 +80,22 @@ dispatch! { node, params, sender:
         requests::GetRequest => node.request_about(&params),
         requests::ListUnanswered => node.unanswered(),
         requests::NoteResponse => node.note_response(&params),
-        hiring::CountLeads => node.count_leads(params),
-        hiring::ListCandidates => node.own.candidates(params, |view| node.peer.has_withdrawn(view)),
-        hiring::TendJobs => node.tend_jobs(params),
-        crate::api::hub::employer::AddJoinedHub => node.add_joined_hub(params).await,
-        crate::api::hub::employer::RemoveJoinedHub => node.remove_joined_hub(params).await,
+        hiring::CountLeads [computer] => node.count_leads(params),
+        hiring::ListCandidates [computer] => node.own.candidates(params, |view| node.peer.has_withdrawn(view)),
+        hiring::TendJobs [computer] => node.tend_jobs(params),
+        crate::api::hub::employer::AddJoinedHub [computer] => node.add_joined_hub(params).await,
+        crate::api::hub::employer::RemoveJoinedHub [computer] => node.remove_joined_hub(params).await,
         crate::api::privacy::FindSimilar => node.find_similar(params),
-        operation::CheckHideToken => node.check_hide_token(&params.token),
-        operation::CreateInvitation => node.create_invitation(params),
-        operation::GetHubStatus => node.hub_status().await,
-        GetTurnedAway => Ok(node.turned_away().await),
-        operation::ListDueMails => node.list_due_mails(),
-        operation::ReloadHub => node.reload_hub().await,
-        operation::RemoveMailbox => node.remove_mailbox(params.member),
-        operation::SettleMail => node.settle_mail(params).await,
-        operation::Unsubscribe => node.unsubscribe(&params.token),
-        operation::UseHideToken => node.use_hide_token(&params.token),
+        operation::CheckHideToken [computer] => node.check_hide_token(&params.token),
+        operation::CreateInvitation [computer] => node.create_invitation(params),
+        operation::GetHubStatus [computer] => node.hub_status().await,
+        GetTurnedAway [computer] => Ok(node.turned_away().await),
+        operation::ListDueMails [computer] => node.list_due_mails(),
+        operation::ReloadHub [computer] => node.reload_hub().await,
+        operation::RemoveMailbox [computer] => node.remove_mailbox(params.member),
+        operation::SettleMail [computer] => node.settle_mail(params).await,
+        operation::Unsubscribe [computer] => node.unsubscribe(&params.token),
+        operation::UseHideToken [computer] => node.use_hide_token(&params.token),
         series::DropEndedClaims => Box::pin(node.drop_ended_claims()).await,
         search::NoteHttpsContact => node.note_https_contact(params.hub, params.is_reached),
         search::PrepareHubSearch => node.prepare_hub_search(&params.subject),
@@ -97,29 +104,29 @@ dispatch! { node, params, sender:
         series::NoteMailbox => node.note_mailbox(params),
         series::NoteWithdrawn => node.note_withdrawn(params),
         series::SignAnew => Box::pin(node.sign_series_anew()).await,
-        hosting::GetBoardJob => node.board_job(params.posting),
-        hosting::GetBoardPage => node.board_page(params.after),
-        hosting::ListHostedPostings => node.list_hosted_postings(params.after),
-        hosting::RemoveHostedPosting => node.remove_hosted_posting(params.posting),
+        hosting::GetBoardJob [computer] => node.board_job(params.posting),
+        hosting::GetBoardPage [computer] => node.board_page(params.after),
+        hosting::ListHostedPostings [computer] => node.list_hosted_postings(params.after),
+        hosting::RemoveHostedPosting [computer] => node.remove_hosted_posting(params.posting),
         hosting::TakeListed => node.take_listed(params).await,
         postings::ListPostings => node.listings(params.skip, params.most).map(Some),
-        postings::Post => node.post_with_details(params),
-        postings::RenewPostings => node.renew_postings(),
-        postings::WithdrawPosting => node.withdraw_posting(params.0),
+        postings::Post [computer] => node.post_with_details(params),
+        postings::RenewPostings [computer] => node.renew_postings(),
+        postings::WithdrawPosting [computer] => node.withdraw_posting(params.0),
         selection::CountDemand => node.posting_index.of(&node.notices).demand(&node.own, &params.seeker),
         selection::ListJobDigests => node.posting_index.of(&node.notices).job_digests(&node.own),
         selection::SelectPostings => node.posting_index.of(&node.notices).select(&node.own, &params),
     }
     later {
         membership::ApplyMemberships => node.apply_memberships(sender).await,
-        membership::AwaitSought => node.await_sought(sender),
-        membership::TellLocation => node.take_location(params, sender).await,
+        membership::AwaitSought [computer] => node.await_sought(sender),
+        membership::TellLocation [computer] => node.take_location(params, sender).await,
         membership::VisitCorrespondents => node.visit_correspondents(sender).await,
         exchange::AwaitSignals => node.await_signals(params.seen, sender),
         exchange::FetchNow => node.fetch_now(params.waits, sender),
-        hiring::SearchJob => node.search_job(params, sender),
-        operation::AnswerRequest => node.answer_hub_over_http(params, sender).await,
-        RunSearch => node.run_search(params, sender),
+        hiring::SearchJob [computer] => node.search_job(params, sender),
+        operation::AnswerRequest [computer] => node.answer_hub_over_http(params, sender).await,
+        RunSearch [computer] => node.run_search(params, sender),
         SendExtension => node.send_extension(params, sender).await,
     }
 }

@@ -73,7 +73,7 @@ use crate::{
     service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, jobs::index::PostingIndex},
     socket::{self, Handle, Pending},
     store::{Items, Mended, Store, StoreError},
-    system::control,
+    system::{IS_BROWSER, control},
 };
 pub use crate::{
     clock::now,
@@ -422,7 +422,9 @@ impl Node {
         self.inputs.push_back(Input::Wake);
         let mut pause = None;
         let result = loop {
-            self.maintain_hub().await;
+            if !IS_BROWSER {
+                self.maintain_hub().await;
+            }
             if let Err(e) = self.settle().await {
                 break Err(e);
             }

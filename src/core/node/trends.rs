@@ -17,6 +17,10 @@ impl Node {
 
     /// Postings whose counts the disk refuses are tried again at their next renewal, or the next start.
     pub(super) fn count_postings(&mut self) {
+        // The counts would change the vault at every visit.
+        if crate::system::IS_BROWSER {
+            return;
+        }
         let keys: Vec<PublicKey> = std::iter::from_fn(|| self.uncounted.pop_first()).take(BATCH).collect();
         let notice_of = |key: &PublicKey| match NoticeItem::decode_kept(&self.notices.encoded(key)?).ok()? {
             NoticeItem::Notice(notice) => Some(notice.body().clone()),

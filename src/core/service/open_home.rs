@@ -30,11 +30,12 @@ use super::{
 use crate::{
     api::{
         ClaimsOrder, Error, Exit, InquiryOrder, ProofsOrder, QueryOrder, Request, ShortlistOrder,
-        trust::witnesses::Witnesses,
+        jobs::hosting::ListCursor, method::not_understood, trust::witnesses::Witnesses,
     },
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home, HomeError},
     store::{Items, Store, StoreError},
+    system::IS_BROWSER,
     taxonomies,
 };
 
@@ -70,6 +71,8 @@ pub(crate) struct OpenHome {
     pub reviewed: Option<Reviewed>,
     /// The token with which this process checks in at hubs.
     pub check_in: Option<Id>,
+    /// How far a browser has read lists of postings, which it holds in memory alone.
+    pub cursors: Vec<ListCursor>,
 }
 
 /// The requests that need the peer, the index or the network.
@@ -134,6 +137,7 @@ impl OpenHome {
             clock_ahead_ms: 0,
             reviewed: None,
             check_in: None,
+            cursors: Vec::new(),
         })
     }
 
@@ -178,6 +182,23 @@ impl OpenHome {
 
     async fn carry_out(&mut self, request: Request) -> Result<Answer, Box<NodeRequest>> {
         Ok(match request {
+            Request::Issue(_)
+            | Request::Promise(_)
+            | Request::Attest(_)
+            | Request::IssueMany { .. }
+            | Request::Sign(_)
+            | Request::Score { .. }
+            | Request::Survey(_)
+            | Request::Issued { .. }
+            | Request::SetStatus(_)
+            | Request::StatusList { .. }
+            | Request::StatusLists { .. }
+            | Request::Log(_)
+            | Request::Why { .. }
+                if IS_BROWSER =>
+            {
+                Err(not_understood("it needs Knack on a computer"))
+            }
             Request::Import(order) => self.import(&order).await,
             Request::Credentials { names, skip, most } => self.credentials(&names, skip, most).await,
             Request::Texts { skip, most } => self.texts(skip, most),

@@ -22,12 +22,13 @@ use ureq::{
 };
 
 use super::{
-    FetchConfig, FetchError, Kind,
+    FetchConfig, FetchError, Kind, browser,
     error::shown,
     proxy::ProxyRules,
     resolver::{GuardedResolver, Refused, check_proxied},
     system_authorities, url,
 };
+use crate::system::IS_BROWSER;
 
 /// Whether the last server was vouched for by a local authority. Behind a proxy that inspects TLS all are, so those are
 /// then tried first.
@@ -69,6 +70,13 @@ impl Client {
 
     /// What `url` gives, or what it redirects to.
     pub fn get(&self, url: &Uri, kind: Kind) -> Result<Answer, FetchError> {
+        if IS_BROWSER {
+            let reply = browser::send(&url.to_string(), browser::Request::Document(kind))?;
+            return match reply.status {
+                200 => Ok(Answer { bytes: reply.body, content_type: None }),
+                status => Err(FetchError::Status { url: url.to_string(), status }),
+            };
+        }
         let end = Instant::now() + self.timeout;
         let mut at = url.clone();
         for _ in 0..=FETCH_REDIRECTS_MAX {

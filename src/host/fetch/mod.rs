@@ -11,7 +11,7 @@
 //!   and never as if it were new ([`Fetched::outage`]).
 
 mod address;
-mod authorities;
+pub mod browser;
 mod cache;
 mod client;
 mod error;
@@ -35,27 +35,28 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    hub::request::DocumentKind,
     limits::{
         FETCH_BYTES_MAX, FETCH_STATUS_LIST_BYTES_MAX, FETCH_TIMEOUT_MS, FETCHES_AT_ONCE_MAX,
         FETCHES_PER_VERIFICATION_MAX,
     },
     time::Timestamp,
 };
-use tokio::{sync::Semaphore, task::spawn_blocking};
+use tokio::sync::Semaphore;
 use ureq::http::Uri;
 
+use self::{
+    cache::{Cache, Entry, Naming},
+    client::Client,
+};
 pub use self::{
-    authorities::system_authorities,
     error::FetchError,
     ledgers::LedgerSettings,
     posting::Reply,
     redaction::{redacted, with_urls_redacted},
 };
-use self::{
-    cache::{Cache, Entry, Naming},
-    client::Client,
-};
-use crate::clock::now;
+pub use crate::system::system_authorities;
+use crate::{clock::now, system::spawn_blocking};
 
 /// How to fetch.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,6 +96,16 @@ pub enum Kind {
 }
 
 impl Kind {
+    /// The kinds that a hub fetches for a browser, with their names in its requests.
+    #[doc(hidden)]
+    pub const OF_HUBS: [(Kind, DocumentKind); 5] = [
+        (Kind::StatusList, DocumentKind::StatusList),
+        (Kind::DidDocument, DocumentKind::DidDocument),
+        (Kind::DidConfiguration, DocumentKind::DidConfiguration),
+        (Kind::Keys, DocumentKind::Keys),
+        (Kind::Badge, DocumentKind::Badge),
+    ];
+
     /// The largest that is read, in bytes.
     pub fn bytes_max(self) -> usize {
         match self {

@@ -13,7 +13,7 @@ use ureq::{
 };
 
 use super::{
-    FetchError, Fetcher, blocking,
+    FetchError, Fetcher, blocking, browser,
     client::{Client, REDIRECTS},
     error, url,
 };
@@ -106,6 +106,9 @@ impl Client {
         body: Option<&[u8]>,
         follows: bool,
     ) -> Result<Reply, FetchError> {
+        if crate::system::IS_BROWSER {
+            return browser::send(&url.to_string(), browser::Request::Exchange(body));
+        }
         let (end, mut at) = (Instant::now() + self.timeout, url.clone());
         for _ in 0..=FETCH_REDIRECTS_MAX {
             let response = self.trying(&at, |agent| {

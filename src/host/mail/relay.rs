@@ -14,10 +14,9 @@ use lettre::{
     },
 };
 use percent_encoding::percent_decode_str;
-use rustls::pki_types::CertificateDer;
-use url::{Host, Url};
+use url::Url;
 
-use super::MailError;
+use super::{Caller, MailError, ascii_host};
 
 /// How long a probe may take over each step: somebody waits for it.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -41,12 +40,6 @@ enum Security {
     StartTlsIfOffered,
     StartTls,
     Tls,
-}
-
-/// How the hub presents itself to a relay, and whom it trusts besides the built-in authorities.
-pub(super) struct Caller {
-    pub name: String,
-    pub authorities: Vec<CertificateDer<'static>>,
 }
 
 /// A connection that says goodbye when it is dropped.
@@ -189,14 +182,6 @@ impl Drop for Session {
             self.0.abort();
         }
     }
-}
-
-/// A domain in punycode, or an IP address without brackets.
-pub(super) fn ascii_host(text: &str) -> Option<String> {
-    Some(match Host::parse(text).ok()? {
-        Host::Ipv6(address) => address.to_string(),
-        host => host.to_string(),
-    })
 }
 
 /// A domain, or an address literal (RFC 5321, section 4.1.4).

@@ -19,6 +19,7 @@ pub enum State {
 }
 
 /// The login entry that starts this program for one home.
+#[cfg_attr(target_os = "wasi", allow(dead_code))]
 pub struct Entry {
     pub(super) name: String,
     pub(super) program: String,

@@ -1,37 +1,25 @@
-//! The platform adapter: everything that differs between Linux, macOS and Windows.
+//! The platform adapter: everything that differs between Linux, macOS, Windows and a browser.
 //!
-//! `unix` and `windows` have the same items. No other module names a platform; `tests/architecture.rs` checks that.
+//! `unix` and `windows` have the same items, and `browser` those that a member needs. No other module names a platform; `tests/architecture.rs` checks that.
 
 pub mod autostart;
+#[cfg(not(target_os = "wasi"))]
+mod computer;
 #[cfg(any(windows, test))]
 mod handshake;
 #[cfg_attr(unix, path = "unix/mod.rs")]
 #[cfg_attr(windows, path = "windows/mod.rs")]
+#[cfg_attr(target_os = "wasi", path = "browser/mod.rs")]
 mod native;
 
-use std::{
-    fs::{self, File},
-    io,
-    path::Path,
-};
+use std::fs;
 
-use fs4::fs_std::FileExt;
-
+#[cfg(not(target_os = "wasi"))]
+pub use self::computer::*;
 pub use self::native::*;
 
-/// Locks a file until it is closed. Returns `false` while somebody else holds the lock.
-///
-/// # Errors
-/// When the drive has no locks.
-pub fn lock(file: &File) -> io::Result<bool> {
-    file.try_lock_exclusive()
-}
-
-/// The free and the total bytes of the disk that has `path`; `None` where the system does not say.
-pub fn disk_space(path: &Path) -> Option<(u64, u64)> {
-    let disk = fs4::statvfs(path).ok()?;
-    Some((disk.available_space(), disk.total_space()))
-}
+/// Whether this is the phone app. A branch on it keeps what only a computer does out of the download.
+pub const IS_BROWSER: bool = cfg!(target_os = "wasi");
 
 /// A path below Linux's `/proc`; `None` on other systems.
 fn procfs(name: &str) -> Option<String> {

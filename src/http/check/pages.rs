@@ -8,7 +8,9 @@ use knackmesh_protocol::{skill::Level, time::Timestamp};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use crate::{
+    api::Error,
     client::{
+        Client,
         issuer::PaperLanguage,
         share::{OwnWords, ShareReport, SharedCredential, Validity},
     },
@@ -17,8 +19,18 @@ use crate::{
     qr,
 };
 
+/// One of the home's portfolios, verified now, as a self-contained page to print.
+pub async fn portfolio_page(client: &Client, id: &str, is_german: bool) -> Result<String, Error> {
+    let shares = client.shares();
+    let report = shares.check(&shares.portfolio_text(id).await?, None).await?;
+    let link =
+        shares.portfolios().await?.into_iter().find(|one| one.id.starts_with(id)).and_then(|one| one.link);
+    let language = if is_german { Language::German } else { Language::English };
+    Ok(printable(language, &report, link.as_ref().map(|link| link.url.as_str())))
+}
+
 /// A portfolio as a self-contained page to print. `link` is where it can be checked.
-pub(super) fn printable(language: Language, report: &ShareReport, link: Option<&str>) -> String {
+fn printable(language: Language, report: &ShareReport, link: Option<&str>) -> String {
     let body = html! {
         @if let Some(words) = &report.own_words { (portfolio(language, report, words)) }
         p.note {

@@ -1,5 +1,6 @@
 //! A hub's public web site: requests of members, its description, and a few pages. The owner's web UI is never served here.
 
+mod app;
 mod board;
 mod frame;
 mod hiding;
@@ -37,6 +38,8 @@ struct State {
     /// As they were at the start, like the node's audience.
     settings: Arc<HubSettings>,
     buffer: Buffer,
+    /// The phone app, if it is installed.
+    app: Option<Arc<app::Files>>,
 }
 
 /// The web site of a home, which has one if its `hub.toml` has `[https]`.
@@ -57,14 +60,31 @@ impl HubSite {
         let domain = settings.domain().ok_or_else(|| {
             Error::new(Exit::Usage, "hub.toml has [https] but no `url`", "run `knack hub set-up DOMAIN`")
         })?;
-        let buffer = Buffer::default();
         let (wallets, served) = wallets::of_hub(home, &client, settings.url.as_deref())?.unwrap_or_default();
         let checks =
             check::router(client.clone(), settings.url.as_deref().unwrap_or_default(), !wallets.has_routes());
-        let router =
-            router(State { client, settings: settings.clone(), buffer }).merge(wallets).merge(checks);
+        let router = router(client, settings.clone()).merge(wallets).merge(checks);
         let server = PublicServer::start(home, domain, &settings.contact, https, router)?;
         Ok(HubSite(Some(Running { server, home: home.clone(), _wallets: served })))
+    }
+
+    /// Serves plain HTTP on loopback, for the sample network. Returns the site's origin too.
+    pub(crate) async fn on_loopback(home: &Home, client: Client) -> Result<(Self, String), Error> {
+        let mut settings = HubSettings::load(home)?.unwrap_or_default();
+        let server = PublicServer::plain(([127, 0, 0, 1], 0).into(), |address| {
+            let origin = format!("http://{address}");
+            settings.url = Some(origin.clone());
+            Ok(router(client.clone(), Arc::new(settings.clone())).merge(check::router(
+                client.clone(),
+                &origin,
+                true,
+            )))
+        })?;
+        client.hub().serve(&settings).await?;
+        Ok((
+            HubSite(Some(Running { server, home: home.clone(), _wallets: None })),
+            settings.url.unwrap_or_default(),
+        ))
     }
 
     /// Keeps the certificate current, and tells `say` what happens. Never ends.
@@ -82,7 +102,8 @@ impl HubSite {
     }
 }
 
-fn router(state: State) -> Router {
+fn router(client: Client, settings: Arc<HubSettings>) -> Router {
+    let state = State { client, settings, buffer: Buffer::default(), app: app::Files::read().map(Arc::new) };
     Router::new()
         .route(REQUEST_PATH, post(requests::answer))
         .route(WELL_KNOWN_PATH, get(requests::describe))
@@ -90,6 +111,7 @@ fn router(state: State) -> Router {
         .route(JOIN_PATH, get(pages::join))
         .route("/privacy", get(pages::privacy))
         .route("/style.css", get(frame::stylesheet))
+        .merge(app::routes())
         .merge(board::routes())
         .merge(hiding::routes())
         .merge(unsubscribing::routes())

@@ -5,8 +5,10 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use knackmesh_protocol::limits::{
-    MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS, SERIES_MAX_MS,
+use knackmesh_protocol::{
+    hub::rules::EMPLOYER_CODE_PREFIX,
+    limits::{MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS, SERIES_MAX_MS, VAULT_IDLE_MS},
+    vault::APP_PATH,
 };
 use maud::{Markup, html};
 
@@ -29,7 +31,11 @@ pub(super) async fn welcome(extract::State(state): extract::State<State>, langua
                 "Sie brauchen einen Einladungslink. Fragen Sie die Betreiber dieses Hubs danach.",
             )) }
         } @else {
+            @if state.app.is_some() { (on_phone(settings, language)) }
             (steps(language))
+        }
+        @if state.app.is_some() {
+            p { a href={ (APP_PATH) "/" } { (language.pick("Already a member? Sign in", "Schon Mitglied? Anmelden")) } }
         }
     };
     let title = language
@@ -41,19 +47,44 @@ pub(super) async fn join(extract::State(state): extract::State<State>, language:
     let settings = &*state.settings;
     let body = html! {
         (introduction(settings, language))
-        h2 { (language.pick("What to do with your link", "So verwenden Sie Ihren Link")) }
+        @if state.app.is_some() { (on_phone(settings, language)) }
+        h2 { (language.pick("With Knack on a computer", "Mit Knack auf einem Computer")) }
         (steps(language))
-        p.note { (language.pick(
-            "On a phone? Send the link to your computer, and continue there.",
-            "Am Smartphone? Senden Sie den Link an Ihren Computer und machen Sie dort weiter.",
-        )) }
+        @if state.app.is_none() {
+            p.note { (language.pick(
+                "On a phone? Send the link to your computer, and continue there.",
+                "Am Smartphone? Senden Sie den Link an Ihren Computer und machen Sie dort weiter.",
+            )) }
+        }
         details {
             summary { (language.pick("Technical details", "Technische Details")) }
             p { (language.pick("In a terminal, as a member: ", "Im Terminal, als Mitglied: ")) code { "knack hub use LINK" } }
             p { (language.pick("As an employer: ", "Als Arbeitgeber: ")) code { "knack hub join LINK" } }
         }
     };
-    page(&state, language, language.pick("You are invited", "Sie sind eingeladen"), body)
+    let title = language.pick("You are invited", "Sie sind eingeladen");
+    match &state.app {
+        Some(app) => app.with_script(|script| page(&state, language, title, html! { (body) (script) })),
+        None => page(&state, language, title, body),
+    }
+}
+
+/// The way into the phone app. The script gives its link the invitation, and hides it from employers.
+fn on_phone(settings: &HubSettings, language: Language) -> Markup {
+    html! {
+        section #phone data-not-for=(EMPLOYER_CODE_PREFIX) {
+            h2 { (language.pick("On your phone, or in any browser", "Auf dem Handy oder in jedem Browser")) }
+            p {
+                (language.pick("You install nothing. You trust ", "Sie installieren nichts. Dabei vertrauen Sie "))
+                (name(settings))
+                (language.pick(
+                    ", which provides the app: a dishonest hub could read your data through it. The first visit downloads up to 20 MB.",
+                    " als Anbieter der App: Ein unehrlicher Hub könnte darüber Ihre Daten lesen. Der erste Besuch lädt bis zu 20 MB.",
+                ))
+            }
+            p { a.button href={ (APP_PATH) "/start" } { (language.pick("Continue in this browser", "In diesem Browser fortfahren")) } }
+        }
+    }
 }
 
 fn introduction(settings: &HubSettings, language: Language) -> Markup {
@@ -61,10 +92,10 @@ fn introduction(settings: &HubSettings, language: Language) -> Markup {
         p {
             (name(settings))
             (language.pick(
-                " runs a hub for Knack, a network in which employers find people by their skills. While your computer is off, \
+                " runs a hub for Knack, a network in which employers find people by their skills. While you are offline, \
                  the hub keeps your profile findable and holds encrypted messages for you.",
                 " betreibt einen Hub für Knack, ein Netzwerk, in dem Arbeitgeber Menschen anhand ihrer Fähigkeiten finden. \
-                 Während Ihr Computer aus ist, hält der Hub Ihr Profil auffindbar und bewahrt verschlüsselte Nachrichten für Sie auf.",
+                 Während Sie offline sind, hält der Hub Ihr Profil auffindbar und bewahrt verschlüsselte Nachrichten für Sie auf.",
             ))
         }
         p { (audience(settings, language)) }
@@ -113,6 +144,7 @@ pub(super) async fn privacy(extract::State(state): extract::State<State>, langua
         (stored(settings, language))
         h2 { (language.pick("What the hub sees", "Was der Hub sieht")) }
         (seen(settings, language))
+        @if state.app.is_some() { (about_app(language)) }
         h2 { (language.pick("Who can find you", "Wer Sie finden kann")) }
         p { (audience(settings, language)) }
         h2 { (language.pick("Your choices", "Ihre Möglichkeiten")) }
@@ -192,6 +224,24 @@ fn seen(settings: &HubSettings, language: Language) -> Markup {
              and messages to or from an employer with an older version of Knack.",
             "Er hat keinen Ihrer Schlüssel und kann verschlüsselte Nachrichten nicht lesen. Lesen kann er Bewerbungen, die er für Sie \
              weiterleitet, und Nachrichten an oder von Arbeitgebern mit einer älteren Version von Knack.",
+        )) }
+    }
+}
+
+fn about_app(language: Language) -> Markup {
+    let days = VAULT_IDLE_MS / DAY_MS;
+    html! {
+        h2 { (language.pick("If you use the phone app", "Wenn Sie die Handy-App nutzen")) }
+        p { (language.pick(
+            format!("The hub stores your keys, profile, certificates and messages, encrypted with your sign-in key, until you erase them \
+                     or for {days} days after your last visit. It never gets that key, but it provides the app, so a dishonest hub could \
+                     take it. It sees which issuers' lists and which adverts the app asks for. Your browser keeps the key and an \
+                     encrypted copy until you sign out."),
+            format!("Der Hub speichert Ihre Schlüssel, Ihr Profil, Ihre Zertifikate und Nachrichten, verschlüsselt mit Ihrem \
+                     Anmeldeschlüssel, bis Sie alles löschen oder bis {days} Tage nach Ihrem letzten Besuch. Diesen Schlüssel erhält er \
+                     nie, aber er stellt die App bereit, sodass ein unehrlicher Hub ihn abgreifen könnte. Er sieht, welche Listen von \
+                     Ausstellern und welche Anzeigen die App abruft. Ihr Browser behält den Schlüssel und eine verschlüsselte Kopie, bis \
+                     Sie sich abmelden."),
         )) }
     }
 }

@@ -10,6 +10,7 @@ use super::{dates, navigation::Role, site::Screen, words::Language};
 use crate::{
     api::{Code, Error, StatusReport},
     client::issuer::papers::CERTIFICATE_STYLE,
+    system::IS_BROWSER,
 };
 
 const STYLE: &str = concat!(
@@ -20,6 +21,7 @@ const STYLE: &str = concat!(
     include_str!("assets/jobs.css"),
     include_str!("assets/hiring.css"),
     include_str!("assets/issuer.css"),
+    include_str!("assets/app.css"),
 );
 const SAMPLE_STYLE: &str = include_str!("assets/sample.css");
 
@@ -27,7 +29,7 @@ const SAMPLE_STYLE: &str = include_str!("assets/sample.css");
 const ICONS: &str = include_str!("assets/icons.svg");
 
 /// A file of the page.
-pub(super) fn asset(name: &str) -> Option<Response> {
+pub(crate) fn asset(name: &str) -> Option<Response> {
     let (kind, text) = match name {
         "style.css" => {
             let text = [STYLE, CERTIFICATE_STYLE, SAMPLE_STYLE].concat();
@@ -134,7 +136,7 @@ impl Frame<'_> {
                         }
                     }
                 }
-                a href="/tools" { (language.say("nav-tools")) }
+                @if !IS_BROWSER { a href="/tools" { (language.say("nav-tools")) } }
                 a href="/settings" { (language.say("nav-settings")) }
                 (self.languages())
             }

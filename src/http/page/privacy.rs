@@ -21,9 +21,10 @@ use crate::{
 
 screens! { v:
     get "/my-data.zip" => download(&v.site.client().privacy().export().await?, "my-data.zip"),
-    get "/candidate-data.zip" => download(&v.site.client().privacy().export_candidate(v.sent.get("who")).await?, "candidate.zip"),
     get "/erase" => ask_to_erase(&v.site, &Form::new(v.language)).await,
     post "/erase" => erase(&v.site, Form::of(v.language, v.sent)).await,
+    ; computer:
+    get "/candidate-data.zip" => download(&v.site.client().privacy().export_candidate(v.sent.get("who")).await?, "candidate.zip"),
 }
 
 fn download(export: &DataExport, name: &str) -> Outcome {
@@ -181,7 +182,9 @@ async fn carry_out(
         @if !report.left.is_empty() { h2 { (language.say("erase-left")) } ul { @for path in &report.left { li { (path) } } } }
     };
     if report.erased {
-        let onwards = if is_gone {
+        let onwards = if is_gone && crate::system::IS_BROWSER {
+            (!is_whole).then(|| "/".to_owned())
+        } else if is_gone {
             Door::of(&main).and_then(|door| door.link().ok())
         } else {
             Some("/profiles".to_owned())

@@ -72,6 +72,10 @@ pub(super) async fn switcher(site: &Site, language: Language, here: &str) -> (Ma
 
 /// Leads into the web UI of a profile.
 pub(super) async fn enter(home: &Home) -> Outcome {
+    if crate::system::IS_BROWSER {
+        let name: String = form_urlencoded::byte_serialize(home.profile_file().name.as_bytes()).collect();
+        return Ok(Answer::Go(format!("/profile/enter?name={name}")));
+    }
     let stopped = || {
         Error::new(Exit::Failed, "the node of that profile does not run", "start it with `knack up`")
             .with_code(Code::NODE_STOPPED)
@@ -217,7 +221,8 @@ fn discreet_tick(language: Language, sent: &Sent) -> Markup {
 async fn hub_field(site: &Site, form: &Form) -> Result<Markup, Error> {
     let has_hub = site.client().hub().is_member().await?;
     Ok(html! {
-        @if has_hub {
+        @if crate::system::IS_BROWSER && !form.is_faulty("hub") {
+        } @else if has_hub {
             details open[form.is_faulty("hub")] {
                 summary { (form.language.say("profiles-other-hub")) }
                 (form.field("hub", "profiles-hub"))

@@ -1,29 +1,18 @@
-//! The router of the web UI, and the guards before its routes. Each feature declares its own with `screens!`.
+//! The routes of the web UI, and how a screen is run and framed. Each feature declares its own with `screens!`.
 
-use std::{
-    sync::{Arc, atomic::Ordering},
-    time::Duration,
-};
+use std::time::Duration;
 
 use axum::{
     Router,
-    extract::{DefaultBodyLimit, Request, State},
+    extract::{Request, State},
     http::{HeaderMap, HeaderValue, Method, StatusCode, header},
-    middleware::{self, Next},
     response::{IntoResponse, Response},
-    routing::{any, get, post},
 };
 use futures::future::BoxFuture;
-use knackmesh_protocol::{
-    limits::{API_TIMEOUT_MS, PAGE_BODY_BYTES_MAX},
-    time::Timestamp,
-};
+use knackmesh_protocol::limits::API_TIMEOUT_MS;
 
 use super::{
-    api,
-    door::For,
     frame::{self, Frame},
-    guard, live,
     navigation::{self, Role},
     preferences::Preferences,
     sent::Sent,
@@ -33,9 +22,8 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
-    clock::now,
-    guard::{Hosts, seal},
     openid::link::digest,
+    system::IS_BROWSER,
 };
 
 /// Screens on which somebody is about to type the name of a skill.
@@ -65,92 +53,50 @@ impl Visit {
     }
 }
 
-/// Declares a feature's routes as `screens()`.
+/// Declares a feature's routes as `screens()`. Those after `computer:` are not in the phone app.
 macro_rules! screens {
-    ($visit:ident: $($method:ident $path:literal => $screen:expr,)*) => {
+    ($visit:ident: $($method:ident $path:literal => $screen:expr,)*
+        $(; computer: $($more_method:ident $more_path:literal => $more:expr,)*)?) => {
         pub(super) fn screens() -> axum::Router<$crate::page::site::Site> {
-            axum::Router::new()$(.route($path, axum::routing::$method(|axum::extract::State(site), request: axum::extract::Request| {
-                $crate::page::routes::respond(site, request, |$visit| Box::pin(async move { $screen }))
-            })))*
+            let router = axum::Router::new()$(.route($path, screens!(@run $visit $method $screen)))*;
+            $(
+                #[cfg(not(target_os = "wasi"))]
+                let router = router$(.route($more_path, screens!(@run $visit $more_method $more)))*;
+            )?
+            router
         }
+    };
+    (@run $visit:ident $method:ident $screen:expr) => {
+        axum::routing::$method(|axum::extract::State(site), request: axum::extract::Request| {
+            $crate::page::routes::respond(site, request, |$visit| Box::pin(async move { $screen }))
+        })
     };
 }
 
 screens! { v:
+    get "/suggest" => suggesting::suggest(&v.site, v.language, &v.sent).await,
+    post "/prepare" => super::profile::upload::prepare(&v.site).await,
+    ; computer:
     get "/" => navigation::first(&v.site, v.language).await,
     post "/role" => navigation::choose(&v.site, &v.sent).await,
-    get "/suggest" => suggesting::suggest(&v.site, v.language, &v.sent).await,
     get "/welcome" => navigation::welcome(&v.site, v.language).await,
 }
 
-pub(super) fn router(site: Site) -> Router {
-    let nothing = |State(site): State<Site>, request: Request| async move {
-        framed(&site, language(request.headers()), None, Ok(Answer::Nothing)).await
-    };
-    let owners = screens()
+/// The features that have screens in the phone app too.
+pub(super) fn all() -> Router<Site> {
+    screens()
         .merge(super::places::screens())
         .merge(super::profile::screens())
         .merge(super::profiles::screens())
         .merge(super::privacy::screens())
         .merge(super::inquiry::screens())
         .merge(super::jobs::screens())
-        .merge(super::hiring::screens())
         .merge(super::issuer::screens())
-        .merge(super::wallets::screens())
-        .merge(super::tools::screens())
         .merge(super::admin::screens())
-        .merge(super::sample::screens())
-        .route("/news", get(news))
-        .route("/language", post(speak))
-        .fallback(nothing)
-        .method_not_allowed_fallback(nothing)
-        .layer(middleware::from_fn_with_state(site.clone(), super::sample::confined))
-        .layer(middleware::from_fn_with_state(site.clone(), owner_only));
-    owners
-        .route("/open", any(open))
-        .merge(api::router())
-        .layer(middleware::from_fn_with_state(site.clone(), available))
-        .with_state(site)
-        .layer(DefaultBodyLimit::max(PAGE_BODY_BYTES_MAX))
-        .layer(middleware::from_fn(sealed))
 }
 
-/// Refuses requests by another site's name, and says what browsers may do with each answer.
-async fn sealed(request: Request, next: Next) -> Response {
-    let ours = Hosts(Arc::new(vec!["localhost".to_owned()])).include(request.headers());
-    let is_welcome = guard::is_from_here(request.method(), request.headers())
-        || api::is_of_script(request.uri().path(), request.headers());
-    let mut response = match ours && is_welcome {
-        true => next.run(request).await,
-        false if ours && api::lacks_token(request.uri().path(), request.headers()) => api::unauthorized(),
-        false => (StatusCode::FORBIDDEN, "This request did not come from the page itself.\n").into_response(),
-    };
-    seal(response.headers_mut());
-    guard::seal(response.headers_mut());
-    response
-}
-
-/// Serves assets to anybody, and nothing else while a backup takes the home's place.
-async fn available(State(site): State<Site>, request: Request, next: Next) -> Response {
-    if let Some(asset) = request.uri().path().strip_prefix("/assets/").and_then(frame::asset) {
-        return asset;
-    }
-    if site.0.is_leaving.load(Ordering::Relaxed) {
-        return (StatusCode::SERVICE_UNAVAILABLE, [(header::CONNECTION, "close")]).into_response();
-    }
-    next.run(request).await
-}
-
-async fn owner_only(State(site): State<Site>, request: Request, next: Next) -> Response {
-    match guard::is_known(request.headers(), &site.0.door) {
-        true => next.run(request).await,
-        false => (StatusCode::UNAUTHORIZED, frame::locked(language(request.headers()))).into_response(),
-    }
-}
-
-async fn news(State(site): State<Site>) -> Response {
-    let (news, page) = site.0.news.clone();
-    live::news(news, page)
+pub(super) async fn nothing(State(site): State<Site>, request: Request) -> Response {
+    framed(&site, language(request.headers()), None, Ok(Answer::Nothing)).await
 }
 
 /// Runs a screen to its end, also when the browser does not wait for it.
@@ -181,14 +127,17 @@ pub(super) async fn respond(
 
 async fn visit(site: Site, language: Language, request: Request) -> Result<Visit, Error> {
     let path = request.uri().path().to_owned();
-    let session = guard::session(request.headers(), &site.0.door).map(digest).unwrap_or_default();
+    #[cfg(not(target_os = "wasi"))]
+    let session = super::guard::session(request.headers(), &site.0.door).map(digest).unwrap_or_default();
+    #[cfg(target_os = "wasi")]
+    let session = String::new();
     if request.method() == Method::POST {
         return Ok(Visit { site, language, sent: Sent::read(request).await?, session, path });
     }
-    if NAMING.contains(&path.as_str()) {
+    if NAMING.contains(&path.as_str()) && !IS_BROWSER {
         // Reading all names takes a while.
         let site = site.clone();
-        tokio::task::spawn_blocking(move || site.vocabulary().skills().len());
+        crate::system::spawn_blocking(move || site.vocabulary().skills().len());
     }
     Ok(Visit {
         site,
@@ -199,7 +148,12 @@ async fn visit(site: Site, language: Language, request: Request) -> Result<Visit
     })
 }
 
-async fn framed(site: &Site, language: Language, here: Option<String>, outcome: Outcome) -> Response {
+pub(super) async fn framed(
+    site: &Site,
+    language: Language,
+    here: Option<String>,
+    outcome: Outcome,
+) -> Response {
     let (status, screen) = match outcome {
         Ok(Answer::Go(to)) => return go(&to),
         Ok(Answer::Leave(to)) => {
@@ -237,7 +191,7 @@ async fn framed(site: &Site, language: Language, here: Option<String>, outcome: 
     let (switcher, replaced) = super::profiles::switcher(site, language, here).await;
     let frame = Frame {
         switcher,
-        has_roles: !site.home().is_profile(),
+        has_roles: !site.home().is_profile() && !IS_BROWSER,
         language,
         state: state.as_ref(),
         role,
@@ -248,54 +202,14 @@ async fn framed(site: &Site, language: Language, here: Option<String>, outcome: 
     (status, frame.around(&screen)).into_response()
 }
 
-/// Lets a browser in that brings a link of the owner's, once.
-///
-/// The answer is a page that leads on, and no redirection: who came from a page of another site would otherwise arrive without the
-/// cookie, which is for this site's own links.
-async fn open(State(site): State<Site>, request: Request) -> Response {
-    let language = language(request.headers());
-    let (door, now) = (&site.0.door, now());
-    let secret = request.uri().query().unwrap_or_default();
-    let until = door.until(For::Link, secret, now);
-    let is_first = until.is_some_and(|until: Timestamp| site.0.used.first(secret, until, now));
-    if !is_first {
-        // Who is in already may follow an old link.
-        return match guard::is_known(request.headers(), door) {
-            true => go("/"),
-            false => (StatusCode::UNAUTHORIZED, frame::locked(language)).into_response(),
-        };
-    }
-    let Ok(session) = door.secret(For::Session, now) else {
-        return (StatusCode::SERVICE_UNAVAILABLE, "the system gives no random numbers\n").into_response();
-    };
-    let mut response = frame::leading_on(language, "/").into_response();
-    let age = knackmesh_protocol::limits::PAGE_SESSION_TTL_MS / 1000;
-    let cookie = format!("{}={session}; Path=/; HttpOnly; SameSite=Strict; Max-Age={age}", door.cookie());
-    if let Ok(cookie) = HeaderValue::from_str(&cookie) {
-        response.headers_mut().insert(header::SET_COOKIE, cookie);
-    }
-    response.headers_mut().insert(header::REFRESH, HeaderValue::from_static("0; url=/"));
-    response
-}
-
-fn go(to: &str) -> Response {
+pub(super) fn go(to: &str) -> Response {
     (StatusCode::SEE_OTHER, [(header::LOCATION, to)]).into_response()
 }
 
 /// The language that was chosen, else the first that the browser asks for and the page speaks.
-fn language(headers: &HeaderMap) -> Language {
+pub(super) fn language(headers: &HeaderMap) -> Language {
     let text =
         |name| headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).unwrap_or_default();
     let chosen = text(header::COOKIE).split(';').find_map(|pair| pair.trim().strip_prefix("knack-language="));
     chosen.and_then(Language::of_tag).unwrap_or_else(|| Language::accepted(text(header::ACCEPT_LANGUAGE)))
-}
-
-/// Takes note of the language chosen.
-async fn speak(request: Request) -> Response {
-    let chosen = Sent::read(request).await.unwrap_or_default();
-    let tag = Language::of_tag(chosen.get("language")).unwrap_or(Language::English).tag();
-    let cookie = format!("knack-language={tag}; Path=/; HttpOnly; SameSite=Strict; Max-Age=31536000");
-    let back = chosen.local_path("back").unwrap_or("/settings");
-    (StatusCode::SEE_OTHER, [(header::LOCATION, back.to_owned()), (header::SET_COOKIE, cookie)])
-        .into_response()
 }

@@ -20,7 +20,7 @@ use super::{
     issuer::awarding,
     profile::memory::Memory,
     sample::Sample,
-    tools::{organisation, simulating},
+    tools::organisation,
 };
 use crate::{
     Keeper,
@@ -48,7 +48,8 @@ pub(crate) struct Known {
     pub pack: super::labels::Pack,
     searches: Searches,
     tables: awarding::Tables,
-    runs: simulating::Runs,
+    #[cfg(not(target_os = "wasi"))]
+    runs: super::tools::simulating::Runs,
     pub workforce: organisation::Uploads,
     profile: Mutex<Memory>,
     /// How many inquiries have news, and what ends with the page.
@@ -119,7 +120,7 @@ impl Site {
         sample: Sample,
     ) -> Self {
         let (used, searches, tables) = (Used::default(), Searches::default(), awarding::Tables::default());
-        let (vocabulary, profile, runs) = (OnceLock::new(), Mutex::default(), simulating::Runs::default());
+        let (vocabulary, profile) = (OnceLock::new(), Mutex::default());
         let is_leaving = AtomicBool::new(false);
         Site(Arc::new(Known {
             client: keeper.client(Some(&home)),
@@ -131,7 +132,8 @@ impl Site {
             pack: Default::default(),
             searches,
             tables,
-            runs,
+            #[cfg(not(target_os = "wasi"))]
+            runs: Default::default(),
             workforce: Default::default(),
             profile,
             news,
@@ -181,7 +183,8 @@ impl Site {
         is_first
     }
 
-    pub(super) fn runs(&self) -> &simulating::Runs {
+    #[cfg(not(target_os = "wasi"))]
+    pub(super) fn runs(&self) -> &super::tools::simulating::Runs {
         &self.0.runs
     }
 
@@ -211,7 +214,7 @@ impl Site {
         work: impl FnOnce(&Site) -> T + Send + 'static,
     ) -> Result<T, Error> {
         let site = self.clone();
-        let done = tokio::task::spawn_blocking(move || work(&site)).await;
+        let done = crate::system::spawn_blocking(move || work(&site)).await;
         done.map_err(|_| Error::new(Exit::Failed, "something in it made the page fail", "leave it out"))
     }
 }

@@ -4,11 +4,11 @@ use std::sync::LazyLock;
 
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 
-use crate::api::Code;
+use crate::{api::Code, system::IS_BROWSER};
 
 macro_rules! words {
     ($tag:literal) => {
-        words!($tag: "frame" "common" "errors" "columns" "places" "profile" "privacy" "inquiry" "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample")
+        words!($tag: "frame" "common" "errors" "columns" "places" "profile" "privacy" "inquiry" "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample" "app")
     };
     ($tag:literal: $($file:literal)+) => {
         concat!($(include_str!(concat!("words/", $tag, "/", $file, ".ftl")), "\n"),+)
@@ -75,13 +75,17 @@ impl Language {
     /// The message of a kind, `error` or `advice`, for an error's code.
     pub(super) fn of_code(self, kind: &str, code: &Code) -> Option<String> {
         let name = format!("{kind}-{}", code.as_str().replace('_', "-"));
-        self.bundle().has_message(&name).then(|| self.say(&name))
+        let has = |name: &str| self.bundle().has_message(name);
+        (has(&name) || (IS_BROWSER && has(&format!("phone-{name}")))).then(|| self.say(&name))
     }
 
     /// What stands under a name, with values in it.
     pub(super) fn with<'v, const N: usize>(self, name: &str, values: [(&str, FluentValue<'v>); N]) -> String {
         let bundle = self.bundle();
-        let Some(pattern) = bundle.get_message(name).and_then(|message| message.value()) else {
+        // The phone app says some things in its own way.
+        let own = IS_BROWSER.then(|| bundle.get_message(&format!("phone-{name}"))).flatten();
+        let Some(pattern) = own.or_else(|| bundle.get_message(name)).and_then(|message| message.value())
+        else {
             return name.to_owned();
         };
         let mut arguments = FluentArgs::new();
@@ -127,6 +131,12 @@ mod tests {
         }
         assert_eq!(names(Language::English), names(Language::German));
         assert!(names(Language::English).len() > 100);
+        let all = names(Language::English);
+        let replaced = all.iter().filter_map(|name| name.strip_prefix("phone-"));
+        let unknown: Vec<_> = replaced
+            .filter(|name| !all.contains(name) && !all.contains(&*name.replace("advice-", "error-")))
+            .collect();
+        assert!(unknown.is_empty(), "{unknown:?}");
     }
 
     #[test]

@@ -9,6 +9,7 @@ mod setup;
 use std::path::Path;
 
 use futures::future::{join_all, select_all};
+use knackmesh_core::{hub_settings::HubSettings, update};
 use tempfile::TempDir;
 use tokio::{sync::watch, task::JoinSet};
 
@@ -22,6 +23,8 @@ use crate::{
     node::Node,
     socket::Handle,
 };
+
+const HUB: &str = "Sample Guild";
 
 /// A step of the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,6 +57,8 @@ pub struct Personas {
     pub nurse: Persona,
     pub recruiter: Persona,
     pub school: Persona,
+    /// A hub for the phone app, if that is built.
+    pub hub: Option<Persona>,
     /// The number of the recruiter's job that has candidates in every stage.
     pub job: u64,
 }
@@ -64,6 +69,7 @@ pub struct SampleNetwork {
     /// The employers, then the school.
     organisations: Vec<Actor>,
     people: Vec<(Actor, Person)>,
+    hub: Option<Actor>,
     folder: TempDir,
 }
 
@@ -74,7 +80,13 @@ impl SampleNetwork {
             Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
         })?;
         descriptors::raise();
-        Ok(SampleNetwork { tasks: JoinSet::new(), organisations: Vec::new(), people: Vec::new(), folder })
+        Ok(SampleNetwork {
+            tasks: JoinSet::new(),
+            organisations: Vec::new(),
+            people: Vec::new(),
+            hub: None,
+            folder,
+        })
     }
 
     /// Starts the nodes and fills their homes. Call [`SampleNetwork::stop`] also if this fails or is cancelled.
@@ -118,7 +130,13 @@ impl SampleNetwork {
             self.tasks.spawn(replies::as_employer(actor.client.clone(), actor.node.news.clone()));
         }
         self.tasks.spawn(replies::Students::new(issuer, &self.people).await?.collect());
-        Ok(Personas { nurse: persona(nurse), recruiter: persona(recruiter), school: persona(issuer), job })
+        Ok(Personas {
+            nurse: persona(nurse),
+            recruiter: persona(recruiter),
+            school: persona(issuer),
+            hub: self.hub.as_ref().map(persona),
+            job,
+        })
     }
 
     async fn start_nodes(
@@ -138,6 +156,15 @@ impl SampleNetwork {
             let actor = start_node(self.folder.path(), name, &config).await?;
             config.bootstrap.extend_from_slice(&actor.node.listen);
             self.organisations.push(actor);
+        }
+        if knackmesh_core::app_files::AppFiles::find().is_ok() {
+            let hub = start_node(self.folder.path(), HUB, &config).await?;
+            self.hub
+                .insert(hub)
+                .client
+                .hub()
+                .serve(&update!(HubSettings { name: HUB.to_owned(), ..HubSettings::default() }))
+                .await?;
         }
         // To save CPU time, people who only reply connect to the recruiter alone, and keep nobody's summaries.
         let mut light = config.clone();
@@ -164,9 +191,9 @@ impl SampleNetwork {
 
     /// Stops the nodes and removes their homes.
     pub async fn stop(self) -> Result<(), Error> {
-        let SampleNetwork { mut tasks, mut organisations, people, folder } = self;
+        let SampleNetwork { mut tasks, mut organisations, people, hub, folder } = self;
         tasks.shutdown().await;
-        organisations.extend(people.into_iter().map(|(actor, _)| actor));
+        organisations.extend(people.into_iter().map(|(actor, _)| actor).chain(hub));
         let stopping: Vec<_> = organisations.into_iter().map(|actor| actor.node.stop()).collect();
         let stopped = join_all(stopping).await;
         let path = folder.path().display().to_string();

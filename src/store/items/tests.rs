@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use super::*;
+use crate::sled_items;
 use crate::tests::{summary, tombstone};
 
 const NOW: Timestamp = Timestamp::from_unix_ms(1_790_000_000_000);

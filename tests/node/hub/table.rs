@@ -100,6 +100,7 @@ macro_rules! arrives {
 mod links;
 mod profiles;
 mod unlinkability;
+mod vaults;
 
 struct Party {
     dir: TempDir,
@@ -572,6 +573,14 @@ columns! {
     profiles_at_two_hubs: TwoHubs,
     profiles_over_https_only: HttpsOnly,
     profiles_at_a_hub_that_is_restored_after_every_turn: Restored,
+}
+
+columns! {
+    vaults::a_move_arrives,
+    a_move_and_an_organisation_without_a_hub: OrganisationWithoutHub,
+    a_move_at_one_hub: BothMembers,
+    a_move_at_two_hubs: TwoHubs,
+    a_move_at_a_hub_that_is_restored_after_every_turn: Restored,
 }
 
 columns! {

@@ -19,7 +19,7 @@ use crate::{
 const CHECK_IN_EVERY_MS: u64 = 3_600_000;
 
 /// Deletes every series, posting, share, status list and e-mail address from a backup: each may have been withdrawn or replaced
-/// since. Mailboxes and messages stay.
+/// since. Mailboxes and messages stay, and vaults are marked as restored.
 pub fn forget_consents(storage: &mut dyn Storage) -> Result<()> {
     for (_, mut account) in storage.rows::<Account>(&Table::Mailbox.key(&[]), ALL)? {
         deposits::end(storage, &account.view)?;
@@ -31,6 +31,7 @@ pub fn forget_consents(storage: &mut dyn Storage) -> Result<()> {
         storage.remove(&key)?;
     }
     folders::clear_all(storage)?;
+    super::vaults::mark_restored(storage)?;
     hosting::end_all(storage)?;
     listing::forget_open(storage)
 }

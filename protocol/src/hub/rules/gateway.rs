@@ -1,6 +1,6 @@
 //! A hub as the gateway of clients that reach nobody else: it searches for them, and passes their requests on to other hubs.
 
-use super::{Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
+use super::{Errand, Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
 use crate::{
     extension,
     hub::{
@@ -10,7 +10,7 @@ use crate::{
     id::NodeId,
     key::PublicKey,
     limits::{
-        BUDGETS_MAX, HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_OPENINGS_PER_PARTY,
+        BUDGETS_MAX, FETCH_URL_BYTES_MAX, HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_OPENINGS_PER_PARTY,
         HUB_PROXIED_MESSAGES_PER_DAY, MAILBOX_MESSAGE_TTL_MS, MESSAGE_BYTES_MAX,
     },
     peer::{
@@ -89,6 +89,24 @@ impl Hub {
             self.charge_proxied(storage, now, client, &order.body().action)?;
         }
         Ok(Next::Forward { to: hub, request: extension::request(&request) }.into())
+    }
+
+    pub(super) fn errand(
+        &mut self,
+        now: Timestamp,
+        member: &PublicKey,
+        errand: Errand,
+    ) -> Result<Outcome, Denial> {
+        let is_legal = match &errand {
+            Errand::Fetch(url, _) => url.len() <= FETCH_URL_BYTES_MAX,
+            Errand::Dial(node) => node.is_legal(),
+        };
+        require(is_legal, Denial::Illegal)?;
+        require(
+            self.gateway.proxied.take(Party::view(member), 1, RATE, now, BUDGETS_MAX) == Some(true),
+            Denial::Busy,
+        )?;
+        Ok(Outcome { errand: Some(errand), ..Outcome::from(Response::Denied(Denial::Unsupported)) })
     }
 
     /// A guest stays one for as long as it renews this.

@@ -92,6 +92,7 @@ impl Hub {
     /// Closes a mailbox for the operator, and says whether it existed. Its view cannot open one for [`MAILBOX_IDLE_MS`].
     pub fn remove(&self, storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<bool> {
         super::folders::remove_of(storage, &NodeId::of(view))?;
+        super::vaults::remove_of(storage, view)?;
         let existed = self.close(storage, view)?;
         if existed {
             storage.remember(&self.mark("removed", &[view.as_bytes()]), now.plus_ms(MAILBOX_IDLE_MS))?;

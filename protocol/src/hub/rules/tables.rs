@@ -47,6 +47,12 @@ pub(super) enum Table {
     File = b'U',
     /// By node: the name of its folder.
     FolderOwner = b'V',
+    /// By id.
+    Vault = b'W',
+    /// By vault and hash. Its total is bytes.
+    VaultPart = b'X',
+    /// By view: the id of its vault.
+    VaultOwner = b'Y',
     /// By node and view: members' nodes.
     Admitted = b'a',
     /// By number: the bytes of a message, raw. Its total is bytes.

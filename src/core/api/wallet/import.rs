@@ -35,7 +35,7 @@ impl ImportReport {
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
-#[expect(clippy::large_enum_variant, reason = "a released variant cannot be boxed")]
+#[allow(clippy::large_enum_variant, reason = "a released variant cannot be boxed")]
 pub enum ImportOutcome {
     /// A credential or a badge is stored.
     Imported(Box<Imported>),

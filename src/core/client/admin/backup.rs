@@ -128,14 +128,24 @@ impl Admin<'_> {
     /// [`Code::WRONG_PASSPHRASE`], [`Code::NOT_A_BACKUP`], [`Code::BACKUP_UNREADABLE`], [`Code::HOME_NOT_BLANK`]; or when a node runs.
     pub async fn restore(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<RestoreReport, Error> {
         let (file, phrase) = (file.as_ref().to_owned(), passphrase.to_owned());
+        self.restore_from(move |home| {
+            decrypt(home, &file, phrase)
+                .map_err(|e| Error { message: format!("{}: {}", file.display(), e.message), ..e })
+        })
+        .await
+    }
+
+    /// Replaces an unused home with the archive that `read` writes into its folder.
+    pub(super) async fn restore_from(
+        &self,
+        read: impl FnOnce(&Home) -> Result<NamedTempFile, Error> + Send + 'static,
+    ) -> Result<RestoreReport, Error> {
         self.client.release().await;
         self.blocking(move |home| {
             home.make()?;
             let _lock = reserve(home)?;
             vacate(home)?;
-            let plain = decrypt(home, &file, phrase)
-                .map_err(|e| Error { message: format!("{}: {}", file.display(), e.message), ..e })?;
-            adopt(home, plain)?;
+            adopt(home, read(home)?)?;
             let store = Store::open(home)?;
             Ok(RestoreReport {
                 made: store.restored()?.map(|restored| restored.made),
@@ -170,11 +180,7 @@ impl Admin<'_> {
         sealed: impl AsRef<[u8]> + Send + 'static,
         passphrase: &str,
     ) -> Result<NamedTempFile, Error> {
-        if !self.status().await?.blank {
-            let hint = "restore the backup into a new home: `knack node restore`";
-            return Err(Error::new(Exit::Refused, "this home has been used already", hint)
-                .with_code(Code::HOME_NOT_BLANK));
-        }
+        self.require_blank().await?;
         let phrase = passphrase.to_owned();
         self.blocking(move |home| {
             let mut file = NamedTempFile::new_in(home.dir()).map_err(no_room)?;
@@ -182,6 +188,15 @@ impl Admin<'_> {
             decrypt(home, file.path(), phrase)
         })
         .await
+    }
+
+    pub(super) async fn require_blank(&self) -> Result<(), Error> {
+        if self.status().await?.blank {
+            return Ok(());
+        }
+        let hint = "restore the backup into a new home: `knack node restore`";
+        Err(Error::new(Exit::Refused, "this home has been used already", hint)
+            .with_code(Code::HOME_NOT_BLANK))
     }
 
     /// Replaces an unused home with a staged backup. Blocks while commands are at work in the home.
@@ -313,6 +328,6 @@ fn empty(home: &Home) -> Result<RestoreReport, Error> {
     Ok(RestoreReport { home, did, made: None, credentials: 0, issued: 0, has_candidates: false })
 }
 
-fn no_room(e: impl std::fmt::Display) -> Error {
+pub(super) fn no_room(e: impl std::fmt::Display) -> Error {
     Error::new(Exit::Failed, e.to_string(), "free some space and try again")
 }

@@ -3,10 +3,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{limits::SERIES_MAX_MS, text::counted};
-use tokio::{
-    net::{TcpStream, lookup_host},
-    time::timeout,
-};
+use tokio::time::timeout;
 
 use super::Hubs;
 use crate::{
@@ -64,6 +61,7 @@ impl Hubs<'_> {
         let condition = SiteCondition::load(home, Site::Hub).unwrap_or_default();
         checks.extend([quotas(&status), disk(home, &status)]);
         checks.extend(clock_jump(&status));
+        checks.extend(settings.https.is_some().then(phone_app));
         if let Some(domain) = settings.domain() {
             let resolved = name(domain).await;
             let can_probe = status.running && resolved.state != State::Wrong;
@@ -179,12 +177,18 @@ fn disk(home: &Home, status: &HubStatus) -> CheckRow {
     }
 }
 
+fn phone_app() -> CheckRow {
+    match crate::app_files::AppFiles::find() {
+        Ok(found) => good("phone-app", format!("in {}", found.dir.display())),
+        Err(why) => row("phone-app", State::Weak, why.to_string(), crate::app_files::HINT),
+    }
+}
+
 async fn name(domain: &str) -> CheckRow {
     let hint = format!("point an A or AAAA record of {domain} at this machine");
-    let Ok(Ok(found)) = timeout(PROBE_TIMEOUT, lookup_host((domain, 0))).await else {
+    let Ok(Ok(found)) = timeout(PROBE_TIMEOUT, crate::system::resolve(domain)).await else {
         return row("name", State::Wrong, format!("{domain} does not resolve"), hint);
     };
-    let found: Vec<_> = found.map(|address| address.ip()).collect();
     let listed =
         format!("{domain} is {}", found.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "));
     if found.iter().all(|address| address.is_loopback()) {
@@ -233,8 +237,8 @@ async fn node_port(domain: &str, announce: &[String]) -> CheckRow {
         return row("node-port", State::Weak, "the node announces no TCP port for employers", hint);
     };
     let hint = format!("open port {port} for TCP and UDP in the firewall; restart the hub after a set-up");
-    match timeout(PROBE_TIMEOUT, TcpStream::connect((domain, port))).await {
-        Ok(Ok(_)) => good("node-port", format!("{domain}:{port} accepts TCP, seen from this machine")),
+    match timeout(PROBE_TIMEOUT, crate::system::probe_port(domain, port)).await {
+        Ok(Ok(())) => good("node-port", format!("{domain}:{port} accepts TCP, seen from this machine")),
         Ok(Err(error)) => row("node-port", State::Wrong, format!("{domain}:{port}: {error}"), hint),
         Err(_) => row("node-port", State::Wrong, format!("{domain}:{port} does not answer"), hint),
     }

@@ -18,7 +18,8 @@ use knackmesh_protocol::{
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tracing::{debug, warn};
 
-use self::schedule::{Progress, Schedule, Visit};
+pub(super) use self::schedule::Schedule;
+use self::schedule::{Progress, Visit};
 use super::Hubs;
 use crate::{
     api::{
@@ -100,7 +101,8 @@ impl Hubs<'_> {
     }
 
     async fn fetch_now(&self, waits: bool) {
-        let Ok(home) = self.client.home() else { return };
+        // The phone app has fetched before it shows a screen.
+        let Some(home) = self.client.home().ok().filter(|_| !crate::system::IS_BROWSER) else { return };
         if let Err(error) = Client::of_socket(home).call(&FetchNow { waits }).await {
             debug!(%error, "nothing is fetched");
         }
@@ -145,6 +147,25 @@ impl Hubs<'_> {
                 () = sleep_until(schedule.next_at().map_or(list_at, |at| at.min(list_at))) => {}
             }
         }
+    }
+
+    /// Fetches and sends until nothing more is due.
+    pub(super) async fn exchange_due(&self, schedule: &mut Schedule) -> Result<(), Error> {
+        for round in 0..FETCHES_IN_A_ROW {
+            schedule.update(self.client.call(&ListChannels {}).await?, Instant::now());
+            if round == 0 {
+                schedule.fetch_all(Instant::now());
+                schedule.retry_now();
+            }
+            let visits = schedule.start_due(Instant::now());
+            if visits.is_empty() {
+                break;
+            }
+            for visit in visits {
+                schedule.finish(self.visit(visit).await, Instant::now());
+            }
+        }
+        Ok(())
     }
 
     pub(super) async fn signals_after(self, seen: Signals) -> Signals {

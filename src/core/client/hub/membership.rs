@@ -340,7 +340,7 @@ impl Hubs<'_> {
         }
     }
 
-    async fn tend_hubs(&self) -> Result<(), Error> {
+    pub(super) async fn tend_hubs(&self) -> Result<(), Error> {
         let all = self.memberships().await?;
         if all.iter().any(Membership::is_used) {
             self.client.call(&VisitCorrespondents {}).await?;

@@ -178,10 +178,7 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
                 format!("Something is waiting for you at {name}"),
                 format!("Bei {name} wartet etwas auf Sie"),
             ),
-            pick(
-                "Open Knack on your computer to read it.\n".to_owned(),
-                "Öffnen Sie Knack auf Ihrem Computer, um es zu lesen.\n".to_owned(),
-            ),
+            pick("Open Knack to read it.\n".to_owned(), "Öffnen Sie Knack, um es zu lesen.\n".to_owned()),
         ),
         MailKind::SeriesEnds { at } => {
             let day: String = at.to_rfc3339_seconds().chars().take("2000-01-01".len()).collect();
@@ -191,8 +188,8 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
                     format!("Ihr Profil bei {name} läuft bald ab"),
                 ),
                 pick(
-                    format!("It expires on {day}. To renew it, open Knack on your computer.\n"),
-                    format!("Es läuft am {day} ab. Zum Verlängern öffnen Sie Knack auf Ihrem Computer.\n"),
+                    format!("It expires on {day}. To renew it, open Knack.\n"),
+                    format!("Es läuft am {day} ab. Zum Verlängern öffnen Sie Knack.\n"),
                 ),
             )
         }
@@ -200,6 +197,14 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
     // An address that is not confirmed yet may be a stranger's.
     let may_hide = !matches!(due.kind, MailKind::Confirmation { .. }) && !due.hide_token.is_empty();
     let url = hub.url.as_ref().filter(|_| may_hide);
+    if let Some(url) = url.filter(|_| crate::app_files::AppFiles::find().is_ok()) {
+        let lead = pick(
+            "If you use Knack on your phone, open it here. If you have applied for a job, your reply leaves only then".to_owned(),
+            "Wenn Sie Knack auf dem Handy nutzen, öffnen Sie es hier. Nach einer Bewerbung geht Ihre Antwort erst dann hinaus".to_owned(),
+        );
+        let screen = if matches!(due.kind, MailKind::Waiting) { "inbox" } else { "home" };
+        text.push_str(&format!("\n{lead}:\n{url}{}/{screen}\n", knackmesh_protocol::vault::APP_PATH));
+    }
     let unsubscribe = url.map(|url| format!("{url}/unsubscribe/{}", due.hide_token));
     if let Some((url, unsubscribe)) = url.zip(unsubscribe.as_ref()) {
         let lead =

@@ -31,6 +31,7 @@ use crate::{
     },
     client::{Connection, mismatch, random},
     clock::now,
+    system::IS_BROWSER,
 };
 
 /// Postings that are signed in one call.
@@ -78,10 +79,14 @@ impl<'a> Hubs<'a> {
     /// Reads what is new in a hub's list before a command lists postings, unless libp2p brings them.
     pub(crate) fn catch_up_postings(self, region: Option<Region>) -> BoxFuture<'a, ()> {
         Box::pin(async move {
-            // A screen does not wait for the network: its node reads the list.
-            if matches!(self.client.connection, Connection::Home(_))
+            let (region, fresh_ms) = match IS_BROWSER {
+                true => (region.or(self.own_region().await), LIST_EVERY_MS),
+                false => (region, LIST_FRESH_MS),
+            };
+            // On a computer a screen does not wait for the network: its node reads the list.
+            if (IS_BROWSER || matches!(self.client.connection, Connection::Home(_)))
                 && let Ok(Err(error)) =
-                    tokio::time::timeout(LIST_PATIENCE, self.read_postings(region, LIST_FRESH_MS)).await
+                    tokio::time::timeout(LIST_PATIENCE, self.read_postings(region, fresh_ms)).await
             {
                 debug!(%error, "a hub's postings were not read");
             }
@@ -214,6 +219,13 @@ impl Hubs<'_> {
             hubs.clear();
         }
         Ok(hubs)
+    }
+
+    /// A phone reads only the jobs of its owner's country, unless she asks for another.
+    async fn own_region(&self) -> Option<Region> {
+        let wallet = self.client.wallet();
+        let stated = wallet.profile(Default::default()).await.ok()?.terms.region;
+        wallet.place().await.ok()?.country().or(stated)
     }
 
     /// Reads the list of the first hub that answers, unless that was done in the last `fresh_ms`.

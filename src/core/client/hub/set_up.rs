@@ -70,6 +70,9 @@ impl Hubs<'_> {
 
         let status = self.status().await?;
         let mut warnings = Vec::from_iter(certificate.obstacle(&origin.domain));
+        warnings.extend(
+            crate::app_files::AppFiles::find().err().map(|why| format!("{why}: {}", crate::app_files::HINT)),
+        );
         if let Some(earlier) = earlier.filter(|_| status.mailboxes > 0) {
             warnings.extend(effects_on_members(&earlier, &hub));
         }

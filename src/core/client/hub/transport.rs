@@ -32,6 +32,7 @@ use crate::{
     client::read_extension,
     clock::now,
     fetch::{FetchConfig, Fetcher},
+    system::IS_BROWSER,
 };
 
 /// For how long a challenge is used, and a failed HTTPS server is asked second.
@@ -83,7 +84,9 @@ impl Target {
             }
             hub.url = hub.url.or_else(|| stored.url.clone());
         }
-        own.retain(|own| may_proxy && stored.is_none() && hub.url.is_none() && own.hub.url.is_some());
+        // A browser reaches only the hub that served it, and trusts that one anyway.
+        let needs_gateway = if IS_BROWSER { same.is_none() } else { stored.is_none() && hub.url.is_none() };
+        own.retain(|own| may_proxy && needs_gateway && own.hub.url.is_some());
         Target { hub, admitting: same.filter(|own| own.members_only), gateways: own }
     }
 }
@@ -341,7 +344,7 @@ impl Hubs<'_> {
     }
 
     /// A fetcher with the home's settings for the hubs that the owner chose. It keeps nothing.
-    pub(super) fn web(&self) -> Result<Fetcher, Error> {
+    pub(crate) fn web(&self) -> Result<Fetcher, Error> {
         let config = FetchConfig::from(&self.client.home()?.config()?.fetch);
         Fetcher::for_chosen_servers(&config)
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "check `ca` under [fetch] in config.toml"))

@@ -242,17 +242,19 @@ impl Wallet<'_> {
     /// Keeps the status of collected certificates current, for as long as it is polled.
     pub(crate) async fn follow_collected(self) {
         loop {
-            for id in
-                self.collections().await.unwrap_or_default().into_iter().filter_map(|one| one.credential)
-            {
-                if let Some(credential) =
-                    self.export(&id).await.ok().and_then(|text| Credential::parse(&text).ok())
-                    && let Err(error) = self.fetch_status(&credential).await
-                {
-                    debug!(%error, "the status of a certificate was not fetched");
-                }
-            }
+            self.refresh_collected().await;
             tokio::time::sleep(STATUS_EVERY).await;
+        }
+    }
+
+    pub(crate) async fn refresh_collected(&self) {
+        for id in self.collections().await.unwrap_or_default().into_iter().filter_map(|one| one.credential) {
+            if let Some(credential) =
+                self.export(&id).await.ok().and_then(|text| Credential::parse(&text).ok())
+                && let Err(error) = self.fetch_status(&credential).await
+            {
+                debug!(%error, "the status of a certificate was not fetched");
+            }
         }
     }
 
@@ -274,6 +276,11 @@ impl Wallet<'_> {
     async fn ask_issuer(&self, code: &CollectionCode, claim: &Collect) -> Result<Option<Handover>, Error> {
         let direct = || self.client.extension(code.node(), code.addresses(), claim);
         let hubs = Vec::from_iter(hub_in(code));
+        if crate::system::IS_BROWSER {
+            let mut issuer = HubAddress::of(code.node());
+            issuer.addresses = code.addresses();
+            self.client.hub().introduce(hubs.first().unwrap_or(&issuer)).await;
+        }
         if !self.client.hub().can_carry(&hubs).await? {
             return direct().await.map(Some);
         }

@@ -140,7 +140,7 @@ impl Issuer<'_> {
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, MailError> + Send + 'static,
 ) -> Result<T, MailError> {
-    tokio::task::spawn_blocking(work).await.map_err(|e| MailError::Unconfirmed(e.to_string()))?
+    crate::system::spawn_blocking(work).await.map_err(|e| MailError::Unconfirmed(e.to_string()))?
 }
 
 fn invalid(message: impl Into<String>) -> Error {

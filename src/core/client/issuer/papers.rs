@@ -47,6 +47,8 @@ pub enum PaperLanguage {
 pub struct Papers {
     language: PaperLanguage,
     organisation: OrganisationProfile,
+    /// The origin of the issuer's hub, whose phone app collects a certificate.
+    hub: Option<String>,
 }
 
 impl Issuer<'_> {
@@ -55,7 +57,13 @@ impl Issuer<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn papers(&self, language: PaperLanguage) -> Result<Papers, Error> {
-        Ok(Papers { language, organisation: self.client.inquiry().organisation().await?.unwrap_or_default() })
+        let hub =
+            self.client.shares().site().await?.filter(|site| site.hub.is_some()).map(|site| site.origin);
+        Ok(Papers {
+            language,
+            hub,
+            organisation: self.client.inquiry().organisation().await?.unwrap_or_default(),
+        })
     }
 }
 
@@ -169,6 +177,13 @@ impl Papers {
                 "Um das digitale Zertifikat abzuholen, geben Sie diesen Code in Knack ein.",
             ));
             html += &format!("<p><code>{PREFIX} {}</code></p>\n", escaped(&groups.join(" ")));
+            if let Some(link) = self.app_link(code) {
+                html += &line(self.say(
+                    "Or scan this QR code to collect it on your phone.",
+                    "Oder scannen Sie diesen QR-Code, um es auf dem Handy abzuholen.",
+                ));
+                html.extend(qr::svg(&link));
+            }
         }
         html.extend(pickup.is_collectable().then(|| line(&self.terms(pickup))));
         html + "</div>\n</div>\n"
@@ -284,7 +299,15 @@ impl Papers {
 
     /// The paragraphs of an e-mail that say how to collect.
     fn ways(&self, pickup: &Pickup) -> String {
-        let mut paragraphs = Vec::new();
+        let (mut paragraphs, link) =
+            (Vec::new(), pickup.code.as_deref().and_then(|code| self.app_link(code)));
+        if let Some(link) = &link {
+            paragraphs.push(self.say(
+                "On your phone, open this link. You install nothing:",
+                "Öffnen Sie auf dem Handy diesen Link. Sie installieren nichts:",
+            ));
+            paragraphs.extend([link, self.say("Or on a computer:", "Oder am Computer:")]);
+        }
         if let Some(code) = &pickup.code {
             paragraphs.push(self.say(
                 "1. Open Knack and choose \"Find work\".\n\
@@ -303,6 +326,11 @@ impl Papers {
             paragraphs.extend(self.about_pin(wallet));
         }
         paragraphs.into_iter().flat_map(|paragraph| [paragraph, "\n\n"]).collect()
+    }
+
+    /// The code is the link's fragment, which the hub does not get.
+    fn app_link(&self, code: &str) -> Option<String> {
+        Some(format!("{}{}/collect#{code}", self.hub.as_ref()?, knackmesh_protocol::vault::APP_PATH))
     }
 
     fn about_pin(&self, wallet: &WalletLinks) -> Option<&'static str> {

@@ -266,7 +266,7 @@ async fn delete(home: Home) -> Result<Vec<String>, Error> {
         let _locks = running.iter().map(reserve).collect::<Result<Vec<_>, Error>>()?;
         Ok(home.delete()?.iter().map(|path| path.display().to_string()).collect())
     };
-    tokio::task::spawn_blocking(delete)
+    crate::system::spawn_blocking(delete)
         .await
         .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
 }

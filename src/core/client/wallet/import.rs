@@ -142,7 +142,7 @@ impl<'a> Importer<'a> {
     async fn add(&mut self, file: File) {
         let (name, reader) = (file.name.clone(), self.reader.clone());
         // Parsing a document takes long enough to stall other tasks.
-        let read = tokio::task::spawn_blocking(move || reader.read(&file)).await.unwrap_or_else(|_| {
+        let read = crate::system::spawn_blocking(move || reader.read(&file)).await.unwrap_or_else(|_| {
             Err(Error::new(
                 Exit::Failed,
                 format!("{name}: something in it made the reader fail"),
@@ -224,7 +224,7 @@ impl<'a> Importer<'a> {
 }
 
 /// What a file holds, before the home is asked.
-#[expect(clippy::large_enum_variant, reason = "a file holds one CV")]
+#[allow(clippy::large_enum_variant, reason = "a file holds one CV")]
 enum Held {
     Piece(Piece),
     Claims(Claims),

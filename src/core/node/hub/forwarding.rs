@@ -19,7 +19,7 @@ use tracing::debug;
 use super::server::Requester;
 use crate::{
     clock::now,
-    network::{self, Audience, RequestFailure},
+    network::{self, RequestFailure},
     node::Node,
 };
 
@@ -106,14 +106,10 @@ impl Node {
     pub(super) async fn send_due_probes(&mut self) -> Result<(), StorageError> {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         let room = server.outgoing.room();
-        let own = server.hub.settings().address.addresses.iter();
-        // Members name these addresses, so a hub dials none that is more private than its own.
-        let nearest =
-            own.filter_map(|address| network::audience(address)).max().unwrap_or(Audience::Internet);
-        for first in server.transact(&self.own.store, |hub, table| hub.due_probes(table, now(), room))? {
-            let (node, mut addresses) = (first.node, first.addresses);
-            addresses
-                .retain(|address| network::audience(address).is_some_and(|audience| audience >= nearest));
+        let due = server.transact(&self.own.store, |hub, table| hub.due_probes(table, now(), room))?;
+        let due: Vec<_> =
+            due.into_iter().map(|first| (first.node, server.dialable(first.addresses))).collect();
+        for (node, addresses) in due {
             let request = extension::request(&Request::Info);
             self.send_as_hub(node.clone(), addresses, request, Purpose::Probe(node)).await;
         }

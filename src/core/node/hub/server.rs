@@ -6,6 +6,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     net::IpAddr,
+    sync::Arc,
     time::Duration,
 };
 
@@ -21,12 +22,12 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     key::PublicKey,
-    limits::{HUB_DISK_RESERVE_BYTES, MESSAGE_BYTES_MAX},
+    limits::{HUB_DISK_RESERVE_BYTES, HUB_DOCUMENTS_AT_ONCE_MAX, MESSAGE_BYTES_MAX},
     message::{self, Refusal},
     peer::{CommandId, Contact, Group, Input},
     wire,
 };
-use tokio::time::Instant;
+use tokio::{sync::Semaphore, time::Instant};
 use tracing::{debug, info, warn};
 
 use super::{audience::gate, forwarding::Outgoing, mails::Mails};
@@ -55,6 +56,8 @@ pub(in crate::node) struct Server {
     pub(super) settings: HubSettings,
     pub(super) outgoing: Outgoing,
     pub(super) mails: Mails,
+    /// Room for the documents that are being fetched for browsers.
+    pub(super) fetches: Arc<Semaphore>,
     /// The postings that may have changed since the hub listed them.
     pub(super) unlisted: BTreeSet<PublicKey>,
     /// The clients that wait for a search.
@@ -95,6 +98,7 @@ impl Server {
             settings: HubSettings::default(),
             outgoing: Outgoing::default(),
             mails: Mails::default(),
+            fetches: Arc::new(Semaphore::new(HUB_DOCUMENTS_AT_ONCE_MAX)),
             unlisted: BTreeSet::new(),
             searches: BTreeMap::new(),
             due_at: Instant::now(),
@@ -127,6 +131,15 @@ impl Server {
         rules.mail = matches!(mail, Some(Ok(())));
         (rules.mailboxes_max, rules.bytes_max) = (settings.quotas.mailboxes, settings.quotas.bytes);
         (self.settings, self.due_at, self.addresses_at) = (settings, Instant::now(), Instant::now());
+    }
+
+    /// Members name these addresses, so a hub dials none that is more private than its own.
+    pub(super) fn dialable(&self, mut addresses: Vec<String>) -> Vec<String> {
+        let own = self.hub.settings().address.addresses.iter();
+        let nearest =
+            own.filter_map(|address| network::audience(address)).max().unwrap_or(network::Audience::Internet);
+        addresses.retain(|address| network::audience(address).is_some_and(|audience| audience >= nearest));
+        addresses
     }
 
     /// Keeps room on the disk for withdrawals and acknowledgements.
@@ -233,7 +246,9 @@ impl Server {
 impl Node {
     /// Makes the node a hub if its home has `hub.toml`.
     pub(in crate::node) fn load_hub(&mut self) -> Result<(), HomeError> {
-        if let Some(settings) = HubSettings::load(&self.own.home)? {
+        if !system::IS_BROWSER
+            && let Some(settings) = HubSettings::load(&self.own.home)?
+        {
             self.apply_hub_settings(settings);
         }
         Ok(())
@@ -256,9 +271,12 @@ impl Node {
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         let Some(server) = &mut self.hub_server else { return };
-        let Outcome { next, effects, search, .. } = server.handle(&self.own.store, from, bytes);
+        let Outcome { next, effects, search, errand, .. } = server.handle(&self.own.store, from, bytes);
         if let Some(search) = search {
             return self.begin_client_search(search, requester).await;
+        }
+        if let Some(errand) = errand {
+            return self.run_errand(errand, requester).await;
         }
         let mut is_refused = false;
         for effect in effects {

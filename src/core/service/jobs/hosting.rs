@@ -30,6 +30,7 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
+    system::IS_BROWSER,
 };
 
 const CURSORS: &str = "posting_list_cursors";
@@ -194,14 +195,21 @@ impl OpenHome {
 
     /// The latest comes last.
     pub(crate) fn list_cursors(&self) -> Result<Vec<ListCursor>, Error> {
+        if IS_BROWSER {
+            return Ok(self.cursors.clone());
+        }
         Ok(self.store.setting(CURSORS)?.unwrap_or_default())
     }
 
-    pub(crate) fn set_list_cursor(&self, cursor: ListCursor) -> Result<(), Error> {
+    pub(crate) fn set_list_cursor(&mut self, cursor: ListCursor) -> Result<(), Error> {
         let mut cursors = self.list_cursors()?;
         cursors.retain(|one| (&one.hub, &one.region) != (&cursor.hub, &cursor.region));
         cursors.drain(..cursors.len().saturating_sub(JOINED_HUBS_MAX));
         cursors.push(cursor);
+        if IS_BROWSER {
+            self.cursors = cursors;
+            return Ok(());
+        }
         Ok(self.store.set(CURSORS, &cursors)?)
     }
 }

@@ -10,9 +10,12 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
-use crate::api::{
-    Code,
-    hub::membership::{HubList, HubRole, HubRow},
+use crate::{
+    api::{
+        Code,
+        hub::membership::{HubList, HubRole, HubRow},
+    },
+    system::IS_BROWSER,
 };
 
 /// Screens whose actions connect to other nodes directly, by the beginning of their address.
@@ -30,7 +33,7 @@ pub(super) fn section(form: &Form, list: &HubList) -> Markup {
             h2 { (language.say("hubs-title")) }
             div.panel.flow { p { (language.say("hubs-why")) } (explanation(language)) }
             @if !list.hubs.is_empty() { ul.list { @for hub in &list.hubs { (entry(form, hub)) } } }
-            @if used < 2 || list.used().any(|hub| hub.lost) || form.is_faulty("hub-link") {
+            @if (used < 2 && !IS_BROWSER) || list.used().any(|hub| hub.lost) || form.is_faulty("hub-link") {
                 form.panel.flow method="post" action="/settings/hubs" {
                     @let is_standby = used == 1 && !list.used().any(|hub| hub.lost);
                     @if is_standby { p { (language.say("hubs-standby-why")) } }
@@ -69,7 +72,9 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
                 (state(language, hub))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
                 (mail(form, hub))
-                p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
+                @if !IS_BROWSER {
+                    p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
+                }
             }
         }
     }
@@ -138,6 +143,9 @@ pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
             section.narrow.flow #hubs {
                 h2 { (language.say("hubs-yours")) }
                 @for hub in list.used() { (state(language, hub)) }
+                @if IS_BROWSER && list.used().any(|hub| hub.offers_mail && !hub.mail_confirmed) {
+                    p.note.care { (language.say("app-mail-why")) " " a href="/settings#hubs" { (language.say("app-mail")) } }
+                }
                 p { a href="/settings#hubs" { (language.say("hubs-manage")) } }
             }
         }
@@ -150,7 +158,7 @@ pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here
     let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);
     let Some(name) = found.or(contacts.then_some("hubs-direct-people")) else { return Markup::default() };
     let is_member = site.client().hub().is_member().await.unwrap_or(false);
-    html! { @if is_member { p.note { (language.say(name)) } } }
+    html! { @if is_member && !IS_BROWSER { p.note { (language.say(name)) } } }
 }
 
 /// Accepts a pasted invitation. What fails is marked at the field.

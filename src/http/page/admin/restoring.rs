@@ -21,6 +21,11 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
                 (form.field("phrase", "backup-phrase").kind("password").required())
                 p.actions { button.main-action { (language.say("restore-now")) } a href="/" { (language.say("not-now")) } }
             }
+            form.panel.flow method="post" action="/restore" {
+                h2 { (language.say("app-move-here")) }
+                (form.field("link", "app-move-link").hint("app-move-then").required())
+                button { (language.say("app-move-now")) }
+            }
         } @else {
             div.note {
                 strong { (language.say("restore-taken")) }
@@ -36,6 +41,12 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
 pub(super) async fn restore(site: &Site, mut form: Form) -> Outcome {
     let language = form.language;
     match form.sent.files.pop() {
+        None if !form.sent.get("link").is_empty() => {
+            match site.client().admin().stage_from_phone(form.sent.get("link")).await {
+                Ok(plain) => _ = site.restore(plain),
+                Err(error) => form.error("link", &error),
+            }
+        }
         None => form.fault("file", language.say("choose-file")),
         Some(file) => {
             let staged = site.client().admin().stage(file.bytes, form.sent.verbatim("phrase")).await;

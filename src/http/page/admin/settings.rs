@@ -14,9 +14,10 @@ use super::{
     words::Language,
 };
 use crate::{
-    api::{CheckRow, ConditionReport, NetworkReport, State},
+    api::{CheckRow, ConditionReport, NetworkReport, State, StatusReport},
     client::Client,
-    page::privacy,
+    page::{app, privacy},
+    system::IS_BROWSER,
 };
 
 /// How long the node goes on after Quit, so that the browser gets the last screen and its styles.
@@ -25,6 +26,9 @@ const FAREWELL: Duration = Duration::from_secs(1);
 /// All forms of the screen share `form`: their fields have different names.
 pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     let (language, status) = (form.language, site.status().await?);
+    if IS_BROWSER {
+        return on_phone(site, &form, &status).await;
+    }
     let condition = site.client().admin().condition().await?;
     let recognised = recognising::list(site).await?;
     let checks = site.client().admin().doctor().await?.checks;
@@ -74,6 +78,21 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
         }
     };
     Screen::with_form(title, "/settings", &form, body)
+}
+
+/// The phone app has no network, disk or program to look after.
+async fn on_phone(site: &Site, form: &Form, status: &StatusReport) -> Outcome {
+    let (language, title) = (form.language, form.language.say("nav-settings"));
+    let body = html! {
+        div.head { h1 { (title) } }
+        (form.summary())
+        (hubs::section(form, &site.client().hub().list().await?))
+        (app::settings_section(language))
+        (answering::rules(site, language).await?)
+        (backup::section(form, status))
+        (privacy::section(language))
+    };
+    Screen::with_form(title, "/settings", form, body)
 }
 
 /// Stops the node, as `knack down` does.

@@ -174,7 +174,7 @@ pub(super) fn vocabulary(client: &Client) -> Result<Vocabulary, Error> {
 pub(super) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Error> + Send + 'static,
 ) -> Result<T, Error> {
-    tokio::task::spawn_blocking(work)
+    crate::system::spawn_blocking(work)
         .await
         .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
 }

@@ -12,16 +12,17 @@ mod rules;
 use super::{admin::recognising, dates, form, frame, parts, sent, site, words};
 
 screens! { v:
-    get "/ask" => asking::show(&v.site, v.language, &v.sent).await,
-    post "/ask" => asking::send(&v.site, v.language, v.sent).await,
     get "/inbox" => inbox::show(&v.site, v.language, &v.sent).await,
     post "/inbox" => conversation::act(&v.site, v.language, v.sent).await,
     get "/inbox/{inquiry}" => conversation::show(&v.site, v.number(1), &form::Form::new(v.language)).await,
     get "/inbox/{inquiry}/reply" => answering::begin_reply(&v.site, v.language, v.number(1)).await,
-    get "/inbox/{inquiry}/cv" => conversation::cv(&v.site, v.number(1)).await,
-    post "/recheck" => asking::check_again(&v.site, &v.sent).await,
     post "/rules" => rules::change(&v.site, &v.sent).await,
     post "/check-website" => names::check(&v.site, &v.sent).await,
+    ; computer:
+    get "/ask" => asking::show(&v.site, v.language, &v.sent).await,
+    post "/ask" => asking::send(&v.site, v.language, v.sent).await,
+    get "/inbox/{inquiry}/cv" => conversation::cv(&v.site, v.number(1)).await,
+    post "/recheck" => asking::check_again(&v.site, &v.sent).await,
     get "/our-organisation" => organisation::show(&v.site, v.language, &v.sent).await,
     post "/our-organisation" => organisation::save(&v.site, v.language, v.sent).await,
     get "/our-organisation/logo" => organisation::logo(&v.site).await,

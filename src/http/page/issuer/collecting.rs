@@ -50,6 +50,12 @@ pub(crate) fn is_for_wallets(text: &str) -> bool {
 
 /// Collects with the code in a text. A refusal returns the form with that text.
 pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outcome {
+    if is_for_wallets(text) && crate::system::IS_BROWSER {
+        let mut form = Form::new(language);
+        form.sent.set("code", text);
+        form.fault("code", language.say("app-wallet-link"));
+        return show(site, form).await;
+    }
     if is_for_wallets(text) {
         return links::open(site, language, text).await;
     }

@@ -15,6 +15,12 @@ mod revocation;
 use super::{columns, dates, form, labels, parts, sent, site, words};
 
 screens! { v:
+    post "/badges/refresh" => collecting::refresh(&v.site, v.language).await,
+    get "/collect" => collecting::show(&v.site, form::Form::new(v.language)).await,
+    post "/collect" => collecting::collect(&v.site, v.language, v.sent.get("code")).await,
+    get "/collect/{code}" => collecting::result(&v.site, v.language, v.segment(1)).await,
+    post "/collect/{code}" => collecting::forget(&v.site, v.segment(1)).await,
+    ; computer:
     get "/certificates" => certificates::show(&v.site, v.language, &v.sent).await,
     get "/certificates/new" => certificates::begin(&v.site, v.language, &v.sent).await,
     post "/certificates/new" => certificates::upload(&v.site, v.language, v.sent).await,
@@ -37,11 +43,6 @@ screens! { v:
     get "/revocation" => revocation::show(&v.site, v.language, v.sent).await,
     post "/revocation" => revocation::save(&v.site, v.language, v.sent).await,
     post "/revocation/check" => revocation::check(&v.site, v.language, v.sent).await,
-    post "/badges/refresh" => collecting::refresh(&v.site, v.language).await,
-    get "/collect" => collecting::show(&v.site, form::Form::new(v.language)).await,
-    post "/collect" => collecting::collect(&v.site, v.language, v.sent.get("code")).await,
-    get "/collect/{code}" => collecting::result(&v.site, v.language, v.segment(1)).await,
-    post "/collect/{code}" => collecting::forget(&v.site, v.segment(1)).await,
     get "/award" => awarding::show(&v.site, v.language).await,
     post "/award" => awarding::check(&v.site, v.language, v.sent).await,
     post "/award/sign" => awarding::sign(&v.site, &v.sent).await,

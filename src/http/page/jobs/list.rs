@@ -79,7 +79,12 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         @if let Some(demand) = demand {
             details { summary { (language.say("jobs-demand")) } div #demand { (growing::asked_for(language, Labels::new(site, language), &demand)) } }
         }
-        p.jump { a href="/courses" { (language.say("courses-title")) } a href="/grow" { (language.say("grow-title")) } a href="/trends" { (language.say("trends-title")) } }
+        p.jump {
+            a href="/courses" { (language.say("courses-title")) }
+            @if !crate::system::IS_BROWSER {
+                a href="/grow" { (language.say("grow-title")) } a href="/trends" { (language.say("trends-title")) }
+            }
+        }
     };
     Screen::with_form(title, PLACE, &form, body)
 }

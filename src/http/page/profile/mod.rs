@@ -19,13 +19,8 @@ pub(super) mod visibility;
 use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};
 
 screens! { v:
-    get "/badges" => overview::show(&v.site, v.language, &v.sent).await,
-    get "/badges/add" => upload::show(v.language),
-    post "/badges/add" => upload::add(&v.site, v.language, v.sent).await,
     post "/badges/claim" => overview::claim(&v.site, v.language, &v.sent).await,
-    post "/badges/confirm" => upload::confirm(&v.site, &v.sent).await,
     post "/badges/remove" => overview::remove(&v.site, &v.sent).await,
-    post "/badges/terms" => overview::save_terms(&v.site, v.language, &v.sent).await,
     post "/hide" => visibility::hide(&v.site).await,
     get "/home" => visibility::show(&v.site, v.language).await,
     get "/others-see" => review::show(&v.site, v.language, v.sent).await,
@@ -47,12 +42,18 @@ screens! { v:
     get "/seen-by" => seen_by::show(&v.site, v.language, &v.sent).await,
     post "/seen-by" => seen_by::recall(&v.site, v.language, &v.sent).await,
     get "/seen-by/{entry}/receipt.json" => seen_by::receipt(&v.site, v.number(1)).await,
-    get "/start" => steps::invitation(&v.site, &form::Form::new(v.language)).await,
-    post "/start" => steps::connect(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/start/check" => steps::check(&v.site, v.language).await,
     post "/start/check" => steps::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/start/cv" => steps::cv(&v.site, &form::Form::new(v.language)).await,
     post "/start/cv" => steps::read_cv(&v.site, v.language, v.sent).await,
     get "/start/title" => steps::title(&form::Form::new(v.language)),
     post "/start/title" => steps::read_title(&v.site, form::Form::of(v.language, v.sent)).await,
+    ; computer:
+    get "/badges" => overview::show(&v.site, v.language, &v.sent).await,
+    get "/badges/add" => upload::show(v.language),
+    post "/badges/add" => upload::add(&v.site, v.language, v.sent).await,
+    post "/badges/confirm" => upload::confirm(&v.site, &v.sent).await,
+    post "/badges/terms" => overview::save_terms(&v.site, v.language, &v.sent).await,
+    get "/start" => steps::invitation(&v.site, &form::Form::new(v.language)).await,
+    post "/start" => steps::connect(&v.site, form::Form::of(v.language, v.sent)).await,
 }

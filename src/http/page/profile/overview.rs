@@ -82,7 +82,7 @@ async fn certificates(site: &Site, language: Language, skip: usize, total: usize
                 a href="/collect" { (language.say("collect-title")) }
                 a href="/portfolio" { (language.say("portfolio-share")) }
                 a href="/profile/paper" { (language.say("paper-new")) }
-                a href="/evidence" { (language.say("profile-evidence")) }
+                @if !crate::system::IS_BROWSER { a href="/evidence" { (language.say("profile-evidence")) } }
             }
             (paper::list(language, &papers))
             @if !rows.is_empty() {

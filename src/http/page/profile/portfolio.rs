@@ -94,6 +94,7 @@ fn shared(language: Language, one: &Portfolio) -> Markup {
             @if !one.credentials.is_empty() { p { (one.credentials.join(" · ")) } }
             @if state == Some(LinkState::Ending) { p.note.care { (language.say("portfolio-ending")) } } @else {
                 @if let Some(link) = &one.link {
+                    (maud::PreEscaped(crate::qr::svg(&link.url).unwrap_or_default()))
                     (parts::copyable(language, &format!("link-{}", one.id), &link.url, "check-link-copy"))
                     p.hint { (language.with("portfolio-ends", [("day", dates::day(language, one.until).into())])) }
                     @if link.state == LinkState::Pending { p.note.care { (language.say("check-link-pending")) } }

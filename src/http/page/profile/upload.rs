@@ -109,6 +109,18 @@ pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Res
     Ok(Some(received))
 }
 
+/// Reads a line as if it were a CV, so that the tables are there when the real one is chosen.
+pub(crate) async fn prepare(site: &Site) -> Outcome {
+    let file = File::new(
+        "cv.txt".to_owned(),
+        b"Work experience\n2020-2024 Nurse, Leeds\nSkills: wound care and first aid\n".to_vec(),
+    );
+    let report = site.client().wallet().import(vec![file], Import::default()).await?;
+    site.work(move |site| ProfileDraft::of_import(&report, site.vocabulary()).is_some())
+        .await
+        .map(|is_read| Answer::Data(is_read.into()))
+}
+
 pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome {
     if let [one] = sent.files.as_slice()
         && let Some(text) = File::new(one.name.clone(), one.bytes.to_vec()).invitation()

@@ -25,6 +25,7 @@ use crate::{
         profiles,
         tools::projects,
     },
+    system::IS_BROWSER,
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -107,10 +108,10 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (codes)
         @if let Some(until) = status.published_until { (next(language, until, has_hub)) }
         (waiting)
-        (projects::overview(site, language).await?)
+        @if !IS_BROWSER { (projects::overview(site, language).await?) }
         (jobs)
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
-        @if status.credentials > 0 && status.backed_up.is_none() {
+        @if status.credentials > 0 && status.backed_up.is_none() && !IS_BROWSER {
             p.note { (language.say("home-backup-why")) " " a href="/settings#backup" { (language.say("home-backup")) } }
         }
     };
@@ -333,6 +334,10 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
 }
 
 async fn jobs(site: &Site, language: Language, has_profile: bool) -> Result<Markup, Error> {
+    // A phone downloads jobs only when she asks for them.
+    if IS_BROWSER {
+        return Ok(html! { p { a.button href="/jobs" { (language.say("home-jobs-all")) } } });
+    }
     let mut rows = Vec::new();
     if has_profile {
         // Reading all names takes a while the first time.

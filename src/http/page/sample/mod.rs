@@ -90,6 +90,7 @@ impl Sample {
                         }
                     }
                 }
+                @if let Some(link) = &entrances.phone { a href=(link) { (language.say("sample-phone")) } }
                 @if let Some(origin) = entrances.origin {
                     a href={ "http://" (origin) "/" } { (language.say("sample-leave")) }
                 }

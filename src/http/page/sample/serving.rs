@@ -11,9 +11,10 @@ use knackmesh_protocol::id::NodeId;
 use super::Sample;
 use crate::{
     Keeper,
-    api::{Error, Exit},
+    api::{Error, Exit, hub::site::JOIN_PATH},
     demo::sample::{Personas, Progress, SampleNetwork},
     home::Home,
+    hub::HubSite,
     page::{Door, Page, navigation::Role, preferences::Preferences},
 };
 
@@ -33,6 +34,8 @@ pub struct Entrances {
     pub(super) landing: String,
     /// The web UI from which the sample was started.
     pub(super) origin: Option<SocketAddr>,
+    /// The invitation to the phone app, if that is built.
+    pub phone: Option<String>,
 }
 
 impl Entrances {
@@ -72,9 +75,16 @@ pub async fn run(
     end: impl Future<Output = ()>,
 ) -> Result<(), Error> {
     let (mut network, mut pages) = (SampleNetwork::new()?, Vec::new());
+    let mut site = None;
     let serving = async {
         let personas = network.start(&|progress| drop(tell(Event::Starting(progress)))).await?;
-        tell(Event::Ready(start_pages(personas, origin, &mut pages)?))?;
+        let mut phone = None;
+        if let Some(hub) = &personas.hub {
+            let client = Keeper::Here(hub.handle.clone()).client(Some(&hub.home));
+            phone =
+                Some(format!("{}{JOIN_PATH}", site.insert(HubSite::on_loopback(&hub.home, client).await?).1));
+        }
+        tell(Event::Ready(start_pages(personas, (origin, phone), &mut pages)?))?;
         network.ended().await;
         Ok(())
     };
@@ -85,21 +95,25 @@ pub async fn run(
     for page in pages {
         page.stop().await;
     }
+    if let Some((site, _)) = &mut site {
+        site.stop().await;
+    }
     result.and(network.stop().await)
 }
 
 fn start_pages(
     personas: Personas,
-    origin: Option<SocketAddr>,
+    (origin, phone): (Option<SocketAddr>, Option<String>),
     pages: &mut Vec<Page>,
 ) -> Result<Arc<Entrances>, Error> {
-    let Personas { nurse, recruiter, school, job } = personas;
+    let Personas { nurse, recruiter, school, job, .. } = personas;
     let entrances = Arc::new(Entrances {
         nurse: nurse.home.clone(),
         recruiter: recruiter.home.clone(),
         school: school.home.clone(),
         landing: format!("/hire/{job}"),
         origin,
+        phone,
     });
     for (role, persona) in [(Role::Work, nurse), (Role::Hire, recruiter), (Role::Issue, school)] {
         Preferences::change(&persona.home, |preferences| preferences.role = Some(role))?;

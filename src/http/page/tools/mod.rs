@@ -3,6 +3,7 @@
 pub(super) mod evidence;
 pub(super) mod organisation;
 pub(super) mod projects;
+#[cfg(not(target_os = "wasi"))]
 pub(super) mod simulating;
 
 use maud::html;
@@ -29,6 +30,7 @@ const TOOLS: [(&str, &str); 10] = [
     ("/simulations", "tools-simulations"),
 ];
 
+#[cfg(not(target_os = "wasi"))]
 screens! { v:
     get "/evidence" => evidence::show(&Form::new(v.language), &maud::Markup::default()),
     post "/evidence" => evidence::count(&v.site, Form::of(v.language, v.sent)).await,

@@ -100,7 +100,7 @@ impl State {
 }
 
 #[derive(Default)]
-pub(super) struct Schedule {
+pub(in crate::client::hub) struct Schedule {
     channels: BTreeMap<(NodeId, Option<Id>), State>,
     /// The hubs that are being visited, and whether the owner waits for that.
     visited: BTreeMap<NodeId, bool>,
@@ -150,6 +150,12 @@ impl Schedule {
         self.down.values_mut().for_each(|backoff| backoff.pause = backoff.pause.min(SOON));
     }
 
+    /// Ends every pause after a failure.
+    pub fn retry_now(&mut self) {
+        self.down.clear();
+        self.channels.values_mut().for_each(|state| state.backoff = None);
+    }
+
     /// Whether the fetches that the owner waits for are done, and what followed from them is sent.
     /// Nobody waits for what has failed before.
     pub fn has_fetched(&self) -> bool {
@@ -178,7 +184,7 @@ impl Schedule {
     }
 
     /// Begins a visit to each hub that has a channel due: one with something to send, else the one fetched longest ago.
-    pub fn start_due(&mut self, now: Instant) -> Vec<Visit> {
+    pub(super) fn start_due(&mut self, now: Instant) -> Vec<Visit> {
         let due =
             self.channels.iter().filter(|(_, state)| self.due_at(state, now).is_some_and(|at| at <= now));
         let mut due: Vec<_> = due
@@ -209,7 +215,7 @@ impl Schedule {
         visits
     }
 
-    pub fn finish(&mut self, visit: Visit, now: Instant) {
+    pub(super) fn finish(&mut self, visit: Visit, now: Instant) {
         let hub = visit.channel.hub.node;
         self.visited.remove(&hub);
         let down = self.down.remove(&hub);

@@ -22,7 +22,7 @@ pub struct Glossary {
 
 /// A skill that a text names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Mention {
+pub struct Mention {
     pub id: SkillId,
     /// As written in the text.
     pub words: String,
@@ -64,7 +64,7 @@ fn rows(table: &str) -> impl Iterator<Item = &str> {
 
 impl Glossary {
     /// Each row has a label, everyday names and further names, the last two separated by `|`. They count in this order.
-    pub(crate) fn of(rows: &[(SkillId, [&str; 3])]) -> Glossary {
+    pub fn of(rows: &[(SkillId, [&str; 3])]) -> Glossary {
         let mut glossary = Glossary::default();
         for column in 0..3 {
             for (id, cells) in rows {
@@ -134,7 +134,7 @@ pub fn label(id: &SkillId) -> Option<&'static str> {
 }
 
 /// The skills that a German text names, each once, in the order of the text. A longer name beats its parts.
-pub(crate) fn skills_in(text: &str) -> Vec<Mention> {
+pub fn skills_in(text: &str) -> Vec<Mention> {
     static STEMMED: LazyLock<HashMap<String, &'static SkillId>> = LazyLock::new(|| {
         let stemmed =
             |name: &str| words(name).into_iter().map(|(.., stem)| stem).collect::<Vec<_>>().join(" ");

@@ -2,6 +2,10 @@
 //!
 //! Each version is a file, `taxonomies/NAME/VERSION.tsv` in the home: it is there whole or not at all. Earlier versions stay, so that
 //! ids which a later one dropped go on having names.
+//!
+//! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
+
+#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 pub mod german;
 pub mod german_pack;
@@ -12,6 +16,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use knackmesh_files as files;
+use knackmesh_host::home;
 use knackmesh_protocol::{
     skill::SkillId,
     time::Timestamp,

@@ -12,7 +12,7 @@ const NAME: &str = "esco-de";
 
 /// Imports the skill names of the pack, from its zip archive or from `skills_de.csv`. The other files are not read:
 /// occupations have German names already.
-pub(crate) fn import(
+pub fn import(
     home: &Home,
     name: &str,
     bytes: &[u8],

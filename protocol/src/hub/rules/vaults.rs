@@ -1,0 +1,253 @@
+//! Vaults: encrypted homes, replaced by compare-and-swap.
+//!
+//! A vault outlasts its owner's mailbox, which she can open again with the keys in it.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Failure, Hub, Result,
+    marks::DAY_MS,
+    require,
+    tables::{ALL, Table},
+};
+use crate::{
+    hub::{
+        request::{Denial, Response},
+        storage::Storage,
+    },
+    id::Id,
+    key::PublicKey,
+    limits::{
+        VAULT_BYTES_MAX, VAULT_IDLE_MS, VAULT_MOVE_MS, VAULT_PART_BYTES_MAX, VAULT_PARTS_MAX,
+        VAULT_SMALL_BYTES,
+    },
+    time::Timestamp,
+    vault::{Operation, Part, State, Token},
+};
+
+/// What the row of a part counts for besides its bytes.
+const ROW_BYTES: usize = 128;
+
+#[derive(Serialize, Deserialize)]
+struct Vault {
+    id: Id,
+    owner: PublicKey,
+    head: Option<Id>,
+    /// The head and its parts, with what they count for.
+    saved: Vec<(Id, usize)>,
+    /// Parts that no head names yet, oldest first.
+    staged: Vec<(Id, usize)>,
+    moved: bool,
+    restored: bool,
+    until: Timestamp,
+}
+
+fn vault_key(id: Id) -> Vec<u8> {
+    Table::Vault.key(&[&id.0])
+}
+
+fn owner_key(owner: &PublicKey) -> Vec<u8> {
+    Table::VaultOwner.key(&[owner.as_bytes()])
+}
+
+fn entry(part: &Part) -> (Id, usize) {
+    (part.id(), part.0.len() + ROW_BYTES)
+}
+
+fn total(parts: &[(Id, usize)]) -> usize {
+    parts.iter().map(|(_, bytes)| bytes).sum()
+}
+
+fn check_part(part: &Part) -> Result<(), Denial> {
+    require((1..=VAULT_PART_BYTES_MAX).contains(&part.0.len()), Denial::TooLarge)
+}
+
+impl Vault {
+    fn part_key(&self, part: Id) -> Vec<u8> {
+        Table::VaultPart.key(&[&self.id.0, &part.0])
+    }
+
+    fn held(&self, part: Id) -> Option<(Id, usize)> {
+        self.saved.iter().chain(&self.staged).find(|(id, _)| *id == part).copied()
+    }
+
+    fn write(&self, storage: &mut dyn Storage) -> Result<()> {
+        storage.write(&vault_key(self.id), self, Some(self.until))
+    }
+
+    /// By whole days, so that reading seldom writes.
+    fn extend(&mut self, now: Timestamp) {
+        self.until = Timestamp::from_unix_ms((now.unix_ms() / DAY_MS + 1) * DAY_MS + VAULT_IDLE_MS);
+    }
+
+    fn stage(&mut self, storage: &mut dyn Storage, part: &Part) -> Result<()> {
+        let (id, bytes) = entry(part);
+        if self.held(id).is_some() {
+            return Ok(());
+        }
+        self.staged.push((id, bytes));
+        storage.write(&self.part_key(id), part, None)?;
+        storage.add_to_total(Table::VaultPart, bytes as i64)
+    }
+
+    fn delete_parts(&self, storage: &mut dyn Storage, parts: &[(Id, usize)]) -> Result<()> {
+        for (id, _) in parts {
+            storage.remove(&self.part_key(*id))?;
+        }
+        storage.add_to_total(Table::VaultPart, -(total(parts) as i64))
+    }
+
+    /// Deletes all parts but these.
+    fn keep(&mut self, storage: &mut dyn Storage, parts: Vec<(Id, usize)>) -> Result<()> {
+        let mut unused = [std::mem::take(&mut self.saved), std::mem::take(&mut self.staged)].concat();
+        unused.retain(|part| !parts.contains(part));
+        self.saved = parts;
+        self.delete_parts(storage, &unused)
+    }
+
+    fn delete(mut self, storage: &mut dyn Storage) -> Result<()> {
+        self.keep(storage, Vec::new())?;
+        storage.remove(&owner_key(&self.owner))?;
+        storage.remove(&vault_key(self.id)).map(drop)
+    }
+
+    fn state(&self, storage: &dyn Storage) -> Result<Response> {
+        let head = self.head.map(|head| storage.read::<Part>(&self.part_key(head))).transpose()?.flatten();
+        if head.is_none() && !self.moved {
+            return Ok(Response::Absent);
+        }
+        Ok(Response::Vault(State {
+            head: head.unwrap_or_default(),
+            moved: self.moved,
+            restored: self.restored,
+        }))
+    }
+}
+
+/// Of a moved vault, the mark stays, so that the phone can say where the profile is.
+pub(super) fn expire(storage: &mut dyn Storage, now: Timestamp, key: &[u8]) -> Result<()> {
+    let Some(mut vault) = storage.read::<Vault>(key)? else { return Ok(()) };
+    if !vault.moved || vault.head.take().is_none() {
+        return vault.delete(storage);
+    }
+    vault.keep(storage, Vec::new())?;
+    vault.extend(now);
+    vault.write(storage)
+}
+
+pub(super) fn remove_of(storage: &mut dyn Storage, owner: &PublicKey) -> Result<()> {
+    let Some(id) = storage.read::<Id>(&owner_key(owner))? else { return Ok(()) };
+    storage.read::<Vault>(&vault_key(id))?.map_or(Ok(()), |vault| vault.delete(storage))
+}
+
+pub(super) fn mark_restored(storage: &mut dyn Storage) -> Result<()> {
+    let all = storage.rows::<Vault>(&Table::Vault.key(&[]), ALL)?;
+    all.into_iter().try_for_each(|(_, vault)| Vault { restored: true, ..vault }.write(storage))
+}
+
+impl Hub {
+    pub(super) fn vault(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        signer: &PublicKey,
+        token: Token,
+        operation: Operation,
+    ) -> Result<Response, Failure> {
+        let stored = storage.read::<Vault>(&vault_key(token.id()))?;
+        let is_new = stored.is_none();
+        let mut vault = match (stored, &operation) {
+            (Some(vault), _) => vault,
+            (None, Operation::Stage(_) | Operation::Save { replaces: None, .. }) => {
+                require(self.has_mailbox(storage, signer)?, Denial::NotMember)?;
+                let (id, saved, staged) = (token.id(), Vec::new(), Vec::new());
+                Vault {
+                    id,
+                    owner: *signer,
+                    head: None,
+                    saved,
+                    staged,
+                    moved: false,
+                    restored: false,
+                    until: now,
+                }
+            }
+            (None, _) => return Ok(Response::Absent),
+        };
+        let response = match operation {
+            Operation::Part(id) => {
+                let part = storage.read::<Part>(&vault.part_key(id))?;
+                return Ok(part.map_or(Response::Absent, |part| Response::Forwarded(part.0)));
+            }
+            Operation::Delete => return Ok(vault.delete(storage).map(|()| Response::Done)?),
+            Operation::Move(head) if vault.head == Some(head) => {
+                if !std::mem::replace(&mut vault.moved, true) {
+                    vault.until = now.plus_ms(VAULT_MOVE_MS);
+                }
+                return Ok(vault.write(storage).map(|()| Response::Done)?);
+            }
+            _ if vault.moved => return Ok(vault.state(storage)?),
+            Operation::Load { known } if known.is_some() && known == vault.head && !vault.restored => {
+                Response::Done
+            }
+            Operation::Stage(part) => {
+                check_part(&part)?;
+                require(self.has_room_in_vaults(storage, entry(&part).1)?, Denial::Full)?;
+                vault.stage(storage, &part)?;
+                // What interrupted uploads have left gives way.
+                while total(&vault.staged) > VAULT_BYTES_MAX + VAULT_PARTS_MAX * ROW_BYTES
+                    || vault.staged.len() > VAULT_PARTS_MAX
+                {
+                    let oldest = vault.staged.remove(0);
+                    vault.delete_parts(storage, &[oldest])?;
+                }
+                Response::Done
+            }
+            // The answer to the first attempt was lost.
+            Operation::Save { head, .. } if vault.head == Some(head.id()) => Response::Done,
+            Operation::Save { replaces, head, parts } if replaces == vault.head => {
+                self.save(storage, &mut vault, &head, parts)?;
+                Response::Done
+            }
+            Operation::Load { .. } | Operation::Save { .. } | Operation::Move(_) => vault.state(storage)?,
+        };
+        if is_new {
+            // A member has one vault: who has lost her key starts again from a backup.
+            remove_of(storage, signer)?;
+            storage.write(&owner_key(signer), &vault.id, None)?;
+        }
+        vault.extend(now);
+        vault.write(storage)?;
+        Ok(response)
+    }
+
+    fn save(
+        &self,
+        storage: &mut dyn Storage,
+        vault: &mut Vault,
+        head: &Part,
+        mut parts: Vec<Id>,
+    ) -> Result<(), Failure> {
+        check_part(head)?;
+        require(parts.len() < VAULT_PARTS_MAX, Denial::TooLarge)?;
+        parts.sort_unstable();
+        parts.dedup();
+        parts.retain(|part| *part != head.id());
+        let held = parts.iter().map(|part| vault.held(*part)).chain([Some(entry(head))]);
+        let saved: Vec<_> = held.collect::<Option<_>>().ok_or(Denial::Illegal)?;
+        require(total(&saved) <= VAULT_BYTES_MAX + saved.len() * ROW_BYTES, Denial::TooLarge)?;
+        let growth = total(&saved).saturating_sub(total(&vault.saved) + total(&vault.staged));
+        // A full hub must not keep anybody from hiding or erasing.
+        let is_small = vault.head.is_some() && total(&saved) <= VAULT_SMALL_BYTES;
+        require(growth == 0 || is_small || self.has_room_in_vaults(storage, growth)?, Denial::Full)?;
+        vault.stage(storage, head)?;
+        (vault.head, vault.restored) = (Some(head.id()), false);
+        Ok(vault.keep(storage, saved)?)
+    }
+
+    /// Vaults last long, so they get a quarter of the quota.
+    fn has_room_in_vaults(&self, storage: &dyn Storage, bytes: usize) -> Result<bool> {
+        Ok(self.has_room(storage, bytes)?
+            && storage.total(Table::VaultPart)? + bytes as u64 <= self.settings.bytes_max / 4)
+    }
+}

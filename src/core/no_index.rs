@@ -1,0 +1,69 @@
+//! The index of a browser, which nominates nobody: a member keeps no summaries of others, and tantivy needs threads.
+
+use std::{path::Path, sync::Arc};
+
+use knackmesh_protocol::{
+    key::PublicKey, query::Query, summary::Summary, time::Timestamp, vocabulary::Vocabulary,
+};
+
+#[derive(Debug, thiserror::Error)]
+pub enum IndexError {
+    #[error("the index in {place} could not be {attempt}: {reason}")]
+    Storage { place: String, attempt: &'static str, reason: String },
+}
+
+#[derive(Default)]
+pub struct Candidates {
+    pub views: Vec<PublicKey>,
+    pub matched: usize,
+}
+
+pub struct SummaryIndex {
+    _vocabulary: Arc<Vocabulary>,
+}
+
+impl SummaryIndex {
+    pub fn open(_dir: &Path, _vocabulary: Arc<Vocabulary>) -> Result<Self, IndexError> {
+        Ok(SummaryIndex { _vocabulary })
+    }
+
+    pub fn in_memory(_vocabulary: Arc<Vocabulary>) -> Result<Self, IndexError> {
+        Ok(SummaryIndex { _vocabulary })
+    }
+
+    pub fn put(&mut self, _summary: &Summary, _serial: u64) -> Result<(), IndexError> {
+        Ok(())
+    }
+
+    pub fn remove(&mut self, _view: &PublicKey) -> Result<(), IndexError> {
+        Ok(())
+    }
+
+    pub fn commit(&mut self) -> Result<(), IndexError> {
+        Ok(())
+    }
+
+    pub fn serial(&self) -> u64 {
+        0
+    }
+
+    pub fn summaries(&self) -> usize {
+        0
+    }
+
+    pub fn nominate(&self, _query: &Query, _limit: usize, _now: Timestamp) -> Result<Candidates, IndexError> {
+        Ok(Candidates::default())
+    }
+
+    pub fn shuffle(&self, _query: &Query, _now: Timestamp) -> Shuffle {
+        Shuffle
+    }
+}
+
+pub struct Shuffle;
+
+impl Shuffle {
+    pub fn place(&self, _view: &PublicKey) -> u64 {
+        0
+    }
+}

@@ -1,0 +1,63 @@
+//! What a hub does for a member's browser, which can neither fetch from other sites nor dial.
+
+use knackmesh_protocol::{
+    hub::{
+        request::{Denial, DocumentKind, Response},
+        rules::Errand,
+    },
+    wire,
+};
+use tracing::debug;
+
+use super::server::Requester;
+use crate::{
+    api::method::encode,
+    fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
+    network::Command,
+    node::Node,
+};
+
+impl Node {
+    pub(super) async fn run_errand(&mut self, errand: Errand, requester: Requester) {
+        let Some(server) = &self.hub_server else { return };
+        match (errand, requester) {
+            (Errand::Dial(node), requester) => {
+                let suffix = format!("/p2p/{}", node.node);
+                let named = |address: &String| format!("{}{suffix}", address.trim_end_matches(&suffix));
+                let addresses = server.dialable(node.addresses.iter().map(named).collect());
+                if let Err(error) = self.send(Command::Dial { addresses }).await {
+                    debug!(%error, "a node is not dialled");
+                }
+                self.respond_as_hub(requester, Response::Done).await;
+            }
+            (Errand::Fetch(url, kind), Requester::Http(sender)) => {
+                let Ok(permit) = server.fetches.clone().try_acquire_owned() else {
+                    return self
+                        .respond_as_hub(Requester::Http(sender), Response::Denied(Denial::Busy))
+                        .await;
+                };
+                let config = self.own.home.config().map(|config| FetchConfig::from(&config.fetch));
+                tokio::spawn(async move {
+                    let response = fetch(&config.unwrap_or_default(), &url, kind).await;
+                    drop((permit, sender.send(encode(&wire::hex(&wire::encode(&response))))));
+                });
+            }
+            (_, requester) => self.respond_as_hub(requester, Response::Denied(Denial::Unsupported)).await,
+        }
+    }
+}
+
+/// Nothing is cached, so the hub keeps no trace of whose certificates its members hold.
+async fn fetch(config: &FetchConfig, url: &str, kind: DocumentKind) -> Response {
+    let named = Kind::OF_HUBS.into_iter().find(|(_, name)| *name == kind);
+    let (Some((asked, _)), Ok(fetcher)) = (named, Fetcher::new(config, None)) else {
+        return Response::Denied(Denial::Unsupported);
+    };
+    match fetcher.get(url, asked, Freshness { max_age_ms: 0 }).await {
+        Ok(fetched) if kind.admits(&fetched.bytes) => Response::Forwarded(fetched.bytes),
+        Ok(_) => Response::Denied(Denial::Illegal),
+        Err(FetchError::Status { status: 404 | 410, .. }) => Response::Absent,
+        // One answer for all, which tells nothing about the hub's own network.
+        Err(_) => Response::Denied(Denial::Unreachable),
+    }
+}

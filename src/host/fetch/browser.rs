@@ -1,0 +1,29 @@
+//! Requests in a browser, which reaches only the hub that served the app. The app installs their way there.
+
+use std::sync::{Arc, OnceLock};
+
+use super::{FetchError, Kind, Reply};
+
+/// What is asked of a URL.
+#[derive(Clone, Copy, Debug)]
+pub enum Request<'a> {
+    /// A document, which the hub fetches unless it is its own.
+    Document(Kind),
+    /// A POST with this body, or a GET.
+    Exchange(Option<&'a [u8]>),
+}
+
+/// Carries requests. It blocks.
+pub trait Transport: Send + Sync {
+    fn send(&self, url: &str, request: Request<'_>) -> Result<Reply, FetchError>;
+}
+
+static TRANSPORT: OnceLock<Arc<dyn Transport>> = OnceLock::new();
+
+pub fn install(transport: Arc<dyn Transport>) {
+    TRANSPORT.get_or_init(|| transport);
+}
+
+pub(super) fn send(url: &str, request: Request<'_>) -> Result<Reply, FetchError> {
+    TRANSPORT.get().ok_or(FetchError::Stopped)?.send(url, request)
+}

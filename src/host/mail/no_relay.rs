@@ -1,0 +1,33 @@
+//! A browser speaks no SMTP.
+
+use lettre::Address;
+
+use super::{Caller, MailError};
+
+pub(super) enum Relay {}
+
+pub enum Transaction {}
+
+impl Relay {
+    pub fn parse(_text: &str) -> Result<Relay, MailError> {
+        Err(MailError::Settings("a browser sends no e-mail".to_owned()))
+    }
+
+    pub fn probe(&self, _caller: &Caller) -> Result<(), MailError> {
+        match *self {}
+    }
+
+    pub fn server(&self) -> String {
+        match *self {}
+    }
+
+    pub fn begin(&self, _: &Caller, _: Address, _: Address, _: Vec<u8>) -> Result<Transaction, MailError> {
+        match *self {}
+    }
+}
+
+impl Transaction {
+    pub fn finish(self) -> Result<(), MailError> {
+        match self {}
+    }
+}

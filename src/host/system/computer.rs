@@ -1,0 +1,44 @@
+//! What Linux, macOS and Windows have, and a browser lacks: threads, sockets, locks, disks and certificate authorities.
+
+use std::{fs::File, io, net::IpAddr, path::Path, sync::LazyLock};
+
+use fs4::fs_std::FileExt;
+pub use tokio::task::spawn_blocking;
+
+static SYSTEM: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
+    let loaded = rustls_native_certs::load_native_certs();
+    for error in &loaded.errors {
+        tracing::warn!(%error, "some of the system's certificate authorities were not read");
+    }
+    let is_usable = |certificate: &_| rustls::RootCertStore::empty().add(Clone::clone(certificate)).is_ok();
+    loaded.certs.into_iter().filter(is_usable).map(|certificate| certificate.to_vec()).collect()
+});
+
+/// The system's root certificates as DER, or those in `SSL_CERT_FILE` and `SSL_CERT_DIR` if either is set. They are read
+/// once, and rustls accepts each of them.
+pub fn system_authorities() -> &'static [Vec<u8>] {
+    &SYSTEM
+}
+
+/// Locks a file until it is closed. Returns `false` while somebody else holds the lock.
+///
+/// # Errors
+/// When the drive has no locks.
+pub fn lock(file: &File) -> io::Result<bool> {
+    file.try_lock_exclusive()
+}
+
+/// The free and the total bytes of the disk that has `path`; `None` where the system does not say.
+pub fn disk_space(path: &Path) -> Option<(u64, u64)> {
+    let disk = fs4::statvfs(path).ok()?;
+    Some((disk.available_space(), disk.total_space()))
+}
+
+pub async fn resolve(domain: &str) -> io::Result<Vec<IpAddr>> {
+    Ok(tokio::net::lookup_host((domain, 0)).await?.map(|address| address.ip()).collect())
+}
+
+/// Whether a TCP connection is accepted.
+pub async fn probe_port(domain: &str, port: u16) -> io::Result<()> {
+    tokio::net::TcpStream::connect((domain, port)).await.map(drop)
+}

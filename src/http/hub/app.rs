@@ -1,0 +1,185 @@
+//! Serving the phone app: its page, and the files that `src/web/build` wrote.
+
+use std::{collections::BTreeMap, fs, io, path::Path};
+
+use axum::{
+    Json, Router,
+    body::Bytes,
+    extract,
+    http::{HeaderMap, HeaderValue, StatusCode, header},
+    response::{Html, IntoResponse, Response},
+    routing::get,
+};
+use knackmesh_protocol::vault::APP_PATH;
+use maud::{DOCTYPE, Markup, html};
+use serde_json::json;
+
+use super::{
+    State,
+    frame::{Language, name, page},
+};
+use crate::{app_files::AppFiles, page::asset};
+
+/// Nothing but the hub itself. Forms go through the script, so none can send a key to the hub.
+const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; connect-src 'self'; \
+    style-src 'self'; img-src 'self'; manifest-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
+/// The invitation page, whose script passes the code on.
+const JOIN_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
+/// A file's name has the hash of its content.
+const FOREVER: &str = "public, max-age=31536000, immutable";
+
+/// In memory, so that an upgrade of the package does not change them under a running hub.
+pub(super) struct Files {
+    build: String,
+    by_path: BTreeMap<String, Bytes>,
+}
+
+impl Files {
+    pub(super) fn read() -> Option<Files> {
+        let AppFiles { dir, build, .. } = AppFiles::find().ok()?;
+        let mut by_path = BTreeMap::new();
+        let read = read_all(&dir.join("files"), "", &mut by_path);
+        read.inspect_err(|error| tracing::warn!(%error, "the phone app is not served")).ok()?;
+        Some(Files { build, by_path })
+    }
+
+    fn url(&self, name: &str) -> String {
+        format!("{APP_PATH}/files/{}/{name}", self.build)
+    }
+
+    /// The script and the policy of a page with a link into the app.
+    pub(super) fn with_script(&self, page: impl FnOnce(Markup) -> Response) -> Response {
+        let script = html! { script src=(self.url("join.js")) {} };
+        ([(header::CONTENT_SECURITY_POLICY, JOIN_POLICY)], page(script)).into_response()
+    }
+}
+
+fn read_all(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Bytes>) -> io::Result<()> {
+    for entry in fs::read_dir(dir)? {
+        let (path, name) = entry.map(|entry| (entry.path(), entry.file_name()))?;
+        let name = format!("{prefix}{}", name.to_string_lossy());
+        if path.is_dir() {
+            read_all(&path, &format!("{name}/"), files)?;
+        } else {
+            files.insert(name, fs::read(path)?.into());
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn routes() -> Router<State> {
+    Router::new()
+        .route(APP_PATH, get(shell))
+        .route(&format!("{APP_PATH}/"), get(shell))
+        .route(&format!("{APP_PATH}/{{*screen}}"), get(shell))
+        .route(&format!("{APP_PATH}/files/{{*path}}"), get(file))
+        .route(&format!("{APP_PATH}/offline.js"), get(service_worker))
+        .route(&format!("{APP_PATH}/manifest.json"), get(manifest))
+}
+
+/// The page that runs the app, at the address of any of its screens.
+async fn shell(extract::State(state): extract::State<State>, language: Language) -> Response {
+    let Some(app) = &state.app else { return unavailable(&state, language) };
+    let (pick, hub) = (|english, german| language.pick(english, german), name(&state.settings));
+    let document = html! {
+        (DOCTYPE)
+        html lang=(pick("en", "de")) {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { "Knack – " (hub) }
+                link rel="icon" href=(app.url("icon-192.png"));
+                link rel="apple-touch-icon" href=(app.url("icon-192.png"));
+                link rel="manifest" href={ (APP_PATH) "/manifest.json" };
+                link rel="stylesheet" href=(app.url("style.css"));
+                script src=(app.url("page.js")) defer {}
+                script type="module" src=(app.url("app.js")) {}
+            }
+            body.plain {
+                main #main {
+                    div.head { h1 { (hub) } p { (pick("Knack is starting.", "Knack wird gestartet.")) } }
+                    noscript { p.note { (pick("Knack needs JavaScript.", "Knack braucht JavaScript.")) } }
+                }
+            }
+        }
+    };
+    let headers = [(header::CONTENT_SECURITY_POLICY, POLICY), (header::VARY, "Accept-Language")];
+    (headers, [("cross-origin-opener-policy", "same-origin")], Html(document.into_string())).into_response()
+}
+
+fn unavailable(state: &State, language: Language) -> Response {
+    let body = html! { p { (language.pick(
+        "Use Knack on a computer, and paste the whole link there. Or ask the people who run this hub to install the phone app.",
+        "Verwenden Sie Knack auf einem Computer und fügen Sie dort den ganzen Link ein. Oder bitten Sie die Betreiber, die Handy-App zu installieren.",
+    )) } };
+    let title = language.pick("This hub has no phone app", "Dieser Hub hat keine Handy-App");
+    (StatusCode::NOT_FOUND, page(state, language, title, body)).into_response()
+}
+
+async fn file(
+    extract::State(state): extract::State<State>,
+    extract::Path(path): extract::Path<String>,
+    headers: HeaderMap,
+) -> Response {
+    let Some(app) = &state.app else { return StatusCode::NOT_FOUND.into_response() };
+    // The style sheet and the script are the web UI's own.
+    let shared = path.strip_prefix(&app.build).and_then(|name| asset(name.strip_prefix('/')?));
+    let Some(mut response) = shared.or_else(|| built(app, &path, &headers)) else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(FOREVER));
+    response
+}
+
+/// A built file in the best encoding that the browser accepts. Large ones exist only compressed.
+fn built(app: &Files, path: &str, request: &HeaderMap) -> Option<Response> {
+    let accepted =
+        request.get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let takes_brotli = accepted.split(',').any(|one| one.trim() == "br");
+    let stored = [("br", ".br"), ("", ""), ("gzip", ".gz")]
+        .into_iter()
+        .filter(|(encoding, _)| takes_brotli || *encoding != "br");
+    let (encoding, bytes) = stored
+        .filter_map(|(encoding, ending)| Some((encoding, app.by_path.get(&format!("{path}{ending}"))?)))
+        .next()?;
+    let kind = match path.rsplit('.').next() {
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("wasm") => "application/wasm",
+        Some("png") => "image/png",
+        _ => "application/octet-stream",
+    };
+    // A worker has the policy of its own script.
+    let headers = [
+        (header::CONTENT_TYPE, kind),
+        (header::VARY, "Accept-Encoding"),
+        (header::CONTENT_SECURITY_POLICY, POLICY),
+    ];
+    Some(
+        (headers, (!encoding.is_empty()).then_some([(header::CONTENT_ENCODING, encoding)]), bytes.clone())
+            .into_response(),
+    )
+}
+
+/// Its address is its scope, and must not change.
+async fn service_worker(extract::State(state): extract::State<State>, headers: HeaderMap) -> Response {
+    let script = state.app.and_then(|app| built(&app, &format!("{}/offline.js", app.build), &headers));
+    script.unwrap_or_else(|| StatusCode::NOT_FOUND.into_response())
+}
+
+/// What adds the app to a home screen.
+async fn manifest(extract::State(state): extract::State<State>) -> Response {
+    let Some(app) = &state.app else { return StatusCode::NOT_FOUND.into_response() };
+    let icon = |size: u32| json!({ "src": app.url(&format!("icon-{size}.png")), "sizes": format!("{size}x{size}"), "type": "image/png" });
+    let start = format!("{APP_PATH}/");
+    Json(json!({
+        "name": format!("Knack – {}", name(&state.settings)),
+        "short_name": "Knack",
+        "start_url": start,
+        "scope": start,
+        "display": "standalone",
+        "background_color": "#f2f5f4",
+        "theme_color": "#14252b",
+        "icons": [icon(192), icon(512)],
+    }))
+    .into_response()
+}

@@ -1,0 +1,197 @@
+//! The phone app: the holder's screens and her node in a browser, on a home that lives in a vault at her hub.
+//!
+//! Invariants: the vault is the home, and the browser's storage only a cache. A change runs on the newest version, and is saved
+//! before anything that follows from it is sent ([`gate`]) or confirmed ([`session`]).
+
+mod account;
+mod gate;
+mod screens;
+mod session;
+
+use std::{path::Path, sync::Arc};
+
+use axum::{
+    body::{Body, Bytes, to_bytes},
+    http::{Method, Request, Response, StatusCode, header},
+    response::IntoResponse,
+};
+use knackmesh_protocol::{vault::SignInKey, wire};
+use serde::{Deserialize, Serialize};
+
+pub(super) use self::screens::settings_section;
+use self::{gate::Gate, session::Session};
+use super::{
+    form::Form,
+    frame,
+    routes::{self, go},
+    sent::Sent,
+    words::Language,
+};
+use crate::{
+    api::{Code, Error},
+    fetch::{self, FetchError, Reply},
+    home::{Home, write_new},
+};
+
+/// The one file that the browser keeps between visits, if it keeps any.
+const DEVICE_FILE: &str = "/device";
+
+/// What the app needs of the page that runs it.
+pub trait Browser: Send + Sync {
+    /// The origin of the hub that served the app.
+    fn origin(&self) -> &str;
+
+    /// A GET of a path at that hub, or with a body a POST. It blocks.
+    fn request(&self, path: &str, body: Option<&[u8]>) -> Result<Reply, FetchError>;
+}
+
+/// How far the owner has come on this device.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+enum Stage {
+    /// A key may have been made, and has no vault.
+    #[default]
+    New,
+    /// The vault exists, and she has yet to show that she has its key.
+    Created,
+    SignedIn,
+}
+
+/// What is kept in [`DEVICE_FILE`].
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Device {
+    stage: Stage,
+    key: Option<SignInKey>,
+    /// The newest version seen, for reading offline and for noticing an older one.
+    copy: Option<knackmesh_protocol::vault::Sealed>,
+    language: String,
+    /// The profile that is shown; empty for the main one.
+    profile: String,
+    invitation: String,
+    /// A school's collection code that waits for her to sign in.
+    collection: String,
+    /// The screen that she came for.
+    next: String,
+}
+
+/// One tab's app.
+pub struct App {
+    gate: Arc<Gate>,
+    home: Home,
+    device: Device,
+    /// The hash of the device's file as it was written last.
+    written: Option<blake3::Hash>,
+    session: Option<Session>,
+}
+
+/// A request that can be run more than once.
+struct Visit {
+    request: Request<Bytes>,
+    language: Language,
+}
+
+impl Visit {
+    fn path(&self) -> &str {
+        self.request.uri().path()
+    }
+
+    fn is_change(&self) -> bool {
+        self.request.method() == Method::POST
+    }
+
+    fn to_request(&self) -> Request<Body> {
+        self.request.clone().map(Body::from)
+    }
+
+    async fn form(&self) -> Result<Form, Error> {
+        let mut request = self.to_request();
+        axum::extract::DefaultBodyLimit::disable().apply(&mut request);
+        Ok(Form::of(self.language, Sent::read(request).await?))
+    }
+}
+
+impl App {
+    /// # Errors
+    /// When the browser's files cannot be used.
+    pub fn new(browser: Arc<dyn Browser>) -> Result<App, Error> {
+        let home = Home::find(None)?;
+        let gate = Arc::new(Gate::new(browser, home.clone()));
+        fetch::browser::install(gate.clone());
+        let kept = std::fs::read(DEVICE_FILE).ok().and_then(|bytes| wire::decode_kept(&bytes).ok());
+        let mut app = App { gate, home, device: kept.unwrap_or_default(), written: None, session: None };
+        if let Some(key) = app.device.key {
+            app.gate.set_vault(Some(app.gate.vault_of(key, app.device.copy.take())));
+        }
+        Ok(app)
+    }
+
+    /// Answers a link or a form. A response in plain text is an alert: the screen stays, with what was entered.
+    pub async fn serve(&mut self, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
+        let language =
+            Language::of_tag(&self.device.language).unwrap_or_else(|| routes::language(request.headers()));
+        let mut request = request.map(Bytes::from);
+        request
+            .headers_mut()
+            .insert(header::ACCEPT_LANGUAGE, header::HeaderValue::from_static(language.tag()));
+        let visit = Visit { request, language };
+        let response = match Box::pin(self.route(&visit)).await {
+            Ok(response) => response,
+            Err(error) if [Code::VAULT_MOVED, Code::VAULT_UNKNOWN].contains(&error.code) => {
+                screens::gone(language, &error)
+            }
+            Err(error) => {
+                (StatusCode::SERVICE_UNAVAILABLE, frame::explained(language, &error).0).into_response()
+            }
+        };
+        self.write_device();
+        let (parts, body) = response.into_parts();
+        Response::from_parts(parts, to_bytes(body, usize::MAX).await.unwrap_or_default().into())
+    }
+
+    async fn route(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
+        let (language, stage) = (visit.language, self.device.stage);
+        Ok(match (visit.is_change(), visit.path(), stage) {
+            (true, "/open", _) => self.open(visit.form().await?).await?,
+            (true, "/language", _) => {
+                let sent = visit.form().await?.sent;
+                sent.get("language").clone_into(&mut self.device.language);
+                go(sent.local_path("back").unwrap_or("/settings"))
+            }
+            (true, "/sign-in", _) => self.sign_in(visit.form().await?).await?,
+            (true, "/sign-out", _) => self.sign_out().await.map(|()| signed_out(go("/")))?,
+            (true, "/start", Stage::New) => self.create(visit.form().await?).await?,
+            (true, "/restore", Stage::New) => self.restore(visit.form().await?).await?,
+            (false, "/restore", Stage::New) => screens::restore(&self.invitation_form(language)),
+            (false, "/start", Stage::New) => self.welcome(language).await?,
+            (false, "/sign-in", Stage::New | Stage::Created) => screens::sign_in(&Form::new(language), stage),
+            (false, "/key", Stage::Created | Stage::SignedIn) => self.key_screen(language),
+            (true, "/key", Stage::Created) => go("/sign-in"),
+            (true, "/key", Stage::SignedIn) => go("/settings"),
+            (_, _, Stage::New) => go("/sign-in"),
+            (_, _, Stage::Created) => go("/key"),
+            (false, "/start", _) => go("/start/cv"),
+            (false, "/sign-in" | "/restore", _) => go("/"),
+            (false, "/profile/enter", _) => {
+                Sent::of(visit.request.uri().query().unwrap_or_default().as_bytes())?
+                    .get("name")
+                    .clone_into(&mut self.device.profile);
+                go("/")
+            }
+            _ => self.run(visit).await?,
+        })
+    }
+
+    fn write_device(&mut self) {
+        self.device.copy = self.gate.copy().or(self.device.copy.take());
+        let bytes = wire::encode(&self.device);
+        let hash = Some(blake3::hash(&bytes));
+        if hash != self.written && write_new(Path::new(DEVICE_FILE), &bytes).is_ok() {
+            self.written = hash;
+        }
+    }
+}
+
+/// Has the page tell the other tabs, which still hold the keys.
+fn signed_out(response: Response<Body>) -> Response<Body> {
+    ([("knack-signed-out", "yes")], response).into_response()
+}

@@ -1,0 +1,244 @@
+// The page of the phone app: it hands links and forms to the worker, and shows the screens that come back.
+
+/** @typedef {{head: {status: number, headers: Record<string, string>}, body: Uint8Array<ArrayBuffer>, memory: number}} Answer */
+
+const BASE = "/app";
+const SYNC_EVERY_MS = 30_000;
+/** Something that takes longer says that it is at work. */
+const QUICK_MS = 400;
+const REDIRECTS_MAX = 8;
+
+/** What is said before, or without, the worker's own messages. */
+const WORDS = {
+  en: {
+    label: "Status",
+    working: "One moment…",
+    downloading: "Downloading: # MB",
+    offline: "The download was interrupted. Nothing is lost: check your connection, and try again.",
+    crashed: "Knack could not finish this. If you chose a file, it cannot be read: try another, or type your job title. What you saved before is safe.",
+    unsupported: "This browser cannot run Knack. Update it, or open the link in another one.",
+    file: "The file cannot be opened. Choose it again.",
+    retry: "Try again",
+  },
+  de: {
+    label: "Status",
+    working: "Einen Moment …",
+    downloading: "Wird geladen: # MB",
+    offline: "Das Laden wurde unterbrochen. Nichts ist verloren: Prüfen Sie Ihre Verbindung und versuchen Sie es erneut.",
+    crashed: "Knack konnte das nicht abschließen. Falls Sie eine Datei gewählt haben, ist sie nicht lesbar: Versuchen Sie eine andere, oder geben Sie Ihren Beruf ein. Was Sie zuvor gespeichert haben, bleibt erhalten.",
+    unsupported: "Dieser Browser kann Knack nicht ausführen. Aktualisieren Sie ihn, oder öffnen Sie den Link in einem anderen.",
+    file: "Die Datei lässt sich nicht öffnen. Wählen Sie sie erneut.",
+    retry: "Erneut versuchen",
+  },
+};
+
+/** @param {keyof typeof WORDS.en} name */
+const say = (name) => (document.documentElement.lang === "de" ? WORDS.de : WORDS.en)[name];
+
+const bar = Object.assign(document.createElement("section"), { id: "app-status", hidden: true, ariaLabel: say("label") });
+const state = Object.assign(document.createElement("p"), { role: "status" });
+const meter = Object.assign(document.createElement("progress"), { hidden: true });
+const alarm = Object.assign(document.createElement("p"), { id: "app-alert", role: "alert" });
+const retry = Object.assign(document.createElement("button"), { type: "button", className: "slim", hidden: true });
+bar.append(state, meter, alarm, retry);
+document.body.prepend(bar);
+
+/**
+ * @param {HTMLElement} line
+ * @param {string} text
+ */
+function tell(line, text) {
+  line.textContent = text;
+  bar.hidden = !state.textContent && !alarm.textContent;
+}
+
+/**
+ * @param {string} text
+ * @param {() => void} [again]
+ */
+function warn(text, again) {
+  Object.assign(retry, { hidden: !again, textContent: say("retry"), onclick: again ?? null });
+  tell(alarm, text);
+}
+
+const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
+const tabs = new BroadcastChannel("knack");
+tabs.addEventListener("message", () => location.replace(`${BASE}/`));
+/** @type {Map<number, {resolve: (answer: Answer) => void, reject: (error: Error) => void}>} */
+const waiting = new Map();
+let asked = 0;
+/** The newest navigation, and whether it is still at work. */
+let [turn, isBusy] = [0, false];
+
+worker.addEventListener("error", () => warn(say(navigator.onLine ? "unsupported" : "offline"), () => location.reload()));
+worker.addEventListener("message", ({ data: { id, response, failure, progress } }) => {
+  if (progress) {
+    const text = say("downloading").replace("#", (progress.bytes / 1e6).toLocaleString(document.documentElement.lang, { maximumFractionDigits: 1 }));
+    Object.assign(meter, { hidden: false, value: progress.done, ariaLabel: text });
+    return tell(state, text);
+  }
+  meter.hidden = true;
+  tell(state, isBusy && state.textContent ? say("working") : "");
+  if (failure) waiting.get(id)?.reject(new Error(say(failure)));
+  else waiting.get(id)?.resolve(response);
+  waiting.delete(id);
+});
+
+/**
+ * @param {string} path
+ * @param {BodyInit} [form] makes it a POST
+ * @returns {Promise<Answer>}
+ */
+async function ask(path, form) {
+  const encoded = new Response(form);
+  const headers = { "accept-language": navigator.languages.join(","), "content-type": encoded.headers.get("content-type") ?? "" };
+  const body = new Uint8Array(await encoded.arrayBuffer().catch(() => Promise.reject(new Error(say("file")))));
+  asked += 1;
+  worker.postMessage({ id: asked, message: { head: { method: form === undefined ? "GET" : "POST", path, headers }, body } }, [body.buffer]);
+  return new Promise((resolve, reject) => waiting.set(asked, { resolve, reject }));
+}
+
+/** @param {URL | Location | HTMLAnchorElement} url */
+const inApp = (url) => (url.pathname.replace(/^\/app(?=\/|$)/, "") || "/") + url.search;
+
+/** @param {Answer} answer */
+const textOf = (answer) => new TextDecoder().decode(answer.body);
+
+/**
+ * A screen, with links that also work in a new tab.
+ * @param {Answer} answer
+ */
+function parse(answer) {
+  const screen = new DOMParser().parseFromString(textOf(answer), "text/html");
+  for (const link of screen.querySelectorAll('a[href^="/"]')) link.setAttribute("href", BASE + link.getAttribute("href"));
+  return screen;
+}
+
+Reflect.set(globalThis, "knackFetch", async (/** @type {string | URL} */ address) => {
+  const answer = await ask(inApp(new URL(address, location.href)));
+  const isScreen = answer.head.headers["content-type"]?.startsWith("text/html");
+  return new Response(isScreen ? parse(answer).documentElement.outerHTML : answer.body, { status: answer.head.status });
+});
+
+/** @param {Answer} answer */
+function save({ head, body }) {
+  const href = URL.createObjectURL(new Blob([body], { type: "application/octet-stream" }));
+  const download = /filename="(.*)"/.exec(head.headers["content-disposition"])?.[1] ?? "";
+  Object.assign(document.createElement("a"), { href, download }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** The address of the screen that is shown, without its fragment. */
+let shown = "";
+
+/** @param {Answer} answer */
+function show(answer) {
+  const screen = parse(answer);
+  [document.title, document.documentElement.lang, document.body.className] = [screen.title, screen.documentElement.lang, screen.body.className];
+  for (const old of [...document.body.childNodes]) if (old !== bar) old.remove();
+  document.body.append(...screen.body.childNodes);
+  shown = inApp(location);
+  const target = document.querySelector("[autofocus]") ?? document.getElementById(location.hash.slice(1));
+  const focused = target ?? document.querySelector("h1");
+  scrollTo(0, 0);
+  if (focused instanceof HTMLElement) {
+    if (focused.tabIndex < 0) focused.tabIndex = -1;
+    focused.focus({ preventScroll: !target });
+  }
+  document.dispatchEvent(new Event("knack:screen"));
+  if (document.querySelector("#files[data-submit]")) ask("/prepare", "").catch(() => {});
+}
+
+/**
+ * Asks for a screen and follows its redirects. An alert leaves the screen as it is, with all that was entered.
+ * @param {string} address
+ * @param {{form?: BodyInit, replaces?: boolean}} [options]
+ */
+async function go(address, options = {}) {
+  const [mine, again] = [++turn, () => go(address, options)];
+  const slow = setTimeout(() => state.textContent || tell(state, say("working")), QUICK_MS);
+  isBusy = true;
+  document.querySelector("main")?.setAttribute("aria-busy", "true");
+  warn("");
+  try {
+    let [url, form, notice] = [new URL(address, location.origin), options.form, ""];
+    for (let redirects = 0; redirects < REDIRECTS_MAX; redirects += 1) {
+      const answer = await ask(inApp(url), form);
+      const { status, headers } = answer.head;
+      if (headers["knack-signed-out"]) tabs.postMessage("");
+      if (mine !== turn) return;
+      notice = new URLSearchParams(`text=${headers["knack-notice"] ?? ""}`).get("text") || notice;
+      if (status === 303) {
+        [url, form] = [new URL(headers.location, location.origin), undefined];
+        continue;
+      }
+      if (headers["content-disposition"]) return save(answer);
+      if (!headers["content-type"]?.startsWith("text/html")) return warn(textOf(answer), form === undefined || !shown ? again : undefined);
+      const target = form === undefined ? BASE + inApp(url) + url.hash : location.pathname + location.search;
+      const isSame = target === location.pathname + location.search + location.hash;
+      history[options.replaces || isSame ? "replaceState" : "pushState"](null, "", target);
+      show(answer);
+      document.documentElement.dataset.memory = String(answer.memory);
+      return warn(notice);
+    }
+  } catch (error) {
+    if (mine === turn) warn(/** @type {Error} */ (error).message, again);
+  } finally {
+    clearTimeout(slow);
+    if (mine === turn) {
+      isBusy = false;
+      document.querySelector("main")?.removeAttribute("aria-busy");
+      if (meter.hidden) tell(state, "");
+      if (performance.now() > syncAt) sync();
+    }
+  }
+}
+
+let syncAt = 0;
+
+/** Sends and fetches while somebody who is signed in looks. */
+async function sync() {
+  if (document.hidden || isBusy || !document.querySelector("[data-news]")) return;
+  syncAt = performance.now() + SYNC_EVERY_MS;
+  const answer = await ask("/sync", "").catch(() => null);
+  if (answer?.head.headers["content-type"] !== "application/json" || isBusy) return;
+  document.dispatchEvent(new MessageEvent("knack:news", { data: textOf(answer) }));
+}
+setInterval(sync, SYNC_EVERY_MS);
+document.addEventListener("visibilitychange", sync);
+addEventListener("online", sync);
+
+document.addEventListener("click", (event) => {
+  const link = event.target instanceof Element ? event.target.closest("a") : null;
+  if (!link?.getAttribute("href")?.startsWith(`${BASE}/`) || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  go(link.href);
+});
+
+document.addEventListener("submit", (event) => {
+  const { target: form, submitter } = event;
+  if (!(form instanceof HTMLFormElement)) return;
+  event.preventDefault();
+  if (isBusy) return;
+  const stated = (/** @type {string} */ name) => submitter?.getAttribute(`form${name}`) ?? form.getAttribute(name);
+  const data = new FormData(form, submitter);
+  const fields = new URLSearchParams([...data].flatMap(([name, value]) => (typeof value === "string" ? [[name, value]] : [])));
+  const action = new URL(stated("action") ?? shown, location.origin);
+  if (stated("method") === "post") return go(action.href, { form: stated("enctype") ? data : fields });
+  action.search = fields.toString();
+  go(action.href);
+});
+
+/** The fragment may be a key or a code: it goes to the worker, and out of the address bar and the history. */
+function open() {
+  const form = new URLSearchParams({ path: inApp(location), fragment: location.hash.slice(1) });
+  history.replaceState(null, "", BASE + inApp(location));
+  go("/open", { form, replaces: true });
+}
+
+addEventListener("popstate", () => {
+  const isAnchor = inApp(location) === shown && (!location.hash || document.getElementById(location.hash.slice(1)));
+  if (!isAnchor) open();
+});
+open();
+navigator.serviceWorker?.register(`${BASE}/offline.js`).catch(() => {});

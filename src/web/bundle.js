@@ -1,0 +1,104 @@
+// Writes the folder that a hub serves: `node src/web/bundle.js DIR` reads DIR/code, and replaces DIR/app.
+
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { brotliCompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
+
+/** Tables come in parts, so that progress can be shown and an interrupted download goes on. */
+const PART_BYTES = 1024 * 1024;
+/** Text shrinks to a fifth. */
+const TEXT_PART_BYTES = 5 * PART_BYTES;
+const SHIM = "src/web/node_modules/@bjorn3/browser_wasi_shim";
+
+const [web] = process.argv.slice(2);
+const app = join(web, "app");
+
+/** @param {Buffer[]} contents */
+const hash = (contents) => contents.reduce((sum, bytes) => sum.update(bytes), createHash("sha256")).digest("hex").slice(0, 20);
+
+/**
+ * @param {string} path
+ * @param {Buffer | string} bytes
+ */
+function write(path, bytes) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, bytes);
+}
+
+/**
+ * Brotli's best level is slow, so its results are kept.
+ * @param {Buffer} bytes
+ */
+function brotli(bytes) {
+  const kept = join(web, "brotli", hash([bytes]));
+  if (!existsSync(kept)) write(kept, brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_LGWIN]: 24 } }));
+  return readFileSync(kept);
+}
+
+/**
+ * Writes a file, compressed if that pays, and returns the bytes that a browser downloads.
+ * @param {string} name
+ * @param {Buffer} bytes
+ */
+function add(name, bytes) {
+  const [path, gzipped] = [join(app, "files", name), gzipSync(bytes, { level: 9 })];
+  if (gzipped.length > 0.98 * bytes.length) {
+    write(path, bytes);
+    return bytes.length;
+  }
+  write(`${path}.gz`, gzipped);
+  write(`${path}.br`, brotli(bytes));
+  return brotli(bytes).length;
+}
+
+/**
+ * The files below a folder, sorted.
+ * @param {string} folder
+ * @returns {string[]}
+ */
+const below = (folder) =>
+  readdirSync(folder, { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? below(`${folder}/${entry.name}`) : [`${folder}/${entry.name}`]))
+    .sort();
+
+rmSync(app, { recursive: true, force: true });
+
+/** @type {Record<string, {parts: string[], bytes: number}>} */
+const tables = {};
+for (const path of ["assets", "occupations", "words"].flatMap((folder) => below(`protocol/${folder}`))) {
+  if (!/\.(gz|i8|u8|u16)$|\/(vocab|ids)\.txt$/.test(path)) continue;
+  // Stored without compression, a gzip file leaves that to Brotli, which does it better.
+  const [isText, file] = [path.endsWith(".gz"), readFileSync(path)];
+  const [whole, step] = isText ? [gzipSync(gunzipSync(file), { level: 0 }), TEXT_PART_BYTES] : [file, PART_BYTES];
+  const table = { parts: /** @type {string[]} */ ([]), bytes: 0 };
+  for (let at = 0; at < whole.length; at += step) {
+    const part = whole.subarray(at, at + step);
+    table.parts.push(hash([part]));
+    table.bytes += add(hash([part]), part);
+  }
+  tables[path.replace("protocol/", "")] = table;
+}
+
+for (const name of readdirSync(join(web, "code")).filter((name) => name.startsWith("chunk-"))) {
+  const chunk = readFileSync(join(web, "code", name));
+  tables[name] = { parts: [hash([chunk])], bytes: add(hash([chunk]), chunk) };
+}
+
+const wasm = readFileSync(join(web, "code/knack.wasm"));
+const code = { plain: wasm.length, bytes: brotli(wasm).length };
+/** @type {[string, Buffer][]} */
+const files = [["knack.wasm", wasm], ["files.js", Buffer.from(`export const FILES = ${JSON.stringify({ code, tables })};\n`)]];
+for (const name of ["app.js", "join.js", "offline.js", "worker.js", "icon-192.png", "icon-512.png"]) files.push([name, readFileSync(`src/web/${name}`)]);
+for (const name of readdirSync(`${SHIM}/dist`).sort()) if (name.endsWith(".js")) files.push([`wasi/${name}`, readFileSync(`${SHIM}/dist/${name}`)]);
+
+// The hub serves the web UI's style sheet and script under the same hash.
+const build = hash([...files.map(([, bytes]) => bytes), ...below("src/http/page/assets").map((path) => readFileSync(path))]);
+for (const [name, bytes] of files) add(`${build}/${name}`, bytes);
+const version = /^version = "(.*)"/m.exec(readFileSync("Cargo.toml", "utf8"))?.[1];
+write(join(app, "app.json"), `${JSON.stringify({ version, build })}\n`);
+write(join(app, "LICENSE.browser_wasi_shim"), readFileSync(`${SHIM}/LICENSE-MIT`));
+
+const megabytes = (/** @type {number} */ bytes) => (bytes / 1e6).toFixed(1);
+const all = Object.values(tables).reduce((sum, table) => sum + table.bytes, 0);
+console.log(`${app}: build ${build}, ${megabytes(code.bytes)} MB to start, and up to ${megabytes(all)} MB on demand`);

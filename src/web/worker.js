@@ -1,0 +1,232 @@
+// Runs the app's WebAssembly on files in memory. Requests to the hub block, which a worker may do.
+
+import { FILES } from "./files.js";
+import { ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI } from "./wasi/index.js";
+
+/** @typedef {{method?: string, path?: string, status?: number, headers?: Record<string, string>}} Head */
+/** @typedef {{head: Head, body: Uint8Array<ArrayBuffer>}} Message */
+
+const REQUEST_TIMEOUT_MS = 60_000;
+const DEVICE = "device";
+
+/** A download has failed. */
+class Offline extends Error {}
+
+/** Compressed bytes of this visit. */
+let downloaded = 0;
+/** The app's clock stands still while it waits for a table, so that none of its timeouts ends meanwhile. */
+let pausedMs = 0;
+
+/**
+ * @param {number} done
+ * @param {number} bytes
+ */
+function report(done, bytes) {
+  postMessage({ progress: { done: done / bytes, bytes: downloaded + done } });
+}
+
+async function compile() {
+  const response = await fetch(new URL("knack.wasm", import.meta.url)).catch(() => null);
+  if (!response?.ok) throw new Offline();
+  const reader = response.clone().body?.getReader();
+  const compiled = WebAssembly.compileStreaming(response);
+  compiled.catch(() => {});
+  for (let read = 0; reader; ) {
+    const { done, value } = await reader.read().catch(() => Promise.reject(new Offline()));
+    if (done) break;
+    read += value.length;
+    report((read / FILES.code.plain) * FILES.code.bytes, FILES.code.bytes);
+  }
+  downloaded += FILES.code.bytes;
+  return compiled;
+}
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {Uint8Array<ArrayBuffer>} [body]
+ * @returns {Message}
+ */
+function request(method, path, body) {
+  const http = new XMLHttpRequest();
+  http.open(method, location.origin + path, false);
+  http.responseType = "arraybuffer";
+  http.timeout = REQUEST_TIMEOUT_MS;
+  if (body) http.setRequestHeader("content-type", "application/cbor");
+  try {
+    http.send(body);
+  } catch {
+    return { head: { status: 0 }, body: new Uint8Array() };
+  }
+  const retry = http.getResponseHeader("retry-after");
+  return { head: { status: http.status, headers: retry ? { "retry-after": retry } : {} }, body: new Uint8Array(http.response ?? 0) };
+}
+
+/** @param {Uint8Array[]} parts */
+function joined(parts) {
+  const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}
+
+/**
+ * A whole table, or a chunk of code. Which rows of a table are read would tell the hub the words of a CV.
+ * @param {string} path
+ * @returns {Message}
+ */
+function table(path) {
+  const [{ parts, bytes }, began] = [FILES.tables[path], performance.now()];
+  const read = parts.map((/** @type {string} */ name, /** @type {number} */ at) => {
+    report((at / parts.length) * bytes, bytes);
+    const { head, body } = request("GET", `/app/files/${name}`);
+    if (head.status !== 200) throw new Offline();
+    return body;
+  });
+  downloaded += bytes;
+  pausedMs += performance.now() - began;
+  postMessage({ progress: null });
+  return { head: { status: 200 }, body: joined(read) };
+}
+
+/** @param {number} ms */
+function sleep(ms) {
+  try {
+    const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
+    Atomics.wait(new Int32Array(/** @type {SharedArrayBuffer} */ (/** @type {unknown} */ (buffer))), 0, 0, ms);
+  } catch {
+    for (const end = performance.now() + ms; performance.now() < end; );
+  }
+}
+
+/**
+ * Reads the device's file, or replaces it. A browser that stores nothing works too.
+ * @param {Uint8Array} [bytes]
+ * @returns {Promise<Uint8Array | undefined>}
+ */
+function storage(bytes) {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open("knack");
+    opening.onerror = () => resolve(undefined);
+    opening.onupgradeneeded = () => opening.result.createObjectStore(DEVICE);
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction(DEVICE, bytes ? "readwrite" : "readonly");
+      const store = transaction.objectStore(DEVICE);
+      const asked = bytes ? store.put(bytes, DEVICE) : store.get(DEVICE);
+      transaction.oncomplete = () => resolve(asked.result);
+      transaction.onabort = () => resolve(undefined);
+      opening.result.close();
+    };
+  }).catch(() => undefined);
+}
+
+/** @type {Promise<WebAssembly.Module> | undefined} */
+let code;
+/** @type {Uint8Array | undefined} */
+let device;
+
+/** A new instance, with nothing but the device's file. */
+async function start() {
+  code ??= compile();
+  const module = await code.catch((error) => {
+    code = undefined;
+    throw error;
+  });
+  device ??= await storage();
+  const io = new Directory([]);
+  const root = new PreopenDirectory("/", new Map([["io", io], ["tmp", new Directory([])]]));
+  if (device) root.dir.contents.set(DEVICE, new File(device));
+  const streams = [new OpenFile(new File([])), ConsoleStdout.lineBuffered(console.log), ConsoleStdout.lineBuffered(console.error)];
+  const wasi = new WASI([], ["HOME=/", `ORIGIN=${location.origin}`, `TZ=${zone()}`], [...streams, root], { debug: false });
+
+  /** @type {(name: string) => Message} */
+  const read = (name) => {
+    const bytes = io.contents.get(name).data;
+    io.contents.delete(name);
+    const end = bytes.indexOf(10);
+    return { head: JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), body: bytes.slice(end + 1) };
+  };
+  /** @type {(name: string, message: Message) => void} */
+  const write = (name, { head, body }) => io.contents.set(name, new File(joined([new TextEncoder().encode(`${JSON.stringify(head)}\n`), body])));
+  const call = () => {
+    const { head, body } = read("call");
+    const [method, path] = [head.method ?? "", head.path ?? ""];
+    write("answer", method === "TABLE" ? table(path) : request(method, path, method === "POST" ? body : undefined));
+  };
+
+  const memory = () => new DataView(/** @type {WebAssembly.Memory} */ (instance.exports.memory).buffer);
+  const now = (/** @type {number} */ clock) => (clock === 0 ? Date.now() : performance.now() - pausedMs);
+  // The library would fall back on Math.random, and wait in a busy loop.
+  const system = {
+    ...wasi.wasiImport,
+    random_get(/** @type {number} */ at, /** @type {number} */ length) {
+      crypto.getRandomValues(new Uint8Array(memory().buffer, at, length));
+      return 0;
+    },
+    clock_time_get(/** @type {number} */ clock, /** @type {bigint} */ _precision, /** @type {number} */ at) {
+      memory().setBigUint64(at, BigInt(Math.round(now(clock) * 1e3)) * 1000n, true);
+      return 0;
+    },
+    // The only subscription is a relative timeout.
+    poll_oneoff(/** @type {number} */ subscription, /** @type {number} */ event, /** @type {number} */ _count, /** @type {number} */ events) {
+      sleep(Number(memory().getBigUint64(subscription + 24, true)) / 1e6);
+      new Uint8Array(memory().buffer, event, 32).fill(0);
+      memory().setBigUint64(event, memory().getBigUint64(subscription, true), true);
+      memory().setUint32(events, 1, true);
+      return 0;
+    },
+  };
+  /** @type {WebAssembly.Imports} */
+  const imports = { wasi_snapshot_preview1: system, knack: { call } };
+  // A deferred function is imported under its chunk's name and its slot in the function table, which the chunk overwrites.
+  for (const { module: chunk, name: slot } of WebAssembly.Module.imports(module).filter((one) => one.module.startsWith("chunk-"))) {
+    imports[chunk] ??= {};
+    imports[chunk][slot] = (/** @type {unknown[]} */ ...args) => {
+      new WebAssembly.Instance(new WebAssembly.Module(table(`${chunk}.wasm`).body), { primary: instance.exports });
+      return Object.values(instance.exports).find((one) => one instanceof WebAssembly.Table)?.get(Number(slot))(...args);
+    };
+  }
+  const instance = await WebAssembly.instantiate(module, imports);
+  wasi.initialize(instance);
+  postMessage({ progress: null });
+
+  let stored = root.dir.contents.get(DEVICE);
+  return async (/** @type {Message} */ message) => {
+    write("request", message);
+    if (!(/** @type {() => number} */ (instance.exports.serve)())) throw new Error("the app did not answer");
+    if (stored !== root.dir.contents.get(DEVICE)) {
+      stored = root.dir.contents.get(DEVICE);
+      device = stored.data;
+      await storage(device);
+    }
+    return { ...read("response"), memory: memory().byteLength };
+  };
+}
+
+/** The device's present offset from UTC, as a POSIX time zone. */
+function zone() {
+  const minutes = new Date().getTimezoneOffset();
+  return `LOC${minutes < 0 ? "-" : ""}${Math.floor(Math.abs(minutes) / 60)}:${String(Math.abs(minutes) % 60).padStart(2, "0")}`;
+}
+
+/** @type {Awaited<ReturnType<typeof start>> | undefined} */
+let serve;
+let queue = Promise.resolve();
+
+// A panic ends the instance. The next request starts another from the vault, which has all that was confirmed.
+addEventListener("message", ({ data: { id, message } }) => {
+  queue = queue.then(async () => {
+    try {
+      serve ??= await start();
+      postMessage({ id, response: await serve(message) });
+    } catch (error) {
+      serve = undefined;
+      console.error(error);
+      const isUnsupported = error instanceof WebAssembly.CompileError;
+      postMessage({ id, failure: error instanceof Offline ? "offline" : isUnsupported ? "unsupported" : "crashed" });
+    }
+  });
+});

@@ -1,0 +1,218 @@
+// A phone's browser at a hub.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { Actions, accessible, shot } from "../visit.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+export const CVS = join(import.meta.dirname, "../../node/hiring");
+
+/** The folder in which `src/web/profile.js` collects the calls of an instrumented app. */
+const { CALLS } = process.env;
+const RECORD_PROGRESS = `globalThis.progress = new Set();
+new MutationObserver(() => progress.add(document.querySelector("#app-status p")?.textContent ?? "")).observe(document, { subtree: true, childList: true });`;
+
+/** A browser with empty storage and an empty cache. */
+export class Phone {
+  actions = new Actions();
+  /** What its console has called an error, which includes breaches of the page's policy. @type {string[]} */
+  errors = [];
+  /** Whom it has asked for anything. @type {Set<string>} */
+  origins = new Set();
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    page.setDefaultTimeout(40_000);
+    page.on("request", (/** @type {import("playwright-core").Request} */ request) => this.origins.add(new URL(request.url()).origin));
+    page.on("pageerror", (/** @type {Error} */ error) => this.errors.push(error.message));
+    page.on("console", (/** @type {import("playwright-core").ConsoleMessage} */ line) => line.type() === "error" && this.errors.push(line.text()));
+  }
+
+  /**
+   * @param {import("playwright-core").Browser} browser
+   * @param {string} link
+   * @param {string} [locale]
+   */
+  static async open(browser, link, locale = "en-GB") {
+    const options = { viewport: { width: 360, height: 740 }, hasTouch: true, locale, timezoneId: "Europe/Berlin" };
+    const phone = new Phone(await (await browser.newContext(options)).newPage());
+    await phone.page.addInitScript(RECORD_PROGRESS);
+    await phone.actions.do(phone.page.goto(link));
+    if (link.includes("/app/")) await phone.idle();
+    return phone;
+  }
+
+  /** Waits until a screen or an alert is there. */
+  async idle() {
+    await this.page.locator("#app-status").waitFor({ state: "attached" });
+    await this.page.locator("main:not([aria-busy])").waitFor();
+  }
+
+  /** @param {string | RegExp} name */
+  async press(name) {
+    await this.actions.do(this.page.getByRole("button", { name }).first().click());
+    await this.idle();
+  }
+
+  /** @param {string | RegExp} name */
+  async follow(name) {
+    await this.actions.do(this.page.getByRole("link", { name }).first().click());
+    await this.idle();
+  }
+
+  /**
+   * @param {string | RegExp} label
+   * @param {string} text
+   */
+  async fill(label, text) {
+    await this.actions.do(this.page.getByLabel(label).first().fill(text));
+  }
+
+  /** @param {Parameters<import("playwright-core").Locator["setInputFiles"]>[0]} file */
+  async upload(file) {
+    await this.actions.do(this.page.locator("#files").setInputFiles(file));
+    await this.idle();
+  }
+
+  /**
+   * Goes to a screen as a link does.
+   * @param {string} path
+   */
+  async go(path) {
+    await this.page.evaluate(`{ const link = Object.assign(document.createElement("a"), { href: "/app${path}" }); document.body.appendChild(link).click(); link.remove(); }`);
+    await this.idle();
+  }
+
+  /** The screen with its alert. */
+  async text() {
+    return `${await this.page.locator("#app-alert").textContent()}\n${await this.page.locator("main").innerText()}`;
+  }
+
+  /** All that the status line has said. @returns {Promise<string[]>} */
+  progress() {
+    return this.page.evaluate("[...progress]");
+  }
+
+  /** @param {RegExp} wanted */
+  async sees(wanted) {
+    assert.match(await this.text(), wanted);
+  }
+
+  /**
+   * Looks at a screen again until it says something.
+   * @param {string} path
+   * @param {RegExp} wanted
+   */
+  async awaits(path, wanted) {
+    for (const end = Date.now() + 15_000; Date.now() < end; await setTimeout(1000)) {
+      await this.go(path);
+      if (wanted.test(await this.text())) return;
+    }
+    await this.sees(wanted);
+  }
+
+  /** @param {string} name */
+  async look(name) {
+    await accessible(this.page);
+    assert.ok(await this.page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is wider than the screen`);
+    await shot(this.page, `phone-${name}`);
+  }
+
+  /** Goes from the first screen to the CV step, and returns the sign-in link. */
+  async create() {
+    await this.press(/^(Create my profile|Mein Profil anlegen)/);
+    return this.saveKey();
+  }
+
+  async saveKey() {
+    const link = await this.page.locator("#sign-in-link").innerText();
+    await this.press(/^(Copy the link|Link kopieren)/);
+    await this.press(/^(I have saved it|Ich habe ihn gespeichert)/);
+    await this.fill(/^(Sign-in key|Anmeldeschlüssel)/, link);
+    await this.press(/^(Sign in|Anmelden)$/);
+    return link;
+  }
+
+  /** Gives the level that the check step asks for, and goes on. */
+  async confirm() {
+    await this.actions.do(this.page.getByRole("radio", { name: "advanced" }).first().check());
+    await this.press("Save and continue");
+  }
+
+  /**
+   * From the CV step to a published profile.
+   * @param {string} title
+   */
+  async publishAs(title) {
+    await this.follow("I don't have one");
+    await this.fill("Job title", title);
+    await this.page.getByRole("option").first().click();
+    await this.press("Continue");
+    await this.confirm();
+    await this.proceed();
+  }
+
+  /**
+   * Presses a screen's main button, which in the preview publishes.
+   * @param {RegExp} [result]
+   */
+  async proceed(result = /You can be found until/) {
+    await this.actions.do(this.page.locator("button.main-action").click());
+    await this.idle();
+    await this.sees(result);
+  }
+
+  /**
+   * Marks what this browser has done so far as part of a download budget, and checks it.
+   * @param {"inquiry" | "profile"} purpose
+   * @param {number} bytes
+   */
+  async spent(purpose, bytes) {
+    // With a pass in the background, which the worker finishes before it answers.
+    await this.page.evaluate(`dispatchEvent(new Event("online")), knackFetch("/inbox").then(() => knackFetch("/inbox")).then(() => {})`);
+    if (CALLS) writeFileSync(join(CALLS, `${purpose}-${Date.now()}`), JSON.stringify(await this.page.workers()[0].evaluate("calls()")));
+    else assert.ok(bytes <= { inquiry: 6e6, profile: 20e6 }[purpose], `${bytes} bytes`);
+  }
+
+  async close() {
+    await this.page.context().close();
+  }
+}
+
+/**
+ * Repeats a question until its answer is there.
+ * @template T
+ * @param {() => Promise<T> | T} question
+ */
+export async function eventually(question) {
+  for (const end = Date.now() + 30_000; ; await setTimeout(500)) {
+    const answer = await question();
+    if (answer) return answer;
+    assert.ok(Date.now() < end, `never true: ${question}`);
+  }
+}
+
+/**
+ * What an employer finds once it is so many people.
+ * @param {import("../home.mjs").Home} employer
+ * @param {string} words
+ * @param {number} count
+ */
+export function found(employer, words, count) {
+  return eventually(async () => {
+    const { results } = await employer.ask("query", words);
+    return results.length === count && results;
+  });
+}
+
+/**
+ * The bytes of every file below a folder.
+ * @param {string} folder
+ */
+export function filesBelow(folder) {
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  return entries.map((entry) => readFileSync(join(entry.parentPath, entry.name)));
+}
