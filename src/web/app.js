@@ -94,7 +94,8 @@ async function ask(path, form) {
   const headers = { "accept-language": navigator.languages.join(","), "content-type": encoded.headers.get("content-type") ?? "" };
   const body = new Uint8Array(await encoded.arrayBuffer().catch(() => Promise.reject(new Error(say("file")))));
   asked += 1;
-  worker.postMessage({ id: asked, message: { head: { method: form === undefined ? "GET" : "POST", path, headers }, body } }, [body.buffer]);
+  const message = { head: { method: form === undefined ? "GET" : "POST", path, headers }, body };
+  worker.postMessage({ id: asked, message, hasProfile: !inApp(location).startsWith("/start") }, [body.buffer]);
   return new Promise((resolve, reject) => waiting.set(asked, { resolve, reject }));
 }
 

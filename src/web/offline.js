@@ -2,22 +2,25 @@
 
 const SHELL = "/app/";
 
-/** @param {Request} request */
-async function page(request) {
-  const cache = await caches.open("knack");
+/**
+ * @param {WorkerEvent} event
+ * @param {Request} request
+ */
+async function page(event, request) {
   try {
     const response = await fetch(request);
-    if (response.ok) await cache.put(SHELL, response.clone());
+    const copy = response.clone();
+    if (response.ok) event.waitUntil(caches.open("knack").then((cache) => cache.put(SHELL, copy)));
     return response;
   } catch (error) {
-    return (await cache.match(SHELL)) ?? Promise.reject(error);
+    return (await caches.match(SHELL)) ?? Promise.reject(error);
   }
 }
 
 /** @typedef {Event & {request: Request, respondWith(response: Promise<Response>): void, waitUntil(work: Promise<unknown>): void}} WorkerEvent */
 
-addEventListener("install", (event) => /** @type {WorkerEvent} */ (event).waitUntil(page(new Request(SHELL))));
+addEventListener("install", (event) => /** @type {WorkerEvent} */ (event).waitUntil(caches.open("knack").then((cache) => cache.add(SHELL))));
 addEventListener("fetch", (plain) => {
   const event = /** @type {WorkerEvent} */ (plain);
-  if (event.request.mode === "navigate") event.respondWith(page(event.request));
+  if (event.request.mode === "navigate") event.respondWith(page(event, event.request));
 });

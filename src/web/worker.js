@@ -1,44 +1,78 @@
 // Runs the app's WebAssembly on files in memory. Requests to the hub block, which a worker may do.
 
 import { FILES } from "./files.js";
-import { ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI } from "./wasi/index.js";
 
 /** @typedef {{method?: string, path?: string, status?: number, headers?: Record<string, string>}} Head */
 /** @typedef {{head: Head, body: Uint8Array<ArrayBuffer>}} Message */
 
 const REQUEST_TIMEOUT_MS = 60_000;
 const DEVICE = "device";
+/** The tables of any profile, and those with which a CV is read. */
+const [FOR_PROFILE, FOR_CV] = [/\/(names|taxonomy|towns)\./, /^(?!chunk-[1-9]|occupations\/titles\/(?!en))/];
 
 /** A download has failed. */
 class Offline extends Error {}
 
-/** Compressed bytes of this visit. */
-let downloaded = 0;
+/** Compressed bytes of this visit: those that have arrived, and the range of the present download. */
+const bytes = { done: 0, from: 0, to: 0 };
 /** The app's clock stands still while it waits for a table, so that none of its timeouts ends meanwhile. */
 let pausedMs = 0;
+/** Tables that were fetched ahead, until the app takes them; then `null`. @type {Map<string, Uint8Array[] | null>} */
+const ready = new Map();
 
-/**
- * @param {number} done
- * @param {number} bytes
- */
-function report(done, bytes) {
-  postMessage({ progress: { done: done / bytes, bytes: downloaded + done } });
+/** @param {number} more */
+function expect(more) {
+  if (bytes.done >= bytes.to - 1) bytes.from = bytes.done;
+  bytes.to += more;
+  report(0);
+}
+
+/** @param {number} arrived */
+function report(arrived) {
+  bytes.done += arrived;
+  postMessage({ progress: { done: (bytes.done - bytes.from) / (bytes.to - bytes.from), bytes: bytes.done } });
 }
 
 async function compile() {
-  const response = await fetch(new URL("knack.wasm", import.meta.url)).catch(() => null);
+  const url = new URL("knack.wasm", import.meta.url);
+  // Counting the bytes takes time.
+  const cached = await fetch(url, { cache: "only-if-cached", mode: "same-origin" }).catch(() => null);
+  if (cached?.ok) return WebAssembly.compileStreaming(cached);
+  expect(FILES.code.bytes);
+  const response = await fetch(url).catch(() => null);
   if (!response?.ok) throw new Offline();
   const reader = response.clone().body?.getReader();
   const compiled = WebAssembly.compileStreaming(response);
   compiled.catch(() => {});
-  for (let read = 0; reader; ) {
+  while (reader) {
     const { done, value } = await reader.read().catch(() => Promise.reject(new Offline()));
     if (done) break;
-    read += value.length;
-    report((read / FILES.code.plain) * FILES.code.bytes, FILES.code.bytes);
+    report((value.length / FILES.code.plain) * FILES.code.bytes);
   }
-  downloaded += FILES.code.bytes;
   return compiled;
+}
+
+/**
+ * Fetches tables side by side, which the app would wait for one by one. After a failure it does that.
+ * @param {RegExp} wanted
+ */
+function fetchAhead(wanted) {
+  const missing = Object.keys(FILES.tables).filter((path) => wanted.test(path) && !ready.has(path));
+  return Promise.allSettled(
+    missing.map(async (path) => {
+      /** @type {{parts: string[], bytes: number}} */
+      const { parts, bytes: size } = FILES.tables[path];
+      expect(size);
+      const read = parts.map(async (name) => {
+        const response = await fetch(`/app/files/${name}`);
+        if (!response.ok) throw new Offline();
+        return new Uint8Array(await response.arrayBuffer().finally(() => report(size / parts.length)));
+      });
+      ready.set(path, await Promise.all(read));
+    }),
+  ).then(() => {
+    bytes.to = bytes.done;
+  });
 }
 
 /**
@@ -76,20 +110,24 @@ function joined(parts) {
 /**
  * A whole table, or a chunk of code. Which rows of a table are read would tell the hub the words of a CV.
  * @param {string} path
- * @returns {Message}
+ * @returns {Uint8Array[]}
  */
 function table(path) {
-  const [{ parts, bytes }, began] = [FILES.tables[path], performance.now()];
-  const read = parts.map((/** @type {string} */ name, /** @type {number} */ at) => {
-    report((at / parts.length) * bytes, bytes);
-    const { head, body } = request("GET", `/app/files/${name}`);
-    if (head.status !== 200) throw new Offline();
-    return body;
-  });
-  downloaded += bytes;
+  const [{ parts, bytes: size }, began] = [FILES.tables[path], performance.now()];
+  let read = ready.get(path);
+  if (!read) {
+    expect(size);
+    read = /** @type {string[]} */ (parts).map((name) => {
+      const { head, body } = request("GET", `/app/files/${name}`);
+      if (head.status !== 200) throw new Offline();
+      report(size / parts.length);
+      return body;
+    });
+    postMessage({ progress: null });
+  }
+  ready.set(path, null);
   pausedMs += performance.now() - began;
-  postMessage({ progress: null });
-  return { head: { status: 200 }, body: joined(read) };
+  return read;
 }
 
 /** @param {number} ms */
@@ -131,11 +169,13 @@ let device;
 /** A new instance, with nothing but the device's file. */
 async function start() {
   code ??= compile();
-  const module = await code.catch((error) => {
+  const compiled = code.catch((error) => {
     code = undefined;
     throw error;
   });
-  device ??= await storage();
+  const shim = import("./wasi/index.js").catch(() => Promise.reject(new Offline()));
+  const [module, kept, { ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI }] = await Promise.all([compiled, device ?? storage(), shim]);
+  device = kept;
   const io = new Directory([]);
   const root = new PreopenDirectory("/", new Map([["io", io], ["tmp", new Directory([])]]));
   if (device) root.dir.contents.set(DEVICE, new File(device));
@@ -149,12 +189,18 @@ async function start() {
     const end = bytes.indexOf(10);
     return { head: JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), body: bytes.slice(end + 1) };
   };
-  /** @type {(name: string, message: Message) => void} */
-  const write = (name, { head, body }) => io.contents.set(name, new File(joined([new TextEncoder().encode(`${JSON.stringify(head)}\n`), body])));
+  /** @type {(name: string, head: Head, ...body: Uint8Array[]) => void} */
+  const write = (name, head, ...body) => {
+    // The constructor would copy the bytes again.
+    io.contents.set(name, Object.assign(new File([]), { data: joined([new TextEncoder().encode(`${JSON.stringify(head)}
+`), ...body]) }));
+  };
   const call = () => {
     const { head, body } = read("call");
     const [method, path] = [head.method ?? "", head.path ?? ""];
-    write("answer", method === "TABLE" ? table(path) : request(method, path, method === "POST" ? body : undefined));
+    if (method === "TABLE") return write("answer", { status: 200 }, ...table(path));
+    const answer = request(method, path, method === "POST" ? body : undefined);
+    write("answer", answer.head, answer.body);
   };
 
   const memory = () => new DataView(/** @type {WebAssembly.Memory} */ (instance.exports.memory).buffer);
@@ -181,26 +227,30 @@ async function start() {
   };
   /** @type {WebAssembly.Imports} */
   const imports = { wasi_snapshot_preview1: system, knack: { call } };
-  // A deferred function is imported under its chunk's name and its slot in the function table, which the chunk overwrites.
+  // A deferred function is imported under its chunk's name and its slot in a function table, which the chunk overwrites.
   for (const { module: chunk, name: slot } of WebAssembly.Module.imports(module).filter((one) => one.module.startsWith("chunk-"))) {
     imports[chunk] ??= {};
     imports[chunk][slot] = (/** @type {unknown[]} */ ...args) => {
-      new WebAssembly.Instance(new WebAssembly.Module(table(`${chunk}.wasm`).body), { primary: instance.exports });
-      return Object.values(instance.exports).find((one) => one instanceof WebAssembly.Table)?.get(Number(slot))(...args);
+      const tables = Object.values(instance.exports).filter((one) => one instanceof WebAssembly.Table);
+      const inSlot = () => tables.map((one) => Number(slot) < one.length && one.get(Number(slot)));
+      const before = inSlot();
+      new WebAssembly.Instance(new WebAssembly.Module(joined(table(`${chunk}.wasm`))), { primary: instance.exports });
+      return inSlot().find((now, at) => now !== before[at])(...args);
     };
   }
   const instance = await WebAssembly.instantiate(module, imports);
   wasi.initialize(instance);
-  postMessage({ progress: null });
 
   let stored = root.dir.contents.get(DEVICE);
   return async (/** @type {Message} */ message) => {
-    write("request", message);
+    write("request", message.head, message.body);
     if (!(/** @type {() => number} */ (instance.exports.serve)())) throw new Error("the app did not answer");
     if (stored !== root.dir.contents.get(DEVICE)) {
       stored = root.dir.contents.get(DEVICE);
       device = stored.data;
-      await storage(device);
+      const storing = storage(device);
+      // After a screen that was only read, the file is a cache.
+      if (message.head.method === "POST" || message.head.path === "/start") await storing;
     }
     return { ...read("response"), memory: memory().byteLength };
   };
@@ -217,13 +267,17 @@ let serve;
 let queue = Promise.resolve();
 
 // A panic ends the instance. The next request starts another from the vault, which has all that was confirmed.
-addEventListener("message", ({ data: { id, message } }) => {
+addEventListener("message", ({ data: { id, message, hasProfile } }) => {
   queue = queue.then(async () => {
     try {
-      serve ??= await start();
+      const wanted = message.head.path === "/prepare" ? FOR_CV : !serve && hasProfile && FOR_PROFILE;
+      [serve] = await Promise.all([serve ?? start(), wanted && fetchAhead(wanted)]);
+      postMessage({ progress: null });
       postMessage({ id, response: await serve(message) });
     } catch (error) {
       serve = undefined;
+      bytes.to = bytes.done;
+      for (const [path, parts] of ready) if (!parts) ready.delete(path);
       console.error(error);
       const isUnsupported = error instanceof WebAssembly.CompileError;
       postMessage({ id, failure: error instanceof Offline ? "offline" : isUnsupported ? "unsupported" : "crashed" });

@@ -12,10 +12,19 @@ const SHOTS = process.env.SHOTS ?? "";
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const JSQR = readFileSync(createRequire(import.meta.url).resolve("jsqr"), "utf8");
 
+const args = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+
 /** A browser without a window. */
 export function browser() {
-  const args = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
   return chromium.launch({ executablePath: BROWSER, args });
+}
+
+/**
+ * The same with its caches in a folder, and not as in a private window.
+ * @param {string} folder
+ */
+export function lastingBrowser(folder) {
+  return chromium.launchPersistentContext(folder, { executablePath: BROWSER, args, locale: "en-GB", viewport: { width: 360, height: 740 } });
 }
 
 /**

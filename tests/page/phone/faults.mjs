@@ -61,12 +61,9 @@ test("an unreadable CV and an interrupted download say so, and the next attempt 
 
   guild.breaks = (path) => (/^\/app\/files\/\w+$/.test(path) ? "before" : undefined);
   phone = await Phone.open(chromium, link);
-  await phone.upload(join(CVS, "icu-nurse.pdf"));
   await phone.sees(/The download was interrupted\. Nothing is lost/);
   guild.breaks = () => undefined;
   await phone.press("Try again");
-  await phone.sees(/We found \d+ skills/);
-  await phone.go("/start/cv");
   await phone.publishAs("nurse");
   await found(clinic, "nurse", 1);
   await clinic.ask("inquiry", "send", "1", "--role", "Night nurse", "--contact", "jobs@clinic.example");
